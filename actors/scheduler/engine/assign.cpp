@@ -309,9 +309,9 @@ node_id placer::best_node(unit_id u, node_id active) const {
   return best;
 }
 
-std::uint8_t placer::avoidance(unit_id u, node_id n) const {
+std::uint16_t placer::avoidance(unit_id u, node_id n) const {
   auto& avoided = out_.considered.avoided[u.at()];
-  return avoided.empty() ? std::uint8_t{0} : avoided[n.at()];
+  return avoided.empty() ? std::uint16_t{0} : avoided[n.at()];
 }
 
 bool placer::assign_best(unit_id u, node_id preferred) {

@@ -45,14 +45,14 @@ public:
     for (std::size_t set = 0; set < sums.size(); ++set)
       for (auto count : sums[set])
         levels[set].push_back(
-            static_cast<std::uint8_t>(std::min(static_cast<int>(std::bit_width(count)), int{most_starts})));
+            static_cast<std::uint16_t>(std::min(static_cast<int>(std::bit_width(count)), int{most_starts})));
     auto at_rest = resting();
     for (auto& d : f_.drawbacks) {
       if (d.why == drawback::node_rests && !at_rest.contains({set_of_resource(d.what), d.where.at()})) continue;
       auto& level = levels[set_of_resource(d.what)];
       if (level.empty()) level.assign(f_.nodes.size(), 0);
       auto& there = level[d.where.at()];
-      there = static_cast<std::uint8_t>(there | static_cast<std::uint8_t>(d.why));
+      there = static_cast<std::uint16_t>(there | static_cast<std::uint16_t>(d.why));
     }
     std::vector<avoidance_row> rows(f_.units.size());
     for (auto u : ids_of(f_.units)) rows[u.at()] = levels[set_of(outermost(f_, u, true))];

@@ -145,7 +145,14 @@ struct failed_in_a_row {
 
 // What speaks against a node as long as another one will do, whatever the scores say, and forbids nothing: see
 // avoidance.cpp. The greater one counts more.
-enum class drawback : std::uint8_t { node_rests = 0x20, needed_is_down = 0x40, agent_refuses = 0x80 };
+enum class drawback : std::uint16_t {
+  node_rests = 0x20,
+  track_undecided = 0x40,
+  track_failed = 0x80,
+  needed_is_down = 0x100,
+  no_carrier = 0x200,
+  agent_refuses = 0x400,
+};
 struct discouraged {
   constraint_id origin{}; // as people are told it
   node_id where{};

@@ -36,7 +36,7 @@ private:
   std::vector<node_id> sorted_nodes(unit_id u, node_id active) const;
   node_id best_node(unit_id u, node_id active) const;
   bool only_best(unit_id u, node_id best) const;
-  std::uint8_t avoidance(unit_id u, node_id n) const;
+  std::uint16_t avoidance(unit_id u, node_id n) const;
   bool better_node(unit_id u, node_id a, node_id b, node_id active) const;
   std::vector<unit_id> assignment_order() const;
   score_row first_wishes(unit_id u);

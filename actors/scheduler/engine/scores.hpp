@@ -31,7 +31,7 @@ struct score_reason {
 
 // How much each node is avoided, by node; empty: none is. Between nodes where a unit may run this comes before the
 // score.
-using avoidance_row = std::vector<std::uint8_t>;
+using avoidance_row = std::vector<std::uint16_t>;
 inline constexpr std::uint8_t most_starts = 0x1f; // the level of failed starts; above it are the drawbacks
 std::vector<avoidance_row> find_avoided(const facts& f);
 

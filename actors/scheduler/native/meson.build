@@ -1,5 +1,6 @@
 # The scheduler for a running cluster: its state in, assignments and reasons out.
 scheduler_native_lib = static_library('scheduler_native',
+    'address_facts.cpp',
     'companions.cpp',
     'drawbacks.cpp',
     'situation.cpp',
@@ -15,6 +16,7 @@ scheduler_native_dep = declare_dependency(link_with: scheduler_native_lib, inclu
 
 unit_tests += [['scheduler',
   files(
+    'address_facts.test.cpp',
     'colocations.test.cpp',
     'drawbacks.test.cpp',
     'failures.test.cpp',

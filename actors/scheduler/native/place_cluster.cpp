@@ -47,15 +47,15 @@ std::vector<settlement> settlements_of(const facts& known, const assignment& cho
 }
 
 placement_result place_once(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
-                            const std::vector<placed_elsewhere>& elsewhere) {
+                            const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere) {
   placement_result r;
-  auto made = facts_of(s, now, down, elsewhere);
+  auto made = facts_of(s, now, down, addresses, elsewhere);
   r.known = std::move(made.known);
   r.chosen = place(r.known, std::move(made.scores));
   std::set<unit_id> torn;
   for (std::size_t again = 0; again < max_circle_runs && !std::ranges::includes(torn, r.chosen.torn); ++again) {
     torn.merge(r.chosen.torn);
-    r.chosen = place(r.known, facts_of(s, now, down, elsewhere).scores, torn);
+    r.chosen = place(r.known, facts_of(s, now, down, addresses, elsewhere).scores, torn);
   }
   for (auto u : ids_of(r.known.units)) // a count may have decided in a run that was given up
     if (torn.contains(u) || torn.contains(r.known.units[u].parent)) r.chosen.units[u].by_count = true;
@@ -86,7 +86,8 @@ placement_result place_part(const cluster::state& s, const config::cluster& part
                             const std::vector<placed_elsewhere>& elsewhere, outlook how) {
   situation now{s, part};
   auto down = find_down(s, now, how);
-  auto result = place_once(s, now, down, elsewhere);
+  auto addresses = find_address_facts(s, now, how);
+  auto result = place_once(s, now, down, addresses, elsewhere);
   std::vector<answer> earlier;
   auto newest = result.items;
   std::size_t rounds = 1;
@@ -94,7 +95,7 @@ placement_result place_part(const cluster::state& s, const config::cluster& part
   for (; !settled && rounds < max_rounds; ++rounds) {
     earlier.push_back(std::move(newest));
     now.assume(earlier.back());
-    auto next = place_once(s, now, down, elsewhere);
+    auto next = place_once(s, now, down, addresses, elsewhere);
     newest = next.items;
     settled = given_before(earlier, newest, s);
     if (newest != result.items)

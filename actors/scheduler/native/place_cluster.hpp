@@ -7,6 +7,7 @@
 // Its inputs are: configuration, members and which of them may act yet [K7], directives, failures, assignments, fence
 // attempts (an open one's target is no candidate), and of the holders those whose stop failed, those without an
 // assignment, those of what is unmanaged, and those of clones whose instances others must be with and come after.
+// For addresses also their holders, expired leases and tracking results.
 // Cost, 100 nodes x 5,000 resources: 20 ms, twice that when something moves (tools/bench scheduler).
 //
 // Applying what it answered and asking again answers the same, whatever part of it has been carried out. The rules

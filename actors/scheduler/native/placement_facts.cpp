@@ -33,11 +33,13 @@ role role_of(std::optional<config::role> r) {
 
 class adapter {
 public:
-  adapter(const cluster::state& s, const situation& now, const std::vector<down_there>& down)
+  adapter(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
+          const address_facts& addresses)
     : state_(s)
     , now_(now)
     , c_(now.config())
-    , down_(down) {}
+    , down_(down)
+    , addresses_(addresses) {}
 
   placement_facts make() {
     for (std::size_t i = 0; i < c_.nodes.size(); ++i) add_node(i);
@@ -58,6 +60,7 @@ public:
     failures();
     rests();
     storage();
+    unfit_nodes();
     for (auto& d : down_)
       f_.drawbacks.push_back({.origin = origin(c_.resources[d.needed].name.text + " is not running there"),
                               .where = node_id{d.node},
@@ -394,6 +397,7 @@ private:
     }
     for (auto& [what, where, why] : refused_) s.give(f_, f_.unit_of[what], where, -score::limit, "location", why);
     for (auto& [u, n] : pinned_) s.give(f_, u, n, score::limit, "not_managed_default");
+    address_bonuses(s);
     s.stick(f_);
     exhaust(s);
     exhaust_promoted(s);
@@ -528,6 +532,21 @@ private:
     }
   }
 
+  void unfit_nodes() {
+    for (auto& at : addresses_.banned)
+      refused_.push_back({resource_id{at.resource}, node_id{at.node}, origin(at.reason)});
+    for (auto& [at, why] : addresses_.drawbacks)
+      f_.drawbacks.push_back(
+          {.origin = origin(at.reason), .where = node_id{at.node}, .what = resource_id{at.resource}, .why = why});
+  }
+
+  void address_bonuses(score_sheet& s) {
+    for (auto& [at, value] : addresses_.bonuses) {
+      auto u = f_.unit_of[resource_id{at.resource}];
+      if (s.scores[u.at()][at.node] >= 0) s.add(u, node_id{at.node}, value, "track", origin(at.reason));
+    }
+  }
+
   void failures() {
     for (auto& [key, f] : state_.all<cluster::failure_key>()) {
       auto r = now_.resource(key.resource);
@@ -549,6 +568,7 @@ private:
   const situation& now_;
   const config::cluster& c_;
   const std::vector<down_there>& down_;
+  const address_facts& addresses_;
   name_index outer_; // of resources and groups, to ids
   std::vector<resource_id> top_;
   std::vector<std::pair<unit_id, node_id>> pinned_; // unmanaged there
@@ -564,15 +584,15 @@ private:
 } // namespace
 
 placement_facts facts_of(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
-                         const std::vector<placed_elsewhere>& elsewhere) {
-  auto made = adapter{s, now, down}.make();
+                         const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere) {
+  auto made = adapter{s, now, down, addresses}.make();
   made.known.elsewhere = elsewhere;
   return made;
 }
 
 placement_facts facts_of(const cluster::state& s) {
   situation now{s};
-  return facts_of(s, now, find_down(s, now, outlook::as_it_is));
+  return facts_of(s, now, find_down(s, now, outlook::as_it_is), find_address_facts(s, now, outlook::as_it_is));
 }
 
 } // namespace troupe::scheduler

@@ -19,6 +19,7 @@
 #pragma once
 
 #include "actors/scheduler/engine/scores.hpp"
+#include "actors/scheduler/native/address_facts.hpp"
 #include "actors/scheduler/native/drawbacks.hpp"
 
 namespace troupe::scheduler {
@@ -27,9 +28,9 @@ struct placement_facts {
   facts known;
   score_sheet scores;
 };
-// `now` was made from it, and so was `down`.
+// `now` was made from it, and so were `down` and `addresses`.
 placement_facts facts_of(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
-                         const std::vector<placed_elsewhere>& elsewhere = {});
+                         const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere = {});
 placement_facts facts_of(const cluster::state& s);
 
 } // namespace troupe::scheduler

@@ -24,6 +24,8 @@ standing_placement::knowledge::knowledge(const cluster::state& s)
   for (auto& t : c.tickets) spoken_of[config::ticket_attribute(t.name)].insert(part_named.at(t.what));
   for (auto& l : c.colocations)
     if (!l.by.empty()) spoken_of[l.by].insert(part_named.at(l.what));
+  for (std::size_t i = 0; i < c.resources.size(); ++i)
+    if (config::is_address(c.resources[i])) with_addresses.insert(split.part_of(i));
   turns_at = cluster::locations_change_at(s);
 }
 
@@ -35,6 +37,11 @@ void standing_placement::mark(const std::string& name) {
 void standing_placement::mark_all() {
   if (!known_) return;
   for (auto& p : known_->parts) p.stale = true;
+}
+
+void standing_placement::mark_addresses() {
+  if (!known_) return;
+  for (auto p : known_->with_addresses) known_->parts[p].stale = true;
 }
 
 void standing_placement::note(const cluster::delta& changed) {
@@ -59,6 +66,8 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::storage_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::ticket_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::evacuation_key>&) { to.mark_all(); }
+    void operator()(const cluster::row_change<cluster::address_lease_key>&) { to.mark_addresses(); }
+    void operator()(const cluster::row_change<cluster::tracking_key>&) { to.mark_addresses(); }
     // What they mean for placing shows in what a node is good for.
     void operator()(const cluster::row_change<cluster::member_key>&) {}
     void operator()(const cluster::row_change<cluster::attempt_key>&) {}

@@ -53,12 +53,14 @@ private:
     std::map<std::string, std::size_t, std::less<>> turn_named;
     std::vector<std::size_t> whose_turn;          // part, by turn
     std::vector<std::vector<settlement>> settled_at; // by turn: where instances were settled
+    std::set<std::size_t> with_addresses;         // parts
     std::vector<node_use> uses;                   // by node
     std::map<std::string, std::set<std::size_t>, std::less<>> spoken_of; // attribute in conditions -> parts
     std::optional<stamp> turns_at; // when a date makes a location count otherwise; none: never
   };
   void mark(const std::string& name);
   void mark_all();
+  void mark_addresses();
   void judge_nodes(const cluster::state& s);
   [[nodiscard]] std::vector<placed_elsewhere> others_than(const std::vector<std::size_t>& parts) const;
   void learn_turns(const placement_result& r);

@@ -21,7 +21,8 @@ bool waits_for_new_node(const cluster::state& s, const resource_name& r);
 bool is_awaited(const cluster::state& s, const node_name& node);
 
 // Resources that must not get a new assignment yet, because they are placed together with a new resource whose location
-// is unknown. A failover is never held back. `found_late`: probes found these after the placement was computed.
+// is unknown. A failover is never held back. `found_late`: the placement was computed without a probe or tracking
+// result of these.
 std::set<resource_name> awaiting_adoption(const cluster::state& s, const std::set<resource_name>& found_late = {});
 
 } // namespace troupe::supervisor

@@ -1,5 +1,6 @@
 #include "actors/supervisor/placement/placing.hpp"
 
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/device_reach.hpp"
@@ -10,6 +11,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
 #include "actors/supervisor/placement/adoption.hpp"
+#include "actors/supervisor/placement/first_results.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/types/assert.hpp"
 
@@ -54,6 +56,9 @@ void placing::know(const cluster::state& s) {
   followed_.clear();
   for (auto& f : scheduler::followers_of_clones(c))
     for (auto& need : f.needs) followed_.insert(c.resources[need.resource].name);
+  addresses_.clear();
+  for (auto& r : c.resources)
+    if (config::is_address(r)) addresses_.insert(r.name);
   machines_.clear();
   for (auto& n : c.nodes)
     if (!n.runs_in.empty()) machines_.insert(n.runs_in);
@@ -69,6 +74,9 @@ void placing::begin(const cluster::state& s) {
   drains_at_ = cluster::next_power_cycle_retry(s);
   nodes_.clear();
   for (auto& [key, m] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, key.node, m.value);
+  expired_leases_.clear();
+  for (auto& [key, lease] : s.all<cluster::address_lease_key>())
+    if (lease.value.expired) expired_leases_.insert(key.node);
   promotions_wait_.clear();
   for (auto& [name, standing] : s.config().resources) (void)promotion_waited(s, name);
   dirty(s.index());
@@ -114,6 +122,13 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       if (cluster::promoted_by(s, a->key.name) || spoken_of_.contains(a->key.name) ||
           (s.config().value.health && a->key.name.starts_with(cluster::health_prefix)))
         dirty(a->now ? a->now->version : changed.at);
+    } else if (auto* lease = std::get_if<cluster::row_change<cluster::address_lease_key>>(&one)) {
+      auto& at = lease->key.node;
+      if (cluster::has_expired_lease(s, at) ? expired_leases_.insert(at).second : expired_leases_.erase(at) > 0)
+        dirty(lease->now ? lease->now->version : changed.at);
+    } else if (auto* results = std::get_if<cluster::row_change<cluster::tracking_key>>(&one)) {
+      if (running_) found_late_.insert(addresses_.begin(), addresses_.end());
+      if (!addresses_.empty()) dirty(results->now ? results->now->version : changed.at);
     } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
       dirty(storage->now ? storage->now->version : changed.at);
     } else if (auto* evacuation = std::get_if<cluster::row_change<cluster::evacuation_key>>(&one)) {
@@ -164,15 +179,17 @@ void placing::ended() {
   running_ = false;
 }
 
-std::vector<command::assignment> placing::changes(const cluster::state& s,
-                                                  std::vector<command::assignment> answer) const {
+std::vector<command::assignment> placing::changes(const cluster::state& s, std::vector<command::assignment> answer,
+                                                  scheduler::outlook how) const {
   std::erase_if(answer, [&](const command::assignment& a) {
     if (!cluster::standing_of(s, a.resource) || !cluster::is_news(s, a)) return true;
     bool first = s.find(cluster::assignment_key{a.resource}) == nullptr;
     return first && !looked_for_everywhere(s, a.resource);
   });
   if (!answer.empty()) {
-    auto waiting = awaiting_adoption(s, found_late_);
+    auto unknown = found_late_;
+    if (!addresses_.empty() && how == scheduler::outlook::as_it_is) unknown.merge(awaiting_first_results(s));
+    auto waiting = awaiting_adoption(s, unknown);
     std::erase_if(answer, [&](const command::assignment& a) { return waiting.contains(a.resource); });
   }
   // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is sent

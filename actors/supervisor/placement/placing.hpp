@@ -4,13 +4,15 @@
 // next run. One input changes by time alone: a node that was fenced gets nothing new until its gate opens [K7]. Its
 // answer is committed as Assigned, only where it differs.
 //
-// Two cases wait, so that the first placement of something is not made in the dark and then lived with:
+// Three cases wait, so that the first placement of something is not made in the dark and then lived with:
 //   - a cluster that has just been formed: until every node was seen, or is given up
 //   - a resource without an assignment: until all joined nodes have looked whether it runs there already
 //     (resources that are placed together with it wait too: adoption.hpp)
+//   - an address without an assignment: until all joined nodes have tested its conditions (first_results.hpp)
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "actors/scheduler/native/drawbacks.hpp"
 
 #include <map>
 #include <optional>
@@ -35,8 +37,10 @@ public:
   [[nodiscard]] bool running() const { return running_; }
 
   // What of the answer is to be committed; `s` may be newer than what place() saw.
+  // A plan (all_goes_well) does not wait for tracking results.
   [[nodiscard]] std::vector<command::assignment> changes(const cluster::state& s,
-                                                         std::vector<command::assignment> answer) const;
+                                                         std::vector<command::assignment> answer,
+                                                         scheduler::outlook how = scheduler::outlook::as_it_is) const;
 
 private:
   void dirty(log_index cause);
@@ -55,7 +59,9 @@ private:
   static seen seen_of(const cluster::state& s, const node_name& node, const cluster::member& m);
   std::map<node_name, seen> nodes_;
   std::set<resource_name> followed_; // clones: others are where their instances run
-  std::set<resource_name> found_late_; // by probes, since the last run began
+  std::set<resource_name> found_late_; // by probes or tracking, since the last run began
+  std::set<resource_name> addresses_;
+  std::set<node_name> expired_leases_;
   std::set<resource_name> machines_; // of guests
   std::set<std::string> spoken_of_;  // attributes in the conditions of locations
   std::optional<stamp> turns_at_;    // when a date makes one of these count otherwise; none: never

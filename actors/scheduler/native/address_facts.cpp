@@ -1,0 +1,110 @@
+#include "actors/scheduler/native/address_facts.hpp"
+
+#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/holdings.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace troupe::scheduler {
+
+namespace address_detail {
+
+using address::verdict;
+
+std::string condition_text(const cluster::address_condition& c) {
+  const auto& t = c.track;
+  if (c.link) return "the link check";
+  if (!t.command.empty()) return "track " + t.command.front();
+  return "track " + t.http.substr(0, t.http.find('?')) + t.tcp + t.interface; // a query may contain a token
+}
+
+class assessment {
+public:
+  assessment(const cluster::state& s, const situation& now, outlook how, std::size_t resource)
+    : s_(s)
+    , now_(now)
+    , how_(how)
+    , resource_(resource)
+    , conditions_(cluster::conditions_of(now.config().resources[resource])) {
+    for (const auto& place : now.present(resource))
+      if (is_held_on(place.node)) holder_ = place.node;
+  }
+
+  void add_to(address_facts& out) const {
+    const auto at_holder = holder_ ? worst_on(*holder_) : std::nullopt;
+    if (at_holder)
+      out.bonuses.push_back({{resource_, *holder_, "stays unless another node is fitter"}, unfit_holder_score});
+    const bool needs_certainty =
+        at_holder && at_holder->second == drawback::track_failed && now_.use_of(*holder_) < node_use::standby;
+    for (std::size_t n = 0; n < now_.config().nodes.size(); ++n) {
+      if (now_.use_of(n) > node_use::maintenance) continue; // offline
+      if (cluster::has_expired_lease(s_, name_of_node(n)) && !is_held_on(n))
+        out.banned.push_back({resource_, n, "the address lease of " + name_of_node(n).text + " has expired"});
+      if (auto worst = worst_on(n)) {
+        if (needs_certainty) worst->second = std::max(worst->second, drawback::track_failed);
+        out.drawbacks.push_back(std::move(*worst));
+      }
+      for (const auto& c : conditions_)
+        if (c.track.weight != 0 && verdict_on(n, c) == verdict::holds)
+          out.bonuses.push_back({{resource_, n, condition_text(c) + " holds"}, std::abs(c.track.weight)});
+    }
+  }
+
+private:
+  [[nodiscard]] const node_name& name_of_node(std::size_t n) const { return now_.config().nodes[n].name; }
+
+  [[nodiscard]] bool is_held_on(std::size_t n) const {
+    const auto* m = cluster::member_of(s_, name_of_node(n));
+    const auto& name = now_.config().resources[resource_].name;
+    return m != nullptr && s_.find(cluster::holder_key{name, 0, name_of_node(n), m->boot}) != nullptr;
+  }
+
+  [[nodiscard]] verdict verdict_on(std::size_t n, const cluster::address_condition& c) const {
+    const auto* found = cluster::result_of(s_, name_of_node(n), c.id);
+    const auto is = found != nullptr ? found->is : verdict::unknown;
+    if (holder_ == n && is != verdict::failed) return verdict::holds;
+    return is == verdict::unknown && how_ == outlook::all_goes_well ? verdict::holds : is;
+  }
+
+  [[nodiscard]] std::string reason_on(std::size_t n, const cluster::address_condition& c, verdict is) const {
+    if (is == verdict::unknown) return condition_text(c) + " has no result yet";
+    if (is == verdict::falling) return condition_text(c) + " has begun to fail";
+    const auto& cause = cluster::result_of(s_, name_of_node(n), c.id)->cause;
+    return cause.empty() ? condition_text(c) + " has failed" : cause;
+  }
+
+  // Only the worst one counts, so that an address does not move between two nodes that are both unfit.
+  [[nodiscard]] std::optional<std::pair<address_facts::subject, drawback>> worst_on(std::size_t n) const {
+    std::optional<std::pair<address_facts::subject, drawback>> worst;
+    for (const auto& c : conditions_) {
+      const auto is = verdict_on(n, c);
+      if (c.track.weight != 0 || is == verdict::holds) continue;
+      const auto if_failed = c.link ? drawback::no_carrier : drawback::track_failed;
+      const auto why = address::has_failed(is) ? if_failed : drawback::track_undecided;
+      if (!worst || why > worst->second) worst.emplace(address_facts::subject{resource_, n, reason_on(n, c, is)}, why);
+    }
+    return worst;
+  }
+
+  const cluster::state& s_;
+  const situation& now_;
+  outlook how_;
+  std::size_t resource_;
+  std::vector<cluster::address_condition> conditions_;
+  std::optional<std::size_t> holder_; // it is assigned there, and has been started there
+};
+
+} // namespace address_detail
+
+address_facts find_address_facts(const cluster::state& s, const situation& now, outlook how) {
+  address_facts out;
+  const auto& resources = now.config().resources;
+  for (std::size_t r = 0; r < resources.size(); ++r)
+    if (config::is_address(resources[r]) && !now.unmanaged(r) && now.target(r) != config::role::stopped)
+      address_detail::assessment(s, now, how, r).add_to(out);
+  return out;
+}
+
+} // namespace troupe::scheduler
