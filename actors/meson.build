@@ -16,6 +16,7 @@ subdir('resource')
 subdir('watchdog')
 subdir('attributes')
 subdir('alerts')
+subdir('tracking')
 subdir('scheduler')
 subdir('scheduler/native')
 subdir('supervisor')
@@ -29,7 +30,7 @@ subdir('console/service')
 
 actor_needs = [address_core_dep, admission_dep, alerts_core_dep, attributes_core_dep, checks_core_dep, cluster_core_dep, consensus_codec_dep, consensus_core_dep, console_service_core_dep,
   detector_core_dep, fencing_core_dep, gossip_codec_dep, history_core_dep, inquiry_core_dep, node_core_dep, drain_dep,
-  operations_core_dep, resource_core_dep, supervisor_core_dep, transport_dep, watchdog_core_dep, watching_dep, caf_dep, fmt_dep]
+  operations_core_dep, resource_core_dep, supervisor_core_dep, tracking_core_dep, transport_dep, watchdog_core_dep, watching_dep, caf_dep, fmt_dep]
 actors_lib = static_library('actors', actor_sources, include_directories: root_inc, dependencies: actor_needs,
   override_options: for_speed + ['unity_size=20'])
 actors_dep = declare_dependency(link_with: actors_lib, include_directories: root_inc, dependencies: actor_needs)

@@ -50,7 +50,8 @@ BELOW = {
 }
 # The folders of actors/, the lowest first: one includes only from itself and from those before it.
 LAYERS = ("env", "watching", "threads", "history", "links", "consensus", "cluster", "attributes", "alerts", "detector",
-          "fencing", "address", "resource", "watchdog", "scheduler", "supervisor", "operations", "node", "console")
+          "fencing", "address", "resource", "watchdog", "tracking", "scheduler", "supervisor", "operations", "node",
+          "console")
 
 
 # All that knows Pacemaker is in one room, which only these use: the daemon and the simulator do without.

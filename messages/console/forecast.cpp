@@ -48,6 +48,7 @@ std::string_view name_of(obstacle_kind kind) {
   case obstacle_kind::blocked: return "blocked";
   case obstacle_kind::not_checked: return "not-checked";
   case obstacle_kind::shared_plug: return "shared-plug";
+  case obstacle_kind::unfit_node: return "unfit-node";
   case obstacle_kind::unknown: break;
   }
   return "unknown";

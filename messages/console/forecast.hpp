@@ -38,6 +38,7 @@ enum class obstacle_kind : std::uint8_t {
   blocked,              // the plan has the reason
   not_checked,          // the limit on work was reached
   shared_plug,          // `device` would power off another node together with `node`
+  unfit_node,           // an address would go to `node`, where a track has failed or the interface has no carrier
   unknown,
 };
 std::string_view name_of(obstacle_kind kind);

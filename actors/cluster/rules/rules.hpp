@@ -173,6 +173,7 @@ void follow_addresses(transaction& t);                           // after each c
 // rules_tracking.cpp
 refusal check_tracking(const state& s, const node_name& node, const address::tracking_results& results);
 void set_tracking(transaction& t, const node_name& node, const address::tracking_results& results);
+void trim_tracking(transaction& t); // after a configuration change
 
 // rules_plugs.cpp
 refusal check(const state& s, const provenance& from, const command::plug_report& c);

@@ -248,6 +248,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
   forget_orphaned_failures(t);
   share_distrust(t);
   finish_removals(t, removed);
+  trim_tracking(t);
 }
 
 refusal check(const state& s, const provenance& from, const command::config_set& c) {

@@ -67,6 +67,7 @@ void effect(transaction& t, const provenance&, const command::attribute_delayed&
 void forget_published(transaction& t, const node_name& node) {
   using enum command::finding_source;
   for (auto source : {host, devices, links, alerts}) t.erase(findings_key{node, source});
+  t.erase(tracking_key{node});
   for (const auto& key : delayed_keys_of(t.now(), node)) t.erase(key);
 }
 

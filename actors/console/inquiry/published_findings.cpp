@@ -4,6 +4,7 @@
 #include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/console/inquiry/plug_findings.hpp"
+#include "actors/console/inquiry/tracking_findings.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>
@@ -95,6 +96,7 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
   for (const auto& [key, e] : s.all<cluster::evacuation_key>())
     add(out.findings, {.kind = kind_of_evacuation(e.value), .node = key.node, .cause = e.value.problem});
   for (auto& f : plug_findings(s)) add(out.findings, std::move(f));
+  for (auto& f : tracking_findings(s)) add(out.findings, std::move(f));
   add_unfenceable_nodes(out, s.config().value);
   std::map<device_name, std::vector<finding>> devices;
   target_findings targets;

@@ -409,7 +409,7 @@ private:
     if (!places_.wanted(s_)) return;
     (void)places_.started();
     auto placed = scheduler::place_cluster(s_, scheduler::outlook::all_goes_well);
-    auto items = places_.changes(s_, placed.items);
+    auto items = places_.changes(s_, placed.items, scheduler::outlook::all_goes_well);
     places_.ended();
     if (items.empty() || !room()) return;
     for (auto& item : items) {

@@ -1,5 +1,6 @@
 #include "actors/supervisor/survival/failover.hpp"
 
+#include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -27,7 +28,7 @@ config::role served_role(const cluster::state& s, const resource_name& r, Counts
     const auto* runs = std::get_if<cluster::running>(&h.now);
     const auto* m = cluster::member_of(s, key.node);
     bool serves = runs != nullptr && runs->healthy && m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
-    if (serves && counts(key)) best = std::max(best, h.role);
+    if (serves && !cluster::is_unfit(s, r, key.node) && counts(key)) best = std::max(best, h.role);
   });
   return best;
 }
@@ -66,6 +67,9 @@ public:
     if (!doubtful.empty()) return failover_obstacle{obstacle_kind::start_failed, doubtful};
     const auto* assigned = after_.find(cluster::assignment_key{r.name});
     if (assigned == nullptr || assigned->value.places.empty()) return not_placed(r.name);
+    for (const auto& place : assigned->value.places)
+      if (cluster::is_unfit(after_, r.name, place.node))
+        return failover_obstacle{obstacle_kind::unfit_node, place.node};
     if (role != config::role::stopped &&
         std::ranges::count(assigned->value.places, config::role::promoted, &command::placement::role) == 0)
       return failover_obstacle{obstacle_kind::not_promotable};

@@ -67,6 +67,9 @@ obstacle_words words_of(const console::failover_obstacle& o) {
   case kind::start_failed:
     return {fmt::format("{} has failed on {}", first, node),
             fmt::format("Fix the cause, then run `troupe cleanup {}`.", first)};
+  case kind::unfit_node:
+    return {fmt::format("a track or the interface of {} has failed on {}", first, node),
+            fmt::format("Fix the service or the link on {}.", node)};
   case kind::not_promotable: return {"no other instance of " + first + " can be promoted", see_why};
   case kind::not_checked: return {"not every node failure could be checked", "Run `troupe rehearse`."};
   case kind::shared_plug:
