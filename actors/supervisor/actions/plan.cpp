@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/plan.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/guests.hpp"
@@ -50,6 +51,7 @@ public:
     out_.refused = suppose(asked);
     if (out_.refused.empty() && out_.quorum_obstacle) {
       out_.leaderless = true;
+      out_.unserved = unserved_addresses(s_, [&](auto& n) { return is_gone(n); });
       say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
     } else if (out_.refused.empty()) {
       ready_.begin(s_);
@@ -273,6 +275,7 @@ private:
     moved_ = false;
     wave_ = numbered_ + 1;
     follow_machines();
+    follow_leases();
     fence();
     follow_machines(); // those of a host that was fenced just now
     let_in();
@@ -299,6 +302,37 @@ private:
       if (say(command::node_joined{n.name, m.machine, boot, m.session, known_level}, n.name) == refusal::none)
         note(step_kind::look, {}, n.name, fmt::format("{} boots and joins", n.name.text), "virtual machine started");
     }
+  }
+
+  // An online node with an expired lease may be dead, so its confirmation is not assumed.
+  void follow_leases() {
+    for (const auto& [key, lease] : std::map(s_.all<cluster::address_lease_key>())) {
+      if (lease.value.expired) continue;
+      if (lease.value.revoked || supposed_gone_.contains(key.node))
+        expire_lease(key.node, lease.value.id);
+      else
+        confirm_lease(key.node, lease.value);
+    }
+  }
+
+  void expire_lease(const node_name& node, log_index id) {
+    const auto guarded = cluster::guarded_addresses(s_, node);
+    if (guarded.empty() || !cluster::can_prove_expiry(s_, node, supposed_gone_) || !room()) return;
+    for (const auto& voter : cluster::pending_lapses(s_, node, supposed_gone_))
+      say(command::address_report{voter, *cluster::acting_session(s_, voter), address::lease_lapsed{node, id}}, voter);
+    for (const auto& key : guarded)
+      if (s_.find(key) == nullptr)
+        note(step_kind::release, key.resource, node, fmt::format("release {} from {}", key.resource.text, node.text),
+             "its address lease expires");
+  }
+
+  void confirm_lease(const node_name& node, const address::lease_record& lease) {
+    const auto session = cluster::acting_session(s_, node);
+    const bool due = lease.terms.size() > 1 || std::ranges::count(lease.addresses, address::protection::unguarded,
+                                                                  &address::held_address::how) > 0;
+    if (!session || !due) return;
+    const address::lease_confirmed confirmed{s_.version_of(cluster::address_lease_key{node})};
+    say(command::address_report{node, *session, confirmed}, node);
   }
 
   // Who has failed at it is not supposed to do better.

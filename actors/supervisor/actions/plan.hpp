@@ -5,6 +5,7 @@
 // would not do. Assumed: every act, probe and fencing succeeds, what nobody has looked for yet is not there, no service
 // fails meanwhile, and gates pass with time. What then still waits, waits for somebody outside of the cluster.
 // A plan for a loss of nodes also heeds the known faults: a failing device fails again, and watchdog leases expire.
+// The address lease of a lost node expires in every plan, if enough voters remain.
 // [I12] The plan of a state in which some of a plan has been carried out is the rest of it.
 //
 // A wave is what goes out at the same time: each of its steps waits for earlier waves only. The real cluster knows no
@@ -68,6 +69,7 @@ struct plan {
   std::optional<duration> watchdog_wait{};                     // the longest lease that had to expire
   std::set<std::string> lost_sites{};
   bool only_whole_sites = false; // no other node was asked to fail
+  std::set<resource_name> unserved{}; // if `leaderless`: see unserved_addresses()
 };
 
 // `self`: whose plan it is, who would fence.

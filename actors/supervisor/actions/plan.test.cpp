@@ -327,6 +327,7 @@ void carry_out(cluster::test::script& log, const plan& p, const planned_step& st
     REQUIRE(log.done(r, n) == refusal::none);
     return;
   case step_kind::unknown:
+  case step_kind::release:
   case step_kind::withdraw: FAIL("none in these stories");
   }
 }

@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/ready.hpp"
 
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
@@ -175,6 +176,7 @@ private:
     for (auto& p : sees_.places(r_)) {
       if (sees_.holder(r_, p.node)) continue;
       if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
+      if (sees_.lease_waits({r_, p.ordinal, p.node})) return wait{at, hold::lease_expired, {}, p.node};
       if (cluster::waits_for_storage(s_, r_, p.node)) return wait{at, hold::not_let_in, {}, p.node};
     }
     return std::nullopt;
@@ -380,6 +382,11 @@ void readiness::note_one(const cluster::state&, const cluster::row_change<cluste
   before = std::move(now);
 }
 
+void readiness::note_leases(const cluster::state& s) {
+  for (const auto& [name, waits] : waiting_)
+    if (cluster::is_address(s, name)) changed_.insert(name);
+}
+
 template <class Key, class... Keys>
 static constexpr bool is_any = (std::is_same_v<Key, Keys> || ...);
 
@@ -395,6 +402,7 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
           if constexpr (is_any<Key, configuration_key, directive_key, attempt_key, storage_key>) all_of(s);
           if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
           if constexpr (is_any<Key, holder_key, assignment_key, failure_key>) changed_.insert(row.key.resource);
+          if constexpr (is_any<Key, address_lease_key>) note_leases(s);
           if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
         },
         one);
@@ -416,11 +424,17 @@ log_index newest_of(const cluster::state& s, const resource_name& r) {
   return newest;
 }
 
+// The lease has freed the address, and no fencing has.
+bool is_released_by(const cluster::state& s, const wait& w) {
+  return cluster::has_expired_lease(s, w.other) && cluster::is_address(s, w.at.resource) &&
+         !std::holds_alternative<cluster::down>(cluster::member_of(s, w.other)->here);
+}
+
 // What it has waited for until now is a cause of what is due.
 void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<wait>& before) {
   for (auto& one : now.steps)
     for (auto& w : before) {
-      if (w.at != one.at) continue;
+      if (w.at != one.at && w.why != hold::lease_expired) continue; // that one moves the address to another node
       log_index cause;
       // A member's record is that of its proof of death, or of its last report: of the act that was waited for.
       bool told =
@@ -428,6 +442,8 @@ void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<w
       if (told) cause = s.version_of(cluster::member_key{w.other});
       if (w.why == hold::act_open) cause = s.version_of(cluster::member_key{w.at.node});
       if (w.why == hold::predecessor) cause = newest_of(s, w.resource);
+      if (w.why == hold::lease_expired || (told && is_released_by(s, w)))
+        cause = s.version_of(cluster::address_lease_key{w.other});
       bool known = std::find(one.causes.begin(), one.causes.end(), cause) != one.causes.end();
       if (cause != log_index{} && !known && one.causes.size() < command::max_causes) one.causes.push_back(cause);
     }

@@ -85,6 +85,7 @@ private:
   void all_of(const cluster::state& s);
   void note_one(const cluster::state& s, const cluster::row_change<cluster::member_key>& row);
   void note_one(const cluster::state& s, const cluster::row_change<cluster::inventory_key>& row);
+  void note_leases(const cluster::state& s);
 
   struct seen { // of a node: what matters here
     std::size_t presence = 0;

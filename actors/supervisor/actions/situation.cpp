@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/situation.hpp"
 
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -229,6 +230,11 @@ std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
   return std::nullopt;
 }
 
+std::optional<wait> situation::lease_waits(const cell& at) const {
+  if (!cluster::has_expired_lease(s_, at.node) || !cluster::is_address(s_, at.resource)) return std::nullopt;
+  return wait{at, hold::lease_expired, {}, at.node};
+}
+
 static std::optional<wait> storage_waits(const cluster::state& s, const cell& at) {
   if (!cluster::waits_for_storage(s, at.resource, at.node)) return std::nullopt;
   return wait{at, hold::not_let_in, {}, at.node};
@@ -281,7 +287,7 @@ std::optional<wait> situation::order_waits(const cell& at, action then) {
 }
 
 // Whoever is going now, of all that hang on an instance by some way. What is stuck in between holds nobody up.
-std::optional<resource_name> situation::goes_behind(const cell& stuck) {
+std::optional<resource_name> situation::goes_behind(const cell& stuck, const resource_name& starting) {
   std::set<cell> seen{stuck};
   for (std::vector open{stuck}; !open.empty();) {
     auto at = std::move(open.back());
@@ -290,7 +296,7 @@ std::optional<resource_name> situation::goes_behind(const cell& stuck) {
       if (!supports(e) || waits_for_going(e)) continue;
       for (auto& on : held_on(e.other)) {
         if ((e.same_node && on != at.node) || stays(e.other, on) || !seen.insert({e.other, 0, on}).second) continue;
-        if (goes_now(e.other, on)) return e.other;
+        if (goes_now(e.other, on) && !lease_waits({starting, 0, on})) return e.other;
         open.push_back({e.other, 0, on});
       }
     }
@@ -314,8 +320,11 @@ std::optional<wait> situation::bereft_waits(const cell& at, action first, bool o
       if (!h || (e.same_node && on != at.node) || !managed(e.other, on) || stays(e.other, on)) continue;
       if (has_other_support(at.resource, e, on)) continue;
       if (only_placed && !place(e.other, on)) continue;
-      bool can_stop = !std::holds_alternative<cluster::stop_failed>(h->now) && !node_waits({e.other, 0, on});
-      if (auto goes = can_stop ? e.other : goes_behind({e.other, 0, on})) return wait{at, hold::ordered_stop, *goes, {}};
+      // A node whose lease has expired is probably dead, and may stay joined until restart-grace has passed.
+      bool can_stop = !std::holds_alternative<cluster::stop_failed>(h->now) && !node_waits({e.other, 0, on}) &&
+                      !lease_waits({at.resource, 0, on});
+      if (auto goes = can_stop ? e.other : goes_behind({e.other, 0, on}, at.resource))
+        return wait{at, hold::ordered_stop, *goes, {}};
     }
   }
   return std::nullopt;
@@ -339,6 +348,7 @@ std::optional<wait> situation::company_waits(const cell& at) const {
 std::optional<wait> situation::arrival_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
+  if (auto w = lease_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
   if (auto w = company_waits(at)) return w;
@@ -412,6 +422,7 @@ bool situation::passes_soon(const wait& first) {
 template <class Ask>
 std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
   if (auto w = node_waits(at)) return w;
+  if (auto w = lease_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
   if (auto w = lost_start_waits(at, action::start)) return w;
   if (context_.plants.groups_wait_for_fenced && !known_.group_of(at.resource).empty())

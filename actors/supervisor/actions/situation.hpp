@@ -45,6 +45,8 @@ public:
   [[nodiscard]] std::optional<wait> node_waits(const command::cell& at, bool stray = false) const;
   // Why an instance that is assigned to the node and not there cannot start yet; nullopt: it can.
   [[nodiscard]] std::optional<wait> start_waits(const resource_name& r, const node_name& n);
+  // Why an address cannot start on the node, although other resources can; nullopt: it can.
+  [[nodiscard]] std::optional<wait> lease_waits(const command::cell& at) const;
   // Why it could not run there beside where it runs now, from where it would come; nullopt: it could.
   [[nodiscard]] std::optional<wait> arrival_waits(const resource_name& r, const node_name& n);
   [[nodiscard]] std::optional<wait> promote_waits(const resource_name& r, const node_name& n);
@@ -107,7 +109,7 @@ private:
   [[nodiscard]] std::optional<wait> order_waits(const command::cell& at, config::action then);
   // What ran on it has to stop first, so that it starts anew whatever comes first: the log or the agents.
   [[nodiscard]] std::optional<wait> bereft_waits(const command::cell& at, config::action first, bool only_placed = false);
-  [[nodiscard]] std::optional<resource_name> goes_behind(const command::cell& stuck);
+  [[nodiscard]] std::optional<resource_name> goes_behind(const command::cell& stuck, const resource_name& starting);
   struct turn { // the nodes whose instances come next; empty: none
     node_name starts, stops, promotes;
   };

@@ -1,5 +1,6 @@
 #include "actors/supervisor/actions/undone.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/placement/placing.hpp"
@@ -31,6 +32,18 @@ std::vector<std::string> overruled_targets(const cluster::state& s, const target
   return out;
 }
 
+std::set<resource_name> unserved_addresses(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
+  std::set<node_name> remaining;
+  for (const auto& [key, m] : s.all<member_key>())
+    if (!gone(key.node)) remaining.insert(key.node);
+  std::set<resource_name> out;
+  for (const auto& [key, lease] : s.all<cluster::address_lease_key>()) {
+    if (cluster::can_be_renewed(lease.value, gone(key.node) ? std::set{key.node} : remaining)) continue;
+    for (const auto& held : cluster::guarded_addresses(s, key.node)) out.insert(held.resource);
+  }
+  return out;
+}
+
 std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
   auto& voters = s.constitution().voters;
   auto left = std::count_if(voters.begin(), voters.end(), [&](auto& v) { return !gone(v.node); });
@@ -38,11 +51,15 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
       fmt::format("No quorum with {} of {} voters left: nothing would be fenced, started or moved",
                   left, voters.size())};
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
+  const auto unserved = unserved_addresses(s, gone);
   for (auto& [key, m] : s.all<member_key>()) {
-    std::string held;
+    std::string held, lapsed;
     cluster::for_each_holder_on(s, key.node, [&](const cluster::holder_key& at, const cluster::holder&) {
-      held += (held.empty() ? "" : ", ") + at.resource.text;
+      auto& list = unserved.contains(at.resource) ? lapsed : held;
+      list += (list.empty() ? "" : ", ") + at.resource.text;
     });
+    if (!lapsed.empty() && !gone(key.node))
+      out.push_back(fmt::format("{} would stop serving {}: too few voters renew its lease", key.node.text, lapsed));
     if (held.empty() || gone(key.node)) continue;
     if (!stops && fences_itself_without_quorum(s, key.node)) {
       out.push_back(fmt::format("{} would stop {}, or be reset by its watchdog", key.node.text, held));

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,8 @@ using target_roles = std::map<resource_name, config::role>;
 
 // New targets, other than `before`, that an operator's word goes before.
 std::vector<std::string> overruled_targets(const cluster::state& s, const target_roles& before);
+// The guarded addresses whose lease is not renewed if the nodes that are `gone` are each cut off from all others.
+std::set<resource_name> unserved_addresses(const cluster::state& s, const std::function<bool(const node_name&)>& gone);
 // No majority is left, so nothing is committed: no loss, no fencing, no start. What the nodes that are not `gone` do,
 // each does by itself.
 std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone);

@@ -49,6 +49,8 @@ std::string text_of(const wait& w) {
     return subject + " waits: its guest " + w.other.text + " is not known to be off, and may already run elsewhere";
   case hold::health_check: return subject + " waits for its health check to pass";
   case hold::launch_fault: return subject + " waits: " + w.other.text + " cannot launch agents";
+  case hold::lease_expired:
+    return subject + " waits: the address lease of " + w.other.text + " has expired, and is not yet renewed";
   case hold::fence_ordered:
   case hold::alone:
   case hold::unknown: break;

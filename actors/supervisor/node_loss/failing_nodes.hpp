@@ -11,7 +11,8 @@ namespace troupe::supervisor {
 inline constexpr std::size_t smallest_mass_loss = 3; // nodes
 
 // The online nodes that do not answer the leader's heartbeat, while a node that was lost within `brake-window` is still
-// offline: those of its site, or all of them if together they are a mass loss. `responding` is sorted.
+// offline: those of its site, or all of them if together they are a mass loss. A silent node whose address lease has
+// expired counts as lost. `responding` is sorted.
 std::set<node_name> failing_nodes(const cluster::state& s, const node_name& leader,
                                   const std::vector<node_name>& responding, stamp now);
 

@@ -1,0 +1,89 @@
+#include "actors/cluster/address_failover.hpp"
+
+#include "actors/cluster/guests.hpp"
+#include "actors/cluster/holdings.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster {
+
+namespace address_failover_detail {
+
+constexpr std::size_t fewest_voters = 3; // of two, the survivor is no majority
+
+std::optional<config::clone_options> clone_options_of(const config::cluster& c, const config::resource& r) {
+  for (const auto& g : c.groups)
+    if (g.clone && std::ranges::count(g.members, r.name) > 0) return g.clone;
+  return r.clone;
+}
+
+// The instance on a lost node takes no other instance's place, and none waits for it.
+bool runs_everywhere(const config::cluster& c, const config::resource& r) {
+  const auto clone = clone_options_of(c, r);
+  if (!clone || r.promotable || clone->notify || clone->ordered || clone->node_max != 1) return false;
+  return !clone->max || std::int64_t{*clone->max} >= std::ranges::count(c.nodes, false, &config::node::witness);
+}
+
+} // namespace address_failover_detail
+
+std::vector<node_name> pending_lapses(const state& s, const node_name& holder, const std::set<node_name>& gone) {
+  const auto* lease = s.find(address_lease_key{holder});
+  if (lease == nullptr) return {};
+  std::set<node_name> voters;
+  for (const auto& terms : lease->value.terms) voters.insert(terms.voters.begin(), terms.voters.end());
+  std::erase_if(voters, [&](const node_name& voter) {
+    return voter == holder || gone.contains(voter) || !acting_session(s, voter) ||
+           std::ranges::binary_search(lease->value.lapsed_at, voter);
+  });
+  return {voters.begin(), voters.end()};
+}
+
+bool can_prove_expiry(const state& s, const node_name& holder, const std::set<node_name>& gone) {
+  const auto* lease = s.find(address_lease_key{holder});
+  if (lease == nullptr) return false;
+  auto lapses = pending_lapses(s, holder, gone);
+  lapses.insert(lapses.end(), lease->value.lapsed_at.begin(), lease->value.lapsed_at.end());
+  return proves_expiry(lease->value, lapses);
+}
+
+bool can_be_renewed(const address::lease_record& lease, const std::set<node_name>& answering) {
+  const auto& voters = lease.terms.back().voters;
+  const auto grants = std::ranges::count_if(voters, [&](const node_name& voter) { return answering.contains(voter); });
+  return static_cast<std::size_t>(grants) >= votes_to_grant(voters.size());
+}
+
+bool waits_only_for_expiry(const state& s, const node_name& node) {
+  const auto* configured = config::find_node(s.config().value, node);
+  if (configured == nullptr || configured->is_always_fenced() || s.find(inventory_key{node}) != nullptr) return false;
+  if (!std::holds_alternative<lost>(member_of(s, node)->here) || !can_prove_expiry(s, node)) return false;
+  std::size_t held = 0;
+  for_each_holder_on(s, node, [&](const holder_key&, const holder&) { ++held; });
+  return held > 0 && held == guarded_addresses(s, node).size();
+}
+
+bool fails_over_by_lease(const state& s) {
+  using namespace address_failover_detail;
+  const auto& c = s.config().value;
+  if (c.fencing == config::fencing_policy::off || s.constitution().voters.size() < fewest_voters) return false;
+  const auto is_covered = [&](const config::resource& r) { return config::is_address(r) || runs_everywhere(c, r); };
+  return std::ranges::all_of(c.resources, is_covered) && std::ranges::any_of(c.resources, config::is_address) &&
+         std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
+}
+
+// The machine may still run. But nothing starts there without an action in the log, and no voter grants it a lease.
+bool is_lost_and_removable(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  if (!s.has(feature::addresses) || m == nullptr || !std::holds_alternative<lost>(m->here)) return false;
+  if (s.config().value.fencing == config::fencing_policy::devices || is_guest(s, node)) return false;
+  return !is_braked(s, *m) && !is_unclean_if_lost(s, node);
+}
+
+std::vector<holder_key> released_addresses(const state& after, const std::vector<record_key>& touched) {
+  std::set<holder_key> released;
+  for (const auto& key : touched)
+    if (const auto* held = std::get_if<holder_key>(&key); held != nullptr && after.find(*held) == nullptr)
+      released.insert(*held);
+  return {released.begin(), released.end()};
+}
+
+} // namespace troupe::cluster
