@@ -1,6 +1,7 @@
 #include "actors/alerts/news.hpp"
 
 #include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/address_steps.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"
@@ -55,6 +56,23 @@ struct listener : cluster::test::script {
   }
   [[nodiscard]] const cluster::table<cluster::news_key>& kept() const { return s.all<cluster::news_key>(); }
 };
+
+TEST_CASE("the expiry of a lease is sent as a failed monitor of each address, and a lapse is not sent") {
+  listener l;
+  auto c = with_alerts();
+  c.resources.push_back(cluster::test::address_resource());
+  REQUIRE(l.operator_says(command::config_set{l.s.version_of(cluster::configuration_key{}), c}) == refusal::none);
+  for (const auto* name : {"n1", "n2", "n3"}) l.probe(name, "vip");
+  l.run("vip", "n1");
+  cluster::test::lapse(l, "n1", "n2");
+  CHECK(l.heard().empty());
+  cluster::test::lapse(l, "n1", "n3");
+  const auto e = l.one();
+  CHECK(e.kind == resource);
+  CHECK(e.node == "n1");
+  CHECK(e.text == "monitor of vip failed on n1: the address lease expired");
+  CHECK(e.facts.at("rc") == "7");
+}
 
 TEST_CASE("nodes come and go") {
   listener l;

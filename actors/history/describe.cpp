@@ -148,9 +148,8 @@ event_data of_cell(kind is, const command::cell& at) {
 // Returns the data of the entry, and adds its parts to `out`.
 struct of_command {
   event& out;
-  bool subject_is_node = false;
-  bool subject_is_site = false;
-  const operations::record* operation = nullptr;
+  const command_context& context;
+  const operations::record* operation = context.operation.get();
   std::size_t bytes = 0;
 
   void add(event_data part) {
@@ -174,8 +173,8 @@ struct of_command {
   }
   event_data operator()(const command::config_set& c) { return {.kind = kind::config_changed, .cause = c.note}; }
   event_data operator()(const command::directive& c) {
-    auto d = of_directive(c, subject_is_node);
-    if (subject_is_site && c.kind == command::directive_kind::standby) d = {.kind = d.kind, .name = c.subject};
+    auto d = of_directive(c, context.subject_is_node);
+    if (context.subject_is_site && c.kind == command::directive_kind::standby) d = {.kind = d.kind, .name = c.subject};
     d.cause = c.note;
     return d;
   }
@@ -232,6 +231,28 @@ struct of_command {
   }
   event_data operator()(const command::lease& c) {
     return {.kind = kind::watchdog_renewed, .node = c.node, .time = c.lasts};
+  }
+  event_data operator()(const command::address_report& c) {
+    const auto& expiry = context.expiry;
+    if (!expiry) return std::visit([&](const auto& part) { return of_address(c.node, part); }, c.what);
+    for (const auto& name : expiry->released)
+      add({.kind = kind::address_released, .node = expiry->holder, .resource = name});
+    return {
+        .kind = kind::address_lease_expired, .node = expiry->holder, .nodes = expiry->voters, .time = expiry->length};
+  }
+  static event_data of_address(const node_name& voter, const address::lease_lapsed& c) {
+    const auto what = c.withdrawn ? kind::address_lease_resumed : kind::address_lease_lapsed;
+    return {.kind = what, .node = c.holder, .nodes = {voter}};
+  }
+  static event_data of_address(const node_name& node, const address::lease_confirmed&) {
+    return {.kind = kind::address_lease_confirmed, .node = node};
+  }
+  event_data of_address(const node_name& node, const address::tracking_results&) {
+    for (const auto& each : context.failed_conditions) {
+      const auto what = each.is_link ? kind::carrier_lost : kind::track_failed;
+      add({.kind = what, .node = node, .resource = each.resource, .cause = each.cause});
+    }
+    return {.kind = kind::address_tracking, .node = node};
   }
   event_data operator()(const command::voters_elected& c) {
     event_data d{.kind = kind::voters_changed};
@@ -358,7 +379,8 @@ event event_of(log_index at, const command::command& c, refusal refused, const c
           .user = cut(c.from.by.user.value_or(""), max_noted),
           .why = c.from.why,
           .refused = refused};
-  e.data = std::visit(typed::of_command{e, context.subject_is_node, context.subject_is_site, context.operation.get()}, c.what);
+  e.data = std::visit(typed::of_command{e, context}, c.what);
+  if (context.is_clean) e.data.result = event_result::clean;
   e.data.devices = context.devices;
   e.data.cause = cut(std::move(e.data.cause), max_shown);
   e.causes = typed::all_causes(c, e.data.request);

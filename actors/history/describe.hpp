@@ -7,12 +7,28 @@
 
 namespace troupe::history {
 
+struct lease_expiry {
+  node_name holder{};
+  std::vector<node_name> voters{}; // at which the lease has lapsed
+  std::chrono::milliseconds length{};
+  std::vector<resource_name> released{};
+};
+
+struct failed_condition {
+  resource_name resource{};
+  bool is_link = false;
+  std::string cause{};
+};
+
 // Subjects that only the cluster state can tell.
 struct command_context {
   std::vector<device_name> devices{}; // of a fencing attempt
   bool subject_is_node = false;       // of maintenance
   bool subject_is_site = false;       // of standby
   std::shared_ptr<const operations::record> operation{}; // after a command that has changed it
+  std::optional<lease_expiry> expiry{};                  // that an address report has proved
+  bool is_clean = false; // the node of a loss or an expiry holds nothing, and will not be fenced
+  std::vector<failed_condition> failed_conditions{}; // among tracking results, which name no resources
 };
 
 console::event event_of(log_index at, const command::command& c, refusal refused, const command_context& context = {});

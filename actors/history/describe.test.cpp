@@ -1,5 +1,7 @@
 #include "actors/history/describe.hpp"
 
+#include "actors/history/log_entry.hpp"
+
 #include <doctest/doctest.h>
 
 namespace troupe::describe_test {
@@ -38,6 +40,31 @@ TEST_CASE("what a command says, in one line") {
   CHECK(describe(fence_proof{n1, log_index{3}, config::proof_kind::power, {}, ""}) == "n1 fenced");
   CHECK(describe(calendars{std::chrono::hours{1}, {{n1, std::chrono::minutes{-2}}}}) ==
         "system clocks are 3600 s ahead of cluster time; clock of n1 is 120 s behind the other nodes");
+}
+
+TEST_CASE("of the entries about an address lease, only its expiry is logged") {
+  const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
+  const resource_name vip{"vip"};
+  const address_report lapse{n2, {}, address::lease_lapsed{n1}};
+  CHECK(describe(lapse) == "address lease of n1 lapsed at n2");
+  CHECK(describe(address_report{n2, {}, address::lease_lapsed{n1, {}, true}}) ==
+        "n2 grants the address lease of n1 again");
+  CHECK(describe(address_report{n1, {}, address::lease_confirmed{}}) == "n1 confirmed its address lease");
+  CHECK_FALSE(log_level_of(event_of(log_index{4}, {{}, lapse}, refusal::none)));
+
+  const lease_expiry expiry{n1, {n2, n3}, std::chrono::milliseconds{2'000}, {vip}};
+  const auto expired = event_of(log_index{5}, {{}, lapse}, refusal::none, {.expiry = expiry});
+  CHECK(text_of(expired) == "address lease of n1 expired; vip released from n1");
+  CHECK(expired.data.nodes == std::vector{n2, n3});
+  CHECK(log_level_of(expired) == env::log_level::warning);
+}
+
+TEST_CASE("tracking results name the addresses whose conditions have failed") {
+  const address_report results{node_name{"n1"}, {}, address::tracking_results{}};
+  CHECK(describe(results) == "tracking: no condition has failed on n1");
+  const command_context context{.failed_conditions = {{resource_name{"vip"}, false, "HTTP 503"}}};
+  CHECK(text_of(event_of(log_index{4}, {{}, results}, refusal::none, context)) ==
+        "tracking: a condition of vip has failed on n1: HTTP 503");
 }
 
 TEST_CASE("it stays within its limit") {

@@ -1,4 +1,4 @@
-// The history entries that every node also writes to its log: node failures and fencing. Pure.
+// The history entries that every node also writes to its log: node failures, expired leases and fencing. Pure.
 #pragma once
 
 #include "actors/env/env.hpp"
@@ -15,6 +15,7 @@ inline std::optional<env::log_level> log_level_of(const console::event& e) {
   case console::event_kind::fence_failed: return env::log_level::error;
   case console::event_kind::node_suspected:
   case console::event_kind::node_lost:
+  case console::event_kind::address_lease_expired:
   case console::event_kind::fence_call_failed:
   case console::event_kind::fence_started:
   case console::event_kind::fenced: return env::log_level::warning;

@@ -89,8 +89,16 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "operation_requested",
                                                "operation_step",
                                                "operation_cancel_requested",
-                                               "operation_ended"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::operation_ended) + 1);
+                                               "operation_ended",
+                                               "address_lease_lapsed",
+                                               "address_lease_resumed",
+                                               "address_lease_expired",
+                                               "address_released",
+                                               "address_lease_confirmed",
+                                               "address_tracking",
+                                               "track_failed",
+                                               "carrier_lost"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::carrier_lost) + 1);
   return names;
 }
 
@@ -103,8 +111,8 @@ std::span<const std::string_view> value_names(event_action) {
 std::span<const std::string_view> value_names(event_result) {
   static constexpr std::string_view names[] = {"",        "ok",       "failed",    "not_run",    "cancelled", "stuck",
                                                "stopped", "started",  "promoted",  "unpromoted", "power",     "reboot",
-                                               "storage", "watchdog", "confirmed", "assumed"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_result::assumed) + 1);
+                                               "storage", "watchdog", "confirmed", "assumed",    "clean"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_result::clean) + 1);
   return names;
 }
 

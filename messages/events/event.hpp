@@ -103,6 +103,14 @@ enum class event_kind : std::uint8_t {
   operation_step,
   operation_cancel_requested,
   operation_ended,
+  address_lease_lapsed,
+  address_lease_resumed,
+  address_lease_expired,
+  address_released,
+  address_lease_confirmed,
+  address_tracking,
+  track_failed,
+  carrier_lost,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };
@@ -127,6 +135,8 @@ enum class event_result : std::uint8_t {
   watchdog,
   confirmed, // by an operator
   assumed,
+  // of a lost node
+  clean, // it holds nothing, and will not be fenced
 };
 
 // Indexed by value. The name of `none` is empty.

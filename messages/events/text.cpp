@@ -208,6 +208,14 @@ std::string without_cause(const event_data& d) {
   case kind::operation_step: return operation_named(d);
   case kind::operation_cancel_requested: return "cancellation of " + operation_named(d) + " requested";
   case kind::operation_ended: return operation_named(d) + " ended, " + d.value;
+  case kind::address_lease_lapsed: return "address lease of " + node + " lapsed at " + listed(d.nodes);
+  case kind::address_lease_resumed: return listed(d.nodes) + " grants the address lease of " + node + " again";
+  case kind::address_lease_expired: return "address lease of " + node + " expired";
+  case kind::address_released: return resource + " released from " + node;
+  case kind::address_lease_confirmed: return node + " confirmed its address lease";
+  case kind::address_tracking: return "tracking: no condition has failed on " + node;
+  case kind::track_failed: return "tracking: a condition of " + resource + " has failed on " + node;
+  case kind::carrier_lost: return "tracking: the link for " + resource + " is down on " + node;
   case kind::evacuation_started: return "evacuation of " + node + " is in progress";
   case kind::evacuation_failed: return "evacuation of " + node + " is failing";
   case kind::evacuation_ended:
@@ -233,7 +241,8 @@ std::string text_of(const event& e, const std::string& subject) {
   constexpr std::size_t first_few = 3, room = max_shown - 32; // the rest is for "and N more"
   auto is_asked = [&](const event_data& part) { return part.resource.text == subject; };
   bool filter = !subject.empty() && std::ranges::any_of(e.parts, is_asked);
-  auto text = e.parts.empty() || e.data.kind == event_kind::clocks_measured ? text_of(e.data) : std::string();
+  bool has_heading = e.data.kind == event_kind::clocks_measured || e.data.kind == event_kind::address_lease_expired;
+  auto text = e.parts.empty() || has_heading ? text_of(e.data) : std::string();
   std::size_t shown = 0, left_out = filter ? 0 : e.parts_left_out;
   bool full = false;
   for (const auto& part : e.parts) {
