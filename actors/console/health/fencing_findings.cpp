@@ -53,7 +53,8 @@ void add_unfenced(const cluster_status& c, const proof_line& p, finding_list& ou
 
 } // namespace fencing_finder
 
-finding_list policy_findings(config::fencing_policy policy) {
+finding_list policy_findings(config::fencing_policy policy, bool fails_over_by_lease) {
+  if (fails_over_by_lease) return {};
   switch (policy) {
   case config::fencing_policy::none: return {{.kind = finding_kind::fencing_not_configured}};
   case config::fencing_policy::off: return {{.kind = finding_kind::fencing_disabled}};
@@ -64,7 +65,7 @@ finding_list policy_findings(config::fencing_policy policy) {
 
 void add_fencing_findings(const node_status& s, finding_list& out) {
   const auto& c = *s.cluster;
-  for (auto& f : policy_findings(c.fencing)) out.push_back(std::move(f));
+  for (auto& f : policy_findings(c.fencing, c.fails_over_by_lease)) out.push_back(std::move(f));
   for (const auto& a : c.attempts) fencing_finder::add_attempt(c, a, out);
   for (const auto& p : c.proofs) fencing_finder::add_unfenced(c, p, out);
   for (const auto& w : c.waits)

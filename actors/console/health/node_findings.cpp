@@ -15,6 +15,13 @@ finding_kind kind_of_loss(const node_status& s, const member_line& m) {
                                                                        : finding_kind::witness_lost;
 }
 
+bool awaits_only_expiry(const cluster_status& c, const node_name& node) {
+  const auto is_expiry = [&](const finding& f) {
+    return f.kind == finding_kind::address_lease_expiring && f.node == node;
+  };
+  return std::ranges::any_of(c.findings, is_expiry) && std::ranges::count(c.proofs, node, &proof_line::node) == 0;
+}
+
 finding fenced_node(const cluster_status& c, const member_line& m) {
   constexpr auto related_within = std::chrono::minutes{10};
   finding out{.kind = finding_kind::node_fenced, .node = m.node};
@@ -40,8 +47,12 @@ void add_member(const node_status& s, const member_line& m, finding_list& out) {
   switch (m.here) {
   case presence::never_seen:
     return report(is_joining(s, m) ? finding_kind::node_joining : finding_kind::node_never_seen);
-  case presence::suspected: return report(finding_kind::node_suspected, m.evidence);
-  case presence::lost: return report(kind_of_loss(s, m), m.evidence);
+  case presence::suspected:
+    if (c.fails_over_by_lease && !is_waited_for(c, m.node)) return report(kind_of_loss(s, m), m.evidence);
+    return report(finding_kind::node_suspected, m.evidence);
+  case presence::lost:
+    if (awaits_only_expiry(c, m.node)) return;
+    return report(kind_of_loss(s, m), m.evidence);
   case presence::detached: return report(finding_kind::node_restarting);
   case presence::down:
     if (c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death))

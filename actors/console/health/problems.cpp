@@ -27,7 +27,8 @@ urgency worst_of(const finding_list& group) {
 
 bool waits_for_node(wait_reason why) {
   return why == wait_reason::unclean || why == wait_reason::not_joined || why == wait_reason::gated ||
-         why == wait_reason::not_probed || why == wait_reason::not_let_in || why == wait_reason::launch_fault;
+         why == wait_reason::not_probed || why == wait_reason::not_let_in || why == wait_reason::launch_fault ||
+         why == wait_reason::lease_expired;
 }
 
 // These make it unnecessary to say what else the resource waits for.

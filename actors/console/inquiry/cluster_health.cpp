@@ -2,6 +2,7 @@
 
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/health/assessment.hpp"
+#include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/conflict_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
@@ -16,6 +17,7 @@ cluster_status whole_status(const cluster::state& s, stamp now) {
   auto out = cluster::status_of(s, all_rows);
   add_services(out, s, now);
   add_weaknesses(out, s, now);
+  add_address_findings(out, s, now);
   add_service_advice(out, s, now);
   add_unreadable_secrets(out, s);
   add_conflicts(out.findings, s.config().value);

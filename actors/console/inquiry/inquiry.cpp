@@ -16,11 +16,12 @@ namespace troupe::console {
 namespace {
 
 node_status status(const inquire_status& asked) {
-  auto s = as_known_here(asked.whole, asked.known);
+  const auto known = with_lapsed_addresses(*asked.whole, asked.known);
+  auto s = as_known_here(asked.whole, known);
   auto now = std::max(asked.now, s->now());
   auto out = whole_status(*s, now);
   out.halted = cut(asked.halted, max_shown);
-  add_stopped(out, asked.known);
+  add_stopped(out, known);
   add_next_losses(out, *s, now);
   cluster::show_dates(out, *s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
@@ -31,7 +32,8 @@ node_status status(const inquire_status& asked) {
 }
 
 answer why(const inquire_why& asked) {
-  if (auto found = explain(asked.whole, *asked.history, asked.subject, asked.known)) return std::move(*found);
+  const auto known = with_lapsed_addresses(*asked.whole, asked.known);
+  if (auto found = explain(asked.whole, *asked.history, asked.subject, known)) return std::move(*found);
   return failed{"there is no resource, group or node " + asked.subject + ". Run `troupe status` to list the names.",
                 because(refusal_kind::unknown_name, {{"name", asked.subject}})};
 }
@@ -60,7 +62,8 @@ caf::behavior inquiry(inquiry_actor* self, const watching::directory_ptr& direct
       },
       [=](const inquire_plan& asked) {
         self->quit();
-        return worked_out{answer_plan(asked.whole, asked.what, asked.known, asked.now)};
+        const auto known = with_lapsed_addresses(*asked.whole, asked.known);
+        return worked_out{answer_plan(asked.whole, asked.what, known, asked.now)};
       },
   };
 }

@@ -1,5 +1,6 @@
 # What an operator asks and takes thinking: the answers (pure), and the actor that works them out.
 inquiry_core_lib = static_library('inquiry_core',
+    'address_findings.cpp',
     'backup_view.cpp',
     'causes.cpp',
     'cleanup_orders.cpp',
@@ -34,6 +35,7 @@ actor_sources += files('inquiry.cpp')
 
 unit_tests += [['console',
   files(
+    'address_findings.test.cpp',
     'causes.test.cpp',
     'cleanup_orders.test.cpp',
     'cluster_health.test.cpp',

@@ -1,10 +1,12 @@
 #include "actors/console/inquiry/own_knowledge.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "conf/timers.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 
 namespace troupe::console {
@@ -35,6 +37,30 @@ std::string awaited_text(const cluster::state& s) {
                      conf::to_text(s.config().value.boot_grace));
 }
 
+// The guarded addresses of a holder that depends on other voters. Its last renewal is at most one tick older than the
+// last contact with a leader.
+static std::vector<cluster::holder_key> addresses_in_doubt(const cluster::state& s, const own_knowledge& known,
+                                                           const node_name& holder) {
+  const auto* lease = s.find(cluster::address_lease_key{holder});
+  if (!known.unled || lease == nullptr || cluster::can_be_renewed(lease->value, {holder})) return {};
+  if (known.unled_for + conf::timers_of(s.config().value).tick < lease->value.terms.back().length) return {};
+  return cluster::guarded_addresses(s, holder);
+}
+
+own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known) {
+  const auto lapsed = addresses_in_doubt(s, known, known.self);
+  auto answering = known.answering;
+  answering.insert(known.self);
+  if (lapsed.empty() || cluster::can_be_renewed(s.find(cluster::address_lease_key{known.self})->value, answering))
+    return known;
+  auto& stopped = known.stopped;
+  if (stopped.instances.empty()) stopped.why = "too few voters answer to renew its address lease";
+  for (const auto& key : lapsed)
+    if (const std::pair instance{key.resource, key.ordinal}; std::ranges::count(stopped.instances, instance) == 0)
+      stopped.instances.push_back(instance);
+  return known;
+}
+
 cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known) {
   const auto* self = cluster::member_of(*s, known.self);
   if (known.stopped.instances.empty() || self == nullptr) return s;
@@ -47,8 +73,13 @@ cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& kn
 cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known) {
   s = without_stopped(std::move(s), known);
   auto nodes = awaited(*s, known);
-  if (nodes.empty()) return s;
+  std::vector<cluster::holder_key> doubted;
+  for (const auto& [key, lease] : s->all<cluster::address_lease_key>())
+    for (const auto& held : addresses_in_doubt(*s, known, key.node))
+      if (s->find(held) != nullptr) doubted.push_back(held);
+  if (nodes.empty() && doubted.empty()) return s;
   return corrected(*s, [&](cluster::transaction& t) {
+    for (const auto& key : doubted) t.update(key, [](cluster::holder& h) { h.now = cluster::unknown{}; });
     for (const auto& node : nodes) {
       t.update(cluster::member_key{node}, [&](cluster::member& m) {
         m.here = cluster::under_suspicion{s->now(), awaited_text(*s)};

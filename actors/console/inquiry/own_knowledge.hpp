@@ -5,6 +5,7 @@
 #include "actors/cluster/changes.hpp"
 #include "transport/endpoint.hpp"
 
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,6 +31,8 @@ struct own_knowledge {
   std::vector<device_name> failing_devices{}; // by this node's own checks
   std::vector<std::pair<device_name, node_name>> failing_targets{};
   std::vector<std::pair<node_name, transport::endpoint>> unreachable{}; // addresses of online peers
+  duration unled_for{};
+  std::set<node_name> answering{}; // peers whose datagrams arrive
 };
 
 // Those of `unheard` that the log takes for joined.
@@ -37,9 +40,14 @@ std::vector<node_name> awaited(const cluster::state& s, const own_knowledge& kno
 inline constexpr const char* unheard_since_return = "no contact since the cluster restarted";
 std::string awaited_text(const cluster::state& s);
 
+// Adds this node's addresses to `stopped`, if it has been without quorum for the length of its lease and reaches too
+// few voters to renew it.
+own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known);
+
 // Without what was stopped here.
 cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known);
-// And who is awaited is under suspicion, with all that it held unknown.
+// And who is awaited is under suspicion, with all that it held unknown. So is each other address whose lease may have
+// run out for lack of quorum.
 cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known);
 
 } // namespace troupe::console

@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/plan_view.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -121,6 +122,9 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   for (auto& [key, lease] : s.all<cluster::lease_key>())
     if (supervisor::fences_itself_without_quorum(s, key.node)) out.self_fencing.push_back(key.node);
   runs_after(out, made.after, made.lost);
+  std::erase_if(out.after, [&](const running_line& line) { return made.unserved.contains(line.resource); });
+  for (const auto& name : made.unserved) append(out.unserved, out.left_out, name);
+  out.fails_over_by_lease = cluster::fails_over_by_lease(made.after);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
   return out;
 }

@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/services.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
@@ -10,6 +11,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/missing_needs.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
@@ -267,6 +269,7 @@ void proofs(cluster_status& out, const cluster::state& s) {
     left_over(out, s, key.node);
     bool suspected = cluster::is_braked(s, m.value);
     if (!cluster::needs_proof(s, key.node) && !(suspected && cluster::is_unclean_if_lost(s, key.node))) continue;
+    if (cluster::waits_only_for_expiry(s, key.node) && has_no_power_fencing(s, key.node)) continue;
     proof_line line;
     line.node = key.node;
     line.boot = m.value.boot;

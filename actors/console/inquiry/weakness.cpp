@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/weakness.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/guests.hpp"
@@ -177,7 +178,7 @@ private:
     for (auto& [key, h] : s_.all<cluster::holder_key>()) {
       auto* d = s_.find(cluster::definition_key{key.resource, h.value.definition});
       bool guarded = d == nullptr || !d->value.accepts.contains(config::proof_kind::watchdog) ||
-                     s_.find(cluster::lease_key{key.node}) != nullptr;
+                     s_.find(cluster::lease_key{key.node}) != nullptr || config::is_address(d->value);
       if (!guarded && is_joined(key.node) && std::holds_alternative<cluster::running>(h.value.now))
         found[key.node].push_back(key.resource);
     }
@@ -190,7 +191,8 @@ private:
     auto& c = s_.config().value;
     std::vector<resource_name> names;
     for (auto& r : c.resources)
-      if (std::ranges::none_of(std::array{proof_kind::power, proof_kind::watchdog, proof_kind::storage},
+      if (!config::is_address(r) &&
+          std::ranges::none_of(std::array{proof_kind::power, proof_kind::watchdog, proof_kind::storage},
                                [&](auto kind) { return r.accepts.contains(kind); }))
         names.push_back(r.name);
     if (c.fencing == config::fencing_policy::devices && !names.empty())
@@ -199,7 +201,7 @@ private:
 
   void without_devices() {
     auto& c = s_.config().value;
-    if (c.fencing != config::fencing_policy::devices) return;
+    if (c.fencing != config::fencing_policy::devices || cluster::fails_over_by_lease(s_)) return;
     std::set<node_name> targets;
     for (auto& d : c.devices) targets.insert(d.targets.begin(), d.targets.end());
     bool uses_watchdogs =

@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/why.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/directive_claims.hpp"
@@ -7,6 +8,7 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/failure_outputs.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -82,6 +84,8 @@ struct presence_text {
     return fmt::format("{} is suspected since {}{}", n.text, when(s, u.since), note_of(u.evidence));
   }
   std::string operator()(const cluster::lost& l) const {
+    if (!cluster::is_unclean_if_lost(s, n) || cluster::waits_only_for_expiry(s, n))
+      return fmt::format("{} is offline since {}{}", n.text, when(s, l.since), note_of(l.evidence));
     return fmt::format("{} is unclean (lost, not yet fenced) since {}{}", n.text, when(s, l.since), note_of(l.evidence));
   }
   std::string operator()(const cluster::down& d) const {
@@ -272,6 +276,7 @@ private:
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
     say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
     if (auto found = storage_finding(s_, n)) say(found->what, s_.version_of(cluster::storage_key{n}));
+    lease(n);
     auto* a = s_.find(cluster::attempt_key{n});
     if (!a || a->value.boot != m->value.boot) return;
     bool dead = m->value.dead_up_to && m->value.boot <= *m->value.dead_up_to;
@@ -286,6 +291,14 @@ private:
                     a->value.level, text),
         a->version);
     back_.from(a->value.id);
+  }
+
+  void lease(const node_name& n) {
+    const auto* found = s_.find(cluster::address_lease_key{n});
+    if (found == nullptr) return;
+    if (found->value.expired) return say("the address lease of " + n.text + " has expired", found->version);
+    for (const auto& voter : found->value.lapsed_at)
+      say(fmt::format("the address lease of {} has lapsed at {}", n.text, voter.text), found->version);
   }
 
   // It is here, and gets less than other nodes.
@@ -311,6 +324,7 @@ private:
   }
 
   void fencing(const node_name& n) {
+    if (cluster::waits_only_for_expiry(s_, n) && has_no_power_fencing(s_, n)) return;
     supervisor::fence_plan fences;
     (void)fences.look(s_, node_name{}, instant{});
     for (auto& f : fences.waiting())

@@ -13,6 +13,7 @@ using how = cli::failover_step::how;
 // Events as a daemon makes them of commands.
 struct story {
   std::deque<console::event> events;
+  history::command_context context; // of the next command
 
   log_index add(int at, body what, std::vector<log_index> causes = {}) {
     log_index index{events.size() + 1};
@@ -21,7 +22,7 @@ struct story {
     c.from.by.node = node_name{"n2"};
     c.from.causes = std::move(causes);
     c.what = std::move(what);
-    auto e = history::event_of(index, c, refusal::none);
+    auto e = history::event_of(index, c, refusal::none, std::exchange(context, {}));
     link_results(e, events);
     events.push_back(e);
     return index;
@@ -128,6 +129,55 @@ TEST_CASE("a start beyond the steps that are shown keeps the failover open") {
   s.add(3'000, node_joined{.node = n3});
   CHECK_FALSE(cli::failovers_of(s.events).at(0).over);
   s.add(4'000, started(db, last));
+  CHECK(cli::failovers_of(s.events).at(0).over);
+}
+
+log_index expire(story& s, int at, bool clean = false) {
+  s.context = {.expiry = history::lease_expiry{n3, {n1, n2}, milliseconds{2'000}, {site}}, .is_clean = clean};
+  return s.add(at, address_report{n2, {}, address::lease_lapsed{n3}});
+}
+
+TEST_CASE("the expiry of a lease and the loss of its node are one failover, in either order") {
+  story s;
+  const auto lose = [&](bool clean) {
+    s.context.is_clean = clean;
+    s.add(10'010, node_lost{n3, {}, "silent", milliseconds{2'010}});
+  };
+  log_index expiry;
+  SUBCASE("the node is never lost") {
+    expiry = expire(s, 10'000);
+    s.add(10'005, address_report{n3, {}, address::lease_confirmed{}});
+  }
+  SUBCASE("the expiry comes first") {
+    expiry = expire(s, 10'000);
+    lose(true);
+  }
+  SUBCASE("the loss comes first") {
+    lose(false);
+    expiry = expire(s, 10'020, true);
+  }
+  s.add(10'100, started(site, s.add(10'050, act{{site, 0, n1}, config::action::start, {}, {}}, {expiry})));
+  const auto told = cli::failovers_of(s.events);
+  REQUIRE(told.size() == 1);
+  CHECK(cli::failover_text(told[0]) == "Failover from n3: 1 resource recovered in 2.1s");
+  CHECK(told[0].steps.size() == 3);
+  CHECK(told[0].steps[cli::fencing_step].what == "address lease of n3 expired");
+}
+
+TEST_CASE("a failover is not complete while other resources of the node wait for fencing") {
+  story s;
+  expire(s, 10'000);
+  s.add(10'100, node_lost{n3, {}, "silent"});
+  const auto told = cli::failovers_of(s.events);
+  REQUIRE(told.size() == 1);
+  CHECK_FALSE(told[0].over);
+  CHECK(told[0].steps[cli::fencing_step].what == "n3 is not fenced");
+}
+
+TEST_CASE("the loss of a node that holds nothing is complete at once") {
+  story s;
+  s.context.is_clean = true;
+  s.add(10'000, node_lost{n3, {}, "silent"});
   CHECK(cli::failovers_of(s.events).at(0).over);
 }
 

@@ -67,7 +67,7 @@ std::string plan_text(const console::plan_answer& p) {
   using namespace plan_detail;
   std::string out;
   if (p.unled) out += unled_text(*p.unled) + "No step can run until the cluster has quorum.\n\n";
-  for (auto& line : notices(p.fencing)) out += line + "\n\n";
+  for (auto& line : notices(p.fencing, p.fails_over_by_lease)) out += line + "\n\n";
   if (!p.changes.empty())
     out += fmt::format("Changes to configuration version {}\n", p.version.value) + changes_text(p.changes) + "\n";
   if (!p.refused.empty()) return out + p.refused + "\n";
@@ -110,7 +110,7 @@ nlohmann::ordered_json plan_json(const console::plan_answer& p) {
   return {{"version", p.version.value},
           {"unled_as_of", p.unled ? ordered_json(text_of(*p.unled)) : ordered_json()},
           {"refused", p.refused.empty() ? ordered_json() : ordered_json(p.refused)},
-          {"notices", notices(p.fencing)},
+          {"notices", notices(p.fencing, p.fails_over_by_lease)},
           {"changes", changes_json(p.changes)},
           {"steps", steps},
           {"waits", waits},

@@ -63,6 +63,11 @@ public:
     return known_[r] = own == length_of_time{} ? own : others + own;
   }
 
+  [[nodiscard]] bool follows_others(const resource_name& r) {
+    auto [from, to] = before_.equal_range(r);
+    return std::any_of(from, to, [&](const auto& each) { return of(each.second) != length_of_time{}; });
+  }
+
 private:
   std::multimap<resource_name, resource_name> before_;
   std::map<resource_name, std::map<config::action, length_of_time>> acts_;
@@ -77,6 +82,11 @@ std::map<resource_name, service_places> interrupted_by(const plan_answer& p) {
     if (s.action == console::step_action::demote) out[s.resource].promoted.insert(s.node);
   }
   return out;
+}
+
+bool is_released(const plan_answer& p, const resource_name& r) {
+  return std::ranges::any_of(p.steps,
+                             [&](const auto& s) { return s.kind == console::step_kind::release && s.resource == r; });
 }
 
 bool goes_on(const service_places& before, const service_places& after, const service_places& interrupted) {
@@ -126,6 +136,7 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
         places.promoted.erase(node);
       }
   }
+  for (const auto& service : planned.unserved) after.erase(service);
   if (planned.obstacle)
     for (const auto& service : planned.obstacle->resources) after.erase(service);
   auto fenced = planned.watchdog_wait ? length_of_time{*planned.watchdog_wait} : times.noticed() + times.proved();
@@ -142,6 +153,8 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
       if (!now.promoted.empty()) there.assign(now.promoted.begin(), now.promoted.end());
       auto died = std::ranges::any_of(then.lost, [&](const node_name& n) { return before.nodes.contains(n); });
       auto begins = died ? fenced : length_of_time{}; // else it is only moved
+      // A lease expires just before its node is declared lost.
+      if (died && is_released(planned, service) && !takes.follows_others(service)) begins = times.noticed();
       out.harmed.push_back(
           {service, goes_on(before, now, {}) ? fate::restarts : fate::moves, there, begins + takes.of(service)});
     } else if (now.nodes.size() < before.nodes.size()) {

@@ -206,4 +206,20 @@ TEST_CASE("a failover by watchdog takes as long as the lease") {
   CHECK(l.harmed.at(1).away == cli::length_of_time{22s + 3s, false});
 }
 
+TEST_CASE("an address fails over without the time for fencing, and is down when its lease is not renewed") {
+  auto c = three();
+  c.no_quorum = config::no_quorum_policy::freeze;
+  const cli::agent_times times(c, history());
+  auto planned = runs({at(db, n2)});
+  planned.steps = {{1, console::step_kind::release, db, n1}};
+  const auto before = runs({at(db, n1)});
+  CHECK(cli::judge_loss(lost_thing::node, "n1", c, before, {{n1}, planned}, times).harmed.at(0).away ==
+        times.noticed());
+
+  plan_answer cut_off;
+  cut_off.leaderless = true;
+  cut_off.unserved = {db};
+  CHECK(cli::judge_loss(lost_thing::network, "1", c, before, {{n1}, cut_off}, times).harmed.at(0).is == fate::down);
+}
+
 } // namespace troupe::rehearsal_test

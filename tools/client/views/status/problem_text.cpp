@@ -116,8 +116,9 @@ std::string_view health_text(const std::vector<problem>& all) {
 }
 
 std::string summary_text(const console::node_status& s, console::fencing_state fencing) {
+  const bool not_needed = fencing == console::fencing_state::not_configured && s.cluster->fails_over_by_lease;
   return fmt::format("Quorum: {}    Fencing: {}", problem_detail::quorum_text(quorum_of(s)),
-                     problem_detail::fencing_text(fencing));
+                     not_needed ? "not needed" : problem_detail::fencing_text(fencing));
 }
 
 } // namespace troupe::cli

@@ -25,9 +25,9 @@ bool is_healthy(const console::node_status& s) {
   return console::has_only_notices(problems(s));
 }
 
-std::vector<std::string> notices(config::fencing_policy p) {
+std::vector<std::string> notices(config::fencing_policy p, bool fails_over_by_lease) {
   std::vector<std::string> out;
-  for (auto& f : console::policy_findings(p)) out.push_back(text_of(describe(f)));
+  for (auto& f : console::policy_findings(p, fails_over_by_lease)) out.push_back(text_of(describe(f)));
   return out;
 }
 

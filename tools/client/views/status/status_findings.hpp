@@ -20,6 +20,6 @@ std::vector<console::finding> findings(const console::node_status& s);
 bool is_healthy(const console::node_status& s); // there are only notices, so the exit status is 0
 
 using console::why_no_cluster;
-std::vector<std::string> notices(config::fencing_policy p);
+std::vector<std::string> notices(config::fencing_policy p, bool fails_over_by_lease);
 
 } // namespace troupe::cli
