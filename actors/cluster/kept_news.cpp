@@ -1,5 +1,6 @@
 #include "actors/cluster/kept_news.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -9,6 +10,7 @@
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/stop_retries.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
+#include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
 
 #include <algorithm>
@@ -140,6 +142,20 @@ void note_rest(transaction& t, const command::command& c) {
   const auto* loss = std::get_if<command::node_lost>(&c.what);
   if (loss != nullptr && t.now().find(news_key{t.at()}) != nullptr && rests_until(t.now(), loss->node))
     t.update(news_key{t.at()}, [](kept_news& n) { n.rests = true; });
+}
+
+// Alert scripts know a failed monitor as the unplanned end of a resource, and the holder can no longer report one.
+void keep_expiry_news(transaction& t, const command::command& c) {
+  if (!std::holds_alternative<command::address_report>(c.what)) return;
+  const auto released = released_addresses(t.now(), t.touched());
+  if (released.empty()) return;
+  const auto& node = released.front().node;
+  command::report ended{node, member_of(t.now(), node)->session};
+  constexpr auto not_running = static_cast<std::int32_t>(agents::ocf::code::not_running);
+  for (const auto& key : released)
+    if (ended.items.size() < command::max_report_items)
+      ended.items.emplace_back(command::monitored{key.resource, 0, false, not_running, "the address lease expired"});
+  keep_news(t, {c.from, std::move(ended)});
 }
 
 void forget_told_news(transaction& t, const command::command& c) {

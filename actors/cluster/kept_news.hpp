@@ -14,6 +14,7 @@ inline constexpr std::size_t max_kept_news_bytes = std::size_t{8} << 20; // of a
 // Of a command that the rules have accepted: the first one before its effect, the others after it.
 void keep_news(transaction& t, const command::command& c);
 void note_rest(transaction& t, const command::command& c);
+void keep_expiry_news(transaction& t, const command::command& c);
 void forget_told_news(transaction& t, const command::command& c);
 
 } // namespace troupe::cluster

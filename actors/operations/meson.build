@@ -24,6 +24,7 @@ unit_tests += [['operations',
     'restart.test.cpp',
     'rolling_update.test.cpp',
     'drain.test.cpp',
+    'lost_node_removal.test.cpp',
     'record.test.cpp'),
   [operations_core_dep]]]
 unit_tests += [['switchover', files('switchover.test.cpp'), [operations_core_dep]]]

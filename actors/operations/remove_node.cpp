@@ -1,5 +1,6 @@
 // The core of `troupe node remove`: admit, drain, admit again, shut down, remove from the configuration. The kernel
 // ends the operation when the node has no vote (remove_node_rules.cpp).
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/operations/admission.hpp"
@@ -22,6 +23,7 @@ constexpr duration patience_after_shutdown = std::chrono::minutes{30};
 constexpr stamp::duration max_wait_for_exit = std::chrono::seconds{5};
 
 bool is_off(const cluster::state& s, const node_name& node) {
+  if (cluster::is_lost_and_removable(s, node)) return true;
   return cluster::is_away(*cluster::member_of(s, node)) && !cluster::holds_anything(s, node);
 }
 

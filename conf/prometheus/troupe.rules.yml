@@ -59,6 +59,7 @@ groups:
       - alert: TroupeFencingAbsent
         expr: >-
           max without (instance) (ha_cluster_pacemaker_stonith_enabled) == 0
+          unless max without (instance) (troupe_fails_over_by_lease) == 1
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -3,6 +3,7 @@
 
 #include "messages/config/virtual_ip.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/time.hpp"
 
 #include <chrono>
 #include <variant>
@@ -42,6 +43,7 @@ struct lease_record {
   std::vector<node_name> lapsed_at{};    // sorted: voters whose grants have run out, and that grant no more
   bool revoked = false;                  // the node is lost, so no voter grants
   bool expired = false;                  // a proof has freed addresses that may still be on the node's interfaces
+  stamp lapsed_since{};                  // cluster time of the first lapse in `lapsed_at`; no rule reads it
   bool operator==(const lease_record&) const = default;
 };
 

@@ -488,6 +488,7 @@ struct cluster_status { // from the state
   std::optional<survival> survives{}; // unset: not requested, no quorum, or an older daemon
   std::optional<config::no_quorum_policy> no_quorum{}; // not sent by daemons up to level 8
   std::vector<operations::summary> operations{};       // those that are open or need attention
+  bool fails_over_by_lease = false;                    // no failover needs fencing
   bool operator==(const cluster_status&) const = default;
 };
 struct replica_line {
@@ -616,6 +617,8 @@ struct plan_answer {
   std::vector<resource_name> deferred_stops{}; // the new configuration stops them once they are managed again
   std::vector<device_name> last_sbd_disks{};   // SBD devices that reset their targets if one more disk fails
   std::vector<dead_address> dead_addresses{};
+  bool fails_over_by_lease = false;      // no failover would need fencing
+  std::vector<resource_name> unserved{}; // if `leaderless`: addresses whose lease could not be renewed
   bool operator==(const plan_answer&) const = default;
 };
 

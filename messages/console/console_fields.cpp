@@ -529,6 +529,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w.maybe("hasSurvival", "survival", x.survives);
   w.maybe("hasNoQuorum", "noQuorum", x.no_quorum);
   embedded_list(w, "operations", x.operations);
+  w("failsOverByLease", x.fails_over_by_lease);
 }
 static void fields(wire_fields& w, link_line& x) {
   w("peer", x.peer);
@@ -668,6 +669,8 @@ static void fields(wire_fields& w, plan_answer& x) {
   w("deferredStops", x.deferred_stops);
   w("lastSbdDisks", x.last_sbd_disks);
   w("deadAddresses", x.dead_addresses);
+  w("failsOverByLease", x.fails_over_by_lease);
+  w("unserved", x.unserved);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);

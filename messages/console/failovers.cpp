@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 namespace troupe::console {
 
@@ -13,8 +14,23 @@ namespace failovers_detail {
 using kind = event_kind;
 using how = failover_step::how;
 
-bool is_loss(const event& e) {
-  return e.data.kind == kind::node_lost && e.refused == refusal::none;
+// The positions of the events with which the newest failovers begin. The loss of a node and the expiry of its address
+// lease are one failover, in either order.
+std::vector<std::size_t> beginnings(const std::deque<event>& events) {
+  std::vector<std::size_t> out;
+  std::map<node_name, kind> first_half;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    const auto& d = events[i].data;
+    if (events[i].refused != refusal::none) continue;
+    if (d.kind == kind::node_joined || d.kind == kind::address_lease_confirmed) first_half.erase(d.node);
+    if (d.kind != kind::node_lost && d.kind != kind::address_lease_expired) continue;
+    const auto before = first_half.extract(d.node);
+    if (!before.empty() && before.mapped() != d.kind) continue;
+    first_half.emplace(d.node, d.kind);
+    out.push_back(i);
+  }
+  if (out.size() > max_failovers) out.erase(out.begin(), out.end() - max_failovers);
+  return out;
 }
 
 class follower { // of one loss through the events after it
@@ -24,15 +40,17 @@ public:
     out_.lost = lost.index;
     caused_.insert(lost.index);
     out_.from = lost.at - std::clamp<stamp::duration>(lost.data.time, {}, std::chrono::hours{1});
-    out_.steps = {{out_.node + " not responding", out_.from, lost.at, how::done},
-                  {out_.node + " is not fenced", lost.at, lost.at, how::under_way}};
+    out_.steps = {{out_.node + " not responding", out_.from, lost.at, how::done}};
+    declared_lost_ = lost.data.kind == kind::node_lost;
+    out_.steps.push_back(declared_lost_ ? fencing_after(lost) : expiry_at(lost));
   }
 
   void hear(const event& e) {
     if (e.refused != refusal::none) return;
     newest_ = std::max(newest_, e.at);
     end_actions(e);
-    if (!closed_ && e.data.node.text == out_.node) follow_fencing(e);
+    closed_ = closed_ || (lease_confirmed_ && !outcomes_.empty());
+    if (!closed_ && e.data.node.text == out_.node && !follow_lease(e)) follow_fencing(e);
     if (closed_ || std::ranges::none_of(e.causes, [&](log_index cause) { return caused_.contains(cause); })) return;
     caused_.insert(e.index);
     bool brings_up = e.data.action == event_action::start || e.data.action == event_action::promote;
@@ -56,6 +74,38 @@ private:
   [[nodiscard]] std::string failed_attempts() const {
     auto count = out_.failed_attempts;
     return count == 0 ? "" : fmt::format(", {} attempt{} failed", count, count == 1 ? "" : "s");
+  }
+
+  [[nodiscard]] failover_step fencing_after(const event& loss) const {
+    if (loss.data.result == event_result::clean) return {out_.node + " needs no fencing", loss.at, loss.at, how::done};
+    return {out_.node + " is not fenced", loss.at, loss.at, how::under_way};
+  }
+
+  static failover_step expiry_at(const event& e) { return {label_of(e.data), e.at, e.at, how::done}; }
+
+  // False: the event is for follow_fencing().
+  bool follow_lease(const event& e) {
+    const bool expiry = e.data.kind == kind::address_lease_expired;
+    if (e.data.kind == kind::address_lease_confirmed) {
+      lease_confirmed_ = true; // the node is well, but its addresses may not have started elsewhere yet
+    } else if (expiry && lease_confirmed_) {
+      closed_ = true;
+    } else if (expiry) {
+      caused_.insert(e.index);
+      if (e.data.result == event_result::clean && out_.steps[fencing_step].end == how::under_way)
+        end(fencing_step, e.at, how::done, label_of(e.data));
+      else
+        out_.steps.push_back(expiry_at(e));
+    } else if (e.data.kind == kind::node_lost && !declared_lost_ && !lease_confirmed_) {
+      declared_lost_ = true;
+      caused_.insert(e.index);
+      if (e.data.result == event_result::clean) return true;
+      auto first = std::exchange(out_.steps[fencing_step], fencing_after(e));
+      out_.steps.push_back(std::move(first));
+    } else {
+      return false;
+    }
+    return true;
   }
 
   void follow_fencing(const event& e) {
@@ -101,6 +151,8 @@ private:
   }
 
   failover out_;
+  bool declared_lost_ = false;
+  bool lease_confirmed_ = false;
   bool closed_ = false;        // the node has rejoined: only the open actions are followed
   std::set<log_index> caused_; // by the loss, directly or not
   std::map<log_index, std::pair<std::size_t, event_data>> open_; // request -> its step and its data
@@ -112,11 +164,10 @@ private:
 
 std::vector<failover> failovers_of(const std::deque<event>& events) {
   std::vector<failover> out;
-  for (auto lost = events.rbegin(); lost != events.rend() && out.size() < max_failovers; ++lost) {
-    if (!failovers_detail::is_loss(*lost)) continue;
-    failovers_detail::follower story(*lost);
-    for (auto later = lost.base(); later != events.end(); ++later) story.hear(*later);
-    out.push_back(std::move(story).told());
+  for (const auto first : failovers_detail::beginnings(events)) {
+    failovers_detail::follower story(events[first]);
+    for (auto later = first + 1; later < events.size(); ++later) story.hear(events[later]);
+    out.insert(out.begin(), std::move(story).told());
   }
   return out;
 }
@@ -138,14 +189,9 @@ std::optional<failover_summary> last_failover(const std::deque<event>& events) {
 }
 
 std::vector<event> events_of_failovers(const std::deque<event>& events) {
-  auto first = events.rbegin();
-  std::size_t losses = 0;
-  for (auto e = events.rbegin(); e != events.rend() && losses < max_failovers; ++e)
-    if (failovers_detail::is_loss(*e)) {
-      first = std::next(e);
-      ++losses;
-    }
-  return {first.base(), events.end()};
+  const auto all = failovers_detail::beginnings(events);
+  if (all.empty()) return {};
+  return {events.begin() + static_cast<std::ptrdiff_t>(all.front()), events.end()};
 }
 
 } // namespace troupe::console

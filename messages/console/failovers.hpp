@@ -1,5 +1,6 @@
 // The steps of each failover, from the history: how long the node did not respond, how long fencing took, and when
-// each resource started again. An action belongs to a failover if its causes lead back to the loss. Pure.
+// each resource started again. An action belongs to a failover if its causes lead back to the loss, or to
+// the expiry of the node's address lease. Pure.
 #pragma once
 
 #include "messages/console/console.hpp"
@@ -24,7 +25,7 @@ struct failover_step {
 
 struct failover {
   std::string node; // that was lost
-  log_index lost{}; // the command that says so
+  log_index lost{}; // the command that says so, or the earlier expiry of its lease
   stamp from{}, to{};
   bool over = false;                            // nothing of it is under way
   std::vector<failover_step> steps;             // by their beginning

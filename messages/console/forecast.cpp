@@ -7,6 +7,7 @@ std::string_view name_of(step_kind kind) {
   case step_kind::look: return "look";
   case step_kind::place: return "place";
   case step_kind::fence: return "fence";
+  case step_kind::release: return "release";
   case step_kind::act: return "act";
   case step_kind::withdraw: return "withdraw";
   case step_kind::unknown: break;

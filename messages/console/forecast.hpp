@@ -10,7 +10,7 @@
 
 namespace troupe::console {
 
-enum class step_kind : std::uint8_t { look, place, fence, act, withdraw, unknown };
+enum class step_kind : std::uint8_t { look, place, fence, act, withdraw, release, unknown };
 enum class step_action : std::uint8_t { start, stop, promote, demote, migrate_to, migrate_from, unknown };
 std::string_view name_of(step_kind kind);
 std::string_view name_of(step_action action);

@@ -29,6 +29,7 @@ enum class wait_reason : std::uint8_t {
   replaces,         // the resource is active on the node, and may be the same service
   health_check,     // its own health check has not passed yet
   launch_fault,     // the node cannot launch agents
+  lease_expired,    // the node has not yet confirmed the expiry of its address lease
   alone,            // its own node stopped it for lack of quorum
   fence_ordered,    // of a node, not an instance: an operator has requested its fencing
   unknown,          // sent by a newer daemon

@@ -35,6 +35,7 @@ struct LeaseRecord {
   lapsedAt @3 :List(Text) $max(63) $maxItems(1024);
   revoked @4 :Bool;
   expired @5 :Bool;
+  lapsedSince @6 :Int64;
 }
 
 struct LeaseLapsed {

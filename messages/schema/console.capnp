@@ -349,6 +349,7 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   noQuorum @28 :UInt8;
   newerDirectives @29 :List(Directive); # of kinds that clients up to level 8 would reject
   operations @30 :List(Data);
+  failsOverByLease @31 :Bool;
 }
 
 struct Finding @0xb6f04d1e93a8c572 {
@@ -517,6 +518,8 @@ struct Plan @0x8d62a493fb47ec01 {
   deferredStops @17 :List(Text);
   lastSbdDisks @18 :List(Text);
   deadAddresses @19 :List(DeadAddress);
+  failsOverByLease @20 :Bool;
+  unserved @21 :List(Text);
 }
 
 struct Obstacle @0xd1f3a6c48be20759 {

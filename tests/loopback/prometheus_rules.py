@@ -46,6 +46,8 @@ CASES = {
                            + quorate("b", "1x10 0x9") + node("expected_up", ONE), {10: 0, 15: 1}),
     "not fenced": ("NodeUnclean", node("unclean", ONE), {4: 0, 6: 1}),
     "no fencing": ("FencingAbsent", series("ha_cluster_pacemaker_stonith_enabled", ZERO), {4: 0, 6: 1}),
+    "only addresses": ("FencingAbsent", series("ha_cluster_pacemaker_stonith_enabled", ZERO)
+                       + series("troupe_fails_over_by_lease", ONE), {6: 0}),
     "bad device": ("FencingDegraded", series("troupe_fence_device_usable", ZERO, device="d", node="n1"), {9: 0, 15: 1}),
     "failed starts": ("ServiceFailed", db("1+4x20", ZERO, "0 1 0x20"), {1: 0, 2: 1, 15: 1}),
     "no more retries": ("ServiceFailed", db(ONE, ZERO), {60: 1}),

@@ -37,6 +37,8 @@ void add_fencing(const answers& of, const console::cluster_status& c, collector&
   to.add("troupe_fence_attempts_open", "Number of fencing attempts in progress", {}, static_cast<double>(open));
   to.add("troupe_nodes_not_proved_dead", "Number of nodes that must be fenced before resources can recover", {},
          static_cast<double>(c.proofs.size()));
+  to.add("troupe_fails_over_by_lease", "1 if address leases make fence devices unnecessary", {},
+         c.fails_over_by_lease ? 1 : 0);
   if (!of.config || !of.attributes) return;
   for (const auto& device : of.config->configuration.devices)
     for (const auto& m : c.members) {

@@ -1,6 +1,9 @@
 #include "actors/cluster/ledger/history_context.hpp"
 
+#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/guests.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 
@@ -38,9 +41,39 @@ log_index operation_in(const state& after, const command::body& what) {
   return after.index();
 }
 
+bool is_lost_and_clean(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  return m != nullptr && std::holds_alternative<lost>(m->here) && !is_unclean_if_lost(s, node) &&
+         !may_be_revived(s, node);
+}
+
+history::command_context context_of_tracking(const state& after, const node_name& node) {
+  history::command_context out;
+  for (const auto* r : tracked_resources(after.config().value))
+    for (const auto& condition : conditions_of(*r))
+      if (const auto* found = result_of(after, node, condition.id); found != nullptr && address::has_failed(found->is))
+        out.failed_conditions.push_back({r->name, condition.link.has_value(), found->cause});
+  return out;
+}
+
+history::command_context context_of_expiry(const state& after, const std::vector<holder_key>& released) {
+  const auto* lease = released.empty() ? nullptr : after.find(address_lease_key{released.front().node});
+  if (lease == nullptr) return {};
+  history::lease_expiry expiry{released.front().node, lease->value.lapsed_at, lease->value.terms.back().length};
+  for (const auto& key : released) expiry.released.push_back(key.resource);
+  return {.expiry = std::move(expiry), .is_clean = is_lost_and_clean(after, released.front().node)};
+}
+
 } // namespace
 
-history::command_context history_context(const state& after, const command::body& what) {
+history::command_context history_context(const state& after, const command::body& what,
+                                         const std::vector<record_key>& touched) {
+  if (const auto* report = std::get_if<command::address_report>(&what))
+    return std::holds_alternative<address::tracking_results>(report->what)
+               ? context_of_tracking(after, report->node)
+               : context_of_expiry(after, released_addresses(after, touched));
+  if (const auto* loss = std::get_if<command::node_lost>(&what))
+    return {.is_clean = is_lost_and_clean(after, loss->node)};
   if (command::concerns_operation(what)) {
     const auto* found = after.find(operation_key{operation_in(after, what)});
     if (found == nullptr || found->version != after.index()) return {};

@@ -6,6 +6,7 @@
 
 namespace troupe::cluster {
 
-history::command_context history_context(const state& after, const command::body& what);
+history::command_context history_context(const state& after, const command::body& what,
+                                         const std::vector<record_key>& touched);
 
 } // namespace troupe::cluster

@@ -180,7 +180,7 @@ static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects
                   std::holds_alternative<command::lease>(read->what);
   read->from.at = date_of(state.content, read->from.at); // the history is for people
   if (!state.set.history || everyday) return true;
-  auto context = history_context(state.content, read->what);
+  auto context = history_context(state.content, read->what, done.touched);
   self->send(state.set.history, history::note_command{at, std::move(*read), done.answer.refused, std::move(context)});
   return true;
 }

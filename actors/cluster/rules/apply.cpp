@@ -79,6 +79,7 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     forget_told_news(t, c);
     rules::forget_stopped_orphans(t);
     rules::follow_addresses(t);
+    keep_expiry_news(t, c);
     leases.carry_over(t);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);

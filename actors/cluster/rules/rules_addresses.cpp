@@ -56,6 +56,7 @@ refusal check_part(const state& s, const node_name& node, const address::trackin
 
 void apply_part(transaction& t, const node_name& voter, const address::lease_lapsed& c) {
   t.update(address_lease_key{c.holder}, [&](lease_record& lease) {
+    if (lease.lapsed_at.empty() && !c.withdrawn) lease.lapsed_since = t.now().now();
     std::erase(lease.lapsed_at, voter);
     if (!c.withdrawn) lease.lapsed_at.insert(std::ranges::upper_bound(lease.lapsed_at, voter), voter);
   });
@@ -125,6 +126,12 @@ bool expire_if_proved(transaction& t, const node_name& node) {
   if (lease == nullptr || !proves_expiry(lease->value, lease->value.lapsed_at)) return false;
   const auto freed = guarded_addresses(t.now(), node);
   for (const auto& key : freed) free_by_proof(t, key);
+  // A daemon that hangs after a restart stays joined, and its probe would block the failover.
+  if (const auto* owed = freed.empty() ? nullptr : t.now().find(inventory_key{node})) {
+    auto pending = owed->value.pending;
+    for (const auto& key : freed) std::erase(pending, key.resource);
+    put_inventory(t, node, owed->value.boot, std::move(pending));
+  }
   return !freed.empty();
 }
 

@@ -1,4 +1,5 @@
 // What should run: configuration, assignments of the planner; the level; deadlines.
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/apply.hpp"
@@ -43,6 +44,7 @@ refusal check_removal(const state& s, const config::cluster& next, const node_na
   bool votes = std::any_of(voters.begin(), voters.end(), [&](auto& v) { return v.node == node; });
   if (votes && !s.has(feature::voter_changes)) return refusal::is_voter;
   if (is_only_configured(s, node) && removes_all_on(s, next, node)) return refusal::none;
+  if (is_lost_and_removable(s, node)) return refusal::none;
   return !is_away(*member_of(s, node)) || holds_anything(s, node) ? refusal::still_holds : refusal::none;
 }
 
@@ -63,15 +65,18 @@ refusal check_voters(const state& s, const config::cluster& next) {
     auto it = std::ranges::find(c.nodes, name, &config::node::name);
     return it == c.nodes.end() ? nullptr : &*it;
   };
-  std::size_t stay = 0;
-  bool cut = false;
+  std::size_t stay = 0, stay_lost = 0;
+  bool cut = false, cuts_lost = false;
   auto& voters = s.constitution().voters;
   for (auto& v : voters) {
     auto *before = find(s.config().value, v.node), *after = find(next, v.node);
     bool same = before && after && before->key == after->key;
     cut = cut || (before && !same);
     if (same && !is_away(*member_of(s, v.node))) ++stay;
+    if (same && std::holds_alternative<lost>(member_of(s, v.node)->here)) ++stay_lost;
+    cuts_lost = cuts_lost || (before && !after && is_lost_and_removable(s, v.node));
   }
+  if (cuts_lost) stay -= stay_lost; // the removed voter may be alive, and part of the present quorum
   return cut && 2 * stay <= voters.size() ? refusal::few_voters : refusal::none;
 }
 

@@ -1,4 +1,5 @@
 // When the loss of a node counts as a failure of a start, and when that is taken back. See lost_starts.hpp.
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/lost_starts.hpp"
@@ -112,6 +113,7 @@ void count_lost_start(transaction& t, const holder_key& key) {
   const auto* held = s.has(feature::lost_starts) ? s.find(key) : nullptr;
   const auto start = held != nullptr ? unfinished_start(held->value) : std::nullopt;
   if (!start || standing_of(s, key.resource) == nullptr) return;
+  if (is_address(s, key.resource)) return; // its start runs no program that could crash the machine
   if (is_in_standby(s, key.node) || was_fenced_while_online(s, key, *start) || is_shared_loss(s, key, *start)) return;
   const failure_key where{key.resource, key.node};
   auto f = s.find(where) != nullptr ? s.find(where)->value : failures{};

@@ -43,11 +43,13 @@ struct knowing {
   std::function<void(own_knowledge)> then;
   own_knowledge so_far;
   int missing = 0;
+  std::optional<instant> leader_heard{};
 };
 
-void gathered(caf::event_based_actor*, const std::shared_ptr<knowing>& k) {
+void gathered(caf::event_based_actor* self, const std::shared_ptr<knowing>& k) {
   if (--k->missing > 0) return;
   if (k->so_far.unled) k->so_far.unheard.clear(); // only a leader can tell
+  if (k->so_far.unled && k->leader_heard) k->so_far.unled_for = env::now_of(self) - *k->leader_heard;
   k->then(std::move(k->so_far));
 }
 
@@ -131,6 +133,7 @@ void take_stopped(knowing& k, resource::executor_activity& a) {
 }
 
 void take_unheard(knowing& k, consensus::contact_list& c) {
+  k.leader_heard = c.leader_heard;
   for (auto& m : c.members)
     if (!m.heard) k.so_far.unheard.push_back(m.node);
   for (auto& stalled : c.stalled) k.so_far.stalled.push_back(stalled.node);
@@ -148,6 +151,8 @@ void take_failing_devices(knowing& k, fencing::device_troubles& found) {
 }
 
 void take_unreachable(knowing& k, links::links_status& s) {
+  for (auto& l : s.links)
+    if (l.datagrams) k.so_far.answering.insert(l.peer);
   for (auto& p : s.problems)
     if (p.fault == transport::path_fault::unreachable || p.fault == transport::path_fault::tcp_blocked)
       k.so_far.unreachable.emplace_back(p.peer, p.address);

@@ -72,7 +72,7 @@ bool is_about_fencing(const console::event& e) {
   static constexpr kind all[] = {kind::node_suspected,          kind::node_lost,     kind::fence_requested,
                                  kind::fence_request_cancelled, kind::fence_started, kind::fence_failed,
                                  kind::fence_may_complete,      kind::fenced,        kind::storage_access_granted,
-                                 kind::storage_access_failed};
+                                 kind::storage_access_failed,   kind::address_lease_expired};
   return std::ranges::count(all, e.data.kind) > 0;
 }
 

@@ -39,6 +39,7 @@ tl::expected<std::vector<check_job>, no_answer> jobs_for(const options& o, const
 
 // A failed device has its own report. A node that has none at all would otherwise go unmentioned.
 void add_nodes_without_device(const options& o, const cluster_view& view, std::vector<check_report>& reports) {
+  if (view.status.fails_over_by_lease) return;
   for (const auto& m : view.status.members) {
     auto fences_it = [&](const auto& d) { return std::ranges::count(d.targets, m.node) > 0; };
     if (!m.unprovable || !o.covers(m.node) || std::ranges::any_of(view.configuration.devices, fences_it)) continue;

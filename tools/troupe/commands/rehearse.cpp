@@ -77,7 +77,7 @@ public:
   [[nodiscard]] std::vector<std::string> unprovable() const {
     const auto& s = status_;
     std::vector<std::string> out;
-    if (!s.cluster) return out;
+    if (!s.cluster || s.cluster->fails_over_by_lease) return out;
     for (const auto& m : s.cluster->members)
       if (m.unprovable && std::ranges::count(s.cluster->holders, m.node, &console::holder_line::node) > 0)
         out.push_back(m.node.text);
