@@ -25,6 +25,25 @@ TEST_CASE("capacity: what has priority takes the room of another, and starts whe
   CHECK(c.go() == lines{"stop z on n2", "start b on n2"}); // no order says so
 }
 
+TEST_CASE("capacity: a resource in maintenance keeps its share against a higher priority") {
+  world c(three("capacity = { cpu = 4 }\n") + uses("a", 3) + uses("b", 3) + uses("z", 3, "priority = 5\n") +
+          prefers("z", "n3") + prefers("a", "n1") + prefers("b", "n2") + prefers("z", "n1", "50"));
+  c.go();
+  REQUIRE(c.at({"a", "b", "z"}) == "n1, n2, n3");
+  c.direct(directive_kind::maintenance, "a");
+  CHECK(c.go({.failing = {node_name{"n3"}}}) == lines{"fence n3 + stop b on n2", "start z on n2"});
+  CHECK(c.at({"a", "b", "z"}) == "n1, -, n2");
+}
+
+TEST_CASE("capacity: a resource in maintenance counts once") {
+  world c(node("n1", "capacity = { cpu = 6 }\n") + node("n2") + node("n3") + uses("a", 3, "priority = 5\n") +
+          uses("b", 3));
+  c.go();
+  c.direct(directive_kind::maintenance, "a");
+  CHECK(c.go().empty());
+  CHECK(c.at({"a", "b"}) == "n1, n1");
+}
+
 TEST_CASE("capacity: of equal nodes the emptiest one, or the first one") {
   auto text = node("n1", "capacity = { cpu = 4 }\n") + node("n2", "capacity = { cpu = 9 }\n") +
               node("n3", "capacity = { cpu = 4 }\n") + uses("a", 2) + uses("b", 2);

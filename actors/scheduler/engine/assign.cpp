@@ -65,6 +65,7 @@ placer::placer(const facts& f, score_sheet scores)
 
 assignment placer::run(const std::set<unit_id>& torn) {
   find_who_hangs_on(torn);
+  reserve_unmanaged();
   auto order = assignment_order();
   if (f_.how.counts_sticky) count_sticky();
   for (auto u : order)
@@ -369,7 +370,7 @@ void placer::settle(unit_id u, node_id n, bool forced) {
     return;
   }
   ++out_.nodes[n].assigned;
-  if (has_capacity_limits_) consume(u, n, 1);
+  if (has_capacity_limits_ && !is_reserved(u)) consume(u, n, 1);
 }
 
 void placer::unassign(unit_id u) {
@@ -377,7 +378,7 @@ void placer::unassign(unit_id u) {
   auto& p = out_.units[u];
   if (p.node.valid() && f_.units[u].kind == resource_kind::primitive) {
     --out_.nodes[p.node].assigned;
-    if (has_capacity_limits_) consume(u, p.node, -1);
+    if (has_capacity_limits_ && !is_reserved(u)) consume(u, p.node, -1);
   }
   p.node = {};
   p.done = false;

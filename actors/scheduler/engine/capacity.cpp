@@ -51,6 +51,17 @@ void placer::consume(unit_id u, node_id n, int sign) {
       if (kind == need.kind) left -= sign * need.amount;
 }
 
+bool placer::is_reserved(unit_id u) const {
+  return f_.how.reserves_unmanaged && f_.units[u].kind == resource_kind::primitive && !f_.now[u].managed &&
+         f_.now[u].here.valid();
+}
+
+// An unmanaged resource cannot make way, so even one with a higher priority must not get its capacity.
+void placer::reserve_unmanaged() {
+  for (auto u : ids_of(f_.units))
+    if (is_reserved(u)) consume(u, f_.now[u].here, 1);
+}
+
 // Its own need and that of all unassigned units that must be with it.
 amounts placer::unassigned_need(unit_id u) {
   amounts sum;
@@ -61,7 +72,7 @@ amounts placer::unassigned_need(unit_id u) {
   while (!todo.empty()) {
     auto at = todo.back();
     todo.pop_back();
-    if (f_.units[at].kind == resource_kind::primitive && !out_.units[at].done)
+    if (f_.units[at].kind == resource_kind::primitive && !out_.units[at].done && !is_reserved(at))
       add_need(sum, f_.resources[f_.units[at].what].uses);
     auto visit = [&](unit_id v) {
       if (contains(seen, v)) return;

@@ -186,6 +186,7 @@ struct manner {
   bool hands_off = false;        // all that has its turn stays as it is
   bool stop_all = false;
   bool counts_sticky = false; // a running resource with stickiness counts for its node before its own turn
+  bool reserves_unmanaged = false; // an unmanaged resource takes its capacity before any other has its turn
   bool frozen = false;        // nothing may become more than it is
   bool no_new_roles = false;  // what has a role is promoted no further
 };

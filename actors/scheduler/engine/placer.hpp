@@ -138,6 +138,8 @@ private:
   int compare_capacity(node_id a, node_id b) const;
   amounts unassigned_need(unit_id u);
   void consume(unit_id u, node_id n, int sign);
+  bool is_reserved(unit_id u) const;
+  void reserve_unmanaged();
 
   // --- shared ---
   [[nodiscard]] node_id location(unit_id u, bool present) const; // where it is, or will be, if that is one node

@@ -21,6 +21,7 @@ bool capacity_counts(const config::cluster& c) {
 
 void add_capacity(facts& f, const config::cluster& c) {
   if (!capacity_counts(c)) return;
+  f.how.reserves_unmanaged = true;
   f.how.strategy = c.placement == config::placement_policy::balanced ? placement::balanced
                    : c.placement == config::placement_policy::packed ? placement::minimal
                                                                      : placement::utilization;

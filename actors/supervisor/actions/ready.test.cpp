@@ -498,4 +498,18 @@ TEST_CASE("after a restart of the daemon nobody starts on the word of before; wh
   }
 }
 
+TEST_CASE("a start waits while the assignments exceed the capacity of its node") {
+  auto c = of({plain("a"), plain("b")});
+  for (auto& n : c.nodes) n.capacity = {{"cpu", 4}};
+  for (auto& r : c.resources) r.uses = {{"cpu", 3}};
+  planned p(c);
+  p.assign("a", {"n1"});
+  REQUIRE(p.settle() == std::vector<std::string>{"start a n1"});
+  p.assign("b", {"n1"});
+  CHECK(p.settle().empty());
+  CHECK(p.waits("b") == hold::no_room);
+  p.assign("a", {});
+  CHECK(p.settle() == std::vector<std::string>{"stop a n1", "start b n1"});
+}
+
 } // namespace troupe::supervisor::ready_test

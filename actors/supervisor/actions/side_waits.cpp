@@ -22,7 +22,8 @@ std::optional<wait> situation::serial_waits(const command::cell& at) {
   return std::nullopt;
 }
 
-// What is assigned to a node fits there: place() sees to that. So only what has yet to leave can be in the way.
+// Usually only a resource that has yet to leave is in the way. After a change of `capacity` or `uses`, the assignments
+// themselves may exceed the capacity until the next placement is committed.
 std::optional<wait> situation::capacity_waits(const command::cell& at) const {
   auto uses_of = [&](const resource_name& r, log_index defined_at) -> const config::amounts& {
     static const config::amounts nothing;
@@ -37,7 +38,11 @@ std::optional<wait> situation::capacity_waits(const command::cell& at) const {
       for (const auto& [kind, amount] : uses) all[n].used[kind] += amount;
     };
     for (const auto& [key, a] : s_.all<cluster::assignment_key>())
-      for (const auto& p : a.value.places) add(p.node, uses_of(key.resource, {}));
+      for (const auto& p : a.value.places) {
+        const auto& uses = uses_of(key.resource, {});
+        add(p.node, uses);
+        if (!uses.empty()) all[p.node].assigned.push_back(key.resource);
+      }
     for (const auto& [key, h] : s_.all<cluster::holder_key>()) {
       const auto& uses = uses_of(key.resource, h.value.definition);
       if (uses.empty() || place(key.resource, key.node) != nullptr) continue;
@@ -47,12 +52,15 @@ std::optional<wait> situation::capacity_waits(const command::cell& at) const {
   }
   auto& there = (*loads_)[at.node];
   const auto* n = config::find_node(s_.config().value, at.node);
-  if (there.leaving.empty() || n == nullptr) return std::nullopt;
+  auto other = there.leaving;
+  for (const auto& r : there.assigned)
+    if (other.empty() && r != at.resource) other = r;
+  if (other.empty() || n == nullptr) return std::nullopt;
   bool fits = std::ranges::all_of(need, [&](const auto& one) {
     auto has = n->capacity.find(one.first);
     return one.second == 0 || there.used[one.first] <= (has == n->capacity.end() ? 0 : has->second);
   });
-  return fits ? std::nullopt : std::optional(wait{at, hold::no_room, there.leaving, {}});
+  return fits ? std::nullopt : std::optional(wait{at, hold::no_room, other, {}});
 }
 
 bool situation::is_shot(const resource_name& r) const {

@@ -152,6 +152,7 @@ private:
   struct load { // of a node: what is there or is to be
     std::map<std::string, std::int64_t> used;
     resource_name leaving; // one that uses something, and is not to stay
+    std::vector<resource_name> assigned; // those that use something
   };
   mutable std::optional<std::map<node_name, load>> loads_; // made when somebody asks
   standstill migrations_;
