@@ -2,6 +2,7 @@
 
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/plans.hpp"
 
 #include <fmt/format.h>
 
@@ -97,10 +98,44 @@ public:
 private:
   static constexpr duration finding_places = std::chrono::seconds{60};
   void goes_away(instant at, const std::string& slice) override {
-    if (calm_ && at > configured_since() + finding_places)
+    if (calm_ && at > configured_since() + finding_places && !tied_to(*configuration(), moving_).contains(slice))
       report(at, "I8", fmt::format("{} goes away, and nothing is wrong in this world", slice));
   }
+
+  // The moves that a request causes can outlast it, and its end causes a failback. So a resource that is placed anew
+  // after either is excused until it has arrived.
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
+    absence_meter::fact(at, what, after);
+    if (!calm_) return;
+    std::map<cluster::directive_key, log_index> requests;
+    for (const auto& [key, found] : after.all<cluster::directive_key>()) requests[key] = found.version;
+    if (std::exchange(requests_, requests) != requests) placing_until_ = at + finding_places;
+    for (const auto& [key, found] : after.all<cluster::assignment_key>())
+      if (found.version == after.index() && at < placing_until_) moving_.insert(key.resource.text);
+    std::erase_if(moving_, [&](const std::string& resource) {
+      return std::ranges::all_of(tied_to(*configuration(), {resource}),
+                                 [&](const std::string& each) { return has_arrived(after, each); });
+    });
+  }
+
+  static bool has_arrived(const cluster::state& s, const std::string& resource) {
+    const auto& wanted = places(s, resource);
+    std::size_t arrived = 0;
+    for (const auto& [key, h] : s.all<cluster::holder_key>()) {
+      if (key.resource.text != resource) continue;
+      const auto place = std::ranges::find(wanted, key.node, &command::placement::node);
+      if (h.value.open || place == wanted.end() ||
+          (place->role == config::role::promoted) != (h.value.role == config::role::promoted))
+        return false;
+      ++arrived;
+    }
+    return arrived == wanted.size();
+  }
+
   bool calm_ = false;
+  std::map<cluster::directive_key, log_index> requests_;
+  instant placing_until_{};
+  resource_names moving_;
 };
 
 } // namespace

@@ -26,6 +26,7 @@ public:
 
 protected:
   virtual void goes_away(instant, const std::string&) {}
+  void fact(instant at, const command::command& what, const cluster::state& after) override;
 
 private:
   struct service {
@@ -34,7 +35,6 @@ private:
     instant away_since{};
     bool ran = false, excused = false;
   };
-  void fact(instant at, const command::command& what, const cluster::state& after) override;
   void count(const std::string& name, service& s, instant now);
 
   std::map<std::string, service> services_;

@@ -170,6 +170,25 @@ TEST_CASE("I8: in a calm world nothing goes away; and how long things were away"
   CHECK(show(seen) == "5.00 % of their time; the longest 5s, db");
 }
 
+TEST_CASE("I8: in a calm world, the end of a request excuses a failback until it is complete") {
+  court c(calm_stays_calm());
+  auto say = [&](const command::body& what, std::optional<std::string> user = {}) {
+    REQUIRE(c.log.say(what, "n1", std::move(user)) == refusal::none);
+    c.tell(what);
+  };
+  c.start("db", n1);
+  say(command::directive{.kind = command::directive_kind::standby, .subject = "n2"}, "alice");
+  c.now += 100s;
+  say(command::directive{.kind = command::directive_kind::standby, .subject = "n2", .lifted = true}, "alice");
+  say(command::assigned{{{resource_name{"db"}, {{name_of(n2)}}}}});
+  c.now += 100s;
+  c.stop("db", n1);
+  c.start("db", n2);
+  CHECK(c.verdict().empty());
+  c.stop("db", n2);
+  CHECK(c.verdict() == "I8 db goes away, and nothing is wrong in this world");
+}
+
 TEST_CASE("I3: what the system has started twice") {
   court c(found_twice());
   c.start("db", n1);
