@@ -14,6 +14,8 @@ namespace user_detail {
 using namespace std::chrono_literals;
 
 constexpr duration settles_within = 60s; // of the unattended phase
+constexpr int max_removal_attempts = 3;
+constexpr duration removal_pause = 15s;
 
 template <class Command>
 const Command* ordered_in(const console::request& r) {
@@ -37,11 +39,12 @@ std::uint64_t draw_weight(const console::request& kind, random_source& random) {
 
 using namespace std::chrono_literals;
 
-console_users::console_users(workplace at, instant works_from, bool prefers_operations)
+console_users::console_users(workplace at, instant works_from, const draws& drawn)
   : at_(std::move(at))
   , random_(at_.k.random_for("console users"))
   , longest_pause_(time_between(random_, 4s, 30s))
-  , prefers_operations_(prefers_operations) {
+  , prefers_operations_(drawn.has("operations-in-faults"))
+  , prefers_removal_(drawn.has("node-removal")) {
   for (const auto& kind : request_kinds()) kinds_.insert(kinds_.end(), user_detail::draw_weight(kind, random_), &kind);
   auto& k = at_.k;
   k.after(5s, k.world(), [this] { monitor(); });
@@ -98,6 +101,7 @@ void console_users::make_typing_mistake() {
 
 void console_users::test_an_assurance() {
   if (log_.empty() || log_.config().resources.empty()) return;
+  if (prefers_removal_ && operations_.are_available()) return remove_a_node(user_detail::max_removal_attempts);
   at_.ask({any_member(), console::ask_status{.with_survival = true}}, [this](const exchange& done) {
     const auto* status = std::get_if<console::node_status>(&done.answer);
     const bool promises = status != nullptr && status->cluster && status->cluster->survives &&
@@ -118,6 +122,15 @@ void console_users::test_a_request() {
     if (choice == 1) send(console::order{command::node_removal{}});
     if (choice == 2) send(console::order{command::directive{command::directive_kind::restart}});
   }
+}
+
+// A lasting fault or a request of an operator often rules out the first node that is drawn.
+void console_users::remove_a_node(int attempts_left) {
+  if (attempts_left == 0 || log_.config().nodes.size() < at_.plan.machines.size() ||
+      at_.k.now() >= instant{at_.plan.faults_for})
+    return;
+  operations_.play(operations::remove_node{});
+  at_.k.after(user_detail::removal_pause, at_.k.world(), [this, attempts_left] { remove_a_node(attempts_left - 1); });
 }
 
 void console_users::cause_promised_loss(const console::node_status& status) {

@@ -6,12 +6,13 @@
 #pragma once
 
 #include "tools/sim/requests/operation_users.hpp"
+#include "tools/sim/scenarios/draws.hpp"
 
 namespace troupe::sim {
 
 class console_users {
 public:
-  console_users(workplace at, instant works_from, bool prefers_operations);
+  console_users(workplace at, instant works_from, const draws& drawn);
   void applied(const node::applied_command& what);
   [[nodiscard]] operation_users& operations() { return operations_; }
 
@@ -22,6 +23,7 @@ private:
   void make_typing_mistake();
   void test_an_assurance();
   void test_a_request();
+  void remove_a_node(int attempts_left);
   void cause_promised_loss(const console::node_status& status);
   void undo_changes();
   [[nodiscard]] machine_index any_member();
@@ -34,6 +36,7 @@ private:
   std::vector<const console::request*> kinds_; // each as often as its weight says
   duration longest_pause_;
   bool prefers_operations_; // to the loss that `status` promises to survive
+  bool prefers_removal_;    // to any other assurance
 };
 
 } // namespace troupe::sim
