@@ -61,6 +61,9 @@ void submit_prepared(caller_actor* self, const pending_ptr& pending, log_index a
 
 void attempt(caller_actor* self, const pending_ptr& pending) {
   with_cluster_state(self, [self, pending](const cluster::state_ptr& s) {
+    const auto& plants = self->state.set.change_plants;
+    if (plants.overwrites) pending->change.replaces = s->version_of(cluster::configuration_key{});
+    if (plants.ignores_newer_requests) pending->change.restored.as_of = {};
     prepare(self, {s, pending->change, pending->terms}, [self, pending, s](checks::prepared_change& prepared) {
       const auto active = s->version_of(cluster::configuration_key{});
       if (prepared.conflicts.empty()) return submit_prepared(self, pending, active, prepared);

@@ -132,7 +132,8 @@ struct answer_check {
     return is<ordered>([&](const ordered& a) {
       auto found = past.requests.find(a.what.index);
       if (done.was_applied()) return found != past.requests.end() && test(found->second);
-      return found == past.requests.end() || a.what.refused == refusal::nothing_changes;
+      // These two refusals are not logged, and have the index of the state in which they were decided.
+      return found == past.requests.end() || a.what.refused == refusal::nothing_changes || !a.conflicts.empty();
     });
   }
   [[nodiscard]] bool was_configured(log_index version, const config::cluster& c) const {
