@@ -28,6 +28,7 @@ protected:
   void fact(instant at, const command::command& what, const cluster::state& after) override;
   // Only an attempt would show it.
   [[nodiscard]] virtual bool is_hidden(const world_health::fault_period& p) const;
+  [[nodiscard]] virtual bool has_slow_node() const { return world_.quorum().has_grey_node(); } // it extends the limit
 
   void begin(assurance a); // unless one is active, or the cluster has not been calm
   void end(instant at);

@@ -224,11 +224,15 @@ bool is_blocked(const situation& w, const std::string& resource) {
 }
 
 bool outage_clock::count(const situation& w, duration extra) {
+  return count(w, extra, w.quorum().has_grey_node());
+}
+
+bool outage_clock::count(const situation& w, duration extra, bool has_slow_node) {
   using namespace delay_detail;
   counted_ += 1s;
-  saw_grey_node_ = saw_grey_node_ || w.quorum().has_grey_node();
+  saw_slow_node_ = saw_slow_node_ || has_slow_node;
   const auto limit =
-      reaction_time + w.config().tolerate + extra + (saw_grey_node_ ? stall_time + 10 * w.config().tolerate : 0s);
+      reaction_time + w.config().tolerate + extra + (saw_slow_node_ ? stall_time + 10 * w.config().tolerate : 0s);
   return counted_ > limit && !std::exchange(expired_, true);
 }
 

@@ -24,13 +24,15 @@ public:
 
   // Counts one second without a reason. True once, when they exceed the limit.
   [[nodiscard]] bool count(const situation& w, duration extra = {});
+  // The caller decides whether a member is slow enough to extend the limit.
+  [[nodiscard]] bool count(const situation& w, duration extra, bool has_slow_node);
   [[nodiscard]] instant since() const { return since_; }
   [[nodiscard]] std::string text() const;
 
 private:
   instant since_;
   duration counted_{};
-  bool saw_grey_node_ = false, expired_ = false;
+  bool saw_slow_node_ = false, expired_ = false;
 };
 
 // The calls on the node fill `max-operations`, or their share of it.

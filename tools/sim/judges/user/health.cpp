@@ -31,6 +31,7 @@ void world_health::see(const truth_event& event) {
   if (event.kind == truth_kind::daemon_up) m.daemon = true;
   if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.daemon = false;
   if (event.kind == truth_kind::paused) m.paused = true;
+  if (event.kind == truth_kind::resumed) m.degraded_until = std::max(m.degraded_until, event.at);
   if (event.kind == truth_kind::resumed || event.kind == truth_kind::power_off) m.paused = false;
 }
 
@@ -54,7 +55,7 @@ void world_health::struck(instant at, const fault& f) {
         else if constexpr (is_one_of<K, power_loss, daemon_restart, daemon_leaves, machine_shutdown, faults::pause>)
           return; // see() follows the machine itself, which fencing may bring back earlier
         else if constexpr (requires { kind.node; })
-          extend(machines_[kind.node].impaired_until);
+          extend(machines_[kind.node].impaired_until), extend(machines_[kind.node].degraded_until);
         else if constexpr (requires { kind.from; })
           links_.push_back({kind.from, kind.to, until});
         else if constexpr (std::is_same_v<K, fence_fails>)
@@ -76,6 +77,11 @@ bool world_health::machine_ok(const node_name& node, instant since) const {
   auto m = machines_.find(node);
   return m != machines_.end() && m->second.daemon && !m->second.paused && !m->second.disk_failed &&
          m->second.impaired_until <= since;
+}
+
+bool world_health::was_degraded(const node_name& node, instant since) const {
+  auto m = machines_.find(node);
+  return m != machines_.end() && (m->second.paused || m->second.disk_failed || m->second.degraded_until > since);
 }
 
 bool world_health::link_ok(const node_name& a, const node_name& b, instant since) const {

@@ -22,6 +22,8 @@ public:
 
   // The daemon has been running, and no fault has affected the machine or its disk.
   [[nodiscard]] bool machine_ok(const node_name& node, instant since) const;
+  // The machine was paused, or a fault has affected it or its disk. A mere restart or reboot does not count.
+  [[nodiscard]] bool was_degraded(const node_name& node, instant since) const;
   [[nodiscard]] bool link_ok(const node_name& a, const node_name& b, instant since) const; // in both directions
   [[nodiscard]] bool can_fence(const node_name& executor, const node_name& target, instant since) const;
   [[nodiscard]] bool agent_ok(const std::string& resource, const node_name& node, instant since) const;
@@ -56,6 +58,7 @@ private:
     bool paused = false;
     instant started{};
     instant impaired_until{};
+    instant degraded_until{}; // without restarts and reboots
   };
   struct impaired_path {
     nodes from, to;

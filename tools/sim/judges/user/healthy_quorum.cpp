@@ -89,7 +89,7 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
   has_spare_vote_ = 2 * voters_.size() > total + 2;
   members_.clear();
   fenceable_.clear();
-  grey_ = may_wait_ = false;
+  grey_ = degraded_ = may_wait_ = false;
   if (voters_.empty()) return;
 
   const auto before = std::exchange(seen_at_, now) - rejoin_time(c);
@@ -106,7 +106,10 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
     may_wait_ = now <= boot_grace_ends_;
     const bool gone = !health.has_power(n.name) || health.is_paused(n.name) ||
                       std::ranges::all_of(voters_, [&](const auto& v) { return health.is_cut(n.name, v, now); });
-    grey_ = grey_ || (!gone && log.is<cluster::joined>(n.name));
+    if (gone || !log.is<cluster::joined>(n.name)) continue;
+    grey_ = true;
+    degraded_ = degraded_ || health.was_degraded(n.name, world.since) ||
+                std::ranges::any_of(voters_, [&](const auto& v) { return !health.link_ok(n.name, v, world.since); });
   }
   may_wait_ = may_wait_ || (half_since_ && now < *half_since_ + detection_time(c) + turn_time(c, voters_.size()));
 }

@@ -23,8 +23,10 @@ public:
   [[nodiscard]] bool contains(const node_name& node) const { return members_.contains(node); }
   [[nodiscard]] bool can_fence(const node_name& node) const { return fenceable_.contains(node); }
   [[nodiscard]] bool depends_on(const node_name& node) const { return !has_spare_vote_ && voters_.contains(node); }
-  // A member is neither healthy nor plainly gone: it is slow, stalled, or reachable in part.
+  // A member is neither healthy nor plainly gone: it is degraded, or has just restarted.
   [[nodiscard]] bool has_grey_node() const { return grey_; }
+  // A member is slow, stalled, or reachable in part.
+  [[nodiscard]] bool has_degraded_node() const { return degraded_; }
 
 private:
   [[nodiscard]] bool rebooted_beside_stall(const node_name& node, instant now, const log_view& log,
@@ -34,7 +36,7 @@ private:
   std::set<node_name> members_, voters_, fenceable_, joined_since_boot_;
   std::optional<instant> half_since_;
   instant seen_at_{}, boot_grace_ends_{}; // a quorum was last seen; after a cold start
-  bool may_wait_ = false, has_spare_vote_ = false, grey_ = false;
+  bool may_wait_ = false, has_spare_vote_ = false, grey_ = false, degraded_ = false;
 };
 
 } // namespace troupe::sim

@@ -56,6 +56,9 @@ private:
     return !fails_starts(p.what) && assurance_judge::is_hidden(p);
   }
 
+  // Restarts and reboots are what operations must cope with, so they gain no time.
+  [[nodiscard]] bool has_slow_node() const override { return world_.quorum().has_degraded_node(); }
+
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     assurance_judge::fact(at, what, after);
     if (what.from.by.user && !is_harmless(what.what)) return end(at);

@@ -64,6 +64,23 @@ TEST_CASE("operation costs: only a fault that the operation cannot cope with exc
   CHECK(c.objects_after(40s) != excused);
 }
 
+TEST_CASE("operation costs: a degraded node extends the limit, and a restarted one does not") {
+  for (const bool degraded : {false, true}) {
+    operating c(operations_cost_nothing);
+    if (degraded) c.strike(faults::disk_slow{name_of(n3), 5s});
+    REQUIRE_FALSE(c.objects_after(31s));
+    c.begin(operations::restart{"db"});
+    c.admit();
+    c.truth(truth_kind::daemon_down, n3);
+    c.truth(truth_kind::daemon_up, n3);
+    REQUIRE_FALSE(c.objects_after(1s));
+    c.stop("db", n1);
+    CHECK_FALSE(c.objects_after(35s));
+    CHECK(c.objects_after(10s) != degraded); // 11 s to detect the restart, and a limit of 32 s
+    CHECK(c.objects_after(50s));
+  }
+}
+
 TEST_CASE("operation results: a restart succeeds only after a stop, and is refused only before one") {
   for (const auto how : {ending::succeeded, ending::refused})
     for (const bool stopped : {false, true}) {
