@@ -11,7 +11,7 @@ KNOWN: dict[str, int] = {}
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
-          "keep-outdated-failures": "I14"}
+          "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17"}
 # These need rarer faults: (invariant, seed).
 RARE_PLANTS = {"forget-power-on": ("I7", 100)}
 # Add a seed here after you have fixed the bug that it found.

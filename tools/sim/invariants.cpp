@@ -2,6 +2,7 @@
 #include "tools/sim/judges/delayed_attributes.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/ownership.hpp"
+#include "tools/sim/judges/parallel_changes.hpp"
 #include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
 #include "tools/sim/judges/user/situation.hpp"
@@ -149,6 +150,8 @@ invariant_registry standard_invariants() {
   all.add("I16", "a promised loss is survived, and an accepted request costs no quorum or service", assurances_hold);
   all.add("I17", "answers agree with the log", requests_are_recorded);
   all.add("I17", "accepted requests take effect", requests_take_effect);
+  all.add("I17", "simultaneous changes are merged, or refused for a conflict", parallel_changes_are_merged);
+  all.add("I17", "a restore undoes no newer request", restores_keep_newer_requests);
   all.add("I17", "a shutdown stops the resources", shutdown_stops_everything);
   all.add("I17", "an admitted operation costs neither quorum nor a service", operations_cost_nothing);
   all.add("I17", "the result of an operation is true", operation_results_are_true);

@@ -98,6 +98,8 @@ static constexpr std::array all{
     // Changes of the configuration
     plant{"accept-conflicts", "I14", "the daemon does not check a new configuration", 0},
     plant{"ignore-sharing", "I14", "the daemon refuses a conflict that is declared as intended", 0},
+    plant{"overwrite-changes", "I17", "a change replaces the changes that have overtaken it", 0},
+    plant{"restore-blindly", "I17", "a restore undoes requests that are newer than its preview", 0},
     plant{"keep-outdated-failures", "I14", "a failure still counts after a change of parameters", 0},
 
     // The survival forecast

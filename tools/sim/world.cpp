@@ -46,7 +46,8 @@ static node::tuning draw_sizes(const kernel& k) {
 }
 
 static bool has_console(const draws& drawn) {
-  return drawn.has("console") || drawn.has("operations") || drawn.has("operations-in-faults");
+  return drawn.has("console") || drawn.has("operations") || drawn.has("operations-in-faults") ||
+         drawn.has("parallel-changes");
 }
 
 static bool needs_watchdogs(const config::cluster& c) {
@@ -244,7 +245,7 @@ void world::let_operators_in() {
     console_access access = [this](console_call call, answer_handler then) { ask(std::move(call), std::move(then)); };
     operators_->use_console(access);
     users_ = std::make_unique<console_users>(workplace{kernel_, options_.plan, access, [this](const fault& f) { begin(f); }},
-                                             opening_ends, drawn.has("operations-in-faults"));
+                                             opening_ends, drawn);
   }
   operators_->begin();
   if (!options_.calm) let_others_in();

@@ -67,6 +67,7 @@ const std::vector<row>& rows() {
       {"undeclared-sites", feature, 8, draw_site_faults, 5, family::nodes},
       {"capacity", feature, 8, nullptr, 2, family::nodes},
       {"always-even", feature, 2, nullptr, 4, family::nodes},
+      {"node-removal", feature, 6, nullptr, 3},
       // Resources
       {"constraints", feature, 4},
       {"convoys", feature, 8},
@@ -132,6 +133,7 @@ const std::vector<row>& rows() {
       aimed("adoption", 0, adopt_services),
       aimed("new-node", 12, add_node_with_service, 3),
       aimed("typing-mistakes", 2, make_typing_mistakes, 1),
+      aimed("parallel-changes", 4, change_in_parallel),
       aimed("moved-by-hand", 0, move_by_hand, 3),
       aimed("claims", 0, overlap_claims),
       aimed("slow-dependent", 0, extend_clone),
