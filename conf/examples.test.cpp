@@ -27,7 +27,7 @@ TEST_CASE("every example is good, without a warning") {
                   answer.found.text(e.path().filename().string()));
     ++seen;
   }
-  CHECK(seen == 14);
+  CHECK(seen == 15);
 }
 
 TEST_CASE("cluster.toml: a group, a clone, a device for every node") {

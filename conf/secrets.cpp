@@ -124,6 +124,11 @@ static void for_each_sensitive(Cluster& c, Visit visit) {
   for (auto& d : c.devices) table("fence", d.name.text, d.params);
   for (auto& r : c.resources) {
     table("resource", r.name.text, r.params);
+    for (std::size_t i = 0; i < r.tracks.size(); ++i) {
+      const auto owner = r.name.text + " track " + std::to_string(i);
+      visit("resource", owner + " http", "", r.tracks[i].http);
+      list("resource", owner, r.tracks[i].command);
+    }
     if (!r.check) continue;
     visit("resource", r.name.text + " http", "", r.check->http);
     list("resource", r.name.text, r.check->command);

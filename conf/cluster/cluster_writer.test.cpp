@@ -26,7 +26,8 @@ std::string written(const config::cluster& c) {
 }
 
 TEST_CASE("every example is read, written and read again: equal values, and nothing to complain of") {
-  for (auto name : {"cluster.toml", "control-plane.toml", "redis.toml", "sites.toml", "storage-pair.toml"}) {
+  for (auto name :
+       {"address.toml", "cluster.toml", "control-plane.toml", "redis.toml", "sites.toml", "storage-pair.toml"}) {
     INFO(name);
     auto c = read(read_file(std::filesystem::path("conf/examples") / name, max_file).value().text);
     auto text = written(c);

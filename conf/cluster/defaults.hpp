@@ -16,6 +16,7 @@ inline duration operation_timeout(const config::agent_ref& agent) {
 }
 inline constexpr duration migration_timeout = std::chrono::minutes{5}; // of each half
 inline constexpr duration monitor_timeout = std::chrono::seconds{20};
+inline constexpr duration address_monitor_interval = std::chrono::seconds{1};
 // Of one call of a fence agent, as Pacemaker has it: clouds and management servers need so long. A shorter budget is
 // the end of it.
 inline constexpr duration fence_budget = std::chrono::seconds{60};

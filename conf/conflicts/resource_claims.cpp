@@ -5,6 +5,7 @@
 #include "conf/conflicts/spelling.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <algorithm>
 #include <array>
@@ -80,6 +81,8 @@ constexpr known_parameter known_parameters[] = {
     {"dnsupdate", "hostname", "DNS name", reach::cluster, form::text, {"type", "server"}},
 };
 
+constexpr known_parameter builtin_address{"address", "ip", "address", reach::cluster, form::address};
+
 // Several nodes may mount these at once, or their `device` is not a disk.
 constexpr std::string_view shareable_filesystems[] = {
     "nfs",  "nfs4", "efs",   "aznfs", "cifs",  "smbfs",   "smb3",      "glusterfs", "ceph",     "lustre", "gfs2",
@@ -135,7 +138,8 @@ bool may_be_cloned(const config::resource& r) {
 
 std::string address_in(const config::resource& r, const std::string& value) {
   auto address = spelling::host_and_port(value).host;
-  if (auto nic = value_of(r, "nic"); address.starts_with("fe80:") && !nic.empty()) address += "%" + nic;
+  const auto nic = value_of(r, config::is_address(r) ? "interface" : "nic");
+  if (address.starts_with("fe80:") && !nic.empty()) address += "%" + nic;
   if (auto space = value_of(r, "network_namespace"); !space.empty()) address += " in namespace " + space;
   return address;
 }
@@ -264,7 +268,9 @@ void add_resource_claims(std::vector<claim>& out, const config::cluster& c, cons
   const overlap where(c);
   for (const auto& r : c.resources) {
     if (of_resources::is_repetition(r)) continue;
-    if (r.agent.standard != "ocf") {
+    if (config::is_address(r)) {
+      of_resources::add_known(out, r, of_resources::builtin_address, where);
+    } else if (r.agent.standard != "ocf") {
       of_resources::add_unit(out, r);
     } else if (of_resources::is_in_table(r.agent)) {
       for (const auto& p : of_resources::known_parameters)

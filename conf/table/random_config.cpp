@@ -34,6 +34,21 @@ value& entry_in(value& outer, const std::string& name, value initial) {
   return found != entries.end() ? found->held : entries.emplace_back(entry{name, {}, std::move(initial)}).held;
 }
 
+// Only an address can have `track`, and random parameters would never make one.
+table fit_to_track(table content, bool wanted, std::uint64_t host) {
+  const auto remove = [&](std::initializer_list<std::string_view> keys) {
+    std::erase_if(content, [&](const entry& e) { return std::ranges::count(keys, e.key) > 0; });
+  };
+  if (!wanted) {
+    remove({"track"});
+    return content;
+  }
+  remove({"agent", "params", "check", "clone", "clone-id", "promotable", "migrate"});
+  content.push_back({"agent", {}, {{}, std::string("troupe:address")}});
+  content.push_back({"params", {}, {{}, table{entry{"ip", {}, {{}, "192.0.2." + std::to_string(host)}}}}});
+  return content;
+}
+
 } // namespace random_detail
 
 random_config::random_config(std::uint64_t seed, std::uint32_t level)
@@ -136,7 +151,11 @@ value random_config::with_section(const section_spec& section, table content) {
 
 bool random_config::step(const section_spec& section, const key_spec& key) {
   for (int i = 0; i < random_detail::max_tries; ++i) {
-    auto root = with_section(section, any(section.keys, &key));
+    auto content = any(section.keys, &key);
+    if (const auto* track = find_key(section.keys, "track"))
+      content = random_detail::fit_to_track(std::move(content), random_detail::contains(*track, &key),
+                                            1 + random_.below(200));
+    auto root = with_section(section, std::move(content));
     diagnostics found;
     auto c = read_cluster_tree(root, {.many_on_a_node = true}, found);
     if (!found.good() || !has(level_, required_level(c).needs)) continue;

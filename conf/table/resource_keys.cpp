@@ -3,6 +3,7 @@
 #include "conf/table/sections.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/numbered.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 namespace troupe::conf::rows {
 
@@ -13,7 +14,7 @@ static format<duration> operation_time() {
 }
 
 static format<config::agent_ref> resource_agent() {
-  return {string_type("string", config::max_text, "^(ocf:[^:]+|systemd|lsb):[^:]+$",
+  return {string_type("string", config::max_text, "^((ocf:[^:]+|systemd|lsb):[^:]+|troupe:address)$",
                       {"ocf:heartbeat:IPaddr2", "ocf:heartbeat:pgsql", "systemd:nginx"}),
           as_parsed(parse_agent, "invalid agent name"), [](const config::agent_ref& a) {
             return value{{}, text_of(a)};
@@ -86,7 +87,8 @@ static row<resource> monitor_key() {
           .if_unset("any role"),
   };
   return key_group("monitor", &resource::monitors, config::max_monitors,
-                   "Recurring status call of the agent. Without a monitor, failures are not detected.", keys);
+                   "Recurring status call of the agent. Without a monitor, failures are not detected.", keys)
+      .if_unset("not set; for an address, every second");
 }
 
 static row<resource> migrate_key() {
@@ -209,6 +211,17 @@ static section_spec with_numbered_clones(section_spec plain) {
   return plain;
 }
 
+// The monitor of an address runs no process, so there is no reason to go without one.
+static section_spec with_address_monitors(section_spec plain) {
+  plain.add = [add = plain.add](config::cluster& c, const std::string& called, const slot& s,
+                                const section_spec::filler& fill) {
+    add(c, called, s, fill);
+    auto& r = c.resources.back();
+    if (config::is_address(r) && r.monitors.empty()) r.monitors = {{address_monitor_interval, monitor_timeout, {}}};
+  };
+  return plain;
+}
+
 section_spec resource_section() {
   using config::action;
   using config::role;
@@ -222,13 +235,16 @@ section_spec resource_section() {
   row_list<resource> keys{
       key("agent", &resource::agent, resource_agent(),
           "`ocf:PROVIDER:TYPE`, `systemd:UNIT`, `lsb:SCRIPT` for an init script in `/etc/init.d`, or `lsb:/PATH` (at "
-          "most 63 bytes). An init script must support `start`, `stop` and `status`.")
-          .required(R"("ocf:heartbeat:IPaddr2")"),
+          "most 63 bytes). An init script must support `start`, `stop` and `status`. `troupe:address` is the built-in "
+          "virtual IP, with the parameters `ip` and `interface`.")
+          .required(R"("ocf:heartbeat:IPaddr2")")
+          .since(feature::addresses, has_word(text_of(config::address_agent()))),
       key("params", &resource::params, parameters(),
           "Passed to the agent as `OCF_RESKEY_*`. A change restarts the resource.")
           .since(feature::secrets, has_secret),
       monitor_key(),
       check_key(),
+      track_key(),
       operation_key(action::start, &resource::start_timeout, "Options of the start operation."),
       operation_key(action::stop, &resource::stop_timeout, "Options of the stop operation."),
       operation_key(action::promote, &resource::promote_timeout, "Options of the promote operation."),
@@ -274,9 +290,9 @@ section_spec resource_section() {
           "a systemd unit or an init script.")
           .since(feature::intended_sharing),
   };
-  return with_numbered_clones(section_by_name("resource", &config::cluster::resources, config::max_resources,
-                                              name_of_resource(),
-                                              "A resource that the cluster starts, monitors and recovers.", keys));
+  return with_numbered_clones(with_address_monitors(
+      section_by_name("resource", &config::cluster::resources, config::max_resources, name_of_resource(),
+                      "A resource that the cluster starts, monitors and recovers.", keys)));
 }
 
 section_spec group_section() {

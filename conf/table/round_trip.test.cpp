@@ -5,6 +5,7 @@
 #include "conf/cluster/set_key.hpp"
 #include "conf/table/random_config.hpp"
 #include "messages/config/config_codec.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <doctest/doctest.h>
 
@@ -87,6 +88,9 @@ void check_set(const config::cluster& before, const config::cluster& after, cons
     REQUIRE_MESSAGE(again.good(), again.text("set"));
     return;
   }
+  // Without the key, an address has its default monitor.
+  const auto is_this_address = [&](const auto& r) { return r.name.text == c.name && config::is_address(r); };
+  if (k.key == "monitor" && !k.after && std::ranges::any_of(changed.resources, is_this_address)) return;
   for (const auto& rest : difference(changed, after))
     if (rest.section == c.section && rest.name == c.name)
       REQUIRE(std::ranges::count(rest.keys, k.key, &changed_key::key) == 0);

@@ -14,6 +14,8 @@ section_spec resource_section();
 section_spec group_section();
 // check_keys.cpp
 row<config::resource> check_key();
+// track_keys.cpp
+row<config::resource> track_key();
 // constraint_keys.cpp
 section_spec location_section();
 section_spec ticket_section();

@@ -67,6 +67,7 @@ std::vector<finding> validate(const config::cluster& c, const abilities& can) {
   validation::check_restricted_nodes(s);
   validation::check_capacity(s);
   validation::check_resources(s);
+  validation::check_addresses(s);
   validation::check_groups(s);
   validation::check_constraints(s);
   validation::check_order_circles(s);

@@ -34,10 +34,7 @@ static void check_url(subject& s, const key_path& at, const std::string& url) {
     s.error(at, "invalid host or port", example);
 }
 
-void check_health_check(subject& s, const key_path& at, const config::resource& r) {
-  const auto& check = r.check.value();
-  if (!check.http.empty() + !check.tcp.empty() + !check.command.empty() != 1)
-    s.error(at, "needs exactly one of http, tcp and command", R"(for example, write check = { tcp = "127.0.0.1:80" })");
+void check_test_target(subject& s, const key_path& at, const config::health_check& check) {
   if (!check.http.empty()) check_url(s, at / "http", without_placeholders(check.http));
   if (!check.tcp.empty() && !is_host_and_port(without_placeholders(check.tcp)))
     s.error(at / "tcp", "invalid host or port", R"(write HOST:PORT, such as "{address}:80" or "[::1]:80")");
@@ -47,6 +44,13 @@ void check_health_check(subject& s, const key_path& at, const config::resource& 
   const auto is_masked = [](const std::string& text) { return text.find(mask) != std::string::npos; };
   if (is_masked(check.http) || std::ranges::any_of(check.command, is_masked))
     s.error(at, "contains the placeholder for a masked password", "write the password, or run `troupe config` as root");
+}
+
+void check_health_check(subject& s, const key_path& at, const config::resource& r) {
+  const auto& check = r.check.value();
+  if (!check.http.empty() + !check.tcp.empty() + !check.command.empty() != 1)
+    s.error(at, "needs exactly one of http, tcp and command", R"(for example, write check = { tcp = "127.0.0.1:80" })");
+  check_test_target(s, at, check);
   if (check.only_in == config::role::promoted && !r.promotable)
     s.error(at / "role", "only a promotable resource can be promoted", "remove it");
 }

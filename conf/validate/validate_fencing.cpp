@@ -47,8 +47,19 @@ static std::string but_for_watchdogs(const config::cluster& c) {
   return std::ranges::any_of(c.resources, accepts_one) ? ", except for resources that accept 'watchdog'" : "";
 }
 
-static void check_policy(subject& s) {
-  if (s.c.fencing == config::fencing_policy::none)
+// One voter of two can never prove that the other's lease has expired.
+static void check_address_pair(subject& s) {
+  const auto is_fenced = [&](const node_name& n) { return config::can_be_proved_dead(s.c, n); };
+  const auto voters = config::electors(s.c);
+  if (s.c.nodes.size() < 2 || voters.size() > 2) return;
+  if (voters.size() == 2 && std::ranges::all_of(voters, is_fenced)) return;
+  s.warning({"fence"}, "with fewer than three voters, an address does not fail over when a voter is lost",
+            "two nodes need a witness, or a fence device for each node");
+}
+
+static void check_policy(subject& s, bool needs_fencing) {
+  if (!needs_fencing && s.c.fencing != config::fencing_policy::off) check_address_pair(s);
+  if (needs_fencing && s.c.fencing == config::fencing_policy::none)
     s.warning({"fence"},
               "NO FENCING: if a node fails, there is no failover until you confirm that it is off" +
                   but_for_watchdogs(s.c),
@@ -65,9 +76,10 @@ static void check_policy(subject& s) {
 void check_fencing(subject& s) {
   std::set<node_name> covered;
   for (const auto& d : s.c.devices) check_device(s, d, covered);
-  check_policy(s);
+  const bool needs_fencing = !has_only_leased_failover(s.c);
+  check_policy(s, needs_fencing);
   check_storage(s);
-  if (s.c.devices.empty()) return;
+  if (s.c.devices.empty() || !needs_fencing) return;
   for (const auto& n : s.c.nodes)
     if (!covered.contains(n.name) && !n.witness && n.runs_in.empty())
       s.warning({"node", n.name.text},

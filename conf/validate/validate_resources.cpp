@@ -2,6 +2,7 @@
 #include "conf/validate/validation.hpp"
 #include "messages/config/clone_id.hpp"
 #include "messages/config/numbered.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <algorithm>
 #include <set>
@@ -12,6 +13,9 @@ namespace troupe::conf::validation {
 static constexpr auto not_yet = "remove this key, which is not supported";
 
 static void check_agent(subject& s, const key_path& at, const config::resource& r) {
+  if (config::is_address(r)) return;
+  if (r.agent.standard == config::builtin_standard)
+    return s.error(at / "agent", "there is no built-in agent '" + r.agent.type + "'", "write \"troupe:address\"");
   const auto& standards = s.can.standards;
   if (r.agent.standard.empty() || std::find(standards.begin(), standards.end(), r.agent.standard) != standards.end())
     return;
@@ -120,7 +124,7 @@ void check_resources(subject& s) {
     check_promotable(s, at, r);
     check_migration(s, at, r);
     check_monitors(s, at, r);
-    if (r.check) check_health_check(s, at / "check", r);
+    if (r.check && !config::is_address(r)) check_health_check(s, at / "check", r);
     check_proofs(s, at, r);
   }
 }

@@ -3,8 +3,11 @@
 #include "messages/binding/binding.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "messages/legacy/legacy.hpp"
 #include "messages/wire_format.hpp"
+
+#include <algorithm>
 
 namespace troupe::binding {
 
@@ -95,8 +98,13 @@ result<cluster> decode_cluster(byte_view bytes) {
   return decode_canonical<schema::Cluster>(bytes, {.max_bytes = max_encoded}, cluster_from);
 }
 
-// A round trip needs no list of the newer settings, so it cannot miss one.
+bool needs_address_level(const cluster& c) {
+  return std::ranges::any_of(c.resources, [](const resource& r) { return is_address(r) || !r.tracks.empty(); });
+}
+
+// A round trip needs no list of the newer settings, so it cannot miss one. The name of an agent survives it, though.
 bool can_encode(const cluster& c, std::uint32_t level) {
+  if (!has(level, feature::addresses) && needs_address_level(c)) return false;
   if (has(level, feature::typed_schema)) return true;
   auto back = legacy::decode_cluster(legacy::encode(c));
   // A value that no level can decode is not a question of the level. The receiver's decoder reports what is wrong.

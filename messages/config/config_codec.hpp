@@ -25,5 +25,7 @@ byte_buffer encode_compatible(const cluster& c);
 result<cluster> decode_cluster(byte_view bytes);
 // False if the encoding of this level would lose a setting.
 bool can_encode(const cluster& c, std::uint32_t level);
+// Below feature::addresses, a node would take an address for an agent that is not installed.
+bool needs_address_level(const cluster& c);
 
 } // namespace troupe::config

@@ -1,6 +1,7 @@
 #include "messages/capnp_guard.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "messages/legacy/config_more.hpp"
 #include "messages/legacy/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
@@ -87,6 +88,7 @@ void fill_multiplicity(schema::Resource::Builder b, const resource& r) {
 }
 
 void fill(schema::Resource::Builder b, const resource& r) {
+  TROUPE_ASSERT(!is_address(r) && r.tracks.empty(), "the resource needs feature::addresses");
   b.setName(text(r.name.text));
   b.setStandard(text(r.agent.standard));
   b.setProvider(text(r.agent.provider));
