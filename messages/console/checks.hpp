@@ -27,10 +27,22 @@ struct check_question {
   bool operator==(const check_question&) const = default;
 };
 
-enum class check_kind : std::uint8_t { node, agent, validate, unit, program, secret, device, plug, probe, start };
+enum class check_kind : std::uint8_t {
+  node,
+  agent,
+  validate,
+  unit,
+  program,
+  secret,
+  device,
+  plug,
+  probe,
+  start,
+  interface, // of an address (level 10)
+};
 inline const char* check_name(check_kind kind) {
-  constexpr std::array names{"node",   "agent",  "validate-all", "unit",  "program",
-                             "secret", "device", "plug",         "probe", "start"};
+  constexpr std::array names{"node",   "agent", "validate-all", "unit",  "program",  "secret",
+                             "device", "plug",  "probe",        "start", "interface"};
   return names.at(static_cast<std::size_t>(kind));
 }
 

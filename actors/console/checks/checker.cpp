@@ -19,9 +19,16 @@ struct program_ended {
   agents::outcome how;
 };
 
+struct host_inspected {
+  check_key key;
+  std::size_t slot = 0;
+  result<agents::address::survey> found;
+};
+
 } // namespace troupe::console::checks
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::program_ended)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::host_inspected)
 
 namespace troupe::console::checks {
 
@@ -100,6 +107,24 @@ void on_program_end(checker_actor* self, const program_ended& e) {
   run_next(self, e.key, e.slot);
 }
 
+void begin_check(checker_actor* self, const check_key& key, std::size_t slot) {
+  auto wanted = self->state.kept.at(key).resource->inspection();
+  if (!wanted) return run_next(self, key, slot);
+  auto on_found = [here = caf::actor_cast<caf::actor_addr>(self), key, slot](result<agents::address::survey> found) {
+    if (auto alive = caf::actor_cast<caf::actor>(here))
+      caf::anon_send(alive, host_inspected{key, slot, std::move(found)});
+  };
+  if (auto* host = self->state.env->addresses) return host->inspect(std::move(*wanted), on_found);
+  on_found(failure("this daemon cannot manage addresses. Run trouped as root"));
+}
+
+void on_inspection(checker_actor* self, const host_inspected& e) {
+  auto& entry = self->state.kept.at(e.key);
+  entry.resource->inspected(e.found);
+  if (entry.resource->next()) return run_next(self, e.key, e.slot);
+  entry.running = self->state.slot_busy.at(e.slot) = false;
+}
+
 void answer_resource(checker_actor* self, const question_ptr& q) {
   auto& state = self->state;
   auto& entry = entry_for(self, *q);
@@ -108,8 +133,8 @@ void answer_resource(checker_actor* self, const question_ptr& q) {
     if (slot == state.slot_busy.end()) return q->pending();
     entry.resource.emplace(*q->known->state, q->known->where, state.here, resource_name{q->asked.subject},
                            q->asked.check.task);
-    entry.running = *slot = entry.resource->next().has_value();
-    if (entry.running) run_next(self, q->key(), static_cast<std::size_t>(slot - state.slot_busy.begin()));
+    entry.running = *slot = entry.resource->inspection().has_value() || entry.resource->next().has_value();
+    if (entry.running) begin_check(self, q->key(), static_cast<std::size_t>(slot - state.slot_busy.begin()));
   }
   entry.running ? q->pending() : q->complete(entry.resource->lines());
 }
@@ -199,6 +224,7 @@ caf::behavior checker(checker_actor* self, env::environment* env, const watching
         return caf::delegated<node_facts>{};
       },
       [=](const program_ended& e) { on_program_end(self, e); },
+      [=](const host_inspected& e) { on_inspection(self, e); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) self->state.latest.reset();
       },

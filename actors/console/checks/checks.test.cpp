@@ -87,4 +87,44 @@ TEST_CASE("a usage error of validate-all is a failure only if the agent is broke
   CHECK(drilled(cluster::test::three_nodes(), {2, 2}) == check_result::failed);
 }
 
+TEST_CASE("the drill of an address inspects the host, and runs only the tests for its programs") {
+  using agents::address::link_state;
+  using results = std::vector<check_result>;
+  auto cluster = cluster::test::three_nodes();
+  auto& vip = cluster.resources[0];
+  REQUIRE(vip.name == db);
+  vip.agent = config::address_agent();
+  vip.params = {{"ip", "192.0.2.9/24"}};
+  vip.tracks.resize(2);
+  vip.tracks[0].interface = "eth1";
+  vip.tracks[0].weight = 5;
+  vip.tracks[1].command = {"/bin/alive"};
+  const script c(cluster);
+  const auto results_of = [&](console::check_task task, const result<agents::address::survey>& found) {
+    checks::resource_check check(c.s, checks::eligibility(c.s), {{}, n2}, db, task);
+    REQUIRE(check.inspection());
+    CHECK(check.inspection()->addresses.at(0).ip == "192.0.2.9");
+    CHECK(check.inspection()->with_gates == (task == console::check_task::resource));
+    check.inspected(found);
+    CHECK_FALSE(check.inspection());
+    for (; check.next(); check.ended(agents::exited{0, false, {}, {}}))
+      CHECK(check.next()->arguments.back() == "/bin/alive");
+    results out;
+    for (const auto& line : check.lines()) out.push_back(line.result);
+    return out;
+  };
+  const auto host_with = [](bool present, link_state own, link_state tracked) {
+    return agents::address::survey{{{present, {"eth0", own}}}, {{"eth1", tracked}}};
+  };
+  using enum check_result;
+  const auto drill = console::check_task::resource, probe = console::check_task::probe;
+  CHECK(results_of(drill, host_with(false, link_state::up, link_state::up)) == results{passed, passed, passed, passed});
+  CHECK(results_of(drill, host_with(false, link_state::missing, link_state::no_carrier)) ==
+        results{passed, failed, warning, passed});
+  CHECK(results_of(drill, failure("no nftables")) == results{failed, passed});
+  CHECK(results_of(probe, host_with(false, link_state::missing, link_state::up)) == results{passed});
+  CHECK(results_of(probe, host_with(true, link_state::up, link_state::up)) == results{failed});
+  CHECK(results_of(probe, failure("no netlink")) == results{unchecked});
+}
+
 } // namespace troupe::checks_test

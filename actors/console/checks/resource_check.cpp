@@ -29,7 +29,7 @@ bool provides_no_files(const config::resource& r) {
   static constexpr std::array addresses{"IPaddr",   "IPaddr2",          "IPv6addr", "IPsrcaddr",
                                         "Route",    "awsvip",           "awseip",   "aws-vpc-move-ip",
                                         "azure-lb", "gcp-vpc-move-vip", "portblock"};
-  return std::ranges::count(addresses, r.agent.type) > 0;
+  return config::is_address(r) || std::ranges::count(addresses, r.agent.type) > 0;
 }
 
 resource::blueprint blueprint_of(const cluster::state& s, const eligibility& where, const config::resource& r) {
@@ -113,7 +113,10 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
   if (r->agent.standard == "systemd") unit_ = agents::systemd::unit_name(r->agent.type);
   if (task == check_task::probe) {
     // The kernel already counts an instance that the cluster knows.
-    if (cluster::may_be_active_on(s, name, here.self).active == 0)
+    if (cluster::may_be_active_on(s, name, here.self).active != 0) return;
+    if (config::is_address(*r))
+      address_.emplace(*r, task);
+    else
       steps_.push_back({purpose::probe, unit_.empty() ? resource::probe_of(here, {name}, how) : unit_query(unit_)});
     return;
   }
@@ -126,7 +129,11 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
 
 void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how) {
   const auto& r = *how.definition;
-  if (!unit_.empty()) {
+  if (config::is_address(r)) {
+    address_.emplace(r, check_task::resource);
+    for (const auto& t : r.tracks)
+      if (!t.command.empty()) plan_program(t.command.front());
+  } else if (!unit_.empty()) {
     steps_.push_back({purpose::unit, unit_query(unit_)});
   } else if (r.agent.standard == agents::lsb::standard) {
     steps_.push_back({purpose::script, resource::probe_of(here, {r.name}, how)});
@@ -141,6 +148,16 @@ void resource_check::plan_drill(const resource::agent_place& here, const resourc
 void resource_check::plan_program(const std::string& path) {
   if (path.starts_with('/'))
     steps_.push_back({purpose::program, plain_call({{"/usr/bin/test", "-x", path}, {}, {}}, path)});
+}
+
+std::optional<agents::address::question> resource_check::inspection() const {
+  return address_ ? std::optional(address_->to_inspect()) : std::nullopt;
+}
+
+void resource_check::inspected(const result<agents::address::survey>& found) {
+  TROUPE_ASSERT(address_.has_value(), "an inspection was due");
+  for (auto& line : address_->judge(found)) lines_.push_back(std::move(line));
+  address_.reset();
 }
 
 std::optional<agents::command> resource_check::next() const {

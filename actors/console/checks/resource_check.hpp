@@ -2,6 +2,7 @@
 // Pure.
 #pragma once
 
+#include "actors/console/checks/address_check.hpp"
 #include "actors/console/checks/eligibility.hpp"
 #include "actors/resource/calls.hpp"
 #include "messages/console/checks.hpp"
@@ -20,6 +21,10 @@ public:
   // `task` is check_task::resource or check_task::probe.
   resource_check(const cluster::state& s, const eligibility& where, const resource::agent_place& here,
                  const resource_name& name, check_task task);
+
+  // An address is inspected before any program runs. nullopt: no inspection is due.
+  [[nodiscard]] std::optional<agents::address::question> inspection() const;
+  void inspected(const result<agents::address::survey>& found);
 
   [[nodiscard]] std::optional<agents::command> next() const; // nullopt: the lines are complete
   void ended(const agents::outcome& how);
@@ -40,6 +45,7 @@ private:
   void judge_probe(const step& done, const agents::outcome& how);
   void add_dependent(check_line line);
 
+  std::optional<address_check> address_;
   std::deque<step> steps_;
   std::vector<check_line> lines_;
   resource_name missing_dependency_, missing_address_;

@@ -1,0 +1,51 @@
+#include "actors/console/checks/address_check.hpp"
+
+#include "conf/toml/units.hpp"
+
+namespace troupe::console::checks {
+
+static check_line interface_line(const agents::address::link_status& link, check_result if_down) {
+  using agents::address::link_state;
+  if (link.state == link_state::up) return {check_kind::interface, check_result::passed, link.interface};
+  if (link.state == link_state::no_carrier)
+    return {check_kind::interface, if_down, link.interface, "it is down or has no carrier"};
+  return {check_kind::interface, if_down, link.interface,
+          link.interface.empty() ? "no interface is in the network of the address. Set the parameter `interface`"
+                                 : "it does not exist. Run `ip link` to list the interfaces"};
+}
+
+address_check::address_check(const config::resource& r, check_task task)
+  : address_(config::virtual_ip_of(r))
+  , task_(task) {
+  for (const auto& t : r.tracks)
+    if (!t.interface.empty()) tracked_interfaces_.push_back(t);
+}
+
+// Reading the gates fails where nftables cannot be used.
+agents::address::question address_check::to_inspect() const {
+  agents::address::question out{.with_gates = task_ == check_task::resource};
+  if (address_) out.addresses = {*address_};
+  for (const auto& t : tracked_interfaces_) out.interfaces.push_back(t.interface);
+  return out;
+}
+
+std::vector<check_line> address_check::judge(const result<agents::address::survey>& found) const {
+  const bool is_probe = task_ == check_task::probe;
+  const auto agent = conf::text_of(config::address_agent());
+  if (!address_ || !found)
+    return {check_line{is_probe ? check_kind::probe : check_kind::agent,
+                       is_probe ? check_result::unchecked : check_result::failed, agent,
+                       address_ ? found.error().text : address_.error().text}};
+  const auto& own = found->addresses.at(0);
+  if (is_probe) return {check_line{check_kind::probe, own.present ? check_result::failed : check_result::passed}};
+
+  std::vector<check_line> out{check_line{check_kind::agent, check_result::passed, agent},
+                              interface_line(own.link, check_result::failed)};
+  for (std::size_t i = 0; i < tracked_interfaces_.size(); ++i) {
+    const bool rules_out = tracked_interfaces_[i].weight == 0;
+    out.push_back(interface_line(found->interfaces.at(i), rules_out ? check_result::failed : check_result::warning));
+  }
+  return out;
+}
+
+} // namespace troupe::console::checks
