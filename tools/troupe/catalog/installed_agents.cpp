@@ -3,10 +3,12 @@
 #include "agents/lsb/script.hpp"
 #include "agents/systemd/operation.hpp"
 #include "agents/text.hpp"
+#include "conf/cluster/defaults.hpp"
 #include "conf/file.hpp"
 #include "conf/own_agent.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/run_briefly.hpp"
 
@@ -79,6 +81,7 @@ bool has_unit(const std::string& type) {
 }
 
 bool is_installed(const config::agent_ref& agent, const console::agent_folders& folders) {
+  if (agent == config::address_agent()) return true;
   if (agent.standard == "systemd") return has_unit(agent.type);
   if (agent.standard == agents::lsb::standard) return is_program(agents::lsb::path_of(agent.type));
   return agent.standard == "ocf" && std::ranges::any_of(folders.resource, [&](const auto& directory) {
@@ -119,10 +122,27 @@ agents::metadata service_metadata(const config::agent_ref& agent) {
   return out;
 }
 
+agents::metadata address_metadata() {
+  agents::metadata out;
+  out.name = config::address_agent().type;
+  out.summary = "A virtual IP that fails over without a fence device";
+  out.description = "The daemon manages the address itself. `troupe address add` also sets up its checks.";
+  out.parameters.resize(2);
+  out.parameters[0].name = "ip";
+  out.parameters[0].summary = "The IPv4 or IPv6 address and its prefix length, such as 10.0.0.200/24";
+  out.parameters[0].required = out.parameters[0].unique = true;
+  out.parameters[1].name = "interface";
+  out.parameters[1].summary = "The network interface. By default, the one that has an address of the same network";
+  for (const char* action : {"start", "stop", "monitor"}) out.actions.emplace_back().name = action;
+  out.actions.back().interval = conf::address_monitor_interval;
+  return out;
+}
+
 } // namespace
 
 std::vector<installed_agent> installed_agents(const console::agent_folders& folders) {
   std::set<installed_agent> all{{"fence", std::string(conf::own_fence_agent)}};
+  all.insert({config::address_agent().standard, conf::text_of(config::address_agent())});
   for (const auto& directory : folders.resource)
     for (const auto& provider : visible_entries(directory))
       for (const auto& type : programs_in(provider))
@@ -156,6 +176,7 @@ result<agents::metadata> describe_agent(const installed_agent& agent, const cons
   if (agent.standard == "fence") return read_metadata(agent.name, folders);
   auto full = conf::parse_agent(agent.name);
   if (!full) return tl::unexpected(full.error());
+  if (*full == config::address_agent()) return address_metadata();
   return agent.standard == "ocf" ? read_metadata(*full, folders) : service_metadata(*full);
 }
 

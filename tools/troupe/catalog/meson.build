@@ -1,5 +1,6 @@
-# troupe agent, resource, device, drill and debug-start.
+# troupe agent, resource, address, device, drill and debug-start.
 catalog_lib = static_library('catalog',
+    'address_command.cpp',
     'advice.cpp',
     'agent_command.cpp',
     'check_client.cpp',

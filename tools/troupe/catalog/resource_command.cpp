@@ -1,9 +1,10 @@
 // troupe resource add, troupe resource remove.
+#include "tools/troupe/catalog/resource_command.hpp"
+
 #include "conf/cluster/defaults.hpp"
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/troupe/catalog/advice.hpp"
-#include "tools/troupe/catalog/section_change.hpp"
 #include "tools/troupe/commands.hpp"
 
 #include <fmt/format.h>
@@ -11,11 +12,6 @@
 namespace troupe::cli {
 
 namespace catalog::resource_command {
-
-struct options : section_options {
-  std::string group, before, after, monitor;
-  bool clone = false, promotable = false, stopped = false;
-};
 
 result<void> join_group(config::cluster& c, const options& o) {
   auto group = std::ranges::find(c.groups, config::group_name{o.group}, &config::group::name);
@@ -55,7 +51,7 @@ result<config::resource> new_resource(const options& o, const console::agent_fol
   return r;
 }
 
-int add(const options& o) {
+int add(const options& o, const amendment& amend) {
   auto params = parameters_to_add(o);
   if (!params) return fail(o, params.error().text, usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
@@ -68,6 +64,7 @@ int add(const options& o) {
     if (!r) return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.arguments.front()}}), r.error().text);
     r->params = *params;
     r->accepts = conf::accepted_proofs(next.fencing);
+    if (amend) amend(*r, next);
     next.resources.push_back(std::move(*r));
     if (auto joined = o.group.empty() ? result<void>{} : join_group(next, o); !joined)
       return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.group}}), joined.error().text);
@@ -93,6 +90,22 @@ int remove(const options& o) {
   });
 }
 
+void declare_group_options(CLI::App& sub, options& o) {
+  auto* group = sub.add_option("--group", o.group, "Append it to this group, which is created if needed")
+                    ->type_name("GROUP")
+                    ->group(add_only)
+                    ->check([](const std::string& name) { return conf::name_fault(name); });
+  auto* before = sub.add_option("--before", o.before, "Insert it before this member of the group")
+                     ->type_name("RESOURCE")
+                     ->needs(group)
+                     ->group(add_only);
+  sub.add_option("--after", o.after, "Insert it after this member of the group")
+      ->type_name("RESOURCE")
+      ->needs(group)
+      ->excludes(before)
+      ->group(add_only);
+}
+
 } // namespace catalog::resource_command
 
 void add_resource(CLI::App& troupe, work& chosen) {
@@ -111,19 +124,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<impl::options>();
   sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove"}));
   sub.add_option("RESOURCE", o->name, "The name of the resource")->required();
-  auto* group = sub.add_option("--group", o->group, "Append it to this group, which is created if needed")
-                    ->type_name("GROUP")
-                    ->group(add_only)
-                    ->check([](const std::string& name) { return conf::name_fault(name); });
-  auto* before = sub.add_option("--before", o->before, "Insert it before this member of the group")
-                     ->type_name("RESOURCE")
-                     ->needs(group)
-                     ->group(add_only);
-  sub.add_option("--after", o->after, "Insert it after this member of the group")
-      ->type_name("RESOURCE")
-      ->needs(group)
-      ->excludes(before)
-      ->group(add_only);
+  impl::declare_group_options(sub, *o);
   sub.add_flag("--clone", o->clone, "Run it, or its new group, on every node")->group(add_only);
   sub.add_flag("--promotable", o->promotable, "Run it as a clone with one promoted instance")->group(add_only);
   sub.add_flag("--stopped", o->stopped, "Do not start it before `troupe start`")->group(add_only);

@@ -97,6 +97,10 @@ void finish_declaration(CLI::App& sub, const std::shared_ptr<section_options>& o
       ->type_name("PARAM=SECRET")
       ->allow_extra_args(false)
       ->group(add_only);
+  declare_section_options(sub, o, chosen, std::move(run));
+}
+
+void declare_section_options(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run) {
   sub.add_option("--set", o->keys, "Set any other key of the section; see cluster.toml(5)")
       ->type_name("KEY=VALUE")
       ->allow_extra_args(false)

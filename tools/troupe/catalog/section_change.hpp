@@ -21,6 +21,8 @@ inline constexpr const char* add_only = "Options of add";
 
 // Declares everything after ACTION and NAME. `run` is called only if the options fit the action.
 void finish_declaration(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run);
+// The same without the agent's arguments and --secret.
+void declare_section_options(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run);
 
 // Checks the arguments of `add`, and returns the agent's parameters. An error is a usage error.
 result<config::parameters> parameters_to_add(const section_options& o);

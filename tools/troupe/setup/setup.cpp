@@ -96,7 +96,8 @@ int report(const options& o, const local_node& node, const console::node_status&
     text += token->instructions;
   }
   if (c.fencing == config::fencing_policy::none)
-    text += "Automatic failover needs fencing. When all nodes have joined, run `troupe device add`.\n";
+    text += "When three nodes have joined, add a virtual IP with `troupe address add`.\n"
+            "Other resources need fencing to fail over: run `troupe device add`.\n";
   o.json ? print(out) : fmt::print("{}", text);
   return good;
 }

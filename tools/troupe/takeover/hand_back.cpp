@@ -4,6 +4,7 @@
 // and is stopped everywhere. Troupe releases them before any daemon stops, because a daemon that loses quorum may stop
 // resources even in maintenance.
 #include "conf/cluster/difference.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
 #include "tools/troupe/takeover/state_transfer.hpp"
@@ -20,7 +21,14 @@ namespace hand_back_detail {
 // Pacemaker resumes with its own CIB, which lacks these changes.
 void check_changes(session& s) {
   using what = conf::change::what;
-  const auto changes = conf::difference(recorded_configuration(s), troupe_configuration(s));
+  const auto active = troupe_configuration(s);
+  // Pacemaker has no such agent, and would not remove the firewall rule of the address.
+  for (const auto& r : active.resources)
+    if (config::is_address(r))
+      s.blockers.push_back(
+          {"builtin-address", r.name.text,
+           fmt::format("Pacemaker cannot manage address {0}. Run `troupe address remove {0}` first", r.name.text)});
+  const auto changes = conf::difference(recorded_configuration(s), active);
   if (!changes.empty()) s.say("These changes since the takeover are not copied to Pacemaker:");
   for (const auto& c : changes) {
     s.add_difference({true, c.subject,

@@ -1,0 +1,185 @@
+// troupe address add, list and remove: `troupe resource` for the agent troupe:address.
+#include "conf/toml/units.hpp"
+#include "messages/config/virtual_ip.hpp"
+#include "messages/types/utf8.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/troupe/catalog/resource_command.hpp"
+#include "tools/troupe/commands.hpp"
+
+#include <fmt/format.h>
+
+#include <iomanip>
+#include <sstream>
+
+namespace troupe::cli {
+
+namespace catalog::address_command {
+
+// Above the default stickiness, so the address returns to the node.
+constexpr score preference{100};
+
+struct options : resource_command::options {
+  std::optional<std::string> interface, prefer, interval, timeout;
+  std::optional<std::uint32_t> fall, rise;
+  std::vector<std::string> checks, commands, interfaces;
+};
+
+std::vector<std::string> command_words(const std::string& line) {
+  std::vector<std::string> out;
+  std::istringstream words(line);
+  for (std::string word; words >> std::quoted(word);) out.push_back(word);
+  return out;
+}
+
+std::vector<config::track> tracks_of(const options& o) {
+  config::track common;
+  if (o.interval) common.interval = conf::parse_duration(*o.interval).value();
+  if (o.timeout) common.timeout = conf::parse_duration(*o.timeout).value();
+  common.fall = o.fall.value_or(common.fall);
+  common.rise = o.rise.value_or(common.rise);
+  std::vector<config::track> out;
+  for (const auto& target : o.checks) {
+    auto& t = out.emplace_back(common);
+    (target.find('/') == std::string::npos ? t.tcp : t.http) = target;
+  }
+  for (const auto& line : o.commands) out.emplace_back(common).command = command_words(line);
+  for (const auto& name : o.interfaces) out.emplace_back(common).interface = name;
+  return out;
+}
+
+int add(const options& o) {
+  if (o.arguments.size() != 1)
+    return fail(o, "`add` needs a name and one address, as in `troupe address add vip 10.0.0.200/24`", usage);
+  const auto tracks = tracks_of(o);
+  if (tracks.empty() && (o.interval || o.timeout || o.fall || o.rise))
+    return fail(o, "--interval, --check-timeout, --fall and --rise need --check, --check-command or --track-interface",
+                usage);
+  resource_command::options plain = o;
+  plain.arguments = {conf::text_of(config::address_agent()), "ip=" + o.arguments.front()};
+  if (o.interface) plain.arguments.push_back("interface=" + *o.interface);
+  return resource_command::add(plain, [&](config::resource& r, config::cluster& c) {
+    r.tracks = tracks;
+    if (o.prefer) c.locations.push_back({r.name.text, node_name{*o.prefer}, preference});
+  });
+}
+
+int remove(const options& o) {
+  if (o.name.empty()) return fail(o, "name the address to remove", usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    for (const auto& name : o.names()) {
+      const auto is_named = [&](const config::resource& r) { return r.name.text == name && config::is_address(r); };
+      if (std::ranges::none_of(now.configuration.resources, is_named))
+        return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}),
+                    "there is no address '" + name + "'. Run `troupe address list` to see the addresses.");
+    }
+    return resource_command::remove(o);
+  });
+}
+
+// Empty if no node is known to serve it.
+std::string serving_node(const console::node_status& s, const resource_name& name) {
+  if (!s.cluster) return {};
+  for (const auto& h : s.cluster->holders)
+    if (h.resource == name && h.now == console::phase::running) return h.node.text;
+  return {};
+}
+
+int print_list(const options& o, const config::cluster& c, const console::node_status& s) {
+  using json = nlohmann::ordered_json;
+  const auto or_null = [](const std::string& text) { return text.empty() ? json() : json(text); };
+  auto items = json::array();
+  std::vector<table_row> rows{{"NAME", "ADDRESS", "INTERFACE", "RUNS ON"}};
+  for (const auto& r : c.resources) {
+    if (!config::is_address(r)) continue;
+    const auto address = config::virtual_ip_of(r);
+    if (!address) return fail(o, r.name.text + ": " + address.error().text);
+    const auto node = serving_node(s, r.name);
+    items.push_back({{"name", r.name.text},
+                     {"ip", address->ip},
+                     {"prefix", address->prefix},
+                     {"interface", or_null(address->interface)},
+                     {"node", or_null(node)}});
+    rows.push_back({r.name.text, config::to_text(*address),
+                    address->interface.empty() ? "automatic" : address->interface, node.empty() ? "-" : node});
+  }
+  if (o.json)
+    print({{"addresses", items}});
+  else
+    fmt::print("{}", items.empty() ? "No address is configured. Add one with `troupe address add`.\n" : table_of(rows));
+  return good;
+}
+
+int list(const options& o) {
+  if (!o.name.empty()) return fail(o, "`list` takes no name", usage);
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    return ask_for<console::node_status>(
+        o, console::ask_status{}, [&](const console::node_status& s) { return print_list(o, now.configuration, s); });
+  });
+}
+
+void declare_track_options(CLI::App& sub, options& o) {
+  const auto is_text = [](const std::string& text) {
+    return valid_utf8(text) ? std::string() : std::string("must be valid UTF-8");
+  };
+  const auto is_duration = [](const std::string& text) {
+    const auto parsed = conf::parse_duration(text);
+    return parsed ? std::string() : parsed.error().text;
+  };
+  const auto repeatable = [&](const char* name, std::vector<std::string>& to, const char* type, const char* help) {
+    sub.add_option(name, to, help)->type_name(type)->allow_extra_args(false)->check(is_text)->group(add_only);
+  };
+  repeatable("--check", o.checks, "URL|HOST:PORT", "Prefer nodes on which this answers");
+  repeatable("--check-command", o.commands, "'PROGRAM ARG...'", "The same for a command; no shell is used");
+  repeatable("--track-interface", o.interfaces, "INTERFACE", "The same for the carrier of another interface");
+  sub.add_option("--interval", o.interval, "Time between two tests (default: 1s)")
+      ->type_name("TIME")
+      ->check(is_duration)
+      ->group(add_only);
+  // --timeout is the limit for --settle, as in every other command.
+  sub.add_option("--check-timeout", o.timeout, "Time limit of one test (default: 1s)")
+      ->type_name("TIME")
+      ->check(is_duration)
+      ->group(add_only);
+  const CLI::Range count(std::uint32_t{1}, config::max_failures);
+  sub.add_option("--fall", o.fall, "Failures until a check has failed (default: 2)")->check(count)->group(add_only);
+  sub.add_option("--rise", o.rise, "Successes until it passes again (default: 2)")->check(count)->group(add_only);
+}
+
+int run(const options& o) {
+  if (o.action == "list") return list(o);
+  return o.action == "add" ? add(o) : remove(o);
+}
+
+} // namespace catalog::address_command
+
+void add_address(CLI::App& troupe, work& chosen) {
+  namespace impl = catalog::address_command;
+  using catalog::add_only;
+  auto& sub = declare(troupe, "address", "Add, list or remove a virtual IP",
+                      "  troupe address add vip 10.0.0.200/24 --check http://127.0.0.1/alive\n"
+                      "  troupe address add vip6 fd00::200/64 --interface eth0 --prefer n1\n"
+                      "  troupe address add api 10.0.0.201/24 --check-command '/usr/bin/pgrep haproxy'\n"
+                      "  troupe address list\n"
+                      "  troupe address remove vip\n\n"
+                      "An address has one holder, and fails over without a fence device if the cluster\n"
+                      "has three voters. Every node runs the checks. If they fail everywhere, the\n"
+                      "address stays where it is. `add` and `remove` show the plan and, on a terminal,\n"
+                      "ask for confirmation. `troupe rollback` undoes the change.");
+  auto o = std::make_shared<impl::options>();
+  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "list", "remove"}));
+  sub.add_option("RESOURCE", o->name, "The name of the address");
+  sub.add_option("ARGUMENTS", o->arguments, "For add: IP[/PREFIX]. For remove: more names");
+  sub.add_option("--interface", o->interface, "The interface (default: the one in the address's network)")
+      ->type_name("INTERFACE")
+      ->group(add_only);
+  impl::declare_track_options(sub, *o);
+  sub.add_option("--prefer", o->prefer, "Run it on this node when possible, with failback")
+      ->type_name("NODE")
+      ->check([](const std::string& name) { return conf::name_fault(name); })
+      ->group(add_only);
+  catalog::resource_command::declare_group_options(sub, *o);
+  sub.add_flag("--stopped", o->stopped, "Do not start it before `troupe start`")->group(add_only);
+  catalog::declare_section_options(sub, o, chosen, [o] { return impl::run(*o); });
+}
+
+} // namespace troupe::cli

@@ -1,0 +1,21 @@
+// The parts of `troupe resource` that `troupe address` uses.
+#pragma once
+
+#include "tools/troupe/catalog/section_change.hpp"
+
+namespace troupe::cli::catalog::resource_command {
+
+struct options : section_options {
+  std::string group, before, after, monitor;
+  bool clone = false, promotable = false, stopped = false;
+};
+
+void declare_group_options(CLI::App& sub, options& o);
+
+// Completes the new resource, and the configuration that does not contain it yet.
+using amendment = std::function<void(config::resource&, config::cluster&)>;
+
+int add(const options& o, const amendment& amend = {});
+int remove(const options& o);
+
+} // namespace troupe::cli::catalog::resource_command
