@@ -10,6 +10,7 @@
 #include <csignal>
 #include <cstdio>
 #include <iostream>
+#include <optional>
 
 namespace troupe::web {
 
@@ -19,27 +20,42 @@ bool is_of_this_machine_only(const std::string& listen) {
   return listen.starts_with("127.") || listen.starts_with("[::1]:");
 }
 
-int serve(const server_options& o, const std::string& socket) {
+struct listeners {
+  server_options page;
+  bool no_page = false;
+  std::string roles; // an address and a port; empty: none
+};
+
+bool is_listening(const server& s, const std::string& address) {
+  if (s.trouble().empty()) return true;
+  std::fprintf(stderr, "troupe-web: cannot listen on %s: %s\n", address.c_str(), s.trouble().c_str());
+  return false;
+}
+
+int serve(const listeners& wanted, const std::string& socket) {
   sigset_t ends; // before any other thread begins, which inherits it
   sigemptyset(&ends);
   sigaddset(&ends, SIGTERM);
   sigaddset(&ends, SIGINT);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   std::signal(SIGPIPE, SIG_IGN); // a browser that goes
-  hub pages(socket);
-  server all(o, pages);
-  if (!all.trouble().empty()) {
-    std::fprintf(stderr, "troupe-web: cannot listen on %s: %s\n", o.listen.c_str(), all.trouble().c_str());
+  const auto& o = wanted.page;
+  role_watch roles(socket);
+  std::optional<hub> pages;
+  std::optional<server> role_server, page_server;
+  if (!wanted.roles.empty() &&
+      !is_listening(role_server.emplace(server_options{wanted.roles}, nullptr, roles), wanted.roles))
     return 1;
-  }
-  std::fprintf(stderr, "troupe-web: http://%s/\n", o.listen.c_str());
-  if (!is_of_this_machine_only(o.listen))
+  if (!wanted.no_page && !is_listening(page_server.emplace(o, &pages.emplace(socket), roles), o.listen)) return 1;
+  if (page_server) std::fprintf(stderr, "troupe-web: http://%s/\n", o.listen.c_str());
+  if (role_server) std::fprintf(stderr, "troupe-web: role URLs at http://%s/v1/resources/\n", wanted.roles.c_str());
+  if (page_server && !is_of_this_machine_only(o.listen))
     std::fprintf(stderr,
                  "troupe-web: warning: anyone who can reach this address has read-only access. Use a reverse proxy "
                  "for authentication.\n");
   int which = 0;
   sigwait(&ends, &which);
-  pages.end(); // whoever looks is let go, so that the server's threads end
+  if (pages) pages->end(); // whoever looks is let go, so that the server's threads end
   return 0;
 }
 
@@ -63,13 +79,22 @@ std::string address_fault(const std::string& text) {
 int main(int argc, char** argv) {
   CLI::App app("Serve a live, read-only web view of a Troupe cluster", "troupe-web");
   app.set_version_flag("--version", "troupe-web " TROUPE_VERSION, "Print the version and exit");
-  troupe::web::server_options o;
+  troupe::web::listeners o;
   std::string socket = troupe::conf::node_file{}.control;
   bool manual = false;
-  app.add_option("--listen", o.listen, "ADDRESS:PORT, or [ADDRESS]:PORT for IPv6")
-      ->check([](const std::string& text) { return troupe::web::address_fault(text); })
-      ->capture_default_str();
-  app.add_option("--name", o.names, "Accept this host name besides the address and localhost (repeatable)");
+  const auto is_address = [](const std::string& text) { return troupe::web::address_fault(text); };
+  auto* page_address = app.add_option("--listen", o.page.listen, "ADDRESS:PORT, or [ADDRESS]:PORT for IPv6")
+                           ->check(is_address)
+                           ->capture_default_str();
+  auto* names =
+      app.add_option("--name", o.page.names, "Accept this host name besides the address and localhost (repeatable)");
+  auto* roles = app.add_option("--roles", o.roles, "Also listen here, only for the role URLs of load balancers")
+                    ->type_name("ADDRESS:PORT")
+                    ->check(is_address);
+  app.add_flag("--no-page", o.no_page, "Serve only the role URLs")
+      ->needs(roles)
+      ->excludes(page_address)
+      ->excludes(names);
   app.add_option("--socket", socket, "The daemon's socket (`control` in node.toml)")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
@@ -77,7 +102,10 @@ int main(int argc, char** argv) {
   app.footer("Examples:\n"
              "  troupe-web\n"
              "  ssh -L 7631:127.0.0.1:7631 n1    # then open http://127.0.0.1:7631/\n"
-             "  troupe-web --listen 10.0.0.1:7631 --name n1.example.org\n\n"
+             "  troupe-web --listen 10.0.0.1:7631 --name n1.example.org\n"
+             "  troupe-web --roles 10.0.0.1:7632 --no-page\n\n"
+             "The role URLs /v1/resources/NAME/running and /v1/resources/NAME/promoted answer\n"
+             "200 if the resource is ready in that role on this node, and otherwise 503.\n\n"
              "The page cannot change the cluster. There is no authentication: anyone who can\n"
              "reach the port sees the output of `troupe status`, `why` and `history`, and of\n"
              "the agents.");

@@ -63,6 +63,12 @@ int stream(mg_connection* to, hub& pages, std::string_view query) {
   return 200;
 }
 
+// The body says no more than the status, because anyone may ask.
+int respond_bare(mg_connection* to, int status, std::string_view method) {
+  const auto body = std::string(::mg_get_response_code_text(to, status)) + "\n";
+  return respond(to, status, "text/plain; charset=utf-8", body, method != "HEAD");
+}
+
 } // namespace server_detail
 
 using namespace server_detail;
@@ -75,19 +81,25 @@ struct server_calls {
     auto& me = self(c);
     request asked{or_empty(r->request_method), or_empty(::mg_get_header(c, "Host")),
                   or_empty(::mg_get_header(c, "Sec-Fetch-Site"))};
-    if (auto no = judge(asked, me.names_); !no.why.empty()) return refuse(c, no.status, no.why);
     std::string_view path = or_empty(r->local_uri);
-    if (path == "/live" && asked.method == "GET") return stream(c, me.pages_, or_empty(r->query_string));
+    // Load balancers send no Host header, or that of the service, so role URLs come before its check.
+    if (auto wanted = role_question_in(path))
+      return respond_bare(c, is_role_method(asked.method) ? me.roles_.http_status(*wanted) : 405, asked.method);
+    if (me.pages_ == nullptr) return respond_bare(c, 404, asked.method);
+    if (auto no = judge(asked, me.names_); !no.why.empty()) return refuse(c, no.status, no.why);
+    if (path == "/live" && asked.method == "GET") return stream(c, *me.pages_, or_empty(r->query_string));
     auto found = std::ranges::find(assets(), path, &asset::path);
     if (found == assets().end()) return refuse(c, 404, "Page not found. The overview is at /.");
     return respond(c, 200, found->type, found->bytes, asked.method == "GET");
   }
 };
 
-server::server(const server_options& o, hub& pages)
+server::server(const server_options& o, hub* pages, role_watch& roles)
   : pages_(pages)
+  , roles_(roles)
   , names_(o.names) {
-  auto threads = std::to_string(max_viewers + max_waiting_connections); // a page keeps one as long as it is open
+  // A page keeps one as long as it is open.
+  auto threads = std::to_string((pages != nullptr ? max_viewers : 0) + max_waiting_connections);
   const std::array<const char*, 11> options{"listening_ports",
                                             o.listen.c_str(),
                                             "num_threads",

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tools/web/hub.hpp"
+#include "tools/web/role_watch.hpp"
 
 #include <memory>
 #include <string>
@@ -18,7 +19,7 @@ struct server_options {
 
 class server { // from its beginning to its end
 public:
-  server(const server_options& o, hub& pages);
+  server(const server_options& o, hub* pages, role_watch& roles); // without `pages`, it has only the role URLs
   ~server();
   server(const server&) = delete;
   server& operator=(const server&) = delete;
@@ -28,7 +29,8 @@ public:
 private:
   friend struct server_calls;
 
-  hub& pages_;
+  hub* pages_;
+  role_watch& roles_;
   std::vector<std::string> names_;
   std::string trouble_;
   mg_context* context_ = nullptr;
