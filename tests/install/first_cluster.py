@@ -86,6 +86,24 @@ def form(machines):
     assert n1.run("troupe diff named.toml").returncode == 0, "the name n1 must not mean 127.0.1.1"
 
 
+def holders_of_address(machines):
+    return [m for m in machines if " 10.0.0.10/24 " in m.run("ip -oneline address").stdout]
+
+
+def add_address_and_lose_its_node(machines):
+    n1 = machines["n1"]
+    assert "NO FENCING" not in type_at(n1, BLOCKS.pop(0))
+    wait("a node has the address", lambda: holders_of_address(machines.values()))
+    wait("the cluster is healthy without fencing", lambda: n1.run("troupe status").returncode == 0)
+    lost, = holders_of_address(machines.values())
+    others = [m for m in machines.values() if m is not lost]
+    lost.power_off()
+    wait("another node has the address", lambda: len(holders_of_address(others)) == 1)
+    lost.power_on()
+    wait("the node has rejoined", lambda: lost.run("troupe status").returncode == 0)
+    assert len(holders_of_address(machines.values())) == 1
+
+
 def add_fencing_and_service(n1):
     fencing, service, look = (BLOCKS.pop(0) for _ in range(3))
     type_at(n1, fencing)
@@ -168,7 +186,7 @@ def upgrade_and_remove(machines):
     web, daemon = server.run(processes).stdout.split()
     assert (web, daemon != before[1]) == (before[0], True), "a new daemon is below the same web server"
     told = type_at(server, "apt remove troupe-server")
-    assert "WARNING: this node runs cluster resources: address site" in told, told
+    assert "WARNING: this node runs cluster resources: site vip" in told, told
     wait("another one serves", lambda: server_of(other) not in (server.name, [], False))
     wait("somebody is told", lambda: any(f"node {server.name}: lost" in m.run("cat /var/log/troupe-alerts").stdout
                                          for m in machines.values()))
@@ -228,6 +246,7 @@ def strip(machines, folder):
 
 def test_the_page_can_be_followed(machines, strip):
     form(machines)
+    add_address_and_lose_its_node(machines)
     add_fencing_and_service(machines["n1"])
     lose_a_machine(machines, strip)
     be_told(machines)
