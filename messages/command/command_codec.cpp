@@ -4,6 +4,7 @@
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/findings_wire.hpp"
 #include "messages/command/updates_wire.hpp"
+#include "messages/config/config_codec.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
 #include "messages/address/wire.hpp"
@@ -609,6 +610,8 @@ byte_buffer encode_compatible(const body& what) {
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
+  if (const auto* set = std::get_if<config_set>(&what); set && config::needs_address_level(set->configuration))
+    return has(level, feature::addresses);
   if (concerns_operation(what)) return has(level, feature::operations);
   if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
   if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);

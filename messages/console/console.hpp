@@ -343,6 +343,7 @@ struct holder_line {
   config::role role{};
   std::int32_t exit_code = 0;
   std::optional<config::action> open{}; // the act that is on its way
+  bool unready = false;                 // it waits for its health check; not sent by daemons up to level 9
   bool operator==(const holder_line&) const = default;
 };
 struct failure_line {

@@ -81,7 +81,7 @@ static console::check_task last_of(wire_fields&, console::check_task) {
   return console::check_task::start_result;
 }
 static console::check_kind last_of(wire_fields&, console::check_kind) {
-  return console::check_kind::start;
+  return console::check_kind::interface;
 }
 static console::check_result last_of(wire_fields&, console::check_result) {
   return console::check_result::failed;
@@ -402,6 +402,7 @@ static void fields(wire_fields& w, holder_line& x) {
   w("role", x.role);
   w("exitCode", x.exit_code);
   w.maybe("hasOpen", "open", x.open);
+  w("unready", x.unready);
 }
 static void fields(wire_fields& w, failure_line& x) {
   w("resource", x.resource);

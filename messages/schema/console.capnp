@@ -207,6 +207,7 @@ struct Holder @0x98fad374c526eb90 {
   exitCode @5 :Int32;
   hasOpen @6 :Bool;
   open @7 :UInt8;
+  unready @8 :Bool;
 }
 
 struct Failure @0xa90be485d637fca1 {

@@ -76,6 +76,7 @@ console::holder_line line_of(const holder_key& key, const holder& h) {
   std::visit(phase_of{out}, h.now);
   // For clients, a start or a promotion is complete when the health check has passed.
   out.open = unfinished_action(h);
+  out.unready = check_wait_of(h) != nullptr;
   if (unconfirmed_action(h) == config::action::start) out.now = console::phase::starting;
   return out;
 }

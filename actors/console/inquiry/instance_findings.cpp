@@ -6,6 +6,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/reload.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>
@@ -23,6 +24,7 @@ static std::vector<cluster::holder_key> adopted_instances(const cluster::state& 
     if (!h.found || h.open || !std::holds_alternative<cluster::running>(h.now)) continue;
     if (!cluster::acting_session(s, key.node) || cluster::is_stray(s, key)) continue;
     const auto* definition = cluster::definition_of(s, key.resource, h.definition);
+    if (config::is_address(*definition)) continue; // it has no processes
     if (definition->managed && definition->agent.standard != "systemd") out.push_back(key);
   }
   return out;
