@@ -7,25 +7,6 @@
 
 namespace troupe::cluster {
 
-namespace address_failover_detail {
-
-constexpr std::size_t fewest_voters = 3; // of two, the survivor is no majority
-
-std::optional<config::clone_options> clone_options_of(const config::cluster& c, const config::resource& r) {
-  for (const auto& g : c.groups)
-    if (g.clone && std::ranges::count(g.members, r.name) > 0) return g.clone;
-  return r.clone;
-}
-
-// The instance on a lost node takes no other instance's place, and none waits for it.
-bool runs_everywhere(const config::cluster& c, const config::resource& r) {
-  const auto clone = clone_options_of(c, r);
-  if (!clone || r.promotable || clone->notify || clone->ordered || clone->node_max != 1) return false;
-  return !clone->max || std::int64_t{*clone->max} >= std::ranges::count(c.nodes, false, &config::node::witness);
-}
-
-} // namespace address_failover_detail
-
 std::vector<node_name> pending_lapses(const state& s, const node_name& holder, const std::set<node_name>& gone) {
   const auto* lease = s.find(address_lease_key{holder});
   if (lease == nullptr) return {};
@@ -62,12 +43,10 @@ bool waits_only_for_expiry(const state& s, const node_name& node) {
 }
 
 bool fails_over_by_lease(const state& s) {
-  using namespace address_failover_detail;
+  constexpr std::size_t fewest_voters = 3; // of two, the survivor is no majority
   const auto& c = s.config().value;
   if (c.fencing == config::fencing_policy::off || s.constitution().voters.size() < fewest_voters) return false;
-  const auto is_covered = [&](const config::resource& r) { return config::is_address(r) || runs_everywhere(c, r); };
-  return std::ranges::all_of(c.resources, is_covered) && std::ranges::any_of(c.resources, config::is_address) &&
-         std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
+  return config::needs_only_leases(c) && std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
 }
 
 // The machine may still run. But nothing starts there without an action in the log, and no voter grants it a lease.

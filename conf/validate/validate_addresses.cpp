@@ -143,20 +143,4 @@ void check_addresses(subject& s) {
   }
 }
 
-bool has_only_leased_failover(const config::cluster& c) {
-  const auto hosts = static_cast<std::size_t>(std::ranges::count(c.nodes, false, &config::node::witness));
-  // With `notify` or `ordered`, the other instances depend on the lost one.
-  const auto is_everywhere = [&](const std::optional<config::clone_options>& clone) {
-    return clone && !clone->notify && !clone->ordered && (!clone->max || *clone->max >= hosts);
-  };
-  std::set<resource_name> in_full_clone;
-  for (const auto& g : c.groups)
-    if (is_everywhere(g.clone)) in_full_clone.insert(g.members.begin(), g.members.end());
-  const auto needs_no_proof = [&](const config::resource& r) {
-    return config::is_address(r) ||
-           (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone.contains(r.name)));
-  };
-  return std::ranges::any_of(c.resources, config::is_address) && std::ranges::all_of(c.resources, needs_no_proof);
-}
-
 } // namespace troupe::conf::validation

@@ -65,8 +65,6 @@ void check_health_check(subject& s, const key_path& at, const config::resource& 
 // The keys `http`, `tcp` and `command` of a check or a track.
 void check_test_target(subject& s, const key_path& at, const config::health_check& check);
 void check_addresses(subject& s);
-// There is an address, and no other resource waits for a proof when a node is lost.
-bool has_only_leased_failover(const config::cluster& c);
 void check_groups(subject& s);
 void check_constraints(subject& s); // references, roles, duplicates
 void check_order_circles(subject& s);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <arpa/inet.h>
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -14,6 +15,22 @@ agent_ref address_agent() {
 
 bool is_address(const resource& r) {
   return r.agent.standard == builtin_standard && r.agent == address_agent();
+}
+
+bool needs_only_leases(const cluster& c) {
+  if (std::ranges::none_of(c.resources, is_address)) return false;
+  const auto hosts = std::ranges::count(c.nodes, false, &node::witness);
+  // With `notify` or `ordered`, the other instances depend on the lost one.
+  const auto is_everywhere = [&](const std::optional<clone_options>& clone) {
+    return clone && !clone->notify && !clone->ordered && clone->node_max == 1 &&
+           (!clone->max || std::int64_t{*clone->max} >= hosts);
+  };
+  std::set<resource_name> in_full_clone;
+  for (const auto& g : c.groups)
+    if (is_everywhere(g.clone)) in_full_clone.insert(g.members.begin(), g.members.end());
+  return std::ranges::all_of(c.resources, [&](const resource& r) {
+    return is_address(r) || (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone.contains(r.name)));
+  });
 }
 
 result<virtual_ip> parse_virtual_ip(std::string_view text) {

@@ -21,6 +21,10 @@ struct virtual_ip {
 [[nodiscard]] agent_ref address_agent();
 [[nodiscard]] bool is_address(const resource& r);
 
+// There is an address, and no other resource waits for a proof when a node is lost: each is a clone with an independent
+// instance on every node.
+[[nodiscard]] bool needs_only_leases(const cluster& c);
+
 // "10.0.0.200/24" or "fd00::200/64". Without a prefix length it is a host address: /32 or /128.
 [[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);
 // From the parameters `ip` and `interface`.
