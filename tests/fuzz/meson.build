@@ -7,6 +7,8 @@ any_cib_dep = declare_dependency(link_with: any_cib_lib, include_directories: ro
 if get_option('fuzz')
   executable('fuzz-cib', 'fuzz_cib.cpp', dependencies: any_cib_dep, link_args: '-fsanitize=fuzzer',
     include_directories: root_inc)
+  executable('fuzz-keepalived', 'fuzz_keepalived.cpp', dependencies: keepalived_dep, link_args: '-fsanitize=fuzzer',
+    include_directories: root_inc)
 endif
 
 unit_tests += [['pacemaker', files('kept_inputs.test.cpp'), [any_cib_dep]]]

@@ -90,11 +90,16 @@ def test_clone_ids_are_kept():
 
 
 @pytest.mark.parametrize("text, name", [
-    ("node 1: n1\nprimitive ip IPaddr2 \\\n params ip=192.0.2.1\n", "crm"), ("! web\nglobal_defs {\n}\n", "keepalived"),
+    ("node 1: n1\nprimitive ip IPaddr2 \\\n params ip=192.0.2.1\n", "crm"),
     ("# web\nnode1 192.0.2.1 nginx\n", "haresources"), ("Cluster Name: a\r\n", "pcs config"), (COROSYNC, "corosync")])
 def test_other_formats_are_named(text, name):
     done = run(text)
     assert done.returncode == 1 and name in done.stderr and "cibadmin -Q" in done.stderr
+
+
+def test_a_keepalived_conf_leads_to_its_own_import():
+    done = run("! web\nglobal_defs {\n}\n")
+    assert done.returncode == 1 and "`troupe import-keepalived`" in done.stderr
 
 
 @pytest.mark.parametrize("text", ["\ufeff" + COROSYNC, "# shop\r" + COROSYNC.replace("\n", "\r")], ids=["bom", "cr"])

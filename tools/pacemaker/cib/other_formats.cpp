@@ -23,7 +23,8 @@ constexpr const char* rewrite_it =
     "Only the output of Pacemaker's `cibadmin -Q` can be read. Add these resources with `troupe resource add`";
 
 constexpr known_format known_formats[] = {
-    {R"((vrrp_\w+|virtual_server|global_defs)\b)", "a keepalived configuration", rewrite_it},
+    {R"((vrrp_\w+|virtual_server|global_defs)\b)", "a keepalived configuration",
+     "Convert it with `troupe import-keepalived`"},
     {R"((totem|nodelist|quorum)\s*\{)", "a corosync.conf",
      "Pass it to `troupe import-cib` with --corosync, next to the output of `cibadmin -Q`"},
     {R"(\[(cluster\]|node\.|resource\.))", "a cluster.toml", "Use the output of `cibadmin -Q`"},

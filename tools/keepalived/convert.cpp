@@ -1,0 +1,158 @@
+#include "tools/keepalived/convert.hpp"
+
+#include "conf/cluster/defaults.hpp"
+#include "messages/types/utf8.hpp"
+#include "tools/keepalived/preferences.hpp"
+#include "tools/keepalived/tracks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::keepalived {
+
+namespace converting {
+
+// Makes valid names that are unique among the resources, groups and nodes.
+class names {
+public:
+  std::string take(std::string wanted) {
+    constexpr std::size_t room_for_number = 5;
+    const auto is_plain = [](char c) {
+      return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    };
+    std::ranges::replace_if(
+        wanted, [&](char c) { return !is_plain(c) && c != '.' && c != '_'; }, '-');
+    if (wanted.empty() || !is_plain(wanted.front())) wanted.insert(0, "vip");
+    wanted.resize(std::min(wanted.size(), config::max_name - room_for_number));
+    auto name = wanted;
+    for (int number = 2; !taken_.insert(name).second; ++number) name = fmt::format("{}-{}", wanted, number);
+    return name;
+  }
+  void reserve(const std::string& name) { taken_.insert(name); }
+
+private:
+  std::set<std::string> taken_;
+};
+
+// One address, as all nodes have it.
+struct shared_address {
+  std::string name;
+  const instance* first_in;
+  std::vector<const address*> on_nodes;
+};
+
+std::vector<shared_address> addresses_of(const service& s, notes& found) {
+  std::vector<shared_address> out;
+  std::map<std::string, std::size_t> position;
+  for (const auto& c : s.candidates)
+    for (const auto* each : c.instances)
+      for (std::size_t i = 0; i < each->addresses.size(); ++i) {
+        const auto& a = each->addresses[i];
+        const auto at = position.emplace(a.value.ip, out.size()).first->second;
+        if (at == out.size())
+          out.push_back({each->addresses.size() == 1 ? each->name : fmt::format("{}-{}", each->name, i + 1), each, {}});
+        out[at].on_nodes.push_back(&a);
+        if (each->router_id != out[at].first_in->router_id)
+          found.add(note_kind::differs, each->at, "virtual_router_id",
+                    "the nodes have different ids for the same address. In Troupe the address has one holder");
+      }
+  return out;
+}
+
+config::virtual_ip agreed_value(const shared_address& shared, const service& s, notes& found) {
+  const auto& first = *shared.on_nodes.front();
+  auto out = first.value;
+  if (shared.on_nodes.size() < s.candidates.size())
+    found.add(note_kind::differs, first.at, out.ip,
+              "some nodes of the service lack this address. Troupe gives it to them");
+  for (const auto* a : shared.on_nodes) {
+    if (a->value.prefix != out.prefix)
+      found.add(note_kind::differs, a->at, out.ip, fmt::format("the prefix lengths differ. /{} is used", out.prefix));
+    if (a->value.interface != first.value.interface) out.interface.clear();
+  }
+  if (out.interface.empty())
+    found.add(note_kind::remark, first.at, out.ip,
+              "the nodes use different interfaces. Each node takes its interface in the network of this address");
+  else if (!valid_utf8(out.interface) || out.interface.find('\0') != std::string::npos)
+    found.add(note_kind::error, first.at, out.ip, "invalid interface name. Write it in ASCII");
+  return out;
+}
+
+config::resource resource_of(const std::string& name, const config::virtual_ip& ip, const config::cluster& c) {
+  config::resource out;
+  out.name = resource_name{name};
+  out.agent = config::address_agent();
+  out.params["ip"] = config::to_text(ip);
+  if (!ip.interface.empty()) out.params["interface"] = ip.interface;
+  out.start_timeout = out.stop_timeout = out.promote_timeout = out.demote_timeout = conf::operation_timeout(out.agent);
+  out.accepts = conf::accepted_proofs(c.fencing);
+  return out;
+}
+
+// Returns the sync group of the first node, and reports nodes that group the instances differently.
+const sync_group* agreed_group(const service& s, notes& found) {
+  for (const auto& c : s.candidates)
+    for (const auto* each : c.instances) {
+      const auto* group = group_of(*c.of, *each);
+      if (each != &c.first() && (group == nullptr || group != group_of(*c.of, c.first())))
+        found.add(note_kind::differs, each->at, "vrrp_instance",
+                  "it moves together with " + c.first().name + ", because another node combines their addresses");
+    }
+  return group_of(*s.candidates.front().of, s.candidates.front().first());
+}
+
+// The scores of a group's members add up. Only the first member has the tracks and the stickiness, so they count once.
+void add_service(const service& s, names& known, config::cluster& out, notes& found) {
+  const auto addresses = addresses_of(s, found);
+  const auto& first = s.candidates.front().first();
+  if (out.resources.size() + addresses.size() > config::max_virtual_ips)
+    return found.add(note_kind::error, first.at, "vrrp_instance",
+                     fmt::format("a cluster has at most {} addresses. Remove some", config::max_virtual_ips));
+  const auto* synced = agreed_group(s, found);
+  const bool grouped = addresses.size() > 1;
+  const auto name = known.take(grouped && synced != nullptr ? synced->name : first.name);
+  config::group group{config::group_name{name}, {}, {}};
+  for (const auto& shared : addresses) {
+    auto r = resource_of(grouped ? known.take(shared.name) : name, agreed_value(shared, s, found), out);
+    r.stickiness = score{0};
+    if (group.members.empty()) {
+      r.tracks = tracks_of(s, found);
+      r.stickiness = stickiness_of(s, std::ranges::any_of(r.tracks, [](auto& t) { return t.weight != 0; }), found);
+    }
+    group.members.push_back(r.name);
+    out.resources.push_back(std::move(r));
+  }
+  if (grouped) out.groups.push_back(std::move(group));
+  for (auto& l : locations_of(s, name, found)) out.locations.push_back(std::move(l));
+}
+
+} // namespace converting
+
+conversion convert(const std::vector<node_file>& nodes, const file_access& files) {
+  conversion out;
+  std::set<std::string> ids;
+  converting::names known;
+  for (const auto& n : nodes) {
+    ids.insert(n.config_id);
+    known.reserve(n.node);
+  }
+  std::vector<settings> all;
+  for (const auto& n : nodes) {
+    const auto lines = preprocess(n, ids, files, out.found);
+    if (out.found.failed()) return out;
+    all.push_back(read_settings(n.node, parse(lines, out.found), out.found));
+    if (out.found.failed()) return out;
+    if (all.back().instances.empty())
+      out.found.add(
+          note_kind::error, {n.path, 0}, "",
+          "no vrrp_instance with an address. Give the node's keepalived.conf, with the files that it includes");
+    report_unused_scripts(all.back(), out.found);
+  }
+  for (const auto& s : find_services(all)) converting::add_service(s, known, out.additions, out.found);
+  std::ranges::sort(out.additions.resources, {}, &config::resource::name);
+  std::ranges::sort(out.additions.groups, {}, &config::group::name);
+  return out;
+}
+
+} // namespace troupe::keepalived

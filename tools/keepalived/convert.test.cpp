@@ -1,0 +1,212 @@
+#include "conf/cluster/cluster_file.hpp"
+#include "conf/file.hpp"
+#include "tools/keepalived/preferences.hpp"
+#include "tools/keepalived/test_files.hpp"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+
+namespace troupe::keepalived::convert_test {
+
+using namespace testing;
+using namespace std::chrono_literals;
+
+// Also checks that the reader of cluster.toml accepts the result, and finds the same values in it.
+conversion of(const std::string& n1, const std::string& n2) {
+  auto out = convert({{"n1", "a", "n1"}, {"n2", "b", "n2"}}, in_memory({{"a", n1}, {"b", n2}}));
+  if (out.found.failed()) return out;
+  const std::string head = R"([cluster]
+name = "test"
+[node.n1]
+addresses = ["10.9.0.1:5410"]
+key = "troupe-ed25519:JV2WrJGhDaLh30MEB8USdKbF2iEMrXhzb/351t87J/w="
+[node.n2]
+addresses = ["10.9.0.2:5410"]
+key = "troupe-ed25519:9J40bNNOofCIArMt5dC/SrOSamNEjlMEHUAhgO73zTQ="
+)";
+  conf::diagnostics found;
+  auto read = conf::parse_cluster_file(result_text(out) + head, found);
+  REQUIRE_MESSAGE(read.has_value(), found.text("result"));
+  for (auto& r : read->resources) r.monitors.clear();
+  CHECK(read->resources == out.additions.resources);
+  CHECK(read->groups == out.additions.groups);
+  CHECK(read->locations == out.additions.locations);
+  return out;
+}
+
+conversion of(const std::string& both) {
+  return of(both, both);
+}
+
+// `body` begins in line 2.
+std::string vrrp(const std::string& body, const std::string& name = "vip", int id = 1) {
+  return "vrrp_instance " + name + " {\n" + body + "\ninterface eth0\nvirtual_router_id " + std::to_string(id) +
+         "\nvirtual_ipaddress { 10.0.0." + std::to_string(id) + "/24 }\n}\n";
+}
+
+std::string with_script(const std::string& script, const std::string& use = "s", const std::string& more = "") {
+  return "vrrp_script s {\n" + script + "\n}\n" + vrrp("track_script { " + use + " }\n" + more);
+}
+
+const config::resource& named(const conversion& c, const std::string& name) {
+  const auto found = std::ranges::find(c.additions.resources, resource_name{name}, &config::resource::name);
+  REQUIRE(found != c.additions.resources.end());
+  return *found;
+}
+
+config::track track_of(const std::string& script, const std::string& use = "s") {
+  return named(of(with_script(script, use)), "vip").tracks.at(0);
+}
+
+texts differences(const conversion& c) {
+  return reported(c.found, note_kind::differs);
+}
+
+texts scores(const conversion& c) {
+  texts out;
+  for (const auto& l : c.additions.locations)
+    out.push_back(l.what + " " + l.node.text + l.where + " " + std::to_string(l.weight.value()));
+  return out;
+}
+
+conversion of_sample(const std::string& name) {
+  return of(conf::read_file("tests/fuzz/keepalived/" + name, max_bytes).value().text);
+}
+
+TEST_CASE("a file in the shape of kolla-ansible's imports whole") {
+  const auto c = of_sample("kolla.conf");
+  CHECK(differences(c).empty());
+  const auto& first = named(c, "kolla_internal_vip_51-1");
+  const auto& second = named(c, "kolla_internal_vip_51-2");
+  CHECK(first.params == config::parameters{{"ip", "10.0.0.250/32"}, {"interface", "eth0"}});
+  CHECK(second.params == config::parameters{{"ip", "192.0.2.250/32"}, {"interface", "eth1"}});
+  CHECK(first.tracks == std::vector<config::track>{{"", "", {"/check_alive.sh"}, "", 2s, 2s, 2, 10, 0}});
+  CHECK(first.stickiness == nopreempt_stickiness);
+  CHECK(second.tracks.empty());
+  CHECK(c.additions.groups.at(0).members == std::vector{first.name, second.name});
+  CHECK(scores(c) == texts{"kolla_internal_vip_51 n1 10", "kolla_internal_vip_51 n2 20",
+                           "kolla_internal_vip_51 node != 'n1' and node != 'n2' -1000000"});
+  CHECK(result_text(c).find("# not needed: authentication: a:29, b:29: ") != std::string::npos);
+  CHECK(result_text(c).find("hunter2") == std::string::npos);
+}
+
+TEST_CASE("a file in the shape of openstack-ansible's imports whole") {
+  const auto c = of_sample("openstack-ansible.conf");
+  CHECK(differences(c).empty());
+  CHECK(c.additions.groups.at(0).members ==
+        std::vector{resource_name{"external-1"}, resource_name{"external-2"}, resource_name{"internal"}});
+  CHECK(named(c, "external-2").params.at("ip") == "2001:db8::9/128");
+  CHECK(named(c, "external-1").tracks.size() == 2);
+  CHECK(std::ranges::count(reported(c.found, note_kind::remark), "a:25 vrrp_script") == 1); // 1>&2 is an argument
+  CHECK(named(c, "external-1").stickiness == score{1});
+  CHECK(named(c, "internal").stickiness == score{0});
+  CHECK(scores(c).at(0) == "haproxy n1 1000");
+  CHECK(scores(c).at(1) == "haproxy n2 200");
+}
+
+TEST_CASE("a script keeps Keepalived's defaults and its way to run a command") {
+  CHECK(track_of("script /bin/x") == config::track{"", "", {"/bin/x"}, "", 1s, 1s, 1, 1, 0});
+  CHECK(track_of("script /bin/x\ninterval 3\ntimeout 7").timeout == 7s);
+  CHECK(track_of(R"(script "/bin/x 'a b' && $HOME")").command == texts{"/bin/x", "a b", "&&", "$HOME"});
+  CHECK(track_of(R"(script "killall -0 haproxy")").command == texts{"/usr/bin/env", "killall", "-0", "haproxy"});
+  CHECK(track_of(R"(script "</dev/tcp/::1/80")").tcp == "[::1]:80");
+  CHECK(track_of(R"(script "< /run/ok")").command == texts{"/bin/sh", "-c", "< /run/ok"});
+  CHECK(track_of("script /bin/x\nuser u g").command == texts{"/sbin/runuser", "-u", "u", "-g", "g", "--", "/bin/x"});
+  CHECK(named(of(with_script("script /bin/x") + "global_defs { script_user u }"), "vip").tracks.at(0).command ==
+        texts{"/sbin/runuser", "-u", "u", "--", "/bin/x"});
+  CHECK(differences(of(with_script("script /bin/x -q"))) == texts{"a:2 script", "b:2 script"});
+  CHECK(differences(of(with_script("script ./x"))) == texts{"a:1 vrrp_script", "b:1 vrrp_script"});
+}
+
+TEST_CASE("weights") {
+  CHECK(track_of("script /bin/x\nweight -4").weight == -40);
+  CHECK(track_of("script /bin/x\nweight -4", "s weight 0").weight == 0);
+  CHECK(track_of("script /bin/x\nweight 5 reverse\nfall 3", "s weight 7") ==
+        config::track{"", "", {"/bin/sh", "-c", R"(! "$@")", "sh", "/bin/x"}, "", 1s, 1s, 1, 3, -70});
+  CHECK(track_of("script /bin/x\nweight 5 reverse", "s weight 7 noreverse").weight == 70);
+
+  const std::string weighted = "script /bin/x\nweight 9", group = "vrrp_sync_group g {\ngroup { vip }\n";
+  CHECK(named(of(with_script(weighted, "s", "priority 255")), "vip").tracks.empty());
+  CHECK(named(of(with_script(weighted) + group + "}"), "vip").tracks.empty());
+  CHECK(named(of(with_script(weighted) + group + "sync_group_tracking_weight\n}"), "vip").tracks.at(0).weight == 90);
+  CHECK(named(of(with_script(weighted, "") + group + "track_script { s }\n}"), "vip").tracks.at(0).weight == 90);
+}
+
+TEST_CASE("interfaces") {
+  const auto tracks = named(of(vrrp("track_interface {\neth0\neth1 weight -5\n}")), "vip").tracks;
+  REQUIRE(tracks.size() == 1);
+  CHECK(tracks[0].interface == "eth1");
+  CHECK(tracks[0].weight == -50);
+
+  const auto on = [](const std::string& lines) { return "vrrp_instance vip {\n" + lines + "\n}"; };
+  const auto apart = on("interface eth0\nvirtual_ipaddress { 10.0.0.9/24 dev eth1 }");
+  CHECK(named(of(apart), "vip").tracks.at(0).interface == "eth0");
+  const auto c = of(on("interface eth0\nvirtual_ipaddress { 10.0.0.9/24 }"),
+                    on("interface ens3\nvirtual_ipaddress { 10.0.0.9/24 }"));
+  CHECK(named(c, "vip").params == config::parameters{{"ip", "10.0.0.9/24"}});
+  CHECK(differences(c).empty());
+}
+
+TEST_CASE("priorities and preemption") {
+  CHECK(scores(of(vrrp("state MASTER"), vrrp(""))).at(0) == "vip n1 2550");
+  CHECK(scores(of(vrrp("state MASTER"), vrrp(""))).at(1) == "vip n2 1000");
+  CHECK(named(of(vrrp("state MASTER\npriority 9\nnopreempt")), "vip").stickiness == score{1});
+  const auto only_best = of(vrrp("priority 9"), vrrp("priority 10\nnopreempt"));
+  CHECK(named(only_best, "vip").stickiness == nopreempt_stickiness);
+  CHECK(differences(only_best).empty());
+  CHECK(differences(of(vrrp("priority 9\nnopreempt"), vrrp("priority 10"))).empty());
+  const auto weighted =
+      of(with_script("script /bin/x\nweight 2", "s", "nopreempt"), with_script("script /bin/x\nweight 2"));
+  CHECK(differences(weighted) == texts{"b:5 nopreempt"});
+}
+
+TEST_CASE("instances are matched by address, then by router id and interface") {
+  const auto swapped = of(vrrp("", "x", 1) + vrrp("", "y", 2), vrrp("priority 7", "x", 2) + vrrp("", "y", 1));
+  CHECK(differences(swapped).empty());
+  CHECK(scores(swapped).at(4) == "y n2 70");
+
+  const std::string other =
+      "vrrp_instance o {\ninterface eth0\nvirtual_router_id 1\nvirtual_ipaddress { 10.0.0.7 }\n}\n";
+  CHECK(of(vrrp("") + other).additions.groups.empty());
+  const auto joined = of(vrrp(""), other);
+  CHECK(joined.additions.groups.size() == 1);
+  CHECK(differences(joined) == texts{"a:5 10.0.0.1", "b:4 10.0.0.7"});
+
+  const auto lone = of(vrrp("") + vrrp("", "only/n1", 2), vrrp(""));
+  CHECK(scores(lone).back() == "only-n1 node != 'n1' -1000000");
+  CHECK(differences(lone) == texts{"a:7 vrrp_instance"});
+}
+
+TEST_CASE("tracks that differ between nodes are named") {
+  const auto other_command = of(with_script("script /bin/x"), with_script("script /bin/y"));
+  CHECK(named(other_command, "vip").tracks.empty());
+  CHECK(differences(other_command) == texts{"a:5 track_script", "b:5 track_script"});
+  const auto other_fall = of(with_script("script /bin/x\nfall 2"), with_script("script /bin/x\nfall 3"));
+  CHECK(named(other_fall, "vip").tracks.at(0).fall == 2);
+  CHECK(differences(other_fall) == texts{"b:6 track_script"});
+}
+
+TEST_CASE("nothing is dropped silently") {
+  const auto c = of(vrrp("notify_master /bin/x\nuse_vmac\nnew_keyword 1\npriority 5 nopreempt\ngarp_master_delay 1\n"
+                         "virtual_ipaddress { 10.0.0.8 label eth0:1 scope global }\ntrack_script { later }") +
+                        "virtual_server 10.0.0.1 80 {\nlb_algo rr\n}\nvrrp_script later { script /bin/x }\n",
+                    vrrp("virtual_ipaddress { 10.0.0.8 }"));
+  CHECK(differences(c) == texts{"a:2 notify_master", "a:3 use_vmac", "a:4 new_keyword", "a:5 priority", "a:7 label",
+                                "a:8 track_script", "a:13 virtual_server"});
+  CHECK(reported(c.found, note_kind::not_needed) == texts{"a:6 garp_master_delay", "a:16 vrrp_script"});
+}
+
+TEST_CASE("invalid values are refused with their line") {
+  const auto errors = [](const std::string& text) { return reported(of(text).found, note_kind::error); };
+  CHECK(errors(vrrp("priority 256\nvirtual_ipaddress { 10.0.0 }")) == texts{"a:2 priority", "a:3 10.0.0"});
+  CHECK(errors(vrrp("") + vrrp("", "vip", 2)) == texts{"a:7 vrrp_instance"});
+  CHECK(errors(vrrp("") + vrrp("", "again")) == texts{"a:11 10.0.0.1"});
+  CHECK(errors(with_script("script \"/bin/x")) == texts{"a:2 script"});
+  CHECK(errors("global_defs { }") == texts{"a"});
+  std::string many;
+  for (std::size_t i = 0; i <= max_notes; ++i) many += "unknown\n";
+  CHECK(errors(many + vrrp("")) == texts{"a:2001 unknown"});
+}
+
+} // namespace troupe::keepalived::convert_test

@@ -1,0 +1,202 @@
+#include "tools/keepalived/settings.hpp"
+
+#include "tools/keepalived/unconverted.hpp"
+#include "tools/keepalived/values.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::keepalived {
+
+namespace reading {
+
+constexpr int longest_seconds = 3'600; // of a track's interval and timeout
+constexpr int most_repeats = static_cast<int>(config::max_failures);
+
+template <class T>
+void append(std::vector<T>& list, T entry, const statement& s, notes& found) {
+  if (list.size() < max_entries) return list.push_back(std::move(entry));
+  found.add(note_kind::error, s.at, s.keyword,
+            fmt::format("more than {} entries of this kind. Remove some", max_entries));
+}
+
+// For a block of the form KEYWORD NAME { ... }.
+template <class T>
+void define(std::vector<T>& list, T entry, const statement& s, notes& found) {
+  if (s.arguments.size() != 1 || !s.has_block)
+    return found.add(note_kind::error, s.at, s.keyword,
+                     fmt::format("invalid syntax. Write {} NAME {{ ... }}", s.keyword));
+  entry.at = s.at;
+  entry.name = s.arguments.front();
+  if (std::ranges::count(list, entry.name, &T::name) > 0)
+    return found.add(note_kind::error, s.at, s.keyword, entry.name + " is defined twice. Remove or rename one");
+  append(list, std::move(entry), s, found);
+}
+
+// For a block of the form KEYWORD { ... }.
+const std::vector<statement>& entries_of(const statement& s, notes& found) {
+  if (!s.arguments.empty() || !s.has_block)
+    found.add(note_kind::error, s.at, s.keyword, fmt::format("invalid syntax. Write {} {{ ... }}", s.keyword));
+  return s.block;
+}
+
+bool flag(const statement& s, const char* keyword, notes& found) {
+  if (s.keyword == keyword) expect_at_most(0, s, found);
+  return s.keyword == keyword;
+}
+
+// Returns whether `s` is a block of tracks.
+bool read_tracks(const statement& s, const settings& known, std::vector<tracked>& tracks, notes& found) {
+  const bool is_script = s.keyword == "track_script";
+  if (!is_script && s.keyword != "track_interface") return false;
+  for (const auto& entry : entries_of(s, found)) {
+    if (is_script && std::ranges::count(known.scripts, entry.keyword, &script::name) == 0)
+      found.add(note_kind::differs, entry.at, s.keyword,
+                fmt::format("ignored, as in Keepalived, because no vrrp_script {} precedes it", entry.keyword));
+    else
+      append(tracks, {entry.at, entry.keyword, is_script, weighting_of(entry, entry.arguments, found)}, s, found);
+  }
+  return true;
+}
+
+script read_script(const statement& block, notes& found) {
+  script out;
+  for (const auto& s : block.block) {
+    if (s.keyword == "script") {
+      out.command = word_of(s, found);
+      if (s.unmatched_quote) found.add(note_kind::error, s.at, s.keyword, "a quote is not closed. Close it");
+    } else if (s.keyword == "interval") {
+      out.interval = number_of(s, 1, longest_seconds, found);
+    } else if (s.keyword == "timeout") {
+      const int seconds = number_of(s, 0, longest_seconds, found);
+      out.timeout = seconds > 0 ? std::optional(seconds) : std::nullopt;
+    } else if (s.keyword == "fall" || s.keyword == "rise") {
+      (s.keyword == "fall" ? out.fall : out.rise) = number_of(s, 1, most_repeats, found);
+    } else if (s.keyword == "weight") {
+      auto words = s.arguments;
+      words.insert(words.begin(), s.keyword);
+      out.weighted = weighting_of(s, words, found);
+    } else if (s.keyword == "user") {
+      out.user = user_of(s, found);
+    } else {
+      report_unconverted(s, found);
+    }
+  }
+  return out;
+}
+
+// The initial state has two lasting effects: MASTER raises the default priority, and cancels nopreempt.
+void apply_state(instance& out, bool master, std::optional<int> priority, const place& nopreempt, notes& found) {
+  out.priority = priority.value_or(master ? owner_priority : out.priority);
+  if (out.preempts || (!master && out.priority != owner_priority)) return;
+  out.preempts = true;
+  found.add(note_kind::remark, nopreempt, "nopreempt", "ignored, as in Keepalived, with state MASTER or priority 255");
+}
+
+instance read_instance(const statement& block, const settings& known, notes& found) {
+  instance out;
+  bool master = false;
+  std::optional<int> priority;
+  place nopreempt;
+  for (const auto& s : block.block) {
+    if (s.keyword == "interface") {
+      out.interface = word_of(s, found);
+    } else if (s.keyword == "virtual_router_id") {
+      out.router_id = number_of(s, 1, 255, found);
+    } else if (s.keyword == "priority") {
+      priority = number_of(s, 1, owner_priority, found);
+    } else if (s.keyword == "state") {
+      master = word_of(s, found) == "MASTER";
+    } else if (flag(s, "nopreempt", found) || flag(s, "preempt", found)) {
+      out.preempts = s.keyword == "preempt";
+      nopreempt = s.at;
+    } else if (flag(s, "dont_track_primary", found)) {
+      out.tracks_interface = false;
+    } else if (s.keyword == "virtual_ipaddress" || s.keyword == "virtual_ipaddress_excluded") {
+      for (const auto& entry : entries_of(s, found))
+        if (auto read = address_of(entry, found)) append(out.addresses, std::move(*read), s, found);
+    } else if (!read_tracks(s, known, out.tracks, found)) {
+      report_unconverted(s, found);
+    }
+  }
+  apply_state(out, master, priority, nopreempt, found);
+  return out;
+}
+
+sync_group read_group(const statement& block, const settings& known, notes& found) {
+  sync_group out;
+  for (const auto& s : block.block) {
+    if (s.keyword == "group") {
+      for (const auto& entry : entries_of(s, found)) {
+        append(out.members, entry.keyword, s, found);
+        for (const auto& name : entry.arguments) append(out.members, name, s, found);
+        expect_at_most(entry.arguments.size(), entry, found);
+      }
+    } else if (flag(s, "sync_group_tracking_weight", found) || flag(s, "global_tracking", found)) {
+      out.member_weights = true;
+    } else if (!read_tracks(s, known, out.tracks, found)) {
+      report_unconverted(s, found);
+    }
+  }
+  return out;
+}
+
+void complete_instances(settings& out, const std::string& default_interface, notes& found) {
+  std::set<std::string> seen;
+  for (auto& each : out.instances) {
+    if (each.addresses.empty()) found.add(note_kind::differs, each.at, "vrrp_instance", "not converted: no address");
+    for (auto& [at, value] : each.addresses) {
+      if (value.interface.empty()) value.interface = each.interface.empty() ? default_interface : each.interface;
+      if (value.interface.size() > config::max_interface_name)
+        found.add(note_kind::error, at, value.ip, "invalid interface name. Use at most 15 characters");
+      if (!seen.insert(value.ip).second) found.add(note_kind::error, at, value.ip, "listed twice. Remove one");
+    }
+  }
+  std::erase_if(out.instances, [](const instance& each) { return each.addresses.empty(); });
+}
+
+void complete_groups(settings& out, notes& found) {
+  std::set<std::string> grouped;
+  for (auto& group : out.groups) {
+    std::erase_if(group.members, [&](const std::string& name) {
+      if (std::ranges::count(out.instances, name, &instance::name) > 0 && grouped.insert(name).second) return false;
+      found.add(note_kind::differs, group.at, "vrrp_sync_group",
+                name + " is ignored: it is not an instance with an address, or it is in a group already");
+      return true;
+    });
+    if (group.members.empty()) found.add(note_kind::differs, group.at, "vrrp_sync_group", "not converted: no member");
+  }
+}
+
+} // namespace reading
+
+settings read_settings(const std::string& node, const std::vector<statement>& file, notes& found) {
+  settings out{.node = node};
+  std::string default_interface = "eth0";
+  for (const auto& s : file) {
+    if (s.keyword == "vrrp_script") {
+      reading::define(out.scripts, reading::read_script(s, found), s, found);
+    } else if (s.keyword == "vrrp_instance") {
+      reading::define(out.instances, reading::read_instance(s, out, found), s, found);
+    } else if (s.keyword == "vrrp_sync_group") {
+      reading::define(out.groups, reading::read_group(s, out, found), s, found);
+    } else if (s.keyword != "global_defs") {
+      report_unconverted(s, found);
+    } else {
+      for (const auto& global : reading::entries_of(s, found)) {
+        if (global.keyword == "script_user")
+          out.script_user = user_of(global, found);
+        else if (global.keyword == "default_interface")
+          default_interface = word_of(global, found);
+        else
+          report_unconverted(global, found);
+      }
+    }
+  }
+  reading::complete_instances(out, default_interface, found);
+  reading::complete_groups(out, found);
+  return out;
+}
+
+} // namespace troupe::keepalived

@@ -1,0 +1,77 @@
+#include "tools/keepalived/values.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+namespace troupe::keepalived {
+
+static int parse_number(const statement& s, const std::string& text, int lowest, int highest, notes& found) {
+  int out = 0;
+  const auto* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data() + (text.starts_with('+') ? 1 : 0), end, out);
+  if (read.ec == std::errc{} && read.ptr == end && out >= lowest && out <= highest) return out;
+  found.add(note_kind::error, s.at, s.keyword,
+            fmt::format("invalid value '{}'. Write a whole number from {} to {}", text, lowest, highest));
+  return lowest;
+}
+
+void expect_at_most(std::size_t arguments, const statement& s, notes& found) {
+  if (s.arguments.size() > arguments || s.has_block)
+    found.add(note_kind::differs, s.at, s.keyword,
+              "the rest of the statement is ignored. Write one setting on each line, and quote a value with spaces");
+}
+
+std::string word_of(const statement& s, notes& found) {
+  expect_at_most(1, s, found);
+  if (!s.arguments.empty()) return s.arguments.front();
+  found.add(note_kind::error, s.at, s.keyword, "the value is missing. Add it");
+  return {};
+}
+
+int number_of(const statement& s, int lowest, int highest, notes& found) {
+  const auto text = word_of(s, found);
+  return s.arguments.empty() ? lowest : parse_number(s, text, lowest, highest, found);
+}
+
+std::vector<std::string> user_of(const statement& s, notes& found) {
+  if (s.arguments.size() < 2) return {word_of(s, found)};
+  expect_at_most(2, s, found);
+  return {s.arguments[0], s.arguments[1]};
+}
+
+weighting weighting_of(const statement& s, const std::vector<std::string>& words, notes& found) {
+  constexpr int heaviest = 253;
+  weighting out;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    if (words[i] == "weight")
+      out.weight = parse_number(s, ++i < words.size() ? words[i] : "", -heaviest, heaviest, found);
+    else if (words[i] == "reverse" || words[i] == "noreverse" || words[i] == "no_reverse")
+      out.reverse = words[i] == "reverse";
+    else
+      found.add(note_kind::differs, s.at, s.keyword, fmt::format("'{}' is ignored", words[i]));
+  }
+  if (s.has_block) expect_at_most(0, s, found);
+  return out;
+}
+
+std::optional<address> address_of(const statement& s, notes& found) {
+  auto ip = config::parse_virtual_ip(s.keyword);
+  if (!ip) {
+    found.add(note_kind::error, s.at, s.keyword, ip.error().text);
+    return std::nullopt;
+  }
+  static const std::set<std::string> with_value{"dev", "scope", "label", "brd", "broadcast", "peer", "preferred_lft"};
+  for (std::size_t i = 0; i < s.arguments.size(); ++i) {
+    const auto& option = s.arguments[i];
+    const auto value = with_value.contains(option) && i + 1 < s.arguments.size() ? s.arguments[++i] : "";
+    if (option == "dev" && !value.empty())
+      ip->interface = value;
+    else if (option != "scope" || value != "global")
+      found.add(note_kind::differs, s.at, option, "this option of an address is not converted");
+  }
+  if (s.has_block) expect_at_most(0, s, found);
+  return address{s.at, std::move(*ip)};
+}
+
+} // namespace troupe::keepalived
