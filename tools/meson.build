@@ -1,5 +1,6 @@
 # One directory for each shipped program, and the libraries they share. bin/ links the programs into build/bin.
 subdir('pacemaker')
+subdir('keepalived')
 subdir('client')
 subdir('troupe')
 subdir('metrics')

@@ -66,6 +66,7 @@ void add_timers(CLI::App& troupe, work& chosen);
 void add_simulate(CLI::App& troupe, work& chosen);
 void add_takeover(CLI::App& troupe, work& chosen);
 void add_import_cib(CLI::App& troupe, work& chosen);
+void add_import_keepalived(CLI::App& troupe, work& chosen);
 void add_alert(CLI::App& troupe, work& chosen);
 void add_completion(CLI::App& troupe, work& chosen);
 void add_manual(CLI::App& troupe, work& chosen);
@@ -84,7 +85,7 @@ inline std::vector<command_group> command_groups() {
        {add_resource, add_address, add_device, add_agent,
         add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
       {"Set up, upgrade and restore", {add_setup, add_join, add_token, add_keygen, add_init, add_raise_level, add_backup, add_restore, add_recover}},
-      {"Migrate from Pacemaker", {add_takeover, add_import_cib, add_simulate}},
+      {"Migrate from Pacemaker or Keepalived", {add_takeover, add_import_cib, add_simulate, add_import_keepalived}},
       {"Troubleshoot", {add_debug_start, add_report, add_trace, add_actors, add_timers}},
       {"Shell and editor support", {add_completion, add_manual, add_schema}},
   };

@@ -8,6 +8,7 @@ subdir('takeover')
 programs += {'troupe': [
   files(
     'commands/actors.cpp',
+    'added_sections.cpp',
     'agent_check.cpp',
     'commands/alert.cpp',
     'commands/apply.cpp',
@@ -35,6 +36,7 @@ programs += {'troupe': [
     'commands/fence.cpp',
     'commands/history.cpp',
     'commands/import_cib.cpp',
+    'commands/import_keepalived.cpp',
     'commands/init.cpp',
     'commands/keygen.cpp',
     'commands/leave.cpp',
@@ -73,4 +75,4 @@ programs += {'troupe': [
     '../client/screens/console.cpp',
     '../client/screens/errand_runner.cpp',
     '../client/manual/completion.cpp') + manual_sources + simulate_options,
-  [catalog_dep, operation_client_dep, rolling_dep, settle_dep, backup_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, setup_dep, succession_dep, takeover_dep, import_cib_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}
+  [catalog_dep, operation_client_dep, rolling_dep, settle_dep, backup_dep, cli_text_dep, child_process_dep, curses_dep, agents_dep, conf_dep, conf_difference_dep, conf_sealed_dep, conf_secrets_dep, conf_timers_dep, console_codec_dep, simulate_dep, setup_dep, succession_dep, takeover_dep, import_cib_dep, keepalived_dep, env_posix_dep, cli11_dep, json_dep, fmt_dep]]}

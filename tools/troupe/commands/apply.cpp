@@ -3,6 +3,7 @@
 // A file that was cut off is a sound configuration without the rest, and one that was made from an old version undoes what
 // others have changed. So a person is shown what goes, and asked; and the version that `troupe config` wrote into the
 // file counts. A script that names no version replaces the present one, as it always did, with a warning.
+#include "tools/troupe/added_sections.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -16,6 +17,7 @@ namespace apply_detail {
 
 struct options : change_options {
   std::optional<std::uint64_t> version;
+  bool add = false;
 };
 
 constexpr unsigned script_waits = 5; // seconds for the warning; then the script goes on without it
@@ -53,6 +55,7 @@ int replace(const options& o, std::uint64_t present, cluster_file file) {
 }
 
 int run(const options& o) {
+  if (o.add) return add_sections(o);
   auto file = read_to_run(o);
   if (!file.cluster) return refuse(o, file);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
@@ -68,6 +71,7 @@ void add_apply(CLI::App& troupe, work& chosen) {
       troupe, "apply", "Apply a cluster.toml as the new configuration",
       "  troupe apply cluster.toml\n"
       "  troupe apply cluster.toml --version 17\n"
+      "  troupe apply --add addresses.toml\n"
       "  troupe apply cluster.toml -m 'second virtual IP for the shop'\n\n"
       "Run this on any node. It lists what the change removes or stops, and asks for\n"
       "confirmation on a terminal. For a dry run, use `troupe plan FILE`.\n\n"
@@ -81,6 +85,9 @@ void add_apply(CLI::App& troupe, work& chosen) {
   sub.add_option("--version", o->version, "Apply only if this version is active")
       ->type_name("VERSION")->check(CLI::NonNegativeNumber);
   add_keep_nodes(sub, *o);
+  sub.add_flag("--add", o->add, "Add the file's sections to the active configuration")
+      ->excludes("--version")
+      ->excludes("--keep-nodes");
   add_change_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return apply_detail::run(*o); }; });
 }
