@@ -114,6 +114,21 @@ std::vector<std::string> active_faults::started_at_boot(machine_index machine) c
   return slices;
 }
 
+std::set<std::string> active_faults::without_carrier(machine_index machine) const {
+  std::set<std::string> interfaces;
+  for (const auto& each : active_)
+    if (const auto* lost = std::get_if<faults::carrier_loss>(&each.what.what); lost && names(lost->machines, machine))
+      interfaces.insert(lost->interface);
+  return interfaces;
+}
+
+bool active_faults::tracked_service_fails(machine_index machine) const {
+  return std::ranges::any_of(active_, [&](const acting& each) {
+    const auto* fails = std::get_if<faults::tracked_service_fails>(&each.what.what);
+    return fails != nullptr && names(fails->machines, machine);
+  });
+}
+
 fence_trouble active_faults::fence(machine_index target, machine_index asked_by, bool replaceable) const {
   fence_trouble found;
   for (const auto& [number, f, until] : active_) {

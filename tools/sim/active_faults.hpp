@@ -7,6 +7,7 @@
 
 #include <array>
 #include <optional>
+#include <set>
 
 namespace troupe::sim {
 
@@ -73,6 +74,8 @@ public:
   // What the system starts by itself when this machine boots.
   [[nodiscard]] std::vector<std::string> started_at_boot(machine_index machine) const;
   [[nodiscard]] fence_trouble fence(machine_index target, machine_index asked_by, bool replaceable = false) const;
+  [[nodiscard]] std::set<std::string> without_carrier(machine_index machine) const; // interfaces
+  [[nodiscard]] bool tracked_service_fails(machine_index machine) const;
   [[nodiscard]] bool empty() const { return active_.empty(); }
 
 private:

@@ -54,6 +54,9 @@ static constexpr auto effect_names = std::to_array<std::string_view>({
     "disk restored",
     "cluster recovered",
     "service reloaded",
+    "gate of an address closed",
+    "carrier lost",
+    "tracked service failed",
 });
 static_assert(effect_names.size() == effect_count);
 

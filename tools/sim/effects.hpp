@@ -60,6 +60,9 @@ enum class effect : std::uint8_t {
   disk_restored,
   recovered,
   reloaded,
+  gate_closed,
+  carrier_lost,
+  track_failed,
   count_,
 };
 inline constexpr std::size_t effect_count = static_cast<std::size_t>(effect::count_);

@@ -7,11 +7,10 @@
 namespace troupe::sim {
 
 std::string_view name_of(truth_kind kind) {
-  static constexpr std::array<std::string_view, 20> names{
-      "power on",        "power off", "daemon up", "daemon down",  "paused",      "resumed",    "service started",
-      "service stopped", "promoted",  "demoted",   "started unseen", "check broken", "reloaded",
-      "fence landed", "let in", "shut out", "patch began", "patch done",
-      "fault began",     "fault ended"};
+  static constexpr std::array<std::string_view, 21> names{
+      "power on",        "power off", "daemon up",   "daemon down",    "paused",       "resumed",     "service started",
+      "service stopped", "promoted",  "demoted",     "started unseen", "check broken", "reloaded",    "fence landed",
+      "let in",          "shut out",  "patch began", "patch done",     "announced",    "fault began", "fault ended"};
   return names[static_cast<std::size_t>(kind)];
 }
 
@@ -29,6 +28,7 @@ std::string_view name_of(truth_cause cause) {
   case watchdog: return "its watchdog";
   case fencing: return "fenced";
   case clock_stops: return "with its clock";
+  case gate_closed: return "its gate has closed";
   }
   return {};
 }

@@ -22,15 +22,17 @@ enum class truth_kind : std::uint8_t {
   service_stopped,
   promoted,
   demoted,
-  started_unseen, // by its system, and late: service_started is told when an agent first sees it, as nobody could know before
-  check_broken, // the service runs on, and fails its health check until it stops
-  reloaded,     // detail: the new parameters
-  fence_landed, // a device acted upon this machine; detail: what it did
-  let_in,       // this machine's key is put on the shared disks
-  shut_out,     // it is taken away
-  patch_began,  // the command of a rolling update
-  patch_done,   // it has done all of its work
-  fault_began,  // of the world: machine is the first
+  started_unseen, // by its system, and late: service_started is told when an agent first sees it, as nobody could know
+                  // before
+  check_broken,   // the service runs on, and fails its health check until it stops
+  reloaded,       // detail: the new parameters
+  fence_landed,   // a device acted upon this machine; detail: what it did
+  let_in,         // this machine's key is put on the shared disks
+  shut_out,       // it is taken away
+  patch_began,    // the command of a rolling update
+  patch_done,     // it has done all of its work
+  announced,      // this machine has told its neighbours of an address that it serves
+  fault_began,    // of the world: machine is the first
   fault_ended,
 };
 std::string_view name_of(truth_kind kind);
@@ -48,6 +50,7 @@ enum class truth_cause : std::uint8_t {
   watchdog,
   fencing,
   clock_stops, // a pause also stops the machine's clock
+  gate_closed, // an address is still on its interface, and is no longer served
 };
 std::string_view name_of(truth_cause cause);
 

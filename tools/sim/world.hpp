@@ -75,6 +75,7 @@ public:
   fabric& network() { return fabric_; }
   disk_image& disk(machine_index m) { return machines_[m.value]->disk; }
   process_table& processes(machine_index m) { return machines_[m.value]->processes; }
+  [[nodiscard]] const address_table& addresses(machine_index m) const; // needs a cluster with addresses
   [[nodiscard]] const daemon* daemon_of(machine_index m) const { return machines_[m.value]->running.get(); }
   [[nodiscard]] std::uint64_t resumes() const { return resumes_; }
   // Why the run ended early: time stands still, and who is to blame; empty: it did not.
@@ -101,11 +102,15 @@ private:
     std::unique_ptr<sim_watchdog> watchdog{};
     bool shuts_down = false; // with stays_away: the whole machine
     instant dead_until{};    // nothing powers it on earlier
+    std::unique_ptr<address_table> addresses{};
+    std::int64_t natural_drift = 0; // of its clock, in parts per million
   };
   void let_operators_in();
   void let_others_in();
   void start_aimed_draws();
   void attach_sbd_disk();
+  void equip_for_addresses(machine_index m);
+  void learn_addresses(const cluster::state& s);
   void leave(machine_index m, duration back_after); // its daemon is told to
   void start_what_the_system_starts(machine_index m, bool late);
   void note(machine_index m, const command::attribute_item& what, std::function<void()> answered);
@@ -142,6 +147,8 @@ private:
   config::cluster installed_;
   random_source random_; // of the world's own choices
   calendars calendars_;
+  address_book address_book_;
+  std::optional<log_index> addresses_learned_; // the newest version of the configuration
   std::vector<std::unique_ptr<machine>> machines_;
   std::vector<daemon*> ready_;
   std::vector<observer*> observers_;

@@ -38,6 +38,7 @@ void world::bend_clock(machine_index m, std::int64_t ppm) {
   auto& clock = kernel_.hardware(m).clock;
   if (clock.drifts_by() == ppm) return;
   clock.drift(kernel_.now(), ppm);
+  if (auto& table = machines_[m.value]->addresses) table->clock_changed();
   if (auto& d = machines_[m.value]->running) d->arm(true);
 }
 
@@ -85,7 +86,7 @@ bool world::strike(const fault& f) {
                                  auto m = find(x);
                                  kernel_.effects().add(effect::clock_drifted);
                                  bend_clock(m, x.by);
-                                 later([this, m] { bend_clock(m, 0); });
+                                 later([this, m] { bend_clock(m, machines_[m.value]->natural_drift); });
                                  return true;
                                },
                                [&](const faults::calendar_jump& x) {
@@ -133,6 +134,7 @@ bool world::strike(const fault& f) {
 void world::wake(machine_index m) {
   if (!kernel_.hardware(m).paused) return;
   kernel_.resume(m);
+  if (auto& table = machines_[m.value]->addresses) table->clock_changed();
   auto& d = machines_[m.value]->running;
   if (!d) return;
   d->arm(true);
@@ -157,7 +159,7 @@ void world::repair(machine_index m) {
   auto& here = *machines_[m.value];
   here.dead_until = {};
   wake(m);
-  bend_clock(m, 0);
+  bend_clock(m, here.natural_drift);
   restore_power(m);
   here.processes.come_loose();
   // Leaving may take most of the quiet time; no absence begins in that.

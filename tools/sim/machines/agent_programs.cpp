@@ -70,6 +70,8 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
     kernel_.effects().add(effect::launch_failed);
     return {.launch_error = random_.below(2) == 0 ? ENOSPC : EAGAIN};
   }
+  if (is_health_check(path) && call.arguments.back().ends_with(tracked_port))
+    return {.takes = std::chrono::milliseconds{20}, .answer = [this] { return passes_track() ? 0 : 1; }};
   if (is_health_check(path))
     return {.takes = std::chrono::milliseconds{20},
             .answer = [this, slice = scope.slice] { return passes_check(slice) ? 0 : 1; }};
@@ -126,6 +128,12 @@ bool process_table::passes_check(const std::string& slice) {
   if (found == services_.end() || found->second.broken || kernel_.now() < found->second.warm_from) return false;
   if (found->second.needs.empty() || runs_anywhere_(found->second.needs)) return true;
   kernel_.effects().add(effect::check_waited);
+  return false;
+}
+
+bool process_table::passes_track() {
+  if (!kernel_.faults().tracked_service_fails(machine_)) return true;
+  kernel_.effects().add(effect::track_failed);
   return false;
 }
 

@@ -87,6 +87,8 @@ daemon::daemon(place where, const node_factory& make, const node::node_options& 
   , disk_(where.k, where.machine, where.disk, where.k.random_for("disk", life_number(where.k, where.machine)))
   , processes_(where.k, where.machine, where.processes)
   , env_{card_, disk_, processes_, *entropy_, *calendar_, *log_, identity_of(where.k, where.machine), where.watchdog} {
+  env_.addresses = where.addresses;
+  if (where.addresses != nullptr) where.addresses->daemon_started();
   config_.module_factories.push_back([this](caf::actor_system& system) -> caf::actor_system::module* {
     return new node_scheduler(system, {[this] { return where_.k.hardware(where_.machine).clock.local(where_.k.now()); },
                                        [this] { call_.on_ready(*this); }, &order_});
@@ -109,6 +111,7 @@ daemon::~daemon() {
   card_.shut();
   disk_.shut();
   processes_.shut();
+  if (where_.addresses != nullptr) where_.addresses->daemon_ended();
   control_.shut();
   root_ = console_ = nullptr;
   scheduler_->cut_power();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/node/node_main.hpp"
+#include "tools/sim/machines/address_table.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/machines/scheduler.hpp"
 #include "tools/sim/machines/sim_console.hpp"
@@ -25,6 +26,7 @@ public:
     process_table& processes;
     machine_index machine;
     env::watchdog* watchdog = nullptr; // the machine's, if it has one
+    address_table* addresses = nullptr; // only in a run that has addresses
   };
   struct callbacks {
     std::function<void(daemon&)> on_ready; // an actor became ready

@@ -34,6 +34,8 @@ inline constexpr std::size_t max_running_agents = 10'000; // on one machine
 inline constexpr std::string_view alert_program = "/usr/share/troupe/alert_sim";
 inline constexpr std::string_view tells = "tell"; // what it does: to somebody, of a command
 inline constexpr std::string_view check_program = "/usr/local/bin/check_sim";
+// A health check whose last argument ends in this port is a track. It tests a service that the cluster does not manage.
+inline constexpr std::string_view tracked_port = "9000";
 inline constexpr std::string_view checks = "check"; // the action of a health check
 inline constexpr int ocf_success = 0, ocf_unimplemented = 3, ocf_not_running = 7, ocf_running_promoted = 8;
 
@@ -106,6 +108,7 @@ private:
   [[nodiscard]] program_run plan(const agents::scope_name& scope, const agents::command& call);
   [[nodiscard]] program_run plan_service(const std::string& slice, const agents::command& call);
   [[nodiscard]] bool passes_check(const std::string& slice);
+  [[nodiscard]] bool passes_track();
   void plan_landing(program_run& run, const std::string& slice, const agents::command& call);
   void act(const std::string& slice, const std::string& action, const config::parameters& given);
   void tell(const operation& op, std::optional<int> status);

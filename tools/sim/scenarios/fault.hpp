@@ -296,6 +296,26 @@ struct service_dies { // the service itself ends, unasked; an empty slice: one o
     field("check-only", check_only);
   }
 };
+// --- what addresses track. The cluster's own traffic is not affected ---
+
+struct carrier_loss {
+  static constexpr std::string_view name = "carrier-loss";
+  nodes machines;
+  std::string interface; // "eth0" has the addresses that name no interface
+  bool operator==(const carrier_loss&) const = default;
+  void visit(auto&& field) {
+    field("machines", machines);
+    field("interface", interface);
+  }
+};
+
+struct tracked_service_fails { // the service on port 9000, which the cluster does not manage
+  static constexpr std::string_view name = "tracked-service-fails";
+  nodes machines;
+  bool operator==(const tracked_service_fails&) const = default;
+  void visit(auto&& field) { field("machines", machines); }
+};
+
 // --- fence devices, by the machine they act upon ---
 struct fence_fails { // says so, whatever it is asked, and nothing happens
   static constexpr std::string_view name = "fence-fails";
@@ -441,6 +461,8 @@ using fault_kind =
                  faults::launch_fails,
                  faults::wrong_plug,
                  faults::fence_on_fails,
+    faults::carrier_loss,
+    faults::tracked_service_fails,
                  faults::repair,
                  faults::heal>;
 inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, of which the basic plan consists

@@ -1,6 +1,7 @@
 #include "tools/sim/storms/stand_in.hpp"
 
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <algorithm>
 
@@ -15,6 +16,8 @@ static config::parameters taking(duration measured, duration allowed) {
 
 config::cluster stand_in(config::cluster real, const measured_times& times) {
   for (auto& r : real.resources) {
+    r.tracks.clear();
+    if (config::is_address(r)) continue; // the simulated machines have the real agent
     auto start = times.starts.find(r.name);
     r.agent = {"ocf", "troupe", "simulated"};
     r.check.reset();
