@@ -1,10 +1,12 @@
 #include "tools/sim/requests/catalog.hpp"
 
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "messages/findings/kinds.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/sim/alternatives.hpp"
+#include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/cluster_layers.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cluster.hpp"
@@ -98,8 +100,8 @@ public:
     r = {log_.config_version(), c_};
     auto& changed = pick(random_, r.configuration.resources);
     if (coin() || changed.numbered) return draw_one_key(r.configuration, random_);
-    changed.params["size"] = number();
-    r.reloadable = {changed.name};
+    change_parameter(changed, random_.below(1000));
+    if (!config::is_address(changed)) r.reloadable = {changed.name};
   }
   void operator()(command::directive& d) {
     switch (d.kind) {

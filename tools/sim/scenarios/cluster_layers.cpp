@@ -1,6 +1,7 @@
 #include "tools/sim/scenarios/cluster_layers.hpp"
 
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cluster.hpp"
@@ -122,7 +123,7 @@ void add_cluster_layers(config::cluster& c, const draws& drawn, random_source ra
   if (!drawn.has("keys")) return;
   // The cluster takes resources with equal parameters for one service under two names.
   for (auto& r : c.resources)
-    if (!r.numbered) r.params["size"] += "-" + r.name.text;
+    if (!r.numbered && !config::is_address(r)) r.params["size"] += "-" + r.name.text;
   split_monitors(c, random);
   draw_keys(c, random);
 }

@@ -1,8 +1,9 @@
 #include "tools/sim/scenarios/drawn_cluster.hpp"
 
-#include "tools/sim/scenarios/fencing_draws.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/machines/sim_network.hpp"
+#include "tools/sim/scenarios/address_draws.hpp"
+#include "tools/sim/scenarios/fencing_draws.hpp"
 #include "transport/endpoint.hpp"
 #include "transport/identity.hpp"
 
@@ -445,7 +446,7 @@ config::cluster draw_change(config::cluster c, random_source& random) {
   auto& r = c.resources[random.below(c.resources.size())];
   if (r.numbered) return c; // all numbers are alike
   switch (random.below(6)) {
-  case 0: r.params["size"] = std::to_string(random.below(1000)); break;
+  case 0: change_parameter(r, random.below(1000)); break;
   case 1:
     for (auto& m : r.monitors) m.interval = some(random, 2s, 8s);
     std::ranges::stable_sort(r.monitors, {}, &config::monitor::interval);

@@ -3,6 +3,7 @@
 #include "conf/check.hpp"
 #include "conf/cluster/set_key.hpp"
 #include "conf/table/key_table.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 
 #include <fmt/format.h>
@@ -72,11 +73,14 @@ const std::vector<leaf>& all_leaves() {
   return all;
 }
 
-// Without the keys that allow a conflict, which draw_sharing() sets.
+// Without the keys that allow a conflict, which draw_sharing() sets, and without `track`, which address_draws.cpp sets.
 const std::vector<leaf>& leaves() {
   static const auto drawn = [] {
     auto found = all_leaves();
-    std::erase_if(found, [](const leaf& l) { return l.key->name == "shared" || l.key->name == "shared-plugs"; });
+    std::erase_if(found, [](const leaf& l) {
+      return l.key->name == "shared" || l.key->name == "shared-plugs" ||
+             (l.table != nullptr && l.table->name == "track");
+    });
     return found;
   }();
   return drawn;
@@ -85,7 +89,8 @@ const std::vector<leaf>& leaves() {
 void draw_sharing(config::cluster& c, random_source& random) {
   for (auto& d : c.devices) d.shared_plugs = one_in(random, 4);
   for (auto& r : c.resources)
-    if (!r.numbered && !r.params.empty() && one_in(random, 8)) r.shared = {r.params.begin()->first};
+    if (!r.numbered && !config::is_address(r) && !r.params.empty() && one_in(random, 8))
+      r.shared = {r.params.begin()->first};
 }
 
 // As TOML. Numbers are small and times are short, so that they matter within one run.
