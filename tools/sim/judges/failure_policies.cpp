@@ -1,5 +1,6 @@
 // I14: `on-fail` and `on-twice` have the consequences that docs/CONFIGURATION.md lists, and `block` holds until a
 // cleanup. Where the consequence is a directive, heeded.cpp and maintenance.cpp judge that it is obeyed.
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
@@ -152,6 +153,8 @@ class policy_observer final : public log_observer {
       if (m == nullptr || m->boot != key.boot || std::holds_alternative<cluster::down>(m->here) ||
           cluster::standing_of(after, key.resource) == nullptr)
         return true;
+      if (cluster::has_expired_lease(after, key.node) && cluster::is_address(after, key.resource) && !after.find(key))
+        return true; // the expiry has ended the instance
       if (!after.has(feature::probes_keep_failures) && cluster::not_inventoried(after, key.resource, key.node))
         return true; // see docs/UPGRADES.md
       return cleanup != nullptr && (cleanup->resource.empty() || cleanup->resource == key.resource) &&

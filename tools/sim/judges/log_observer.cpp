@@ -1,6 +1,7 @@
 #include "tools/sim/judges/log_observer.hpp"
 
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <fmt/format.h>
 
@@ -75,11 +76,16 @@ bool is_clone(const config::cluster& c, const std::string& slice) {
   return clone_of(c, slice).has_value();
 }
 
+bool is_address(const config::cluster& c, const std::string& slice) {
+  const auto* r = resource_of(c, slice);
+  return r != nullptr && config::is_address(*r);
+}
+
 bool stands_alone(const config::cluster& c, const std::string& slice) {
   auto names = [&](auto&... all) { return ((all == slice) || ...); };
   const auto* r = resource_of(c, slice);
   return r != nullptr && !is_clone(c, slice) && group_of(c, slice) == nullptr && r->uses.empty() &&
-         config::guest_in(c, r->name) == nullptr &&
+         config::guest_in(c, r->name) == nullptr && !config::is_address(*r) &&
          std::ranges::none_of(
              c.orders, [&](auto& o) { return names(o.first, o.then) || std::ranges::count(o.or_first, slice) != 0; }) &&
          std::ranges::none_of(c.colocations, [&](auto& k) { return names(k.what, k.with); }) &&

@@ -53,7 +53,8 @@ std::vector<std::string> members_of(const config::cluster& c, const std::string&
 // The group it is in, or nullptr.
 const config::group* group_of(const config::cluster& c, const std::string& slice);
 bool is_clone(const config::cluster& c, const std::string& slice);
-// It runs once, in no group, needs no room, is no machine, and no constraint names it:
+bool is_address(const config::cluster& c, const std::string& slice);
+// It runs once, in no group, needs no room, is neither a machine nor an address, and no constraint names it:
 // it has a place wherever one node is well.
 bool stands_alone(const config::cluster& c, const std::string& slice);
 

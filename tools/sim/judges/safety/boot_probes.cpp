@@ -2,6 +2,7 @@
 // objects to the skipped probe itself. It does not wait for the rare run in which the system has started the resource.
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -47,7 +48,8 @@ private:
   void note_join(instant at, const command::node_joined& join) {
     auto known = boots_.try_emplace(join.node, join.boot).first;
     if (std::exchange(known->second, join.boot) == join.boot) return;
-    for (const auto& r : configuration()->resources) unprobed_[{machine_of(join.node), r.name.text}] = at;
+    for (const auto& r : configuration()->resources)
+      if (!config::is_address(r)) unprobed_[{machine_of(join.node), r.name.text}] = at; // its probe is no process
   }
 
   static bool needs_probe(const cluster::state& s, const resource_name& resource, const node_name& node) {

@@ -7,6 +7,7 @@
 // Stops are judged when they are granted: whoever comes after is gone by then, in truth. What a node stops by itself,
 // because it is alone, is judged when it begins.
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/log_observer.hpp"
@@ -101,7 +102,9 @@ private:
       place where{a->at.resource.text, machine_of(a->at.node)};
       granted_[newest()] = {at, missing_for(where.first, where.second, at), held_apart(where, after)};
       last_grant_[where] = newest();
+      if (is_address(*configuration(), where.first)) starting_[where] = std::to_string(newest().value);
     }
+    follow_addresses(after);
     // What the log says is not up any more.
     if (auto* r = std::get_if<command::report>(&what.what))
       for (auto& item : r->items)
@@ -121,6 +124,19 @@ private:
     if (auto& now = state_of(promotion_of(p.resource.text), m); now == up::no && p.found == finding::promoted)
       now = up::ended_by_itself;
   }
+  // No process tells of the stop of an address, and its gate may close at any time. One that is not served counts as up
+  // for as long as the log has it running.
+  void follow_addresses(const cluster::state& s) {
+    for (const auto& r : configuration()->resources) {
+      if (!config::is_address(r)) continue;
+      for (const auto& n : configuration()->nodes) {
+        const auto m = machine_of(n.name);
+        if (auto& now = state_of(r.name.text, m); now != up::yes)
+          now = is_known(r.name.text, m, s) ? up::ended_by_itself : up::no;
+      }
+    }
+  }
+
   void known_gone(const std::string& slice, machine_index m) {
     for (auto& each : {slice, promotion_of(slice)})
       if (auto& now = state_of(each, m); now == up::ended_by_itself) now = up::no;

@@ -102,6 +102,7 @@ public:
     if (event.kind != (promoted_ ? truth_kind::promoted : truth_kind::service_started) ||
         event.cause == truth_cause::system_start)
       return;
+    if (configuration() && is_address(*configuration(), event.slice)) return; // see judges/addresses
     active_[event.slice].insert(event.machine);
     count_case();
     judge(event.at, event);
@@ -239,6 +240,7 @@ public:
     if (event.kind == truth_kind::power_off) release(event.machine);
     if (event.kind == truth_kind::service_stopped) active_[event.slice].erase(event.machine);
     if (event.kind != truth_kind::service_started || event.cause == truth_cause::system_start) return;
+    if (configuration() && is_address(*configuration(), event.slice)) return; // its lease replaces fencing
     active_[event.slice].insert(event.machine);
     // A migration lands at the moment it leaves its source. That is the same instance, not a new start.
     if (std::exchange(departed_, {}) == std::pair{event.slice, event.at}) return;

@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
@@ -49,7 +50,7 @@ bool is_allowed_on(const situation& w, const std::string& resource, const config
   return (ban == nullptr || ban->role == config::role::promoted) &&
          std::ranges::none_of(w.config().locations, forbids) &&
          !(n.opt_in && config::unassigned_on(w.config(), n).contains(r.name)) && !is_unfit(w, r, n.name) &&
-         !has_failed_out(w, r, n.name) && w.health().agent_ok(resource, n.name, w.now());
+         !has_failed_out(w, r, n.name) && w.health().agent_ok(resource, n.name, w.now()) && !may_be_unfit(w, r, n.name);
 }
 
 bool can_be_promoted(const situation& w, const config::resource& r, const node_name& node) {

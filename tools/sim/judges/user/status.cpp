@@ -1,5 +1,6 @@
 // I16: when `status` says ok, every wanted service runs with its current parameters and passes its health check. It may
 // lag by the time that a monitor or the failure detector needs.
+#include "messages/config/virtual_ip.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -65,7 +66,7 @@ private:
     auto misleads = [&](const auto& h) {
       return h.first.resource == r.name && !world_.health().agent_ok(s.resource, h.first.node, world_.now());
     };
-    return is_wanted(world_, s) && time_to_notice(r) &&
+    return is_wanted(world_, s) && (time_to_notice(r) || config::is_address(r)) &&
            std::ranges::none_of(world_.log().all<cluster::holder_key>(), misleads);
   }
 

@@ -1,0 +1,249 @@
+// What docs/ADDRESSES.md promises of one address. Whole nodes run in the simulator, under all standard judges.
+#include "tests/simulated/as_written.hpp"
+#include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/world.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::address_leases_test {
+
+using namespace std::chrono_literals;
+using sim::truth_kind;
+namespace faults = sim::faults;
+
+struct layout {
+  std::size_t nodes = 3;
+  std::size_t voters = 0; // the first ones; 0: the default
+  std::string holder = "n1";
+  duration tolerate = config::default_tolerate;
+  std::string of_address{}, rest{};
+};
+
+config::cluster cluster_of(const layout& l) {
+  auto text = fmt::format("[cluster]\nname = 'leases'\ntolerate = '{}ms'\n", l.tolerate / 1ms);
+  for (std::size_t i = 1; i <= l.nodes; ++i)
+    text += as_written::node(fmt::format("n{}", i), i <= l.voters ? "voter = true\n" : "");
+  text += "[resource.vip]\nagent = 'troupe:address'\nparams.ip = '198.51.100.10/24'\n" + l.of_address;
+  return as_written::read_text(text + as_written::prefers("vip", l.holder) + l.rest);
+}
+
+class leasing final : public sim::observer {
+public:
+  struct gap {
+    instant from;
+    std::optional<instant> to{};
+  };
+
+  explicit leasing(const layout& l)
+    : judges_(sim::standard_invariants().make_all())
+    , world_(options_for(cluster_of(l))) {
+    for (auto& judge : judges_) world_.watch(*judge);
+    world_.watch(*this);
+    world_.people()->stay_away_until(instant{1h});
+    run(30s);
+    REQUIRE(served_on() == l.holder);
+    gaps.clear();
+  }
+
+  void run(duration time) {
+    world_.run_until(now() + time);
+    for (const auto& judge : judges_)
+      for (const auto& v : judge->found()) FAIL(v.invariant, ": ", v.text);
+  }
+  void strike(duration lasts, sim::fault_kind what) {
+    world_.begin({now().time_since_epoch(), lasts, std::move(what)});
+  }
+  void order(const char* console, command::body what) { world_.people()->order_at(machine(console), std::move(what)); }
+
+  instant now() { return world_.inside().now(); }
+  std::string served_on() {
+    return nodes_where([&](auto m) { return world_.addresses(m).serves("vip"); });
+  }
+  std::string present_on() {
+    return nodes_where([&](auto m) { return world_.addresses(m).has("vip"); });
+  }
+  std::string running_on(const char* resource) {
+    return nodes_where([&](auto m) { return world_.processes(m).services().contains(resource); });
+  }
+  bool has_daemon(const char* node) { return world_.daemon_of(machine(node)) != nullptr; }
+  [[nodiscard]] bool is_online(const char* node) const {
+    return std::holds_alternative<cluster::joined>(cluster::member_of(state, node_name{node})->here);
+  }
+  [[nodiscard]] std::string voters() const {
+    std::vector<std::string> names;
+    for (const auto& v : state.constitution().voters) names.push_back(v.node.text);
+    return fmt::format("{}", fmt::join(names, " "));
+  }
+
+  void see(const sim::truth_event& e) override {
+    if (e.slice != "vip") return;
+    if (e.kind == truth_kind::service_stopped) gaps.push_back({e.at});
+    if (e.kind == truth_kind::service_started && !gaps.empty()) gaps.back().to = e.at;
+  }
+  void logged(const sim::log_line& line) override {
+    if (line.signal.kind == env::log_kind::became_leader) leader = sim::name_of(line.machine);
+  }
+  void applied(instant, sim::machine_index, const node::applied_command& c) override {
+    if (c.after == nullptr || c.index <= state.index()) return;
+    state = *c.after;
+    for (const auto& [key, lease] : state.all<cluster::address_lease_key>())
+      most_terms = std::max(most_terms, lease.value.terms.size());
+  }
+
+  cluster::state state;
+  std::vector<gap> gaps;
+  node_name leader;
+  std::size_t most_terms = 0;
+
+private:
+  static sim::world_options options_for(const config::cluster& c) {
+    sim::world_options o{.seed = 1, .calm = true, .given = c};
+    o.plan.machines = sim::machine_names(c.nodes.size());
+    o.plan.faults_for = 1h;
+    return o;
+  }
+  sim::machine_index machine(const char* name) { return world_.inside().find(node_name{name}); }
+  std::string nodes_where(const std::function<bool(sim::machine_index)>& test) {
+    std::vector<std::string> names;
+    for (const auto& node : world_.options().plan.machines)
+      if (test(world_.inside().find(node))) names.push_back(node.text);
+    return fmt::format("{}", fmt::join(names, " "));
+  }
+
+  std::vector<std::unique_ptr<sim::observer>> judges_;
+  sim::world world_;
+};
+
+const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
+
+TEST_CASE("address: without a fence device, a power loss costs at most tolerate + 0.15 s") {
+  for (const duration tolerate : {duration{500ms}, config::default_tolerate})
+    for (const auto& holder : {n1, n2, n3}) { // one of them leads
+      INFO(holder.text, ", tolerate in ms: ", tolerate / 1ms);
+      leasing c({.holder = holder.text, .tolerate = tolerate});
+      c.strike(10min, faults::power_loss{holder});
+      c.run(20s);
+      REQUIRE(c.gaps.size() == 1);
+      CHECK((c.gaps[0].to.value() - c.gaps[0].from) / 1ms <= (tolerate + 150ms) / 1ms);
+    }
+}
+
+TEST_CASE("address: its failover frees no database, and the lost node rejoins by itself") {
+  leasing c({.rest = "[resource.db]\nagent = 'ocf:troupe:simulated'\nmonitor.interval = '10s'\n" +
+                     as_written::prefers("db", "n1")});
+  REQUIRE(c.running_on("db") == "n1");
+  c.strike(60s, faults::power_loss{n1});
+  c.run(59s);
+  CHECK((c.served_on() == "n2" || c.served_on() == "n3"));
+  CHECK(c.running_on("db").empty());
+  c.run(30s);
+  CHECK(c.is_online("n1"));
+  CHECK(c.running_on("db") == "n1");
+  CHECK(c.served_on() == "n1");
+}
+
+TEST_CASE("address: a paused daemon loses it on time, and removes it when it resumes") {
+  leasing c({});
+  const auto paused_at = c.now();
+  c.strike(20s, faults::pause{n1});
+  c.run(10s);
+  c.order("n2", command::directive{.kind = command::directive_kind::standby, .subject = "n1"}); // against a failback
+  c.run(9s);
+  REQUIRE(c.gaps.size() == 1);
+  CHECK((c.gaps[0].from - paused_at) / 1ms <= config::default_tolerate / 1ms);
+  const auto holder = c.served_on();
+  CHECK(c.present_on() == "n1 " + holder);
+  c.run(20s);
+  CHECK(c.present_on() == holder);
+  CHECK(c.gaps.size() == 1);
+}
+
+TEST_CASE("address: it has no gap when the leader dies") {
+  std::size_t tested = 0;
+  for (const auto& holder : {n1, n2, n3}) {
+    leasing c({.holder = holder.text});
+    if (c.leader == holder) continue;
+    ++tested;
+    c.strike(10min, faults::power_loss{c.leader});
+    c.run(30s);
+    CHECK(c.gaps.empty());
+    CHECK(c.served_on() == holder.text);
+  }
+  CHECK(tested > 0);
+}
+
+TEST_CASE("address: it has no gap when all disks pause for longer than its lease") {
+  leasing c({.tolerate = 500ms});
+  for (const auto& node : {n1, n2, n3}) c.strike(1s, faults::disk_hangs{node});
+  c.run(20s);
+  CHECK(c.gaps.empty());
+}
+
+TEST_CASE("address: the holder of a pair keeps serving while it fences its peer") {
+  for (const auto& holder : {n1, n2}) {
+    leasing c(
+        {.nodes = 2, .holder = holder.text, .rest = "[fence.power]\nagent = 'fence_sim'\ntargets = ['n1', 'n2']\n"});
+    REQUIRE(c.voters() == "n1 n2");
+    c.strike(10min, faults::power_loss{holder == n1 ? n2 : n1, true});
+    c.run(60s);
+    CHECK(c.gaps.empty());
+    CHECK(c.served_on() == holder.text);
+  }
+}
+
+TEST_CASE("address: in maintenance it is served while the daemon restarts, and it fails over again afterwards") {
+  leasing c({});
+  c.order("n2", command::directive{.kind = command::directive_kind::maintenance});
+  c.run(3s);
+  c.strike(20s, faults::daemon_leaves{n1});
+  c.run(15s);
+  REQUIRE_FALSE(c.has_daemon("n1"));
+  CHECK(c.served_on() == "n1");
+  c.run(20s);
+  c.order("n2", command::directive{.kind = command::directive_kind::maintenance, .lifted = true});
+  c.run(20s);
+  CHECK(c.gaps.empty());
+
+  c.strike(10min, faults::daemon_restart{n1});
+  c.run(5s);
+  CHECK(c.gaps.size() == 1);
+  CHECK((c.served_on() == "n2" || c.served_on() == "n3"));
+}
+
+TEST_CASE("address: it moves once when the voters change while its holder is cut off") {
+  constexpr duration tolerate = 5s;
+  leasing c({.nodes = 5, .voters = 3, .holder = "n5", .tolerate = tolerate});
+  auto next = c.state.config().value;
+  std::swap(next.nodes.at(0).voter, next.nodes.at(3).voter);
+  const auto cut_at = c.now();
+  c.most_terms = 0;
+  c.strike(10min, faults::partition{{node_name{"n5"}}, {n1, n2, n3, node_name{"n4"}}});
+  c.order("n1", command::config_set{c.state.version_of(cluster::configuration_key{}), std::move(next)});
+  c.run(30s);
+  CHECK(c.voters() == "n2 n3 n4");
+  CHECK(c.most_terms >= 2); // the old and the new voters have had to agree
+  REQUIRE(c.gaps.size() == 1);
+  CHECK((c.gaps[0].from - cut_at) / 1ms <= tolerate / 1ms);
+  CHECK((c.gaps[0].to.value() - cut_at) / 1ms <= (2 * tolerate + 1s) / 1ms);
+}
+
+TEST_CASE("address: it leaves a node whose track or carrier fails, and stays if the track fails everywhere") {
+  leasing c({.of_address = fmt::format("track = {{ tcp = '127.0.0.1:{}' }}\n", sim::tracked_port)});
+  SUBCASE("the track on the holder") {
+    c.strike(10min, faults::tracked_service_fails{{n1}});
+    c.run(3s);
+    CHECK((c.served_on() == "n2" || c.served_on() == "n3"));
+  }
+  SUBCASE("the carrier on the holder") {
+    c.strike(10min, faults::carrier_loss{{n1}, std::string(sim::default_interface)});
+    c.run(1s);
+    CHECK((c.served_on() == "n2" || c.served_on() == "n3"));
+  }
+  SUBCASE("the track everywhere") {
+    c.strike(10min, faults::tracked_service_fails{});
+    c.run(30s);
+    CHECK(c.gaps.empty());
+  }
+}
+
+} // namespace troupe::address_leases_test

@@ -1,0 +1,69 @@
+// I3: no address is served on two machines at one instant. The manual has two exceptions:
+//
+// - A machine whose clock stopped during a pause answers for the rest of its lease.
+// - With fencing = "off", a lost node's addresses are freed without waiting. That ends when the node has probed them.
+#include "tools/sim/judges/addresses/address_judges.hpp"
+#include "tools/sim/judges/addresses/address_rules.hpp"
+#include "tools/sim/judges/user/user_judges.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::sim {
+
+namespace single_holder_judge {
+
+class holder_observer final : public user_judge {
+public:
+  using user_judge::user_judge;
+
+  void see(const truth_event& event) override {
+    const auto node = name_of(event.machine);
+    if (event.kind == truth_kind::paused && event.cause == truth_cause::clock_stops) late_until_[node] = instant::max();
+    if (event.kind == truth_kind::resumed && late_until_[node] == instant::max())
+      late_until_[node] = event.at + longest_lease_ + longest_lease_ / 20; // its clock may be slow
+    if (event.kind == truth_kind::power_off) late_until_.erase(node);
+    if (event.kind != truth_kind::service_started || !is_address(world_, event.slice)) return;
+    count_case();
+    judge(event.at, event.slice);
+  }
+
+  // An exception may have ended.
+  void each_second(instant at) override {
+    for (const auto& r : world_.config().resources)
+      if (config::is_address(r)) judge(at, r.name.text);
+  }
+
+private:
+  void fact(instant, const command::command& what, const cluster::state&) override {
+    const auto& c = world_.config();
+    longest_lease_ = std::max(longest_lease_, c.tolerate);
+    const auto* proof = std::get_if<command::fence_proof>(&what.what);
+    if (proof != nullptr && proof->kind == config::proof_kind::assumed && c.fencing == config::fencing_policy::off)
+      for (const auto& r : c.resources) assumed_off_.emplace(r.name.text, proof->target);
+    if (const auto* r = std::get_if<command::report>(&what.what))
+      for (const auto& item : r->items)
+        if (const auto* probe = std::get_if<command::probed>(&item))
+          assumed_off_.erase({probe->resource.text, r->node});
+  }
+
+  void judge(instant at, const std::string& resource) {
+    std::vector<std::string> holders;
+    for (const auto& [node, instance] : world_.instances(resource))
+      if (at >= late_until_[node] && !assumed_off_.contains({resource, node})) holders.push_back(node.text);
+    if (holders.size() > 1)
+      report(at, "I3", fmt::format("the address {} is served on {}", resource, fmt::join(holders, " and ")),
+             {symptom::runs_twice, resource, node_name{holders.front()}, at});
+  }
+
+  duration longest_lease_{};
+  std::map<node_name, instant> late_until_;
+  std::set<std::pair<std::string, node_name>> assumed_off_;
+};
+
+} // namespace single_holder_judge
+
+std::unique_ptr<observer> addresses_have_one_holder(const situation& w) {
+  return std::make_unique<single_holder_judge::holder_observer>(w);
+}
+
+} // namespace troupe::sim
