@@ -11,6 +11,7 @@ subdir('fuzz')
 
 unit_tests += [['integration',
   files(
+    'simulated/address_leases.test.cpp',
     'simulated/as_written_absence.test.cpp',
     'simulated/lost_starts.test.cpp',
     'simulated/as_written_nodes.test.cpp',

@@ -21,7 +21,8 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("2", "kept-fork"), ("3", "early-snapshot"), ("3", "second-founding"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
-                                 ("3", "swapped-plugs"))]
+                                 ("3", "swapped-plugs"), ("3", "only-addresses"), ("5", "only-addresses"),
+                                 ("3", "addresses"))]
 ASKED_FOR += [(str(seed), "3", "operations") for seed in range(2, 7)]  # each begins with another kind
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [
@@ -275,6 +276,18 @@ OPERATION_PLANTS = {
 }
 PLANTED.update(OPERATION_PLANTS)
 DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
+
+# PLACEHOLDERS: these seeds have not been searched yet. test_plant prints the right ones.
+ADDRESS_PLANTS = {
+    "lapse-early": "1",
+    "lease-without-grants": "1",
+    "keep-freed-address": "1",
+    "gate-in-maintenance": "1",
+    "skip-announcements": "1",
+    "ignore-tracks": "1",
+}
+PLANTED.update(ADDRESS_PLANTS)
+DRAW_OF.update(dict.fromkeys(ADDRESS_PLANTS, "only-addresses"))
 
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
 

@@ -1,4 +1,5 @@
 #include "messages/types/assert.hpp"
+#include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/delayed_attributes.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/ownership.hpp"
@@ -157,6 +158,13 @@ invariant_registry standard_invariants() {
   all.add("I17", "the result of an operation is true", operation_results_are_true);
   all.add("I17", "an operation ends by its deadline, and leaves nothing behind", operations_end);
   all.add("I9", "the revocation of a ticket fences only its holders", tickets_fence_only_holders);
+  all.add("I3", "an address is served on one machine at a time", addresses_have_one_holder);
+  all.add("I8", "an address fails over without fencing", addresses_fail_over);
+  all.add("I8", "a node whose lease has expired can hold addresses again", lost_holders_return);
+  all.add("I8", "an address is announced after a move and after a partition", addresses_are_announced);
+  all.add("I8", "an address leaves an unfit node, if a fit one exists", addresses_follow_tracks);
+  all.add("I9", "a healthy holder of an address has no gap", addresses_have_no_gaps);
+  all.add("I9", "an address in maintenance is served without a daemon", addresses_survive_maintenance);
   return all;
 }
 

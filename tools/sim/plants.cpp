@@ -74,6 +74,13 @@ static constexpr std::array all{
     plant{"trust-deaf-peer", "I8", "a voter that sends but does not hear is never fenced", 2, {}, "deaf-peer"},
     plant{"wait-for-stalled-peer", "I8", "a rebooted voter never fences a stalled peer", 2, {}, "reboot-beside-stall"},
 
+    // Addresses
+    plant{"lapse-early", "I3", "a voter waits only half a lease before it logs a lapse", 3, {}, "only-addresses"},
+    plant{"lease-without-grants", "I3", "a holder swaps its timers without any grant", 3, {}, "only-addresses"},
+    plant{"keep-freed-address", "I3", "an address loses its gate after an expiry, and stays", 3, {}, "only-addresses"},
+    plant{"gate-in-maintenance", "I9", "an address keeps its gate in maintenance", 3, {}, "only-addresses"},
+    plant{"skip-announcements", "I8", "no address is announced", 3, {}, "only-addresses"},
+    plant{"ignore-tracks", "I8", "every track and carrier is reported to hold", 3, {}, "only-addresses"},
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},
     plant{"redial-blocked-address", "I9", "a stalled stream is dialled again at the same address", 3, {}, "two-networks"},

@@ -1,6 +1,5 @@
 #include "tools/sim/world.hpp"
 
-#include "tools/sim/machines/gateway_monitors.hpp"
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/history/describe.hpp"
@@ -9,8 +8,10 @@
 #include "messages/config/node_kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "messages/types/assert.hpp"
+#include "tools/sim/machines/gateway_monitors.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/requests/console_users.hpp"
+#include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/aimed/stage.hpp"
 #include "tools/sim/scenarios/cluster_layers.hpp"
 #include "tools/sim/scenarios/dice.hpp"
@@ -130,6 +131,7 @@ world::world(world_options options)
     how.plants = options_.plants;
     how.on_applied = [this, m](const node::applied_command& what) {
       write_down(what);
+      if (what.after != nullptr) learn_addresses(*what.after);
       if (operators_) operators_->applied(what);
       if (users_) users_->applied(what);
       if (storage_keeper_) storage_keeper_->applied(what);
@@ -152,6 +154,7 @@ world::world(world_options options)
       note(m, {kernel_.hardware(m).name, command::lifetime::reboot, std::move(name), std::move(value)},
            std::move(noted));
     });
+    equip_for_addresses(m);
     boot(m, duration{static_cast<std::int64_t>(random_.below(500'000'000))});
   }
   if (options_.with_operators) let_operators_in();
@@ -166,6 +169,27 @@ void world::start_aimed_draws() {
     s->after(d.from, [&on = *s, begin = d.begin] { begin(on); });
     stages_.push_back(std::move(s));
   }
+}
+
+void world::equip_for_addresses(machine_index m) {
+  const bool are_given = options_.given && std::ranges::any_of(options_.given->resources, config::is_address);
+  if (!are_given && !has_addresses(options_.drawn)) return;
+  auto& here = *machines_[m.value];
+  here.addresses = std::make_unique<address_table>(kernel_, m, address_book_);
+  here.natural_drift = natural_drift(options_.drawn, kernel_.random_for("drift", m.value));
+  bend_clock(m, here.natural_drift);
+}
+
+void world::learn_addresses(const cluster::state& s) {
+  const auto version = s.version_of(cluster::configuration_key{});
+  if (addresses_learned_ && version <= *addresses_learned_) return;
+  addresses_learned_ = version;
+  address_book_.learn(s.config().value);
+}
+
+const address_table& world::addresses(machine_index m) const {
+  TROUPE_ASSERT(machines_[m.value]->addresses != nullptr, "only a run with addresses asks for them");
+  return *machines_[m.value]->addresses;
 }
 
 void world::attach_sbd_disk() {
@@ -213,6 +237,7 @@ void world::let_operators_in() {
   if (options_.drawn.has(draw::guests)) add_guest(configuration, cloud);
   if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
   if (options_.drawn.has("sites")) divide_into_sites(configuration);
+  draw_addresses(configuration, options_.drawn, kernel_.random_for("address resources"));
   add_cluster_layers(configuration, options_.drawn, kernel_.random_for("layers"));
   if (options_.drawn.has("site-promises"))
     for (auto& d : configuration.devices) d.site = options_.drawn.has("remote-devices") ? "elsewhere" : "";
@@ -464,8 +489,9 @@ void world::start_daemon(machine_index m) {
   auto on_end = [this, m] { kernel_.after({}, kernel_.life_of(m), [this, m] { daemon_ended(m); }); };
   here.options.directory = std::make_shared<watching::actor_directory>();
   auto* watchdog = here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains("trust-any-watchdog")) : nullptr;
-  here.running = std::make_unique<daemon>(daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog}, options_.make,
-                                          here.options, daemon::callbacks{list, on_end});
+  here.running = std::make_unique<daemon>(
+      daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog, here.addresses.get()}, options_.make,
+      here.options, daemon::callbacks{list, on_end});
   if (has_console(options_.drawn)) here.running->open_console(here.options, limits_.status_rows);
 }
 
@@ -477,6 +503,7 @@ duration world::until_started_by_hand() {
 
 void world::daemon_ended(machine_index m) {
   auto& here = *machines_[m.value];
+  if (here.addresses) here.addresses->finish_calls();
   if (users_ && here.running->ended_for_good() && !here.stays_away) here.stays_away = until_started_by_hand();
   if (auto away = std::exchange(here.stays_away, std::nullopt)) {
     kernel_.effects().add(effect::daemon_left);
@@ -511,6 +538,7 @@ void world::power_off(machine_index m, truth_detail why) {
   kernel_.tell(truth_kind::power_off, m, {}, why);
   kill_daemon(m, truth_cause::power_off, {});
   machines_[m.value]->processes.lose_power();
+  if (auto& table = machines_[m.value]->addresses) table->lose_power();
   auto loss = machines_[m.value]->disk.lose_power(random_);
   if (loss.write_lost) kernel_.effects().add(effect::write_lost);
   if (loss.write_torn) kernel_.effects().add(effect::write_torn);

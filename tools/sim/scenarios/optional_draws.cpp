@@ -3,6 +3,7 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
 #include "tools/sim/requests/operation_draws.hpp"
+#include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/fencing_draws.hpp"
@@ -122,6 +123,7 @@ const std::vector<row>& rows() {
       aimed("aimed-faults", 6, aim_at_operations),
       aimed("leader-changes", 16, aim_at_leaders, 3),
       aimed("leader-links", 16, aim_at_leader_links, 3),
+      aimed(addresses_draw, 2, aim_at_addresses),
       aimed("crashing-start", 12, crash_at_start),
       aimed("stalled-node", 0, aim_stall),
       aimed("late-confirmation", 0, confirm_late, 3),
@@ -162,6 +164,8 @@ const std::vector<row>& rows() {
       {"sbd-missing", script, 0, draw_sbd_missing},
       // Fencing
       {"swapped-plugs", script, 0, plan_no_faults, 3},
+      // Addresses
+      {only_addresses_draw, script, 0, plan_no_faults, 3, family::none, aim_at_addresses},
   };
   return all;
 }
@@ -254,6 +258,7 @@ draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& reque
     auto excludes = [&](const row& other) { return other.of == d.of && names.contains(std::string(other.name)); };
     if (d.of == family::none || std::ranges::none_of(rows(), excludes)) names.emplace(d.name);
   }
+  if (names.contains("raise-level")) names.erase(std::string(addresses_draw)); // they need the newest level
   auto all = draws(names).of(seed).also();
   if ((opens || names.contains("bad-disk")) && !names.contains("witness")) all.erase("witness");
   return draws(std::move(all));
@@ -264,7 +269,8 @@ void weigh_faults(scenario& s, std::uint64_t seed) {
   static constexpr std::array<std::uint64_t, 8> of_seed{0, 0, 1, 1, 4, 16, 16, 16}; // sixteenths
   const auto level = pick(random, of_seed);
   if (level == 16) return;
-  std::array<std::uint64_t, std::variant_size_v<fault_kind>> weights{};
+  // The plan has only the default kinds so far. The size is fixed, so that a new kind changes no seed.
+  std::array<std::uint64_t, 43> weights{};
   for (auto& weight : weights) weight = level * random.below(4);
   std::erase_if(s.plan,
                 [&](const fault& f) { return f.at < s.faults_for && random.below(16) >= weights.at(f.what.index()); });

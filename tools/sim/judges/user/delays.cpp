@@ -3,6 +3,7 @@
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/trace.hpp"
 
@@ -175,10 +176,16 @@ bool holder_blocks(const situation& w, const holder_row& h) {
          !std::ranges::all_of(w.config().devices, &config::fence_device::reboot);
 }
 
+// A node that is not lost may keep renewing its lease.
+bool is_freed_by_expiry(const situation& w, const std::string& resource, const node_name& node) {
+  return lease_can_expire(w, resource, node) && (w.find(resource, node) == nullptr || w.log().is<cluster::lost>(node));
+}
+
 bool node_blocks(const situation& w, const std::string& resource, const node_name& node) {
   const bool online = w.log().is<cluster::joined>(node);
   if (online && !w.health().agent_ok(resource, node, w.now())) return true;
   if (w.quorum().contains(node) || lease_end(w, *w.log().resource(resource), node)) return false;
+  if (is_freed_by_expiry(w, resource, node)) return false;
   return !w.quorum().can_fence(node) || w.is_in_mass_loss(node) || w.log().is<cluster::detached>(node);
 }
 

@@ -32,6 +32,9 @@ void change_in_parallel(stage& s); // two changes of one version, or a restore a
 // requests/typing_mistakes.cpp
 void make_typing_mistakes(stage& s); // some of them are declared as intended
 
+// address_faults.cpp
+void aim_at_addresses(stage& s); // at their holders, their voters and their tracks
+
 // guarded_resource.cpp: each adds one resource that accepts the watchdog proof
 void kill_guarding_daemon(stage& s); // on an isolated node, before the reset
 void isolate_guarded(stage& s);      // its stop is slow, and no fence device works
