@@ -20,9 +20,13 @@ void holder::follow(const lease_record* lease, log_index version, log_index appl
   open_pinned_gates();
 }
 
-void holder::find_leftovers() {
-  if (!gates_ || !lease_ || !lease_->expired || bugs_.keeps_freed_addresses) return;
+void holder::give_up_addresses() {
+  if (!gates_) return;
   for (const auto& [ip, how] : *gates_) leftovers_.insert(ip);
+}
+
+void holder::find_leftovers() {
+  if (lease_ && lease_->expired && !bugs_.keeps_freed_addresses) give_up_addresses();
 }
 
 // An upgrade stops the daemon right after maintenance has begun, so this does not wait for the call in progress.

@@ -62,6 +62,7 @@ public:
   // This node's record, or nullptr. The daemon must have applied its own join.
   void follow(const lease_record* lease, log_index version, log_index applied, instant now);
   void advance(log_index applied) { applied_ = applied; }
+  void give_up_addresses(); // removes all that have a gate; otherwise one that leaves the record stays
   void request(std::uint64_t id, call what, instant now); // replaces a waiting call for the same resource
   void answered(const node_name& voter, const lease_answer& answer, instant now);
   void peer_returned(instant now) { announcer_.begin_again(now); }

@@ -215,6 +215,26 @@ TEST_CASE("an address in maintenance needs no lease, and a released one stays") 
   CHECK(m.pass(10s));
 }
 
+TEST_CASE("a node that is removed from the cluster does not keep its addresses") {
+  machine m;
+  m.start();
+  m.core.give_up_addresses();
+  m.lease.reset();
+  m.apply();
+  CHECK_FALSE(m.present);
+}
+
+TEST_CASE("an address that began during a partition is announced when the missing voter answers") {
+  machine m;
+  m.reachable = {n1, n2};
+  m.start();
+  m.pass(10s);
+  m.announcements.clear();
+  m.reachable.insert(n3);
+  m.pass(200ms);
+  CHECK_FALSE(m.announcements.empty());
+}
+
 TEST_CASE("a stray instance gets no lease") {
   machine m;
   m.start();

@@ -140,6 +140,7 @@ void on_state(keeper_actor* self, const cluster::state& s) {
   state.applied = s.index();
   state.leases.clear();
   state.own_version = {};
+  if (s.find(cluster::member_key{state.set.self}) == nullptr) state.holds->give_up_addresses();
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>()) take(state, key.node, &lease);
   follow(self, true);
 }
@@ -154,6 +155,8 @@ void on_delta(keeper_actor* self, const cluster::delta& d) {
       leases_changed = true;
     }
     const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&change);
+    // The removal of this node ends its lease record too, perhaps in the same delta as the expiry.
+    if (m != nullptr && !m->now && m->key.node == state.set.self) state.holds->give_up_addresses();
     const bool has_joined = m != nullptr && m->now && m->now->value.session.value == m->now->version.value;
     if (has_joined) state.holds->peer_returned(env::now_of(self));
   }

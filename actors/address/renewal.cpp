@@ -15,6 +15,8 @@ void renewal::follow(const lease_record* lease, instant now) {
   goal_ = std::move(next);
   round_.reset();
   last_answer_.clear();
+  if (goal_)
+    for (const auto& voter : goal_->terms.voters) last_answer_[voter] = now;
   tests_ = goal_ && goal_->expired;
   next_round_ = last_success_ = now;
 }
@@ -53,8 +55,8 @@ std::optional<requests> renewal::to_send(instant now) {
 }
 
 bool renewal::answered(const node_name& voter, const lease_answer& answer, instant now) {
-  if (!goal_ || std::ranges::count(goal_->terms.voters, voter) == 0) return false;
-  const auto before = std::exchange(last_answer_.try_emplace(voter, now).first->second, now);
+  if (!last_answer_.contains(voter)) return false;
+  const auto before = std::exchange(last_answer_.at(voter), now);
   if (round_ && round_->send_at && answer.round == round_->number && (answer.granted || tests_)) {
     round_->agreed.insert(voter);
     if (tests_ && has_enough_answers()) {

@@ -73,7 +73,7 @@ private:
   std::optional<timer> active_, swapping_;
   bool tests_ = false; // too few voters have granted, so rounds only test whether they answer
   instant next_round_{}, last_success_{};
-  std::map<node_name, instant> last_answer_;
+  std::map<node_name, instant> last_answer_; // of each voter of the goal
 };
 
 } // namespace troupe::address

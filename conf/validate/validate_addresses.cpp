@@ -102,6 +102,8 @@ void check_options(subject& s, const key_path& at, const config::resource& r) {
   if (r.promotable) s.error(at / "promotable", "an address cannot be promoted", "remove it");
   if (!r.clone && !r.promotable && !r.numbered && s.many(*s.find(r.name.text)))
     s.error(at / "agent", once, "remove it from the cloned group, and use a [[colocation]]");
+  if (r.accepts.contains(config::proof_kind::storage))
+    s.error(at / "accepts", "storage fencing does not stop an address", "remove \"storage\"");
   if (r.check)
     s.error(at / "check", "an address has no health check of its own",
             "write " + track_for(*r.check) + " instead, which every node tests");
