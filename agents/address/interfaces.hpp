@@ -1,0 +1,66 @@
+// The interfaces of this machine and their addresses, through rtnetlink.
+#pragma once
+
+#include "agents/address/host.hpp"
+#include "agents/address/netlink.hpp"
+
+#include <optional>
+
+namespace troupe::agents::address {
+
+struct link {
+  std::uint32_t index = 0;
+  std::string name;
+  link_state state = link_state::missing;
+  bool has_neighbours = false; // it uses ARP and neighbour discovery
+  bool in_vrf = false;
+  std::uint16_t hardware_type = 0;
+  std::vector<std::uint8_t> hardware_address{}, broadcast{};
+  bool operator==(const link&) const = default;
+};
+
+struct assigned_address {
+  std::uint32_t link_index = 0;
+  ip_address ip;
+  std::uint32_t prefix = 0;
+  ip_address peer{};         // equal to `ip`, except on a point-to-point link
+  std::uint32_t flags = 0;   // IFA_F_...
+  std::uint32_t metric = 0;  // of its prefix route
+  std::uint32_t created = 0; // in hundredths of a second since the boot
+
+  [[nodiscard]] bool is_permanent() const;
+  [[nodiscard]] bool network_contains(const ip_address& other) const {
+    return ip.network(prefix) == other.network(prefix);
+  }
+};
+using assigned_addresses = std::vector<assigned_address>;
+
+using lifetime = std::optional<std::chrono::seconds>; // none: permanent
+
+link link_in(const nlmsghdr& message);
+std::optional<assigned_address> address_in(const nlmsghdr& message); // none: neither IPv4 nor IPv6
+
+class interfaces {
+public:
+  result<assigned_addresses> addresses();
+  result<std::optional<link>> find(const std::string& name);
+  result<std::optional<link>> find(std::uint32_t index);
+
+  // `all` is a recent result of addresses().
+  result<void> add(const link& on, const ip_address& ip, std::uint32_t prefix, lifetime valid,
+                   const assigned_addresses& all);
+  result<void> remove(const ip_address& ip);
+  // Affects the addresses that are present, and creates none.
+  result<void> set_lifetimes(const std::map<ip_address, lifetime>& wanted);
+
+private:
+  netlink::or_errno<void> ask(netlink::request what, const netlink::socket::reader& on_reply = {});
+  result<std::optional<link>> find_link(netlink::request what);
+  netlink::or_errno<void> write(assigned_address one, lifetime valid, int flags, const assigned_addresses& all);
+  netlink::or_errno<void> erase(const assigned_address& one, const assigned_addresses& all);
+  netlink::or_errno<void> promote_secondaries(const assigned_address& one);
+
+  std::optional<netlink::socket> socket_;
+};
+
+} // namespace troupe::agents::address
