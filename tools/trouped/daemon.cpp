@@ -9,6 +9,7 @@
 #include "actors/env/posix_watchdog.hpp"
 #include "actors/node/charter_files.hpp"
 #include "actors/threads/loop_scheduler.hpp"
+#include "agents/address/linux_host.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/runner/claim.hpp"
 #include "agents/runner/runner.hpp"
@@ -103,6 +104,7 @@ struct world {
   env::posix_calendar calendar;
   env::posix_watchdog watchdog_device;
   env::linux_watchdog watchdog{watchdog_device};
+  std::unique_ptr<agents::address::host> addresses;
 
   world(loop::event_loop& on, std::unique_ptr<env::posix_disk> opened, const agents::process_runner::options& places,
         const settings& what, std::optional<loop::admitted_group> others)
@@ -147,7 +149,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   agents::secret_processes processes(real.processes, [&keys](const std::string& name) { return keys.find(name); });
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
   env::environment environment{real.network, *real.disk, processes, real.entropy, real.calendar, log, what.host,
-                               what.watchdog.empty() ? nullptr : &real.watchdog};
+                               what.watchdog.empty() ? nullptr : &real.watchdog, real.addresses.get()};
   auto directory = std::make_shared<watching::actor_directory>();
   what.node.directory = directory;
   end_of_node end;
@@ -243,6 +245,9 @@ result<ending> run(settings what, env::posix_log& log) {
   places.oom_score = ours.usual_score();
   places.open_files = ours.usual_files();
   world real(on, std::move(*disk), places, what, viewers(what.viewers, log)); // gone before the system
+  // Leases are renewed on its thread, so it needs the priority of the event loop.
+  real.addresses = agents::address::make_linux_host(
+      {agents::address::table_name(what.node.name.text, what.data), [&ours] { ours.raise_this_thread(); }});
   log.write(env::log_level::info, "trouped",
             fmt::format("starting node {}, data directory {}, {}", what.node.name.text, what.data, real.processes.confinement()));
   if (what.cgroup_was_named && !real.processes.exact())
