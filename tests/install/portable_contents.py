@@ -32,7 +32,8 @@ def test_the_tarball_has_units_pages_and_licences(tree):
     for name in ("lib/systemd/system/sbd.service.d/10-troupe.conf", "share/man/man1/troupe.1.gz",
                  "share/man/man8/trouped.8.gz", "share/doc/troupe/INSTALL.md"):
         assert (tree / name).is_file(), name
-    for name in ("LICENSE", "libcaf-core*.copyright", "libstdc++6.copyright", "libcli11*", "common-licenses/GPL"):
+    for name in ("LICENSE", "libcaf-core*.copyright", "libstdc++6.copyright", "libcli11*", "libmnl0.copyright",
+                 "common-licenses/GPL"):
         assert list(tree.glob(f"share/licenses/troupe/{name}")), name
 
 
@@ -43,6 +44,7 @@ def test_the_rpms_have_the_same_files_and_provide_no_library(tree, folder):
     packaged = {name.removeprefix("/usr/") for name in query("--list").split()}
     assert files - packaged == {"install", "share/troupe/tarball"}
     assert ".so" not in query("--provides") and "libc.so.6(GLIBC_2.34)(64bit)" in query("--requires")
+    assert "libnftables.so.1()(64bit)" in query("--requires") and not list(tree.glob("lib/troupe/libnftables*"))
 
 
 def test_the_check_refuses_what_needs_a_newer_system(folder):
