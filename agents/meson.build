@@ -19,6 +19,7 @@ runner_lib = static_library('runner',
   include_directories: root_inc, dependencies: [processes_dep, loop_dep, fmt_dep])
 runner_dep = declare_dependency(link_with: runner_lib, include_directories: root_inc,
   dependencies: [processes_dep, loop_dep, fmt_dep])
+subdir('address')
 # What exit codes mean; pure, and all that those need who only tell of them.
 exit_codes_lib = static_library('exit_codes', 'ocf/exit_codes.cpp', include_directories: root_inc, dependencies: fmt_dep)
 exit_codes_dep = declare_dependency(link_with: exit_codes_lib, include_directories: root_inc, dependencies: fmt_dep)
