@@ -79,6 +79,7 @@ TEST_CASE("an address runs once, and has tracks instead of a check") {
   CHECK(reported(address("clone = { numbered = true, max = 2 }")) == "resource.vip.clone resource.vip.clone.numbered");
   CHECK(reported(address("promotable = {}")) == "resource.vip.promotable");
   CHECK(reported(address("migrate = {}")) == "resource.vip.migrate");
+  CHECK(reported(address("accepts = ['power', 'reboot', 'storage']")).starts_with("resource.vip.accepts"));
   CHECK(reported(address() + "[group.g]\nmembers = ['vip']\nclone = {}\n") == "resource.vip.agent");
   CHECK(reported(address("check.tcp = 'a:1'")) == "resource.vip.check");
   CHECK(reported(address() + dummy("a", "clone = {}\ntrack.tcp = 'a:1'\n")) == "resource.a.track");
