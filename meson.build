@@ -89,9 +89,6 @@ prometheus_dep = [dependency('prometheus-cpp-core', include_type: 'system'),
 civetweb_dep = cxx.find_library('civetweb', has_headers: ['civetweb.h'])
 nettle_dep = dependency('nettle', include_type: 'system')
 mnl_dep = dependency('libmnl', include_type: 'system')
-# Only its header: agents/address/nft_library.hpp loads the library when it is needed.
-nftables_dep = [dependency('libnftables', include_type: 'system').partial_dependency(compile_args: true, includes: true),
-  dependency('dl')]
 ncurses_dep = dependency('ncursesw', include_type: 'system')
 # For the simulator, a seventh of whose time glibc's malloc takes. The sanitizers bring an allocator of their own.
 tcmalloc_dep = get_option('b_sanitize') == 'none' ? dependency('libtcmalloc_minimal') : declare_dependency()

@@ -14,7 +14,7 @@ from project import PACKAGES, SOURCE
 BASE = SOURCE / "build-other/machine-packages"
 INSTALLED = ("ansible-core", "gawk", "iputils-ping", "openssh-server", "resource-agents", "rpm", "sudo")
 SYSTEM = ("Provides: /bin/sh, /usr/bin/pgrep, coreutils, findutils, gawk, grep, systemd, "
-          "libc.so.6(GLIBC_2.34)(64bit), libgcc_s.so.1()(64bit), libnftables.so.1()(64bit)\n%description\n%files\n")
+          "libc.so.6(GLIBC_2.34)(64bit), libgcc_s.so.1()(64bit)\n%description\n%files\n")
 SERVICE = '[resource.web]\nagent = "systemd:web"\n'
 
 

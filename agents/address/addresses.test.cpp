@@ -127,6 +127,30 @@ TEST_CASE("addresses: renewals keep an address, and it leaves a dead daemon whos
   CHECK(net.holder.prints("ip route get fd00::2", "src fd00::1 "));
 }
 
+// A longer lease stands for a later renewal: both move the end of the lease away from the end of the lifetime.
+TEST_CASE("addresses: the lifetime outlasts the lease by two seconds, for every length and rate of renewal") {
+  network net;
+  if (!net.set_up()) return;
+  net.restart(linux_host_options{}.lifetime_margin);
+  for (const auto& f : {ipv4, ipv6}) {
+    for (const auto tolerate : {200ms, 1100ms, 9900ms, 60'000ms}) {
+      for (const auto step : {tolerate / 10, tolerate * 9 / 10}) {
+        CAPTURE(f.vip);
+        CAPTURE(step.count());
+        net.serve(f, tolerate);
+        for (auto length = tolerate; length <= tolerate + std::max(2 * step, 2500ms); length += step) {
+          const auto end = now() + length;
+          net.renew(f, length);
+          const auto shown = net.holder.run("ip -oneline addr show to " + f.vip);
+          const std::chrono::seconds valid{std::stoi(shown.substr(shown.find("valid_lft") + std::strlen("valid_lft")))};
+          CHECK((now() + valid - end) / 1ms >= 2000);
+          CHECK(valid <= length + 5s);
+        }
+      }
+    }
+  }
+}
+
 TEST_CASE("addresses: an announcement updates the neighbours, unless the gate drops traffic") {
   for (const auto& f : {ipv4, ipv6}) {
     CAPTURE(f.vip);

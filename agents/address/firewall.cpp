@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <fstream>
+#include <system_error>
 
 namespace troupe::agents::address {
 
@@ -64,6 +65,14 @@ tl::unexpected<error> cannot_use_nftables(int error_number) {
   return netlink::cannot("use nftables", error_number);
 }
 
+// Linux has no distinct error number for a missing family or expression: it is ENOENT or EOPNOTSUPP.
+tl::unexpected<error> cannot_install(const std::string& table, int error_number) {
+  return failure(
+      fmt::format("cannot install the nftables tables {}: {}. Check that the kernel has nftables for inet and "
+                  "arp, and the module nft_fib_inet",
+                  table, std::generic_category().message(error_number)));
+}
+
 } // namespace
 
 result<void> firewall::open() {
@@ -119,7 +128,7 @@ bool firewall::drops(const ip_address& ip) const {
 }
 
 void firewall::notice_changes() {
-  if (tables_->were_changed(library_ ? library_->port() : 0)) damaged_ = true;
+  if (tables_->were_changed()) damaged_ = true;
 }
 
 result<void> firewall::repair() {
@@ -148,19 +157,6 @@ or_errno<void> firewall::run_spare_until(instant end) {
   return tables_->commit(restart_of(spare(), {}));
 }
 
-result<void> firewall::run(const std::string& commands) {
-  if (!library_) {
-    auto opened = nft_library::open();
-    if (!opened) return tl::unexpected(opened.error());
-    library_ = std::move(*opened);
-  }
-  const auto done = library_->run(commands);
-  if (done) return {};
-  return failure(fmt::format("cannot install the nftables rules: {}. Check that the kernel has nftables for inet and "
-                             "arp, and the module nft_fib_inet",
-                             done.error().text));
-}
-
 // The rules come last, and no step removes a working gate or a running timer. A rebuild therefore neither interrupts a
 // holder nor opens a gate.
 result<void> firewall::rebuild() {
@@ -169,7 +165,7 @@ result<void> firewall::rebuild() {
     if (const auto removed = tables_->remove(); !removed) return cannot_use_nftables(removed.error());
     return {};
   }
-  if (auto made = run(gate_rules::sets(table_)); !made) return made;
+  if (const auto made = tables_->create_sets(); !made) return cannot_install(table_, made.error());
   set_changes contents;
   for (const auto& sets : {gate_rules::gated_sets, gate_rules::closed_sets})
     for (const auto* set : sets) contents.clear(set);
@@ -181,7 +177,8 @@ result<void> firewall::rebuild() {
   if (filled) filled = tables_->commit(contents);
   if (!filled) return netlink::cannot("fill the nftables tables " + table_, filled.error());
   active_ = spare();
-  return run(gate_rules::rules(table_));
+  if (const auto made = tables_->replace_rules(); !made) return cannot_install(table_, made.error());
+  return {};
 }
 
 result<void> firewall::start_timer(duration length) {

@@ -8,7 +8,6 @@
 
 #include "agents/address/gate_tables.hpp"
 #include "agents/address/host.hpp"
-#include "agents/address/nft_library.hpp"
 
 #include <optional>
 
@@ -41,13 +40,11 @@ private:
   netlink::or_errno<void> run_spare_until(instant end);
   netlink::or_errno<void> update(const gate_map& all, bool swap_timers);
   result<void> rebuild();
-  result<void> run(const std::string& commands);
   [[nodiscard]] std::size_t spare() const { return 1 - active_; }
 
   std::string table_;
   std::uint32_t boot_ = 0;
   std::optional<gate_tables> tables_;
-  std::optional<nft_library> library_;
 
   gate_map gates_;
   std::size_t active_ = 0;

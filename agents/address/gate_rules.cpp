@@ -1,94 +1,94 @@
+// The rules are encoded without libnftables, because its licence, GPL-2.0-only, is incompatible with Apache-2.0.
 #include "agents/address/gate_rules.hpp"
 
-#include <fmt/format.h>
+#include "agents/address/nft_batch.hpp"
 
-#include <vector>
+#include <netinet/icmp6.h>
+#include <netinet/in.h>
+
+// These depend on glibc's headers above.
+#include <linux/netfilter.h>
+#include <linux/netfilter/nf_tables.h>
+#include <linux/netfilter_arp.h>
 
 namespace troupe::agents::address::gate_rules {
 
+using nft::rule;
+
 namespace {
 
-// Writes one command to a line, so that an error message quotes only the command that failed.
-struct table_script {
-  std::string table; // with its family
-  std::string text{};
+// Before connection tracking and DNAT, and after SNAT, which also restores the source of replies to DNAT.
+constexpr std::int32_t early = -500, late = 500;
 
-  void add(std::string_view kind, std::string_view rest) { text += fmt::format("add {} {} {}\n", kind, table, rest); }
-  void chain(std::string_view name, std::string_view hook, const std::vector<std::string>& statements) {
-    add("chain",
-        hook.empty() ? std::string(name) : fmt::format("{} {{ type filter hook {}; policy accept; }}", name, hook));
-    for (const auto& each : statements) add("rule", fmt::format("{} {}", name, each));
-  }
-};
-
-// `meta mark & 0` is the key 0 for every packet.
-std::string pass_while_running(std::size_t timer) {
-  return fmt::format("meta mark & 0 @{} meta mark & 0 @{} return", active_sets.at(timer), timer_sets.at(timer));
+rule pass_while_running(std::size_t timer) {
+  return rule().has_zero(active_sets.at(timer)).has_zero(timer_sets.at(timer)).return_to_caller();
 }
 
-table_script begin_rules(const std::string& table) {
-  table_script out{table, fmt::format("flush table {}\n", table)};
+void begin_rules(nft::table_writer& table) {
+  table.delete_rules();
   // The third rule passes a packet that was between the first two when timer 0 became the active one.
-  out.chain("lease", "", {pass_while_running(0), pass_while_running(1), pass_while_running(0), "drop"});
-  return out;
+  table.chain("lease", {pass_while_running(0), pass_while_running(1), pass_while_running(0), rule().drop()});
 }
 
-void add_gate(table_script& script, std::string_view name, std::string_view field, bool is_v6) {
-  script.chain(name, "", {fmt::format("{} @{} drop", field, closed_sets.at(is_v6)), "goto lease"});
+std::string gate_of(nft::address_field field) {
+  return std::string(field.is_source ? "saddr" : "daddr") + (field.is_v6 ? "6" : "4");
 }
 
-std::string ip_rules(const std::string& table) {
-  auto script = begin_rules("inet " + table);
-  std::vector<std::string> checks;
-  for (const bool is_v6 : {false, true}) {
-    for (const auto* end : {"saddr", "daddr"}) {
-      const auto field = fmt::format("{} {}", is_v6 ? "ip6" : "ip", end);
-      const auto name = fmt::format("{}{}", end, is_v6 ? 6 : 4);
-      add_gate(script, name, field, is_v6);
-      // Traffic for an address that has left this machine is on its way to the new holder.
-      checks.push_back(fmt::format("{} @{} fib {} type local jump {}", field, gated_sets.at(is_v6), end, name));
-    }
+// `applies` matches the packets that have the field.
+void add_gate(nft::table_writer& table, rule applies, nft::address_field field) {
+  table.chain(gate_of(field), {applies.is_in(field, closed_sets.at(field.is_v6)).drop(), rule().go_to("lease")});
+}
+
+void ip_rules(nft::table_writer table) {
+  begin_rules(table);
+  std::vector<rule> checks;
+  for (const auto field : {nft::ip_saddr, nft::ip_daddr, nft::ip6_saddr, nft::ip6_daddr}) {
+    add_gate(table, rule().ip_version_of(field), field);
+    // Traffic for an address that has left this machine is on its way to the new holder.
+    checks.push_back(
+        rule().ip_version_of(field).is_in(field, gated_sets.at(field.is_v6)).is_local(field).jump(gate_of(field)));
   }
-  script.chain("gates", "", checks);
-  // Before connection tracking and DNAT, and after SNAT, which also restores the source of replies to DNAT.
-  script.chain("prerouting", "prerouting priority -500", {"jump gates"});
-  script.chain("postrouting", "postrouting priority 500", {"jump gates"});
+  table.chain("gates", checks);
+  table.chain("prerouting", {NF_INET_PRE_ROUTING, early}, {rule().jump("gates")});
+  table.chain("postrouting", {NF_INET_POST_ROUTING, late}, {rule().jump("gates")});
   // A new IPv6 address answers solicitations slightly before its local route exists.
-  script.chain("output", "output priority -500",
-               {"jump gates", fmt::format("icmpv6 type nd-neighbor-advert ip6 saddr @{} jump saddr6", gated_sets[1])});
-  return script.text;
+  table.chain("output", {NF_INET_LOCAL_OUT, early},
+              {rule().jump("gates"),
+               rule().icmpv6_type(ND_NEIGHBOR_ADVERT).is_in(nft::ip6_saddr, gated_sets[1]).jump("saddr6")});
 }
 
 // Requests for the address go unanswered because the replies are dropped. Nothing is dropped on input: the new holder's
 // announcement is a request for the address too.
-std::string arp_rules(const std::string& table) {
-  auto script = begin_rules("arp " + table);
-  add_gate(script, "saddr4", "arp saddr ip", false);
-  script.chain("output", "output priority -500", {fmt::format("arp saddr ip @{} jump saddr4", gated_sets[0])});
-  return script.text;
+void arp_rules(nft::table_writer table) {
+  begin_rules(table);
+  add_gate(table, rule(), nft::arp_saddr_ip);
+  table.chain("output", {NF_ARP_OUT, early}, {rule().is_in(nft::arp_saddr_ip, gated_sets[0]).jump("saddr4")});
+}
+
+void add_sets(nft::table_writer table) {
+  table.create();
+  for (const auto& names : {gated_sets, closed_sets}) {
+    table.set(names[0], nft::key_type::ipv4_addr);
+    table.set(names[1], nft::key_type::ipv6_addr);
+  }
+  for (const auto* name : timer_sets) table.set(name, nft::key_type::mark, NFT_SET_TIMEOUT);
+  for (const auto* name : {active_sets[0], active_sets[1], boot_set}) table.set(name, nft::key_type::mark);
 }
 
 } // namespace
 
-std::string sets(const std::string& table) {
-  std::string out;
-  for (const auto* family : {"inet", "arp"}) {
-    table_script script{fmt::format("{} {}", family, table)};
-    script.add("table", "");
-    for (const auto& names : {gated_sets, closed_sets}) {
-      script.add("set", fmt::format("{} {{ type ipv4_addr; }}", names[0]));
-      script.add("set", fmt::format("{} {{ type ipv6_addr; }}", names[1]));
-    }
-    for (const auto* name : timer_sets) script.add("set", fmt::format("{} {{ type mark; flags timeout; }}", name));
-    for (const auto* name : {active_sets[0], active_sets[1], boot_set})
-      script.add("set", fmt::format("{} {{ type mark; }}", name));
-    out += script.text;
-  }
-  return out;
+netlink::request sets(const std::string& table) {
+  return nft::transaction([&](netlink::request& batch) {
+    add_sets({batch, NFPROTO_INET, table});
+    add_sets({batch, NFPROTO_ARP, table});
+  });
 }
 
-std::string rules(const std::string& table) {
-  return ip_rules(table) + arp_rules(table);
+netlink::request rules(const std::string& table) {
+  return nft::transaction([&](netlink::request& batch) {
+    ip_rules({batch, NFPROTO_INET, table});
+    arp_rules({batch, NFPROTO_ARP, table});
+  });
 }
 
 } // namespace troupe::agents::address::gate_rules

@@ -9,6 +9,8 @@
 //   boot               identifies the boot, so that a table from a saved ruleset of an earlier boot is not adopted
 #pragma once
 
+#include "agents/address/netlink.hpp"
+
 #include <array>
 #include <string>
 
@@ -22,8 +24,8 @@ inline constexpr std::array timer_sets{"timer0", "timer1"};
 inline constexpr std::array active_sets{"active0", "active1"};
 inline constexpr const char* boot_set = "boot";
 
-// Commands for nft. The first creates what is missing of the tables and sets. The second replaces all rules.
-std::string sets(const std::string& table);
-std::string rules(const std::string& table);
+// Two transactions. The first creates what is missing of the tables and sets. The second replaces all rules.
+netlink::request sets(const std::string& table);
+netlink::request rules(const std::string& table);
 
 } // namespace troupe::agents::address::gate_rules

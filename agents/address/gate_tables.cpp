@@ -1,5 +1,8 @@
 #include "agents/address/gate_tables.hpp"
 
+#include "agents/address/gate_rules.hpp"
+#include "agents/address/nft_batch.hpp"
+
 #include <endian.h>
 #include <netinet/in.h>
 
@@ -15,18 +18,6 @@ using netlink::or_errno;
 namespace {
 
 constexpr std::array<std::uint8_t, 2> table_families{NFPROTO_INET, NFPROTO_ARP};
-
-netlink::request& nft_message(netlink::request& to, int type, int flags, std::uint8_t family) {
-  return to.message(NFNL_SUBSYS_NFTABLES << 8 | type, flags, netlink::bytes_of(nfgenmsg{family, NFNETLINK_V0, 0}));
-}
-
-netlink::request transaction(const std::function<void(netlink::request&)>& fill) {
-  const nfgenmsg header{AF_UNSPEC, NFNETLINK_V0, htons(NFNL_SUBSYS_NFTABLES)};
-  netlink::request out;
-  fill(out.message(NFNL_MSG_BATCH_BEGIN, 0, netlink::bytes_of(header)));
-  out.message(NFNL_MSG_BATCH_END, 0, netlink::bytes_of(header));
-  return out;
-}
 
 } // namespace
 
@@ -52,7 +43,7 @@ or_errno<gate_tables> gate_tables::open(const std::string& name) {
 
 or_errno<std::vector<gate_tables::element>> gate_tables::read(const char* set) {
   netlink::request what;
-  nft_message(what, NFT_MSG_GETSETELEM, NLM_F_DUMP, NFPROTO_INET);
+  nft::message(what, NFT_MSG_GETSETELEM, NLM_F_DUMP, NFPROTO_INET);
   what.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, set);
   std::vector<element> out;
   const auto asked = requests_.ask(std::move(what), [&](const nlmsghdr& reply) {
@@ -68,8 +59,16 @@ or_errno<std::vector<gate_tables::element>> gate_tables::read(const char* set) {
   return out;
 }
 
+or_errno<void> gate_tables::create_sets() {
+  return requests_.ask(gate_rules::sets(name_));
+}
+
+or_errno<void> gate_tables::replace_rules() {
+  return requests_.ask(gate_rules::rules(name_));
+}
+
 void gate_tables::append(netlink::request& batch, std::uint8_t family, const set_changes::step& one) const {
-  nft_message(batch, one.inserts ? NFT_MSG_NEWSETELEM : NFT_MSG_DELSETELEM, one.inserts ? NLM_F_CREATE : 0, family);
+  nft::message(batch, one.inserts ? NFT_MSG_NEWSETELEM : NFT_MSG_DELSETELEM, one.inserts ? NLM_F_CREATE : 0, family);
   batch.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, one.set);
   if (one.key.empty()) return;
   const std::uint64_t timeout = htobe64(static_cast<std::uint64_t>(one.timeout.count()));
@@ -83,7 +82,7 @@ void gate_tables::append(netlink::request& batch, std::uint8_t family, const set
 
 or_errno<void> gate_tables::commit(const set_changes& changes) {
   if (changes.empty()) return {};
-  return requests_.ask(transaction([&](netlink::request& batch) {
+  return requests_.ask(nft::transaction([&](netlink::request& batch) {
     for (const auto family : table_families)
       for (const auto& one : changes.steps_) append(batch, family, one);
   }));
@@ -93,20 +92,20 @@ or_errno<void> gate_tables::remove() {
   for (const auto family : table_families) {
     // Look first: a transaction that fails makes Linux wait for an RCU grace period.
     netlink::request lookup;
-    auto done = requests_.ask(nft_message(lookup, NFT_MSG_GETTABLE, 0, family).put_text(NFTA_TABLE_NAME, name_));
+    auto done = requests_.ask(nft::message(lookup, NFT_MSG_GETTABLE, 0, family).put_text(NFTA_TABLE_NAME, name_));
     if (done)
-      done = requests_.ask(transaction([&](netlink::request& batch) {
-        nft_message(batch, NFT_MSG_DELTABLE, 0, family).put_text(NFTA_TABLE_NAME, name_);
+      done = requests_.ask(nft::transaction([&](netlink::request& batch) {
+        nft::message(batch, NFT_MSG_DELTABLE, 0, family).put_text(NFTA_TABLE_NAME, name_);
       }));
     if (!done && done.error() != ENOENT) return done;
   }
   return {};
 }
 
-bool gate_tables::were_changed(std::uint32_t library_port) {
+bool gate_tables::were_changed() {
   bool changed = false;
   const bool complete = notifications_.drain([&](const nlmsghdr& one) {
-    if (one.nlmsg_pid == requests_.port() || (library_port != 0 && one.nlmsg_pid == library_port)) return;
+    if (one.nlmsg_pid == requests_.port()) return;
     // Every kind of object names its table in attribute 1.
     if (NFNL_MSG_TYPE(one.nlmsg_type) != NFT_MSG_NEWGEN &&
         netlink::text_of(netlink::attributes_after<nfgenmsg>(one)[NFTA_TABLE_NAME]) == name_)

@@ -1,6 +1,4 @@
-// Reads and changes the sets of the two tables in gate_rules.hpp, and notices when another program changes the tables.
-//
-// Renewals come here and not to libnftables, which reads the chains and sets of all tables before each command.
+// Reads and changes the two tables in gate_rules.hpp, and notices when another program changes them.
 #pragma once
 
 #include "agents/address/netlink.hpp"
@@ -37,12 +35,14 @@ public:
   static netlink::or_errno<gate_tables> open(const std::string& name);
 
   netlink::or_errno<std::vector<element>> read(const char* set); // of the inet table; empty if the set is missing
+  netlink::or_errno<void> create_sets();                         // and the tables, where they are missing
+  netlink::or_errno<void> replace_rules();
   netlink::or_errno<void> commit(const set_changes& changes);
   netlink::or_errno<void> remove(); // succeeds if they are missing
 
-  // Whether a table may have been changed since the last call, other than through this object or `library_port`. Linux
-  // queues the notifications before a transaction returns, so no finished change is missed.
-  bool were_changed(std::uint32_t library_port);
+  // Whether a table may have been changed since the last call, other than through this object. Linux queues the
+  // notifications before a transaction returns, so no finished change is missed.
+  bool were_changed();
   [[nodiscard]] int notification_fd() const { return notifications_.fd(); }
 
 private:

@@ -96,7 +96,7 @@ private:
   }
 
   void work(int wakeup) {
-    sigset_t all; // a handler must not interrupt libnftables
+    sigset_t all; // signals are for the event loop
     ::sigfillset(&all);
     ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
     ::pthread_setname_np(::pthread_self(), "addresses");

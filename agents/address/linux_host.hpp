@@ -14,7 +14,7 @@ inline constexpr std::size_t max_queued_calls = 4096; // further calls fail
 struct linux_host_options {
   std::string table;                       // see table_name()
   std::function<void()> on_thread_start{}; // runs on the worker
-  std::chrono::seconds lifetime_margin{10};
+  std::chrono::seconds lifetime_margin{3};
 };
 
 // The name of a daemon's nftables tables. Daemons of different clusters may have one node name, but not one directory.

@@ -15,7 +15,8 @@ inline constexpr std::size_t max_gates = 2 * config::max_virtual_ips;
 
 class machine {
 public:
-  // The lifetime of an address ends `lifetime_margin` after the lease, and is extended after a third of that.
+  // The lifetime of an address ends `lifetime_margin` after the lease, and is extended after a third of that. Both
+  // count from the end of the lease, so the lifetime outlasts a running lease whatever its length and rate of renewal.
   machine(std::string table, std::chrono::seconds lifetime_margin)
     : firewall_(std::move(table))
     , lifetime_margin_(lifetime_margin) {}

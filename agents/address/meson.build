@@ -10,9 +10,10 @@ address_host_lib = static_library('address_host',
     'linux_host.cpp',
     'machine.cpp',
     'netlink.cpp',
-    'nft_library.cpp',
-  include_directories: root_inc, dependencies: [config_values_dep, loop_dep, mnl_dep, nftables_dep])
+    'nft_batch.cpp',
+    'nft_rule.cpp',
+  include_directories: root_inc, dependencies: [config_values_dep, loop_dep, mnl_dep])
 address_host_dep = declare_dependency(link_with: address_host_lib, include_directories: root_inc,
   dependencies: [config_values_dep, loop_dep])
 
-unit_tests += [['address', files('addresses.test.cpp', 'gates.test.cpp'), [address_host_dep]]]
+unit_tests += [['address', files('addresses.test.cpp', 'gate_rules.test.cpp', 'gates.test.cpp'), [address_host_dep]]]

@@ -3,6 +3,7 @@
 #include "messages/types/assert.hpp"
 
 #include <cerrno>
+#include <endian.h>
 #include <libmnl/libmnl.h>
 #include <sys/socket.h>
 #include <system_error>
@@ -21,6 +22,12 @@ int error_in(const nlmsghdr& message) {
   if ((message.nlmsg_flags & NLM_F_DUMP_INTR) != 0) return EINTR;
   if (message.nlmsg_type != NLMSG_ERROR && message.nlmsg_type != NLMSG_DONE) return 0;
   return -value_of<int>(payload_of(message));
+}
+
+std::uint32_t port_of(int fd) {
+  sockaddr_nl name{};
+  socklen_t size = sizeof name;
+  return ::getsockname(fd, reinterpret_cast<sockaddr*>(&name), &size) == 0 ? name.nl_pid : 0;
 }
 
 } // namespace
@@ -77,6 +84,10 @@ request& request::put(std::uint16_t type, bytes payload) {
   return *this;
 }
 
+request& request::put_be32(std::uint16_t type, std::uint32_t number) {
+  return put(type, bytes_of(htobe32(number)));
+}
+
 request& request::put_text(std::uint16_t type, const std::string& text) {
   return put(type, {reinterpret_cast<const std::uint8_t*>(text.c_str()), text.size() + 1});
 }
@@ -88,12 +99,6 @@ request& request::nest(std::uint16_t type, const std::function<void()>& fill) {
   TROUPE_ASSERT(buffer_.size() - start <= UINT16_MAX, "a nested attribute is too long");
   mnl_attr_nest_end(last_with_room_for(0), reinterpret_cast<nlattr*>(buffer_.data() + start));
   return *this;
-}
-
-std::uint32_t port_of(int fd) {
-  sockaddr_nl name{};
-  socklen_t size = sizeof name;
-  return ::getsockname(fd, reinterpret_cast<sockaddr*>(&name), &size) == 0 ? name.nl_pid : 0;
 }
 
 or_errno<socket> socket::open(int protocol, std::initializer_list<int> groups) {

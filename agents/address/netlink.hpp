@@ -56,6 +56,7 @@ class request {
 public:
   request& message(int type, int flags, bytes header);
   request& put(std::uint16_t type, bytes payload);
+  request& put_be32(std::uint16_t type, std::uint32_t number); // in network byte order
   request& put_text(std::uint16_t type, const std::string& text);
   request& nest(std::uint16_t type, const std::function<void()>& fill);
 
@@ -89,7 +90,5 @@ private:
   std::uint32_t port_ = 0;
   std::uint32_t sequence_ = 0;
 };
-
-std::uint32_t port_of(int fd); // 0: not bound yet
 
 } // namespace troupe::agents::address::netlink

@@ -23,8 +23,6 @@ This package contains the "troupe" command, the manual and the bundled libraries
 Summary: High-availability cluster manager - daemon
 AutoReqProv: no
 Requires: troupe = %{version}-%{release}, coreutils, gawk, grep, systemd
-# The daemon loads the system's copy at run time.
-Requires: libnftables.so.1()(64bit)
 Requires(post): grep, systemd
 Requires(preun): troupe, coreutils, gawk, grep, systemd
 Recommends: /usr/bin/curl, resource-agents, (fence-agents-all or fence-agents)

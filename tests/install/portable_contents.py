@@ -44,7 +44,6 @@ def test_the_rpms_have_the_same_files_and_provide_no_library(tree, folder):
     packaged = {name.removeprefix("/usr/") for name in query("--list").split()}
     assert files - packaged == {"install", "share/troupe/tarball"}
     assert ".so" not in query("--provides") and "libc.so.6(GLIBC_2.34)(64bit)" in query("--requires")
-    assert "libnftables.so.1()(64bit)" in query("--requires") and not list(tree.glob("lib/troupe/libnftables*"))
 
 
 def test_the_check_refuses_what_needs_a_newer_system(folder):
