@@ -57,7 +57,7 @@ lease_answer grantor::answer(const node_name& holder, const lease_request& reque
 
 // `voter_since` stands for a grant that an earlier daemon may have made.
 std::optional<instant> grantor::lapses_at(const account& a) const {
-  if (!a.lease || !a.voter_since || a.lease->expired || a.vote || has_lapsed(a)) return {};
+  if (!a.lease || !a.voter_since || a.lease->expired || a.vote || has_lapsed(a) || bugs_.never_lapses) return {};
   const auto length = longest_length(*a.lease);
   const auto end = std::max({a.granted_until, *a.voter_since + grant_time(length), a.postponed_to.value_or(instant{})});
   return bugs_.lapses_early ? end - length / 2 : end;

@@ -163,7 +163,7 @@ void holder::gates_read(const result<agents::address::survey>& found, instant no
 bool holder::may_confirm(instant now) const {
   if (!lease_ || lease_->revoked || confirming_ || confirm_retry_ || confirmed_ == version_) return false;
   if (!gates_ || gates_in_doubt_ || !leftovers_.empty() || std::holds_alternative<set_gates>(busy_)) return false;
-  if (lease_->expired) return renewal_.reaches_voters();
+  if (lease_->expired) return renewal_.reaches_voters() && !bugs_.never_confirms_expiry;
   bool needed = lease_->terms.size() > 1;
   for (const auto& held : lease_->addresses) {
     if (held.how != protection::unguarded) continue;

@@ -22,7 +22,9 @@ void renewal::follow(const lease_record* lease, instant now) {
 }
 
 bool renewal::has_enough_answers() const {
-  return round_->agreed.size() >= (bugs_.needs_no_grants ? 0 : cluster::votes_to_grant(goal_->terms.voters.size()));
+  const auto voters = goal_->terms.voters.size();
+  return bugs_.needs_no_grants ||
+         round_->agreed.size() >= (bugs_.needs_all_grants ? voters : cluster::votes_to_grant(voters));
 }
 
 void renewal::end_overdue_round(instant now) {

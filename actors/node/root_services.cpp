@@ -66,7 +66,10 @@ caf::actor spawn_executor(root_actor* self) {
                     .needs_no_grants = planted(self, "lease-without-grants"),
                     .keeps_freed_addresses = planted(self, "keep-freed-address"),
                     .gates_in_maintenance = planted(self, "gate-in-maintenance"),
-                    .skips_announcements = planted(self, "skip-announcements")};
+                    .skips_announcements = planted(self, "skip-announcements"),
+                    .never_lapses = planted(self, "never-lapse"),
+                    .never_confirms_expiry = planted(self, "never-confirm-expiry"),
+                    .needs_all_grants = planted(self, "lease-needs-all-voters")};
   s.acts_of_any_session = planted(self, "acts-from-log");
   s.ignores_limit = planted(self, "ignore-max-operations");
   s.believes_in_nothing = planted(self, "skip-probe");

@@ -277,12 +277,14 @@ OPERATION_PLANTS = {
 PLANTED.update(OPERATION_PLANTS)
 DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
 
-# PLACEHOLDERS: these seeds have not been searched yet. test_plant prints the right ones.
 ADDRESS_PLANTS = {
     "lapse-early": "1",
     "lease-without-grants": "1",
     "keep-freed-address": "1",
-    "gate-in-maintenance": "1",
+    "gate-in-maintenance": "2",
+    "never-lapse": "1",
+    "never-confirm-expiry": "1",
+    "lease-needs-all-voters": "1",
     "skip-announcements": "1",
     "ignore-tracks": "1",
 }

@@ -80,6 +80,9 @@ static constexpr std::array all{
     plant{"keep-freed-address", "I3", "an address loses its gate after an expiry, and stays", 3, {}, "only-addresses"},
     plant{"gate-in-maintenance", "I9", "an address keeps its gate in maintenance", 3, {}, "only-addresses"},
     plant{"skip-announcements", "I8", "no address is announced", 3, {}, "only-addresses"},
+    plant{"never-lapse", "I8", "no voter logs a lapse", 3, {}, "only-addresses"},
+    plant{"never-confirm-expiry", "I8", "a node never confirms the expiry of its lease", 3, {}, "only-addresses"},
+    plant{"lease-needs-all-voters", "I9", "a holder needs the grants of all voters", 3, {}, "only-addresses"},
     plant{"ignore-tracks", "I8", "every track and carrier is reported to hold", 3, {}, "only-addresses"},
     // Networks
     plant{"full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {}, "mtu-black-hole"},
