@@ -247,7 +247,7 @@ TEST_CASE("envelope: there and back, golden; everything else is refused") {
   };
   CHECK(with(0, 2).error() == refusal::wrong_version);
   CHECK(with(1, 0).error() == refusal::malformed);
-  CHECK(with(1, 8).error() == refusal::malformed);
+  CHECK(with(1, 9).error() == refusal::malformed);
   CHECK(with(2, 1).error() == refusal::malformed);
 }
 

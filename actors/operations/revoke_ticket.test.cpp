@@ -55,8 +55,9 @@ TEST_CASE("revoke_ticket: the fence request ends when the resource has stopped")
     c.stop_db();
   }
   SUBCASE("during an attempt, which is not repeated") {
+    REQUIRE(c.stop("db", "n1") == refusal::none);
     REQUIRE(c.attempt("n1") == refusal::none);
-    c.stop_db();
+    REQUIRE(c.done("db", "n1") == refusal::none);
     CHECK(c.requests_fencing());
     REQUIRE(c.say(command::fence_failed{.target = test::n1, .attempt = c.attempt_id("n1")}, "n2") == refusal::none);
   }

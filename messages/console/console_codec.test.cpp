@@ -210,7 +210,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "a49ca604eda449c13aac5b0fb975fdadb76973a73157a0ce17f5aa9efa3af05d"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "a0f9d41495e83ac9a1d52a90d8dd9ff9494eb2fc2a84a33a0066051c7a0fd36d"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

@@ -99,7 +99,8 @@ TEST_CASE("the drill of an address inspects the host, and runs only the tests fo
   vip.tracks[0].interface = "eth1";
   vip.tracks[0].weight = 5;
   vip.tracks[1].command = {"/bin/alive"};
-  const script c(cluster);
+  script c(cluster);
+  c.assemble();
   const auto results_of = [&](console::check_task task, const result<agents::address::survey>& found) {
     checks::resource_check check(c.s, checks::eligibility(c.s), {{}, n2}, db, task);
     REQUIRE(check.inspection());

@@ -74,8 +74,11 @@ TEST_CASE("lasting warnings: a resource without a failover node is sent until it
   };
   log.say(command::assigned{{{db, {{node_name{"n3"}, 0, config::role::started}}}}});
   CHECK(warnings().empty());
-  for (const auto* name : {"n1", "n2"})
+  for (const auto* name : {"n1", "n2"}) {
+    log.join(name);
+    log.probe(name, "redis");
     log.report(name, {command::probed{db, 0, command::finding::not_held, 5}}); // not installed
+  }
   const auto raised = warnings();
   REQUIRE(raised.size() == 1);
   CHECK(raised[0].node == node_name{"n3"});

@@ -78,7 +78,7 @@ void add_compute_node(config::cluster& c, random_source& random) {
   auto& node = c.nodes.back();
   if (!node.light) return;
   node.opt_in = true;
-  node.restricted = one_in(random, 2);
+  node.restricted = !one_in(random, 4);
   node.evacuate = !c.devices.empty();
   std::set<std::string> assigned;
   for (const auto& r : c.resources) assigned.insert(r.name.text);

@@ -167,11 +167,11 @@ duration calm_time(stage& s) {
   return 4 * s.log().config().tolerate + s.between(7s, 10s);
 }
 
-void strike_next(stage& s) {
+void strike_next(stage& s, incident chosen = nullptr) {
   const auto targets = served_addresses(s);
-  if (targets.empty()) return s.after(2s, [&s] { strike_next(s); });
+  if (targets.empty()) return s.after(2s, [&s, chosen] { strike_next(s, chosen); });
   const auto& t = pick(s.random(), targets);
-  const auto lasts = pick(s.random(), incidents)(s, t);
+  const auto lasts = (chosen != nullptr ? chosen : pick(s.random(), incidents))(s, t);
   s.after(lasts + calm_time(s), [&s] { strike_next(s); });
 }
 
@@ -179,7 +179,9 @@ void strike_next(stage& s) {
 
 void aim_at_addresses(stage& s) {
   if (!has_addresses(s.outside().options().drawn)) return;
-  s.after(aimed_addresses::calm_time(s), [&s] { aimed_addresses::strike_next(s); });
+  // Fitness is judged only while no directive exists, which is rare later in a run.
+  const auto first = s.outside().options().drawn.has(only_addresses_draw) ? aimed_addresses::make_unfit : nullptr;
+  s.after(aimed_addresses::calm_time(s), [&s, first] { aimed_addresses::strike_next(s, first); });
 }
 
 } // namespace troupe::sim
