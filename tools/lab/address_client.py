@@ -10,7 +10,6 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -23,19 +22,32 @@ SAMPLE_INTERVAL = 0.01  # seconds between two counts of the holders
 REPLY = b"HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n"
 
 
-def wire(cluster: "Cluster", behind_uplink: Iterable[str] = ()) -> None:
-    """Connects the client. The named machines move to a second switch; call this after they have booted."""
+def wire(cluster: "Cluster") -> None:
+    """Connects the client."""
     # A bridge without a MAC address of its own would change it when a machine is unplugged.
     cluster.network.ip("link set br0 address 02:00:00:00:00:64", f"address add {CLIENT} dev br0")
-    if moves := [f"link set {cluster[name].cable.end} master far" for name in behind_uplink]:
-        cluster.network.ip("link add far up type bridge", "link add uplink type veth peer name downlink",
-                           "link set uplink master br0 up", "link set downlink master far up", *moves)
 
 
-def partition(cluster: "Cluster", name: str, cut: bool = True) -> None:
-    """Cuts a machine from those behind the uplink, or heals the cut. The client still reaches all of them."""
-    cluster[name].cable.isolate(cut)
-    cluster.network.ip(f"link set uplink type bridge_slave isolated {'on' if cut else 'off'}")
+def on_switch(cluster: "Cluster") -> list[str]:
+    """The prefix of a command that runs in the switch's network namespace."""
+    return ["nsenter", "-t", str(cluster.network.holder.pid), "-n"]
+
+
+def partition(cluster: "Cluster", name: str) -> None:
+    """Cuts a machine from all other machines. The client and the observer still reach each of them."""
+    port = cluster[name].cable.end
+    peers = "{ " + ", ".join(node.cable.end for node in cluster if node.name != name) + " }"
+    subprocess.run([*on_switch(cluster), "nft", "-f", "-"], check=True, text=True, input=f"""
+        add table bridge partition
+        add chain bridge partition cut {{ type filter hook forward priority 0; }}
+        add rule bridge partition cut iifname {port} oifname {peers} drop
+        add rule bridge partition cut oifname {port} iifname {peers} drop
+    """)
+
+
+def heal(cluster: "Cluster") -> None:
+    """Ends all partitions."""
+    subprocess.run([*on_switch(cluster), "nft", "delete table bridge partition"], check=True)
 
 
 def holders(cluster: "Cluster", ip: str) -> list[str]:
@@ -59,17 +71,18 @@ def server_command() -> list[str]:
 class Client:
     """Polls `ip` within a `with` block. Times are those of time.monotonic()."""
 
-    def __init__(self, cluster: "Cluster", ip: str) -> None:
-        self.cluster, self.ip = cluster, ip
+    def __init__(self, cluster: "Cluster", ip: str, interval: float = INTERVAL, count_holders: bool = True) -> None:
+        self.cluster, self.ip, self.interval = cluster, ip, interval
+        self.jobs = [self._collect, self._count_holders] if count_holders else [self._collect]
         self.answers: list[float] = []
         self.duplicates: list[tuple[float, list[str]]] = []  # when several machines had the address
         self.ended = threading.Event()
 
     def __enter__(self) -> "Client":
         self.process = subprocess.Popen(
-            ["nsenter", "-t", str(self.cluster.network.holder.pid), "-n", sys.executable, "-I", "-S", __file__, "poll",
-             self.ip], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        self.threads = [threading.Thread(target=work) for work in (self._collect, self._count_holders)]
+            [*on_switch(self.cluster), sys.executable, "-I", "-S", __file__, "poll", self.ip, str(self.interval)],
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.threads = [threading.Thread(target=work) for work in self.jobs]
         for thread in self.threads:
             thread.start()
         return self
@@ -117,12 +130,12 @@ async def _request(ip: str) -> None:
         pass
 
 
-async def _poll(ip: str) -> None:
+async def _poll(ip: str, interval: float) -> None:
     asyncio.get_running_loop().add_reader(0, os._exit, 0)  # ends with its parent
     async with asyncio.TaskGroup() as requests:
         while True:
             requests.create_task(_request(ip))
-            await asyncio.sleep(INTERVAL)
+            await asyncio.sleep(interval)
 
 
 async def _serve() -> None:
@@ -137,4 +150,4 @@ async def _serve() -> None:
 
 
 if __name__ == "__main__":
-    asyncio.run(_poll(sys.argv[2]) if sys.argv[1] == "poll" else _serve())
+    asyncio.run(_poll(sys.argv[2], float(sys.argv[3])) if sys.argv[1] == "poll" else _serve())
