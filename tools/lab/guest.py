@@ -21,7 +21,7 @@ LIMIT = 600  # seconds for a step: emulated machines are slow
 # The sums come first: the driver of disks asks for them by another name.
 MODULES = ("crct10dif_generic", "crc64_rocksoft_generic", "virtio_pci", "virtio_net", "virtio_scsi", "sd_mod",
            "9pnet_virtio", "9p")
-INIT = """#!/busybox sh
+SETUP = """#!/busybox sh
 set -e
 /busybox mkdir /bin /host
 /busybox --install -s /bin
@@ -39,7 +39,8 @@ hostname "$name"
 ip link set lo up
 ip addr add "$address" dev eth0
 ip link set eth0 up
-until [ -b /host/dev/sda ]; do sleep 0.1; done
+"""
+INIT = SETUP + """until [ -b /host/dev/sda ]; do sleep 0.1; done
 [ ! -e "/host$folder/boot" ] || chroot /host "$folder/boot"
 chroot /host "$program" --config "$folder/$name/node.toml"
 """
@@ -123,10 +124,10 @@ class Steps:
 
 
 class Guest:
-    """Takes the place of the node's own machine, which is never booted. `disk`: iscsi://HOST/TARGET/LUN.
+    """Takes the place of the node's own machine, which is never booted. `disk`: iscsi://HOST/TARGET/LUN, or none.
     A program `boot` in the folder of the cluster is run before the daemon."""
 
-    def __init__(self, node: Node, kernel: pathlib.Path, ramdisk: pathlib.Path, disk: str) -> None:
+    def __init__(self, node: Node, kernel: pathlib.Path, ramdisk: pathlib.Path, disk: str = "") -> None:
         self.node, self.kernel, self.ramdisk, self.disk = node, next(kernel.rglob("vmlinuz-*")), ramdisk, disk
         self.process: subprocess.Popen[bytes] | None = None
         self.lock = threading.RLock()  # of the power strip
@@ -137,12 +138,17 @@ class Guest:
         cable.switch.ip(f"tuntap add {cable.end} mode tap", f"link set {cable.end} master br0",
                         f"link set {cable.end} up")
         cable.there = True
+        cable.mac = f"52:54:00:00:00:{int(cable.end[1:]):02x}"
 
     def boot(self) -> None:
         node, cluster = self.node, self.node.cluster
         told = (f"console=ttyS0 quiet panic=-1 no_timer_check name={node.name} address={node.cable.address} "
                 f"folder={cluster.folder} program={cluster.bin / 'trouped'}")
         shared = "local,security_model=passthrough,multidevs=remap"
+        disk = ["-device", "virtio-scsi-pci",
+                "-drive", f"if=none,id=disk,format=raw,werror=report,file={self.disk},"
+                          f"file.initiator-name=iqn.2026-01.test.troupe:{node.name}",
+                "-device", "scsi-block,drive=disk"]
         with open(node.machine.log, "ab") as log:
             self.process = subprocess.Popen(
                 ["setpriv", "--pdeathsig", "KILL", "nsenter", "-t", str(cluster.network.holder.pid), "-n",
@@ -152,11 +158,8 @@ class Guest:
                  "-virtfs", f"{shared},path=/,mount_tag=host,readonly=on",
                  "-virtfs", f"{shared},path={cluster.folder},mount_tag=lab",
                  "-netdev", f"tap,id=net,ifname={node.cable.end},script=no,downscript=no",
-                 "-device", f"virtio-net-pci,netdev=net,romfile=,mac=52:54:00:00:00:{int(node.cable.end[1:]):02x}",
-                 "-device", "virtio-rng-pci", "-device", "virtio-scsi-pci",
-                 "-drive", f"if=none,id=disk,format=raw,werror=report,file={self.disk},"
-                           f"file.initiator-name=iqn.2026-01.test.troupe:{node.name}",
-                 "-device", "scsi-block,drive=disk"],
+                 "-device", f"virtio-net-pci,netdev=net,romfile=,mac={node.cable.mac}",
+                 "-device", "virtio-rng-pci", *(disk if self.disk else [])],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def on(self) -> bool:
