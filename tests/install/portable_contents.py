@@ -32,7 +32,8 @@ def test_the_tarball_has_units_pages_and_licences(tree):
     for name in ("lib/systemd/system/sbd.service.d/10-troupe.conf", "share/man/man1/troupe.1.gz",
                  "share/man/man8/trouped.8.gz", "share/doc/troupe/INSTALL.md"):
         assert (tree / name).is_file(), name
-    for name in ("LICENSE", "libcaf-core*.copyright", "libstdc++6.copyright", "libcli11*", "common-licenses/GPL"):
+    for name in ("LICENSE", "libcaf-core*.copyright", "libstdc++6.copyright", "libcli11*", "libmnl0.copyright",
+                 "common-licenses/GPL"):
         assert list(tree.glob(f"share/licenses/troupe/{name}")), name
 
 

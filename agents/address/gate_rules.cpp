@@ -1,0 +1,94 @@
+// The rules are encoded without libnftables, because its licence, GPL-2.0-only, is incompatible with Apache-2.0.
+#include "agents/address/gate_rules.hpp"
+
+#include "agents/address/nft_batch.hpp"
+
+#include <netinet/icmp6.h>
+#include <netinet/in.h>
+
+// These depend on glibc's headers above.
+#include <linux/netfilter.h>
+#include <linux/netfilter/nf_tables.h>
+#include <linux/netfilter_arp.h>
+
+namespace troupe::agents::address::gate_rules {
+
+using nft::rule;
+
+namespace {
+
+// Before connection tracking and DNAT, and after SNAT, which also restores the source of replies to DNAT.
+constexpr std::int32_t early = -500, late = 500;
+
+rule pass_while_running(std::size_t timer) {
+  return rule().has_zero(active_sets.at(timer)).has_zero(timer_sets.at(timer)).return_to_caller();
+}
+
+void begin_rules(nft::table_writer& table) {
+  table.delete_rules();
+  // The third rule passes a packet that was between the first two when timer 0 became the active one.
+  table.chain("lease", {pass_while_running(0), pass_while_running(1), pass_while_running(0), rule().drop()});
+}
+
+std::string gate_of(nft::address_field field) {
+  return std::string(field.is_source ? "saddr" : "daddr") + (field.is_v6 ? "6" : "4");
+}
+
+// `applies` matches the packets that have the field.
+void add_gate(nft::table_writer& table, rule applies, nft::address_field field) {
+  table.chain(gate_of(field), {applies.is_in(field, closed_sets.at(field.is_v6)).drop(), rule().go_to("lease")});
+}
+
+void ip_rules(nft::table_writer table) {
+  begin_rules(table);
+  std::vector<rule> checks;
+  for (const auto field : {nft::ip_saddr, nft::ip_daddr, nft::ip6_saddr, nft::ip6_daddr}) {
+    add_gate(table, rule().ip_version_of(field), field);
+    // Traffic for an address that has left this machine is on its way to the new holder.
+    checks.push_back(
+        rule().ip_version_of(field).is_in(field, gated_sets.at(field.is_v6)).is_local(field).jump(gate_of(field)));
+  }
+  table.chain("gates", checks);
+  table.chain("prerouting", {NF_INET_PRE_ROUTING, early}, {rule().jump("gates")});
+  table.chain("postrouting", {NF_INET_POST_ROUTING, late}, {rule().jump("gates")});
+  // A new IPv6 address answers solicitations slightly before its local route exists.
+  table.chain("output", {NF_INET_LOCAL_OUT, early},
+              {rule().jump("gates"),
+               rule().icmpv6_type(ND_NEIGHBOR_ADVERT).is_in(nft::ip6_saddr, gated_sets[1]).jump("saddr6")});
+}
+
+// Requests for the address go unanswered because the replies are dropped. Nothing is dropped on input: the new holder's
+// announcement is a request for the address too.
+void arp_rules(nft::table_writer table) {
+  begin_rules(table);
+  add_gate(table, rule(), nft::arp_saddr_ip);
+  table.chain("output", {NF_ARP_OUT, early}, {rule().is_in(nft::arp_saddr_ip, gated_sets[0]).jump("saddr4")});
+}
+
+void add_sets(nft::table_writer table) {
+  table.create();
+  for (const auto& names : {gated_sets, closed_sets}) {
+    table.set(names[0], nft::key_type::ipv4_addr);
+    table.set(names[1], nft::key_type::ipv6_addr);
+  }
+  for (const auto* name : timer_sets) table.set(name, nft::key_type::mark, NFT_SET_TIMEOUT);
+  for (const auto* name : {active_sets[0], active_sets[1], boot_set}) table.set(name, nft::key_type::mark);
+}
+
+} // namespace
+
+netlink::request sets(const std::string& table) {
+  return nft::transaction([&](netlink::request& batch) {
+    add_sets({batch, NFPROTO_INET, table});
+    add_sets({batch, NFPROTO_ARP, table});
+  });
+}
+
+netlink::request rules(const std::string& table) {
+  return nft::transaction([&](netlink::request& batch) {
+    ip_rules({batch, NFPROTO_INET, table});
+    arp_rules({batch, NFPROTO_ARP, table});
+  });
+}
+
+} // namespace troupe::agents::address::gate_rules
