@@ -10,10 +10,11 @@ import subprocess
 import sys
 import threading
 import time
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 if TYPE_CHECKING:
     from .cluster import Cluster
+    from .network import Switch
 
 CLIENT = "10.66.0.100/24"
 INTERVAL = 0.02  # seconds between connections
@@ -22,15 +23,19 @@ SAMPLE_INTERVAL = 0.01  # seconds between two counts of the holders
 REPLY = b"HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n"
 
 
+def switch_of(cluster: "Cluster") -> "Switch":
+    return cast("Switch", cluster.network)
+
+
 def wire(cluster: "Cluster") -> None:
     """Connects the client."""
     # A bridge without a MAC address of its own would change it when a machine is unplugged.
-    cluster.network.ip("link set br0 address 02:00:00:00:00:64", f"address add {CLIENT} dev br0")
+    switch_of(cluster).ip("link set br0 address 02:00:00:00:00:64", f"address add {CLIENT} dev br0")
 
 
 def on_switch(cluster: "Cluster") -> list[str]:
     """The prefix of a command that runs in the switch's network namespace."""
-    return ["nsenter", "-t", str(cluster.network.holder.pid), "-n"]
+    return ["nsenter", "-t", str(switch_of(cluster).holder.pid), "-n"]
 
 
 def partition(cluster: "Cluster", name: str) -> None:

@@ -85,7 +85,7 @@ class KeepalivedContender(Contender):
         for service, state in zip(services, ("MASTER", "BACKUP", "BACKUP")):
             service.wait_for_state(state)
         c.wait("only n1 has the address", lambda: address_client.holders(c, IPV4) == ["n1"])
-        return c["n1"]
+        return services[0].node
 
 
 class TroupeContender(Contender):

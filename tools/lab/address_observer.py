@@ -13,6 +13,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from .address_client import switch_of
 from .cluster import DEADLINE, Cluster
 
 IPV4, IPV6 = "10.66.0.200", "fd00:66::200"  # free addresses in the observer's networks
@@ -36,7 +37,7 @@ class Observer:
                  macs: dict[str, str] | None = None) -> None:
         """`limit`: seconds for each wait. `macs`: by machine, if the IPs are not on its first interface."""
         self.cluster, self.interval, self.limit = cluster, interval, limit
-        self.cable = cluster.network.cable(CABLE)
+        self.cable = switch_of(cluster).cable(CABLE)
         self.names = {macs[node.name] if macs else node.cable.mac: node.name for node in cluster}
         self.rounds: list[float] = []  # when each began, by time.monotonic()
         self.claims: dict[str, list[Claim]] = {ip: [] for ip in ips}  # in the order of their arrival
