@@ -237,6 +237,17 @@ def test_a_graceful_stop_moves_the_address_without_an_expiry(c, start):
 
 
 @pytest.mark.slow
+def test_a_saved_ruleset_does_not_prolong_the_lease(c, start):
+    wire, holder = start()
+    rules = firewall(c[holder])
+    saved = c.folder / "nftables.conf"
+    saved.write_text("flush ruleset\n" + run(c[holder], "nft", "list", "ruleset"))
+    run(c[holder], "nft", "--file", saved)
+    c.wait("the rules are back", lambda: firewall(c[holder]) == rules)
+    fail_over(c, wire, cut_off)
+
+
+@pytest.mark.slow
 def test_the_address_of_a_frozen_daemon_ends_even_without_its_gate(c, start):
     """Nothing repairs the rules, so two nodes may answer until Linux removes the address."""
     wire, old = start()

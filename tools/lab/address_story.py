@@ -95,6 +95,7 @@ class Story:
         def losses() -> int:
             return len(events(self.c["n2"], "node_lost", node="n1"))
         before = losses()
+        self.c["n2"].order("cleanup", "--node", "n1")  # after three losses, n1 would be flapping and get no failback
         fault()
         holder = self.wire.expect("n2", "n3")
         self.step(f"{what}, and only {holder} answers", lambda: losses() > before)
