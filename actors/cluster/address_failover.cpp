@@ -54,7 +54,7 @@ bool is_lost_and_removable(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (!s.has(feature::addresses) || m == nullptr || !std::holds_alternative<lost>(m->here)) return false;
   if (s.config().value.fencing == config::fencing_policy::devices || is_guest(s, node)) return false;
-  return !is_braked(s, *m) && !is_unclean_if_lost(s, node);
+  return !is_braked(s, *m) && !is_unclean_if_lost(s, node) && config::needs_only_leases(s.config().value);
 }
 
 std::vector<holder_key> released_addresses(const state& after, const std::vector<record_key>& touched) {

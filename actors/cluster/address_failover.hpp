@@ -24,7 +24,7 @@ namespace troupe::cluster {
 // independent instance on every node.
 [[nodiscard]] bool fails_over_by_lease(const state& s);
 
-// The node is lost and holds nothing, and no fence device could change its state. It may be removed.
+// The node is lost and holds nothing, in a cluster that needs no fence devices and has none. It may be removed.
 [[nodiscard]] bool is_lost_and_removable(const state& s, const node_name& node);
 
 // The addresses that a command::address_report has freed, from the keys that it touched. They have one node.
