@@ -56,7 +56,7 @@ const seed_card& card_of_seed(std::uint64_t seed) {
       {"restored-snapshot", {3, {}, {"early-snapshot"}}},
       {"forked-snapshot", {2, {}, {"kept-fork"}}},
       {"recover", {3, {}, {"second-founding"}}},
-      {"sbd-missing", {3, {}, {"only-addresses", "console"}}}};
+      {"sbd-missing", {3, {}, {"only-addresses"}}}};
   const auto& card = seed_deck()[seed % seed_deck().size()];
   const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
   return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;
