@@ -28,6 +28,9 @@ public:
     if (event.kind != truth_kind::service_stopped) return;
     const auto stayed = stays_since_.extract(event.slice);
     const auto node = name_of(event.machine);
+    // A move after a loss of carrier is over before the next second.
+    if (is_address(world_, event.slice) && may_be_unfit(world_, *world_.log().resource(event.slice), node))
+      count_case();
     if (!stayed || event.at < stayed.mapped() + move_takes || !is_address(world_, event.slice) ||
         !must_stay(*world_.log().resource(event.slice), node))
       return;
