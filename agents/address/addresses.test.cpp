@@ -53,6 +53,16 @@ TEST_CASE("addresses: the machine's own connections keep their source") {
   CHECK(net.holder.prints("ip route get fd00::2", "src fd00::1 "));
 }
 
+TEST_CASE("addresses: a wrong interface cannot take the traffic of another one") {
+  network net;
+  if (!net.set_up()) return;
+  for (const auto* interface : {"eth1", "lo"})
+    for (const auto* text : {"10.0.0.9/24", "10.0.0.9/25", "fd00::9/64", "fd00::9/120"})
+      CHECK_FALSE_MESSAGE(net.try_add(vip_of(text, interface)), text, " on ", interface);
+  net.add(vip_of("10.0.0.9", "lo"));
+  CHECK(net.holder.prints("ip route get 10.0.0.2", "dev eth0 "));
+}
+
 TEST_CASE("addresses: a removal keeps the other addresses and routes of the network") {
   network net;
   if (!net.set_up()) return;

@@ -43,6 +43,16 @@ bool is_routed(const assigned_address& one, std::uint32_t longest, const assigne
   });
 }
 
+// The machine's own address on another interface, whose traffic the prefix route of `one` would take.
+const assigned_address* displaced_by(const assigned_address& one, const assigned_addresses& all) {
+  const bool is_link_local = one.ip.is_v6 && one.ip.octets[0] == 0xfe; // every interface has this network
+  if (one.prefix == one.ip.bits() || is_link_local || is_routed(one, one.ip.bits(), all)) return nullptr;
+  const auto found = std::find_if(all.begin(), all.end(), [&](const auto& other) {
+    return !is_virtual(other) && other.prefix <= one.prefix && other.network_contains(one.ip);
+  });
+  return found == all.end() ? nullptr : &*found;
+}
+
 netlink::request address_request(int type, int flags, const assigned_address& one) {
   ifaddrmsg header{};
   header.ifa_family = one.ip.family();
@@ -198,6 +208,10 @@ or_errno<void> interfaces::erase(const assigned_address& one, const assigned_add
 result<void> interfaces::add(const link& on, const ip_address& ip, std::uint32_t prefix, lifetime valid,
                              const assigned_addresses& all) {
   assigned_address one{.link_index = on.index, .ip = ip, .prefix = prefix, .peer = ip};
+  if (const auto* own = displaced_by(one, all))
+    return failure(fmt::format("cannot add {}/{} to {}: its route would take traffic from the interface with {}/{}. "
+                               "Correct the parameter `interface`, or use the prefix length {}",
+                               ip.text(), prefix, on.name, own->ip.text(), own->prefix, ip.bits()));
   // Inside a wider network, its own route would make it the source of this machine's connections. Beside an address
   // with the same prefix it becomes a secondary, which is never chosen.
   if (!ip.is_v6 && is_routed(one, prefix - 1, all)) one.flags = IFA_F_NOPREFIXROUTE;

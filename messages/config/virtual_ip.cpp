@@ -54,6 +54,11 @@ result<virtual_ip> parse_virtual_ip(std::string_view text) {
   return out;
 }
 
+std::string comparable_value(const std::string& value) {
+  const auto address = parse_virtual_ip(value);
+  return address ? address->ip : value;
+}
+
 result<virtual_ip> virtual_ip_of(const resource& r) {
   const auto ip = r.params.find("ip");
   if (ip == r.params.end()) return failure("the parameter `ip` is missing. Set it like ip = \"10.0.0.200/24\"");

@@ -27,6 +27,8 @@ struct virtual_ip {
 
 // "10.0.0.200/24" or "fd00::200/64". Without a prefix length it is a host address: /32 or /128.
 [[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);
+// A parameter value for comparison between agents: an IP address loses its prefix length and gets one spelling.
+[[nodiscard]] std::string comparable_value(const std::string& value);
 // From the parameters `ip` and `interface`.
 [[nodiscard]] result<virtual_ip> virtual_ip_of(const resource& r);
 [[nodiscard]] std::string to_text(const virtual_ip& address); // "10.0.0.200/24"

@@ -135,15 +135,41 @@ bool expire_if_proved(transaction& t, const node_name& node) {
   return !freed.empty();
 }
 
-// A node can serve an address only as its holder, so an offline node's probe would tell nothing. Without a fence
-// device that probe could be awaited for ever.
+bool names_ip(const config::resource& r, const std::string& ip) {
+  return std::ranges::any_of(r.params, [&](const auto& each) { return config::comparable_value(each.second) == ip; });
+}
+
+// A kept configuration removed a resource with this IP address, and left it running.
+bool was_released(const state& s, const std::string& ip) {
+  const config::cluster* before = nullptr;
+  for (const auto& [key, version] : s.all<kept_version_key>()) {
+    const auto& after = version.value.what ? *version.value.what : s.config().value;
+    const auto is_dropped = [&](const config::resource& r) {
+      return names_ip(r, ip) && !std::ranges::binary_search(after.resources, r.name, {}, &config::resource::name);
+    };
+    if (before != nullptr && after.on_removal == config::removal_policy::release &&
+        std::ranges::any_of(before->resources, is_dropped))
+      return true;
+    before = &after;
+  }
+  return false;
+}
+
+// Only its holders can serve an address, unless it was released and has not been found since.
+bool has_known_holders(const state& s, const resource_name& resource) {
+  if (!is_address(s, resource)) return false;
+  const auto ip = config::virtual_ip_of(*definition_of(s, resource, standing_of(s, resource)->defined_at));
+  return !ip || is_held(s, resource) || !was_released(s, ip->ip);
+}
+
+// An offline node's probe of such an address would tell nothing. Without a fence device it could be awaited for ever.
 void waive_probes(transaction& t, const node_name& node) {
   const auto* owed = t.now().find(inventory_key{node});
   const auto* m = member_of(t.now(), node);
   if (owed == nullptr || m == nullptr) return;
   if (!std::holds_alternative<lost>(m->here) && !std::holds_alternative<under_suspicion>(m->here)) return;
   auto pending = owed->value.pending;
-  if (std::erase_if(pending, [&](const resource_name& r) { return is_address(t.now(), r); }) > 0)
+  if (std::erase_if(pending, [&](const resource_name& r) { return has_known_holders(t.now(), r); }) > 0)
     put_inventory(t, node, owed->value.boot, std::move(pending));
 }
 
@@ -200,6 +226,8 @@ void follow_addresses(transaction& t) {
   if (!t.now().has(feature::addresses)) return;
   address_detail::relevant_changes changes{t.now()};
   for (const auto& key : t.touched()) std::visit(changes, key);
+  if (!changes.holders.empty())
+    for (const auto& [key, owed] : t.now().all<inventory_key>()) changes.nodes.insert(key.node);
   for (const auto& node : changes.nodes) address_detail::waive_probes(t, node);
   if (!changes.affects_leases && changes.holders.empty()) return;
 

@@ -152,6 +152,32 @@ TEST_CASE("an address does not wait for the probe of a lost node") {
   CHECK(c.start("db", "n1") == refusal::would_run_twice);
 }
 
+TEST_CASE("an address that was released waits for the probe of a lost node, until it is found elsewhere") {
+  address_script c;
+  const auto configure = [&](config::cluster next) {
+    REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), std::move(next)}) ==
+            refusal::none);
+  };
+  c.run("vip", "n2");
+  auto without = with_address();
+  without.resources.pop_back();
+  without.on_removal = config::removal_policy::release;
+  configure(without);
+  c.lose("n3");
+  configure(with_address());
+  c.probe("n1", "vip");
+  SUBCASE("no online node has it") {
+    c.probe("n2", "vip");
+    CHECK(c.start("vip", "n1") == refusal::would_run_twice);
+  }
+  SUBCASE("it is found") {
+    c.probe("n2", "vip", command::finding::started);
+    REQUIRE(c.stop("vip", "n2") == refusal::none);
+    c.done("vip", "n2");
+    CHECK(c.start("vip", "n1") == refusal::none);
+  }
+}
+
 TEST_CASE("any voters that can grant overlap any that can prove the expiry") {
   for (std::size_t voters = 1; voters <= max_voters; ++voters)
     CHECK(votes_to_grant(voters) + votes_to_expire(voters) == voters + 1);

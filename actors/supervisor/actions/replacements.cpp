@@ -1,6 +1,7 @@
 #include "actors/supervisor/actions/replacements.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/virtual_ip.hpp"
 
 #include <algorithm>
 #include <set>
@@ -44,13 +45,13 @@ public:
   void add_retired(const definition_key& key) {
     const auto& old = s_.find(key)->value;
     const auto* now = configured_definition(s_, key.resource);
-    std::set<std::string_view> own, shared;
+    std::set<std::string> own, shared;
     for (const auto& parameter : old.params) {
       const auto& [name, value] = parameter;
       if (!value.empty() && !has_parameter(now, parameter))
-        (users_[{old.agent.type, name, value}] > 1 ? shared : own).insert(value);
+        (users_[{old.agent.type, name, value}] > 1 ? shared : own).insert(config::comparable_value(value));
     }
-    for (auto value : own.empty() ? shared : own) by_value_[value].from.push_back(key);
+    for (const auto& value : own.empty() ? shared : own) by_value_[value].from.push_back(key);
     if (own.empty() && now == nullptr) by_type_[old.agent.type].from.push_back(key);
     by_definition_[{old.agent.type, old.params}].from.push_back(key);
   }
@@ -86,7 +87,7 @@ private:
     const auto* before = earlier(r.name);
     if (before != nullptr && before->agent.type != r.agent.type) before = nullptr;
     for (const auto& parameter : r.params)
-      if (!has_parameter(before, parameter)) join(by_value_, parameter.second);
+      if (!has_parameter(before, parameter)) join(by_value_, config::comparable_value(parameter.second));
     if (before == nullptr) join(by_type_, r.agent.type);
     join(by_definition_, type_and_parameters{r.agent.type, r.params});
   }
@@ -94,7 +95,7 @@ private:
   const cluster::state& s_;
   std::map<resource_name, const config::resource*> earlier_;
   std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> users_; // type, name, value
-  std::map<std::string_view, handover> by_value_, by_type_;
+  std::map<std::string, handover> by_value_, by_type_;
   std::map<type_and_parameters, handover> by_definition_;
 };
 

@@ -91,6 +91,22 @@ TEST_CASE("unknown state: a renamed resource restarts in order") {
   CHECK(c.go().empty());
 }
 
+TEST_CASE("unknown state: an IP address in another spelling is the same service") {
+  auto before = plain("old");
+  auto after = plain("new");
+  before.params = {{"ip", "FD00::0:9"}};
+  after.params = {{"address", "fd00::9/64"}};
+  after.agent.type = "Other";
+  changing c(of({before}));
+  c.runs("old", "n1");
+  c.change(of({after}));
+  c.probes("new");
+  c.assign("new", {"n2"});
+  CHECK(c.go() == lines{"stop old n1"});
+  c.end("old", "n1");
+  CHECK(c.go() == lines{"start new n2"});
+}
+
 TEST_CASE("unknown state: swapped parameters wait for both stops, and other resources do not wait") {
   changing c(of({volume("a", "sdb"), volume("b", "sdc"), volume("kept", "sdd")}));
   c.runs("a", "n1");
