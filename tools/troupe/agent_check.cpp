@@ -201,30 +201,24 @@ private:
   std::map<std::string, described> asked_;
 };
 
-// An agent that calls what is not there is not started.
-std::optional<conf::finding> mute(const config::resource& r, const console::agent_folders& folders) {
-  auto program = agents::ocf::find(resource_agents(folders), r.agent);
-  auto called = program ? agents::ocf::command_called_by({*program}) : std::string{};
-  if (called.empty()) return std::nullopt;
-  return conf::finding{conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
-                       conf::text_of(r.agent) + " calls " + called +
-                           ", but the agent commands are missing on this machine, so the resource cannot start here",
-                       "install troupe-agent-commands with trouped, or set agent-commands in node.toml"};
-}
-
-// It runs without what it asks for in vain.
-void judge_calls(const config::cluster& c, const config::resource& r, const console::agent_folders& folders,
-                 std::vector<conf::finding>& found) {
-  auto program = agents::ocf::find(resource_agents(folders), r.agent);
-  if (!program) return;
+// What the text of an agent shows. The caller adds the position, so that one scan serves all resources of the agent.
+std::vector<conf::finding> scan_agent(const config::cluster& c, const config::agent_ref& agent,
+                                      const console::agent_folders& folders) {
+  std::vector<conf::finding> found;
+  auto program = agents::ocf::find(resource_agents(folders), agent);
+  if (!program) return found;
+  auto warn = [&](const std::string& what, std::string fix) {
+    found.push_back({conf::severity::warning, conf::key_path{}, conf::text_of(agent) + what, std::move(fix)});
+  };
+  auto called = folders.no_commands.empty() ? std::string{} : agents::ocf::command_called_by({*program});
+  if (!called.empty())
+    warn(" calls " + called + ", but the agent commands are missing on this machine, so the resource cannot start here",
+         "install troupe-agent-commands with trouped, or set agent-commands in node.toml");
   for (auto& u : agents::ocf::unmet_calls_of({*program}))
-    found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
-                     conf::text_of(r.agent) + " calls " + std::string(u.call) + ", which is not supported",
-                     std::string(u.why)});
+    warn(" calls " + std::string(u.call) + ", which is not supported", std::string(u.why));
   if (!c.health && agents::ocf::reports_health({*program}))
-    found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
-                     conf::text_of(r.agent) + " reports node health, but this cluster ignores node health",
-                     "set health = {} in [cluster]"});
+    warn(" reports node health, but this cluster ignores node health", "set health = {} in [cluster]");
+  return found;
 }
 
 } // namespace agent_detail
@@ -232,13 +226,17 @@ void judge_calls(const config::cluster& c, const config::resource& r, const cons
 agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
                          const config::cluster* in_force) {
   agent_detail::asker all(folders);
+  std::map<config::agent_ref, std::vector<conf::finding>> scanned;
   for (auto& r : c.resources) {
     auto name = conf::text_of(r.agent);
     if (r.agent.standard == "systemd") check_unit(r, all.out);
     if (r.agent.standard != "ocf" || r.agent.type.empty()) continue;
-    if (auto found = folders.no_commands.empty() ? std::nullopt : agent_detail::mute(r, folders))
-      all.out.found.push_back(std::move(*found));
-    agent_detail::judge_calls(c, r, folders, all.out.found);
+    auto [scan, fresh] = scanned.try_emplace(r.agent);
+    if (fresh) scan->second = agent_detail::scan_agent(c, r.agent, folders);
+    for (auto found : scan->second) {
+      found.key = conf::key_path{"resource", r.name.text, "agent"};
+      all.out.found.push_back(std::move(found));
+    }
     auto* m = all.metadata_of(r.agent, name, conf::key_path{"resource", r.name.text, "agent"});
     if (!m) continue;
     all.judge({*m, name, r.params, conf::key_path{"resource", r.name.text, "params"}, {}});
