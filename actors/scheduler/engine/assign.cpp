@@ -181,6 +181,7 @@ std::vector<unit_id> placer::assignment_order() const {
 }
 
 node_id placer::assign(unit_id u, node_id preferred) {
+  if (!out_.units[u].done) ++begun_;
   auto parent = f_.units[u].parent;
   if (parent.valid() && !busy_[parent.at()] && !out_.units[parent].done && !out_.units[u].done) {
     assign(parent, preferred);

@@ -58,6 +58,7 @@ struct assignment {
   std::vector<unit_colocation> binding_primaries; // those that run in a circle: here the primary keeps to them
   std::set<unit_id> torn;                         // of `top`: primaries that could not; see circles.cpp
   score_sheet considered;                         // the final scores
+  std::size_t wishes_read = 0;                    // a measure of the work: how often a unit was asked for its wishes
 };
 
 // `torn`: as earlier runs on the same facts have answered.

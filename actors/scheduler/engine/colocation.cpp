@@ -256,7 +256,8 @@ void placer::heed_dependents(unit_id primary, std::optional<bool> musts_only) {
   for (bool musts : {true, false})
     for (std::size_t i = 0; i < others_with(primary).size(); ++i) {
       auto c = others_with(primary)[i];
-      if (must(c) == musts && is_asked_for(c, musts_only) && influences(c, c.primary) && !binds_by_place(c))
+      if (must(c) != musts || !is_asked_for(c, musts_only) || !influences(c, c.primary) || binds_by_place(c)) continue;
+      if (c.primary != primary || !add_run_wishes(c))
         add_wishes(c.dependent, row(primary), c, c.weight / double{score::limit}, {});
     }
   merging_[primary.at()] = false;

@@ -182,6 +182,7 @@ struct manner {
   std::vector<node_id> node_order{}; // in which nodes are come upon, where their comparison runs in a circle
   std::vector<node_id> node_list{};  // the same, where it is asked which resource is first; empty: by name
   std::size_t wish_steps = 1'000;    // how far the wishes of one unit's colocations are followed at least
+  std::size_t long_group = 8;        // from this size on, the wishes of members are summed once (group_wishes.cpp)
   bool wishes_may_forbid = false;    // a mere wish may leave a node with less than 0, and so out
   bool musts_first = true;           // who must be with something has a word before who would like to, also in a circle
   bool musts_before_wishes = false;  // whatever must be counts before whatever would rather be, on either side

@@ -89,6 +89,17 @@ private:
   const score_row& said_of_group(unit_id group);
   [[nodiscard]] bool needs_room(const unit_colocation& c, std::int32_t wish) const;
 
+  // --- group_wishes.cpp ---
+  struct member_run {                   // consecutive members of a group, each followed only by the next
+    std::vector<unit_colocation> links; // from each member to the one before it; the last is from the one after the run
+    std::vector<score_row> sums;        // the wishes of each member and of all later ones in the run
+    std::size_t next = 0;               // position of the member that is expected to be asked next
+    std::size_t valid_at = 0;           // the value of `begun_` for which the sums hold
+  };
+  bool add_run_wishes(const unit_colocation& link); // false: nothing was done, and add_wishes() has to walk
+  [[nodiscard]] bool is_group_link(const unit_colocation& c) const;
+  member_run run_from(unit_colocation link);
+
   // --- instances.cpp ---
   void assign_clone(unit_id u);
   void assign_bundle(unit_id u);
@@ -167,6 +178,8 @@ private:
   std::vector<score_row> said_of_group_;                // by unit, once it was asked for
   std::vector<node_id> guest_of_;                       // by unit: of what is in a bundle's container, the only node
   std::uint32_t step_ = 0;                              // position in the order of assignment
+  std::size_t begun_ = 0;                               // assignments of units that have begun
+  member_run run_;
   bool has_capacity_limits_ = false;
   mutable std::map<std::pair<unit_id, resource_id>, std::vector<seen_on_node>> seen_of_instances_; // by clone, resource
   mutable std::map<unit_id, bool> known_somewhere_; // of those that were asked for

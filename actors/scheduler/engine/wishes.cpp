@@ -47,6 +47,7 @@ const score_row& placer::said_of_group(unit_id group) {
 // How much a unit would like to be on each node, or on the best of those that share its value of the attribute. If it
 // is said of a later member of a group that it is with something, that something hears where the group may be.
 score_row placer::wishes_of(unit_id u, const unit_colocation& why) {
+  ++out_.wishes_read;
   auto attribute = why.node_attribute;
   auto group = f_.units[u].parent;
   bool later_member = f_.how.members_speak_up && u == why.dependent && why.origin.valid() && group.valid() &&

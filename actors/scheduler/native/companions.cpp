@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <string_view>
+#include <utility>
 
 namespace troupe::scheduler {
 
@@ -13,13 +14,15 @@ class subjects {
 public:
   explicit subjects(const config::cluster& c)
     : c_(c)
-    , group_of_(c.resources.size(), nullptr) {
+    , group_of_(c.resources.size(), nullptr)
+    , position_(c.resources.size(), 0) {
     for (std::size_t i = 0; i < c.resources.size(); ++i) resources_.emplace(c.resources[i].name.text, i);
     for (auto& g : c.groups) {
       auto& members = groups_[g.name.text];
       for (auto& m : g.members) {
         auto found = resources_.find(m.text);
         if (found == resources_.end()) continue;
+        position_[found->second] = members.size();
         members.push_back(found->second);
         group_of_[found->second] = &g;
       }
@@ -42,6 +45,11 @@ public:
   [[nodiscard]] bool can_be_promoted(std::size_t r) const { return c_.resources[r].promotable.has_value(); }
   [[nodiscard]] bool is_numbered(std::size_t r) const { return c_.resources[r].numbered.has_value(); }
   [[nodiscard]] const config::group* group_of(std::size_t r) const { return group_of_[r]; }
+  // These two are for members of a group.
+  [[nodiscard]] std::size_t position_of(std::size_t r) const { return position_[r]; }
+  [[nodiscard]] const std::vector<std::size_t>& group_members(std::size_t r) const {
+    return groups_.at(group_of_[r]->name.text);
+  }
   [[nodiscard]] bool many(std::size_t r) const {
     auto& what = c_.resources[r];
     return what.clone || what.promotable || (group_of_[r] && group_of_[r]->clone);
@@ -52,6 +60,7 @@ private:
   std::map<std::string_view, std::size_t> resources_;
   std::map<std::string_view, std::vector<std::size_t>> groups_;
   std::vector<const config::group*> group_of_;
+  std::vector<std::size_t> position_; // in the group
 };
 
 } // namespace
@@ -114,7 +123,9 @@ class follower_finder {
 public:
   explicit follower_finder(const config::cluster& c)
     : named_(c)
-    , with_(c) {
+    , with_(c)
+    , beside_of_(c.resources.size(), c.resources.size())
+    , before_of_(beside_of_) {
     for (auto& o : c.orders)
       if (binds(o)) before_[o.then].push_back(&o);
   }
@@ -133,21 +144,22 @@ public:
     for (auto& one : beside)
       if (!named_.many(one.resource) && one.resource != who) f.dragged.push_back(one.resource);
     std::vector<std::size_t> before{who};
+    before_of_[who] = who;
+    for (auto& one : beside) beside_of_[one.resource] = who;
     auto add = [&](std::size_t first, bool promoted) {
-      auto same = [&](auto& one) { return one.resource == first; };
-      if (std::none_of(beside.begin(), beside.end(), same)) return;
+      if (beside_of_[first] != who) return;
       if (named_.many(first)) need(f, {first, promoted});
-      if (std::find(before.begin(), before.end(), first) == before.end()) before.push_back(first);
+      if (std::exchange(before_of_[first], who) != who) before.push_back(first);
     };
+    std::map<const config::group*, std::size_t> members_added;
     for (std::size_t i = 0; i < before.size(); ++i) {
       auto* group = named_.group_of(before[i]);
       come_before(named_.name_of(before[i]), add);
       if (!group) continue;
-      come_before(group->name.text, add);
-      for (auto m : named_.members_of(group->name.text)) {
-        if (m == before[i]) break;
-        add(m, false);
-      }
+      auto [added, fresh] = members_added.try_emplace(group, 0);
+      if (fresh) come_before(group->name.text, add);
+      auto& members = named_.group_members(before[i]);
+      for (auto& m = added->second; m < named_.position_of(before[i]); ++m) add(members[m], false);
     }
     return f;
   }
@@ -170,6 +182,7 @@ private:
 
   subjects named_;
   companions with_;
+  std::vector<std::size_t> beside_of_, before_of_; // by resource: the last `who` for which it was in that list
   std::map<std::string_view, std::vector<const config::order*>> before_; // by who comes after
 };
 

@@ -13,13 +13,16 @@ public:
   explainer(const placement_result& r, resource_id what)
     : r_(r)
     , what_(what) {
-    for (auto u : ids_of(r.known.units))
-      if (r.known.units[u].what == what) units_.push_back(u);
-    TROUPE_ASSERT(!units_.empty(), "each resource has a unit");
+    units_.push_back(r.known.unit_of[what]);
+    TROUPE_ASSERT(units_.front().valid(), "each resource has a unit");
     clone_ = r.known.units[units_.front()].clone;
   }
 
+  [[nodiscard]] decided_by rule_alone(const command::assignment& item) const { return rule(item); }
+
   placement_reasons make(const command::assignment& item) {
+    for (auto u : ids_of(r_.known.units))
+      if (r_.known.units[u].what == what_ && u != units_.front()) units_.push_back(u);
     placement_reasons why{.resource = item.resource, .places = item.places, .rule = rule(item), .nodes = {}};
     for (auto n : ids_of(r_.known.nodes)) why.nodes.push_back(reasons_of(n, item));
     std::sort(why.nodes.begin(), why.nodes.end(), [](auto& a, auto& b) { return a.node < b.node; });
@@ -228,6 +231,20 @@ std::optional<placement_reasons> explain(const placement_result& r, const resour
     if (what.kind == resource_kind::primitive && what.name == resource.text) return explainer{r, id}.make(*item);
   }
   return {};
+}
+
+std::vector<decided_by> deciding_rules(const placement_result& r, const std::vector<command::assignment>& items) {
+  name_index primitives;
+  for (auto id : ids_of(r.known.resources))
+    if (r.known.resources[id].kind == resource_kind::primitive) primitives.add(r.known.resources[id].name, id.at());
+  primitives.sort();
+  std::vector<decided_by> rules;
+  for (auto& item : items) {
+    auto id = primitives.find(item.resource.text);
+    TROUPE_ASSERT(id, "the items are from this result");
+    rules.push_back(explainer{r, resource_id{*id}}.rule_alone(item));
+  }
+  return rules;
 }
 
 std::string_view name_of(decided_by d) {

@@ -57,6 +57,8 @@ struct placement_reasons {
 
 // nullopt: no such resource.
 std::optional<placement_reasons> explain(const placement_result& r, const resource_name& resource);
+// Only placement_reasons::rule, for some items of the result. One call of explain() reads all units.
+std::vector<decided_by> deciding_rules(const placement_result& r, const std::vector<command::assignment>& items);
 
 std::string_view name_of(decided_by d);
 std::string_view name_of(node_use u); // the released values of `use` in JSON
