@@ -75,9 +75,14 @@ std::uint64_t propose(director_actor* self, command::body what, reason why, std:
 
 // --- where everything goes ---
 
+instant next_placement(const director_state& state) {
+  return state.places.urgent() ? state.place_at : std::max(state.place_at, state.pace.next());
+}
+
 void place(director_actor* self) {
   auto& state = self->state;
-  if (state.assigned_on_its_way || !state.places.wanted(seen(self)) || env::now_of(self) < state.place_at) return;
+  if (state.assigned_on_its_way || !state.places.wanted(seen(self)) || env::now_of(self) < next_placement(state)) return;
+  state.pace.ran(env::now_of(self), seen(self).config().resources.size());
   state.placing_causes = state.places.started();
   place_now ask{{}, std::exchange(state.unplaced, {})};
   if (!std::exchange(state.planner_follows, true)) ask.whole = std::make_shared<const cluster::state>(seen(self));
@@ -270,7 +275,7 @@ void rearm(director_actor* self) {
   if (election_due(self)) state.alarm.set(self, state.elect_at);
   // While an Assigned is on its way its outcome is what wakes us: an alarm that is due would only ring again at once.
   bool waits = state.assigned_on_its_way && !state.set.rings_while_waiting;
-  if (!waits && state.places.wanted(seen(self))) state.alarm.set(self, state.place_at);
+  if (!waits && state.places.wanted(seen(self))) state.alarm.set(self, next_placement(state));
 }
 
 void go_on(director_actor* self) {
@@ -290,6 +295,7 @@ void begin(director_actor* self, const cluster::state_is& s) {
   planner_forgets(self);
   state.ready.begin(seen(self));
   state.late.begin(seen(self));
+  state.fences.begin(seen(self));
   state.places.begin(seen(self));
   reconsider_voters(self);
   state.elect_at = env::now_of(self) + elect_again; // until then it is known who follows with which journal
@@ -335,6 +341,7 @@ void follow(director_actor* self, const cluster::delta_ptr& what) {
   state.time.saw(seen(self).now(), env::now_of(self), counts_cluster_time(self));
   keep_for_planner(self, what);
   state.ready.note(seen(self), d);
+  state.fences.note(seen(self), d);
   state.places.note(seen(self), d);
   state.losses->note(seen(self), d);
   if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);

@@ -18,6 +18,7 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "actors/supervisor/node_loss/late_nodes.hpp"
 #include "actors/supervisor/node_loss/loss_watch.hpp"
+#include "actors/supervisor/placement/pace.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/supervisor.hpp"
 #include "actors/watching/observed.hpp"
@@ -46,6 +47,7 @@ struct director_state {
   late_nodes late;
   std::vector<node_name> responding; // members that answer the heartbeat; sorted
   placing places;
+  placement_pace pace;
   std::optional<loss_watch> losses;
   fence_plan fences;
   caf::actor planner;

@@ -43,6 +43,10 @@ public:
     return all_.at(asked);
   }
 
+  void forget(const resource_name& r) {
+    for (auto at = all_.lower_bound({r, 0, {}}); at != all_.end() && at->first.resource == r;) at = all_.erase(at);
+  }
+
   [[nodiscard]] std::size_t worked_out() const { return worked_out_; } // how often something was begun
 
 private:

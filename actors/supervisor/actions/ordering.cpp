@@ -150,6 +150,9 @@ ordering::ordering(const config::cluster& c) {
     for (auto& e : its.before)
       if (!brings_up(e.then_action) && (brings_up(e.first_action) || !goes_before(name, e.other)))
         its.before_going.push_back(e);
+  stops_wait_for_starts_ = std::ranges::any_of(links_, [](auto& each) {
+    return std::ranges::any_of(each.second.before_going, [](auto& e) { return brings_up(e.first_action); });
+  });
   for (auto& n : c.nodes)
     if (!n.runs_in.empty()) links_[n.runs_in].guest = n.name;
   for (auto& k : c.colocations) {
@@ -192,14 +195,18 @@ std::vector<resource_name> ordering::names() const {
   return out;
 }
 
-std::vector<resource_name> ordering::concerned(const std::set<resource_name>& changed) const {
+std::vector<resource_name> ordering::concerned(const std::set<resource_name>& changed,
+                                               const std::function<bool(const resource_name&)>& has_instances) const {
   auto seen = changed;
   std::vector<resource_name> out(changed.begin(), changed.end());
   auto add = [&](const resource_name& other) {
     if (seen.insert(other).second) out.push_back(other);
   };
-  for (std::size_t i = 0; i < out.size(); ++i)
-    for (auto& e : at(out[i]).after) add(e.other);
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    bool stays_down = has_instances && !stops_wait_for_starts_ && i >= changed.size() && !has_instances(out[i]);
+    for (auto& e : at(out[i]).after)
+      if (!stays_down || !e.mandatory) add(e.other);
+  }
   auto may_stay_or_not = out.size();
   for (std::size_t i = 0; i < may_stay_or_not; ++i)
     for (auto& e : at(out[i]).before) add(e.other);

@@ -9,6 +9,7 @@
 
 #include "messages/config/config.hpp"
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -60,7 +61,12 @@ public:
   // that comes after one of them is among it; what may start or stop hangs on whether those right behind it stay, so
   // all that stand right before one of these are, and whatever has its turn with one of them. One walk for all of them:
   // along a chain each concerns nearly all others.
-  [[nodiscard]] std::vector<resource_name> concerned(const std::set<resource_name>& changed) const;
+  //
+  // With `has_instances`, the walk ends at an unchanged resource without instances, unless the next order is optional:
+  // such a resource is down for its dependents, whatever happens before it.
+  [[nodiscard]] std::vector<resource_name>
+  concerned(const std::set<resource_name>& changed,
+            const std::function<bool(const resource_name&)>& has_instances = {}) const;
 
 private:
   struct links {
@@ -76,6 +82,7 @@ private:
   [[nodiscard]] const links& at(const resource_name& of) const;
 
   std::map<resource_name, links> links_;
+  bool stops_wait_for_starts_ = false; // then a stop depends on whole chains of resources that are down
 };
 
 } // namespace troupe::supervisor

@@ -47,6 +47,7 @@ public:
     enough_ = std::min(asked.steps, max_plan_steps);
     clock_ = std::max(clock_, asked.now);
     with_reasons_ = asked.with_reasons;
+    incremental_ = asked.incremental;
     if (!asked.failing.empty() || !asked.failing_sites.empty()) faults_ = asked.faults;
     out_.refused = suppose(asked);
     if (out_.refused.empty() && out_.quorum_obstacle) {
@@ -54,7 +55,9 @@ public:
       out_.unserved = unserved_addresses(s_, [&](auto& n) { return is_gone(n); });
       say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
     } else if (out_.refused.empty()) {
+      if (incremental_) ready_.skip_unaffected();
       ready_.begin(s_);
+      fences_.begin(s_);
       places_.begin(s_);
       follow_machines();
       finish_what_is_under_way();
@@ -64,6 +67,7 @@ public:
         if (!one_wave() && !wait_for_a_gate()) break;
       out_.cut = out_.cut || waves > max_waves;
       undone();
+      out_.examined = ready_.examined();
     }
     out_.after = std::move(s_);
     return std::move(out_);
@@ -85,6 +89,7 @@ private:
     if (begun_) {
       ready_.note(s_, d);
       places_.note(s_, d);
+      fences_.note(s_, d);
     }
     return done.answer.refused;
   }
@@ -445,14 +450,18 @@ private:
     auto placed = scheduler::place_cluster(s_, scheduler::outlook::all_goes_well);
     auto items = places_.changes(s_, placed.items, scheduler::outlook::all_goes_well);
     places_.ended();
+    ++out_.placements;
+    auto is_news = [&](const command::assignment& a) { return cluster::is_news(s_, a); };
+    if (incremental_ && std::ranges::none_of(placed.items, is_news)) places_.skip_plain_stops(s_);
     if (items.empty() || !room()) return;
-    for (auto& item : items) {
+    auto rules = with_reasons_ ? scheduler::deciding_rules(placed, items) : std::vector<scheduler::decided_by>{};
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      auto& item = items[i];
       auto* was = s_.find(cluster::assignment_key{item.resource});
-      auto why = with_reasons_ ? scheduler::explain(placed, item.resource) : std::nullopt;
       note(step_kind::place, item.resource, {},
            fmt::format("{}: {} -> {}", item.resource.text, was ? places_text(was->value.places) : "new",
                        places_text(item.places)),
-           why ? std::string(name_of(why->rule)) : "");
+           with_reasons_ ? std::string(name_of(rules[i])) : "");
     }
     say(command::assigned{std::move(items)}, self_);
   }
@@ -574,6 +583,7 @@ private:
   std::optional<known_faults> faults_; // set if nodes are lost
   std::map<node_name, std::size_t> fence_failures_;
   bool with_reasons_ = true;
+  bool incremental_ = true;
   std::map<node_name, bool> machine_off_; // of guests, as last seen
   target_roles targets_before_; // empty: the configuration stays
   instant now_{}; // of the fencing's pauses

@@ -40,6 +40,7 @@ struct plan_question { // what if; empty: what is still to be done
   std::vector<std::string> failing_sites{}; // lost with their nodes and fence devices
   command::restored_state restored{}; // with `configuration`
   bool after_maintenance = false;     // the maintenance of the whole cluster has ended
+  bool incremental = true;            // false: each wave repeats all of the leader's work, for the same plan
 };
 
 using console::step_action;
@@ -70,6 +71,7 @@ struct plan {
   std::set<std::string> lost_sites{};
   bool only_whole_sites = false; // no other node was asked to fail
   std::set<resource_name> unserved{}; // if `leaderless`: see unserved_addresses()
+  std::size_t placements = 0, examined = 0; // the work: runs of place(), and resources and instances that ready() read
 };
 
 // `self`: whose plan it is, who would fence.

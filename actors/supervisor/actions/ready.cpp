@@ -349,6 +349,7 @@ void readiness::begin(const cluster::state& s) {
   nodes_.clear();
   unprobed_.clear();
   changed_.clear();
+  stays_ = {};
   waiting_.clear();
   for (auto& [key, found] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, found.value);
   for (auto& [key, found] : s.all<cluster::inventory_key>()) unprobed_[key.node] = found.value.pending;
@@ -460,8 +461,15 @@ std::vector<advice> readiness::take(const cluster::state& s) {
     for (auto& [name, waits] : waiting_)
       if (std::ranges::any_of(waits, aside)) dirty_.insert(name);
   if (!changed_.empty() || !dirty_.empty()) changed_.merge(std::exchange(hopeful_, {}));
-  for (auto& name : known_->concerned(std::exchange(changed_, {}))) dirty_.insert(name);
+  std::function<bool(const resource_name&)> has_instances;
+  if (skips_unaffected_) has_instances = [&s](const resource_name& r) { return cluster::is_held(s, r); };
+  for (auto& name : known_->concerned(std::exchange(changed_, {}), has_instances)) dirty_.insert(name);
+  examined_ += dirty_.size();
   situation sees(s, *known_, context_);
+  if (skips_unaffected_) {
+    for (auto& name : dirty_) stays_.forget(name);
+    sees.swap_stays(stays_);
+  }
   for (auto& name : std::exchange(dirty_, {})) {
     auto one = adviser(sees, name).run();
     if (auto before = waiting_.find(name); before != waiting_.end()) add_what_freed_it(s, one, before->second);
@@ -473,6 +481,7 @@ std::vector<advice> readiness::take(const cluster::state& s) {
       waiting_[name] = one.waits;
     out.push_back(std::move(one));
   }
+  if (skips_unaffected_) sees.swap_stays(stays_);
   if (!priorities_.all_equal())
     std::ranges::stable_sort(out, std::greater{}, [this](const advice& a) { return priorities_.of(a.resource); });
   return out;

@@ -15,6 +15,7 @@
 
 #include "actors/cluster/changes.hpp"
 #include "actors/cluster/priorities.hpp"
+#include "actors/supervisor/actions/answers.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/planner_plants.hpp"
 #include "actors/supervisor/actions/wait.hpp"
@@ -69,6 +70,10 @@ public:
   void begin(const cluster::state& s);                               // everything is to be looked at
   void note(const cluster::state& s, const cluster::delta& changed); // `s` is the state after it
   void again(const resource_name& resource) { dirty_.insert(resource); }
+  // For a plan, which has one wave for each member of a group: a change is followed only as far as it has an effect, and
+  // what is known of the other resources is kept. Advice that is unchanged may then not be repeated.
+  void skip_unaffected() { skips_unaffected_ = true; }
+  [[nodiscard]] std::size_t examined() const { return examined_ + stays_.worked_out(); } // a measure of the work so far
   void set_late_nodes(std::set<node_name> late);
   void set_failing_nodes(std::set<node_name> failing);
   bool set_stop_retries(const std::map<cluster::holder_key, log_index>& due); // true: they have changed
@@ -100,6 +105,9 @@ private:
   void note_pauses(const advice& given);
   std::optional<stamp> pause_ends_;
   bool ignores_orders_;
+  bool skips_unaffected_ = false;
+  answers<bool> stays_; // kept only if it does
+  std::size_t examined_ = 0;
   planning_context context_;
   std::optional<ordering> known_;
   cluster::priorities priorities_;

@@ -83,6 +83,9 @@ public:
   [[nodiscard]] bool retries_stop(const cluster::holder_key& key) const;
   [[nodiscard]] std::optional<wait> lost_start_waits(const command::cell& at, config::action action) const;
 
+  // For a caller that carries the answers of stays() over to the next state.
+  void swap_stays(answers<bool>& other) { std::swap(stays_, other); }
+
   // How often an instance was looked at for all that was asked: once for each of the two.
   [[nodiscard]] std::size_t worked_out() const { return stays_.worked_out() + starts_.worked_out(); }
   // For the second half of a migration, as for a start. Not for a convoy: that follows afterwards.

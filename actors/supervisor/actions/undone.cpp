@@ -1,8 +1,8 @@
 #include "actors/supervisor/actions/undone.hpp"
 
 #include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 
@@ -16,11 +16,11 @@ using cluster::member_key;
 
 std::vector<std::string> overruled_targets(const cluster::state& s, const target_roles& all_before) {
   std::vector<std::string> out;
-  ordering known(s.config().value);
+  cluster::group_index groups(s.config().value);
   for (auto& r : s.config().value.resources) {
     auto before = all_before.find(r.name);
     if (before == all_before.end() || before->second == r.target) continue;
-    auto& group = known.group_of(r.name);
+    auto& group = groups.of(r.name);
     auto wanted = cluster::wanted_role(s, r, group);
     if (wanted == r.target) continue;
     bool own = s.find(cluster::directive_key{command::directive_kind::target_role, r.name.text});
@@ -83,10 +83,10 @@ std::vector<std::string> left_to_nodes(const cluster::state& s) {
 
 std::vector<std::string> without_place(const cluster::state& s) {
   std::vector<std::string> out;
-  ordering known(s.config().value);
+  cluster::group_index groups(s.config().value);
   for (auto& r : s.config().value.resources) {
     auto* a = s.find(cluster::assignment_key{r.name});
-    auto& group = known.group_of(r.name);
+    auto& group = groups.of(r.name);
     if (cluster::wanted_role(s, r, group) == config::role::stopped) continue;
     if (!a && too_early_to_place(s, r.name))
       out.push_back(r.name.text + " is not placed until all nodes have joined and probed it");

@@ -30,19 +30,15 @@ std::optional<log_index> failed_stop_on(const state& s, const node_name& node, l
   return newest;
 }
 
-// Members that may need a proof; which of them do is asked of the kernel's own reading. One pass over the holders.
-std::set<node_name> candidates(const state& s) {
+// Members that may need a proof; which of them do is asked of the kernel's own reading.
+std::set<node_name> candidates(const state& s, const unclean_holders& unclean) {
   std::set<node_name> out;
   for (const auto& [key, found] : s.all<member_key>()) {
     bool suspected = std::holds_alternative<under_suspicion>(found.value.here);
     bool unseen = std::holds_alternative<never_seen>(found.value.here) && machine_is_off(s, key.node);
     if (suspected || unseen || is_lost_or_dead(found.value)) out.insert(key.node);
   }
-  for (const auto& [key, found] : s.all<holder_key>()) {
-    const auto* m = member_of(s, key.node);
-    bool left_over = m != nullptr && m->dead_up_to && key.boot <= *m->dead_up_to; // by the proof that was given
-    if (left_over || needs_death(found.value)) out.insert(key.node);
-  }
+  for (const auto& key : unclean.keys()) out.insert(key.node);
   for (const auto& [key, found] : s.all<attempt_key>()) // also one that an operator asked for must come to an end
     if (found.value.ended == attempt::end::open) out.insert(key.target);
   for (const auto& [key, found] : s.all<directive_key>())
@@ -169,15 +165,21 @@ static std::string spared_text(const std::vector<broken_resource>& why, const no
                      not_ours ? "" : fmt::format(" ({} is fenced if it fails again)", node.text));
 }
 
+void fence_plan::begin(const state& s) {
+  follows_ = true;
+  unclean_.begin(s);
+}
+
 std::vector<command::command> fence_plan::look(const state& s, const node_name& self, instant now) {
   std::vector<command::command> out;
   waiting_.clear();
   deadline_.reset();
-  auto targets = candidates(s);
+  if (!follows_) unclean_.begin(s);
+  auto targets = candidates(s, unclean_);
   std::erase_if(paces_, [&](const auto& each) { return !targets.contains(each.first); });
   if (std::exchange(newest_stamp_, s.now()) != s.now()) newest_stamp_seen_ = now;
   due_retries_.clear();
-  if (retry_plan_) retry_plan_->observe(s, now, cluster_time(now));
+  if (retry_plan_) retry_plan_->observe(s, unclean_.keys(), now, cluster_time(now));
   for (auto& [target, p] : paces_) {
     if (!p.pending) continue;
     bool arrived = s.version_of(attempt_key{target}) != p.pending_after;

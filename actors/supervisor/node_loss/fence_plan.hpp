@@ -43,6 +43,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/node_loss/stop_retry_plan.hpp"
+#include "actors/supervisor/node_loss/unclean_holders.hpp"
 
 #include <map>
 #include <optional>
@@ -101,6 +102,10 @@ public:
   // `self` leads. Call it when the state has changed and at next_deadline(). The commands carry reason, causes and
   // principal; stamp, client and sequence are the caller's. What comes to nothing is proposed again by itself.
   std::vector<command::command> look(const cluster::state& s, const node_name& self, instant now);
+
+  // Optional. After begin(), look() no longer reads all instances, and each change must be passed to note().
+  void begin(const cluster::state& s);
+  void note(const cluster::state& s, const cluster::delta& changed) { unclean_.note(s, changed); }
 
   // The members that answer the leader's heartbeat. Until the first call, all count as answering.
   void responding(std::vector<node_name> members) { responding_ = std::move(members); }
@@ -174,6 +179,8 @@ private:
   std::optional<stop_retry_plan> retry_plan_;
   stop_retries due_retries_;
   fence_plants bugs_;
+  unclean_holders unclean_;
+  bool follows_ = false;
 };
 
 } // namespace troupe::supervisor

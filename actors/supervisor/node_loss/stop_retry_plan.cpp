@@ -13,9 +13,11 @@ static duration stop_retry_pause(std::uint32_t retries) {
                             longest_stop_retry_pause);
 }
 
-void stop_retry_plan::observe(const cluster::state& s, instant now, stamp time) {
+void stop_retry_plan::observe(const cluster::state& s, const std::set<cluster::holder_key>& unclean, instant now,
+                              stamp time) {
   std::map<cluster::holder_key, failed_stop> next;
-  for (const auto& [key, found] : s.all<cluster::holder_key>()) {
+  for (const auto& key : unclean) {
+    const auto& found = s.all<cluster::holder_key>().at(key);
     if (!cluster::needs_death(found.value) || !cluster::acting_session(s, key.node)) continue;
     if (cluster::member_of(s, key.node)->boot != key.boot) continue;
     if (cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource))) continue;

@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 namespace troupe::supervisor {
 
@@ -22,7 +23,8 @@ using stop_retries = std::map<cluster::holder_key, log_index>;
 class stop_retry_plan {
 public:
   // Call it first, whenever the state has changed. `time` is the cluster time at `now`.
-  void observe(const cluster::state& s, instant now, stamp time);
+  // `unclean` includes all instances whose stop has failed.
+  void observe(const cluster::state& s, const std::set<cluster::holder_key>& unclean, instant now, stamp time);
 
   // Fencing of the node has been possible since `due`. True: every failed stop that demands it is older.
   [[nodiscard]] bool needs_last_retry(const cluster::state& s, const node_name& node, instant due) const;

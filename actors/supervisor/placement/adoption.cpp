@@ -1,10 +1,12 @@
 #include "actors/supervisor/placement/adoption.hpp"
 
+#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
-#include "actors/scheduler/native/parts.hpp"
 
 #include <algorithm>
+#include <map>
+#include <numeric>
 
 namespace troupe::supervisor {
 
@@ -28,8 +30,9 @@ bool is_awaited(const cluster::state& s, const node_name& node) {
   const auto* open = s.find(cluster::inventory_key{node});
   if (open == nullptr || !cluster::rules::has_never_joined(s, node)) return cluster::holds_anything(s, node);
   const auto& c = s.config().value;
+  const cluster::group_index groups(c);
   auto is_wanted = [&](std::size_t i) {
-    return cluster::wanted_role(s, c.resources[i], cluster::group_of(s, c.resources[i].name)) != config::role::stopped;
+    return cluster::wanted_role(s, c.resources[i], groups.of(c.resources[i].name)) != config::role::stopped;
   };
   std::vector<std::size_t> unprobed;
   for (std::size_t i = 0; i < c.resources.size(); ++i) {
@@ -44,10 +47,12 @@ bool is_awaited(const cluster::state& s, const node_name& node) {
     in_orders.insert(o.or_first.begin(), o.or_first.end());
   }
   const scheduler::configuration_parts parts(c);
+  std::set<std::size_t> examined;
   return std::ranges::any_of(unprobed, [&](std::size_t i) {
     const auto& name = c.resources[i].name;
-    return in_orders.contains(name.text) || in_orders.contains(cluster::group_of(s, name)) ||
-           std::ranges::any_of(parts.members(parts.part_of(i)), is_wanted);
+    const auto part = parts.part_of(i);
+    return in_orders.contains(name.text) || in_orders.contains(groups.of(name)) ||
+           (examined.insert(part).second && std::ranges::any_of(parts.members(part), is_wanted));
   });
 }
 
@@ -67,28 +72,57 @@ bool needs_recovery(const cluster::state& s, const resource_name& r) {
 
 } // namespace adoption_detail
 
-std::set<resource_name> awaiting_adoption(const cluster::state& s, const std::set<resource_name>& found_late) {
+void adoption::learn(const cluster::state& s) {
+  const auto version = s.version_of(cluster::configuration_key{});
+  if (parts_ && version_ == version) return;
+  const auto& c = s.config().value;
+  version_ = version;
+  parts_.emplace(c);
+  by_name_.resize(c.resources.size());
+  std::iota(by_name_.begin(), by_name_.end(), std::size_t{0});
+  std::ranges::sort(by_name_, {}, [&](std::size_t i) -> const resource_name& { return c.resources[i].name; });
+}
+
+std::set<resource_name> adoption::awaiting(const cluster::state& s, const std::vector<resource_name>& among,
+                                           const std::set<resource_name>& found_late) {
   std::set<resource_name> out;
   if (found_late.empty() && s.all<cluster::inventory_key>().empty()) return out;
   const auto& resources = s.config().value.resources;
   if (s.all<cluster::assignment_key>().size() == resources.size()) return out;
-  std::optional<scheduler::configuration_parts> parts;
-  std::set<std::size_t> unknown;
-  for (std::size_t i = 0; i < resources.size(); ++i) {
+  learn(s);
+  auto name_at = [&](std::size_t i) -> const resource_name& { return resources[i].name; };
+  auto is_new = [&](const resource_name& r) { return s.find(cluster::assignment_key{r}) == nullptr; };
+  auto is_unknown = [&](std::size_t i) {
     const auto& r = resources[i];
-    if (r.target == config::role::stopped || s.find(cluster::assignment_key{r.name}) != nullptr) continue;
-    if (!found_late.contains(r.name) && !probing_node(s, r.name)) continue;
-    if (!parts) parts.emplace(s.config().value);
-    unknown.insert(parts->part_of(i));
-  }
-  for (auto part : unknown) {
-    const auto& members = parts->members(part);
-    bool urgent =
-        std::ranges::any_of(members, [&](auto i) { return adoption_detail::needs_recovery(s, resources[i].name); });
-    for (auto i : members)
-      if (!urgent || s.find(cluster::assignment_key{resources[i].name}) == nullptr) out.insert(resources[i].name);
+    return r.target != config::role::stopped && is_new(r.name) &&
+           (found_late.contains(r.name) || probing_node(s, r.name).has_value());
+  };
+  auto is_urgent = [&](std::size_t i) { return adoption_detail::needs_recovery(s, name_at(i)); };
+  struct part_state {
+    bool unknown = false;
+    bool urgent = false;
+  };
+  std::map<std::size_t, part_state> examined;
+  for (const auto& name : among) {
+    const auto at = std::ranges::lower_bound(by_name_, name, {}, name_at);
+    TROUPE_ASSERT(at != by_name_.end() && name_at(*at) == name, "the resource is configured");
+    const auto [known, fresh] = examined.try_emplace(parts_->part_of(*at));
+    auto& part = known->second;
+    if (fresh) {
+      const auto& members = parts_->members(known->first);
+      part.unknown = std::ranges::any_of(members, is_unknown);
+      part.urgent = part.unknown && std::ranges::any_of(members, is_urgent);
+    }
+    if (part.unknown && (!part.urgent || is_new(name))) out.insert(name);
   }
   return out;
+}
+
+std::set<resource_name> awaiting_adoption(const cluster::state& s) {
+  if (s.all<cluster::inventory_key>().empty()) return {};
+  std::vector<resource_name> all;
+  for (const auto& r : s.config().value.resources) all.push_back(r.name);
+  return adoption{}.awaiting(s, all, {});
 }
 
 } // namespace troupe::supervisor

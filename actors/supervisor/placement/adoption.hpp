@@ -3,9 +3,11 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
+#include "actors/scheduler/native/parts.hpp"
 
 #include <optional>
 #include <set>
+#include <vector>
 
 namespace troupe::supervisor {
 
@@ -21,8 +23,23 @@ bool waits_for_new_node(const cluster::state& s, const resource_name& r);
 bool is_awaited(const cluster::state& s, const node_name& node);
 
 // Resources that must not get a new assignment yet, because they are placed together with a new resource whose location
-// is unknown. A failover is never held back. `found_late`: the placement was computed without a probe or tracking
-// result of these.
-std::set<resource_name> awaiting_adoption(const cluster::state& s, const std::set<resource_name>& found_late = {});
+// is unknown. A failover is never held back.
+std::set<resource_name> awaiting_adoption(const cluster::state& s);
+
+// The same for a caller that asks repeatedly. It keeps what it has derived from a configuration until that changes.
+class adoption {
+public:
+  // `among` are configured resources. `found_late`: the placement was computed without a probe or tracking result of
+  // these.
+  std::set<resource_name> awaiting(const cluster::state& s, const std::vector<resource_name>& among,
+                                   const std::set<resource_name>& found_late);
+
+private:
+  void learn(const cluster::state& s);
+
+  log_index version_;
+  std::optional<scheduler::configuration_parts> parts_;
+  std::vector<std::size_t> by_name_; // positions in the configuration
+};
 
 } // namespace troupe::supervisor

@@ -4,13 +4,14 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/evacuation.hpp"
+#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/companions.hpp"
-#include "actors/supervisor/placement/adoption.hpp"
 #include "actors/supervisor/placement/first_results.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/types/assert.hpp"
@@ -27,6 +28,11 @@ bool looked_for_everywhere(const cluster::state& s, const resource_name& r) {
     if (expected && cluster::not_inventoried(s, r, key.node)) return false;
   }
   return !waits_for_new_node(s, r);
+}
+
+bool is_assigned_to(const cluster::state& s, const resource_name& r, const node_name& node) {
+  auto* a = s.find(cluster::assignment_key{r});
+  return a && std::ranges::count(a->value.places, node, &command::placement::node) > 0;
 }
 
 bool waits_for_formation(const cluster::state& s) {
@@ -70,6 +76,7 @@ void placing::know(const cluster::state& s) {
 }
 
 void placing::begin(const cluster::state& s) {
+  adoption_ = {};
   know(s);
   drains_at_ = cluster::next_power_cycle_retry(s);
   nodes_.clear();
@@ -88,8 +95,9 @@ bool placing::promotion_waited(const cluster::state& s, const resource_name& r) 
   return false;
 }
 
-void placing::dirty(log_index cause) {
+void placing::dirty(log_index cause, bool at_once) {
   dirty_ = true;
+  urgent_ = urgent_ || at_once;
   if (!causes_.empty() && causes_.back() == cause) return;
   causes_.push_back(cause);
   if (causes_.size() > command::max_causes) causes_.erase(causes_.begin());
@@ -107,10 +115,11 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       // Where something is matters if it is nowhere assigned, or left alone; that it cannot be stopped, to its node;
       // and whether a clone's instance is up, to who is where it runs.
       bool condemns = h->now && std::holds_alternative<cluster::stop_failed>(h->now->value.now);
-      if (!h->now || condemns || promotion_waited(s, h->key.resource) || followed_.contains(h->key.resource) ||
-          nodes_[h->key.node].cannot_launch || machines_.contains(h->key.resource) ||
+      bool at_once = condemns || (h->now && promotion_waited(s, h->key.resource)) ||
+                     nodes_[h->key.node].cannot_launch || machines_.contains(h->key.resource);
+      if (at_once || (!h->now && !plain_.contains(h->key)) || followed_.contains(h->key.resource) ||
           !s.find(cluster::assignment_key{h->key.resource}))
-        dirty(h->now ? h->now->version : changed.at);
+        dirty(h->now ? h->now->version : changed.at, at_once);
     } else if (auto* to = std::get_if<cluster::row_change<cluster::assignment_key>>(&one)) {
       (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first
       // Somebody else's, which what is under way has not seen; or one that says whether a guest is to be emptied.
@@ -140,10 +149,11 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
     } else if (std::holds_alternative<cluster::row_change<cluster::configuration_key>>(one)) {
       know(s);
       dirty(changed.at);
+    } else if (auto* probes = std::get_if<cluster::row_change<cluster::inventory_key>>(&one)) {
+      dirty(changed.at, !probes->now); // the last probe of a node ends the burst
     } else if (std::holds_alternative<cluster::row_change<cluster::directive_key>>(one) ||
                std::holds_alternative<cluster::row_change<cluster::attempt_key>>(one) ||
-               std::holds_alternative<cluster::row_change<cluster::plug_key>>(one) ||
-               std::holds_alternative<cluster::row_change<cluster::inventory_key>>(one)) {
+               std::holds_alternative<cluster::row_change<cluster::plug_key>>(one)) {
       dirty(changed.at);
     }
   }
@@ -171,12 +181,33 @@ std::vector<log_index> placing::started() {
   TROUPE_ASSERT(!running_, "one placement at a time");
   running_ = true;
   found_late_.clear();
-  dirty_ = false;
+  plain_.clear();
+  dirty_ = urgent_ = false;
   return std::exchange(causes_, {});
 }
 
 void placing::ended() {
   running_ = false;
+}
+
+// note() itself tests for the other instances that place() reads: those of machines, followed clones and new resources.
+void placing::skip_plain_stops(const cluster::state& s) {
+  const cluster::group_index groups(s.config().value);
+  for (auto& [key, h] : s.all<cluster::holder_key>()) {
+    auto* m = cluster::member_of(s, key.node);
+    if (!m || m->boot != key.boot || cluster::needs_death(h.value)) return plain_.clear(); // fencing depends on others
+    auto* configured = cluster::standing_of(s, key.resource);
+    auto* up = std::get_if<cluster::running>(&h.value.now);
+    if (!configured || configured->may.promoted_max > 0 || !up || !up->healthy) continue;
+    if (!std::holds_alternative<cluster::joined>(m->here) || cluster::awaits_evacuation(s, key.node)) continue;
+    auto storage = cluster::access_of(s, key.node).is;
+    if (storage == cluster::access::out || storage == cluster::access::failed) continue;
+    if (cluster::left_alone(s, key.resource, key.node, groups.of(key.resource))) continue;
+    if (addresses_.contains(key.resource) &&
+        (cluster::has_expired_lease(s, key.node) || is_assigned_to(s, key.resource, key.node)))
+      continue;
+    plain_.insert(key);
+  }
 }
 
 std::vector<command::assignment> placing::changes(const cluster::state& s, std::vector<command::assignment> answer,
@@ -189,7 +220,9 @@ std::vector<command::assignment> placing::changes(const cluster::state& s, std::
   if (!answer.empty()) {
     auto unknown = found_late_;
     if (!addresses_.empty() && how == scheduler::outlook::as_it_is) unknown.merge(awaiting_first_results(s));
-    auto waiting = awaiting_adoption(s, unknown);
+    std::vector<resource_name> names;
+    for (auto& a : answer) names.push_back(a.resource);
+    auto waiting = adoption_.awaiting(s, names, unknown);
     std::erase_if(answer, [&](const command::assignment& a) { return waiting.contains(a.resource); });
   }
   // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is sent

@@ -13,6 +13,7 @@
 
 #include "actors/cluster/changes.hpp"
 #include "actors/scheduler/native/drawbacks.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 
 #include <map>
 #include <optional>
@@ -32,9 +33,14 @@ public:
 
   // True: place() is to run now, on `s`; ended() tells that it has. The causes of this run are those of its commands.
   [[nodiscard]] bool wanted(const cluster::state& s) const;
+  // False if only progress has been made since the last run, such as probes and stops. That may wait (pace.hpp).
+  [[nodiscard]] bool urgent() const { return urgent_; }
   std::vector<log_index> started();
   void ended();
   [[nodiscard]] bool running() const { return running_; }
+  // For a plan, after a run that changed nothing. Until the next run, the end of an instance that is no input of place()
+  // asks for none.
+  void skip_plain_stops(const cluster::state& s);
 
   // What of the answer is to be committed; `s` may be newer than what place() saw.
   // A plan (all_goes_well) does not wait for tracking results.
@@ -43,10 +49,13 @@ public:
                                                          scheduler::outlook how = scheduler::outlook::as_it_is) const;
 
 private:
-  void dirty(log_index cause);
+  void dirty(log_index cause, bool at_once = true);
   void know(const cluster::state& s);
   bool dirty_ = false;
+  bool urgent_ = false;
   bool running_ = false;
+  std::set<cluster::holder_key> plain_; // see skip_plain_stops()
+  mutable adoption adoption_;           // a cache
   std::vector<log_index> causes_; // newest last, at most max_causes
   struct seen {                   // of a node: what matters here
     std::size_t presence = 0;

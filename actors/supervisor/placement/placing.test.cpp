@@ -105,6 +105,20 @@ TEST_CASE("what is not placed yet waits until every joined node has looked for i
   CHECK(c.places.changes(c.s, {to("db", "n1")}) == std::vector{to("db", "n1")});
 }
 
+TEST_CASE("a node change and the last probe are urgent, and other probes are not") {
+  assembled c;
+  c.tell(&script::join, "n3", 2u, 0u);
+  CHECK(c.places.urgent());
+  auto pending = c.s.find(cluster::inventory_key{node_name{"n3"}})->value.pending;
+  REQUIRE(pending.size() > 1);
+  for (auto& r : pending) {
+    (void)c.due();
+    c.tell(&script::probe, "n3", r.text.c_str(), command::finding::not_held);
+    CHECK(c.places.wanted(c.s));
+    CHECK(c.places.urgent() == (r == pending.back()));
+  }
+}
+
 TEST_CASE("only what differs is committed, and nothing of what is no longer configured") {
   assembled c;
   REQUIRE(c.say(command::assigned{{to("db", "n1")}}) == refusal::none);
