@@ -40,10 +40,11 @@ void promotions_to_come(plan_answer& out, const supervisor::plan& made) {
   supervisor::ordering known(made.after.config().value);
   auto wave = made.steps.empty() ? 1 : made.steps.back().wave + 1;
   for (auto& r : made.after.config().value.resources) {
+    if (!waits_for_its_agent(made.after, r, known.group_of(r.name))) continue;
     bool starts = std::any_of(made.steps.begin(), made.steps.end(), [&](auto& step) {
       return step.resource == r.name && step.kind == supervisor::step_kind::act && step.action == step_action::start;
     });
-    if (starts && waits_for_its_agent(made.after, r, known.group_of(r.name)))
+    if (starts)
       append(out.steps, out.left_out,
              {wave,
               step_kind::act,
