@@ -7,6 +7,7 @@
 #pragma once
 
 #include "conf/keys.hpp"
+#include "messages/public_limits.hpp"
 
 #include <optional>
 #include <string>
@@ -14,7 +15,7 @@
 namespace troupe::conf {
 
 // A short one would be found in many texts, where it has to be masked; a longer one does not fit into an attribute.
-inline constexpr std::size_t min_secret = 4, max_secret = 2'800; // bytes
+inline constexpr std::size_t min_secret = 4, max_secret = public_limits::secret_bytes; // bytes
 
 bool can_seal_for(const public_key& key); // false: it is not a point of the curve
 std::string seal(const public_key& node, const std::string& name, const std::string& value);

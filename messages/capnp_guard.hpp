@@ -44,7 +44,7 @@ struct decode_limits {
   int nesting = 16;      // pointers from the root to the deepest one
 };
 
-inline constexpr std::size_t max_message_bytes = std::size_t{64} << 20;
+inline constexpr std::size_t max_message_bytes = std::size_t{1} << 30;
 
 // Why a message of this size is refused unread; empty: it is not.
 std::string size_fault(std::size_t size, const decode_limits& limits);

@@ -8,10 +8,11 @@
 
 #include "actors/cluster/state.hpp"
 #include "messages/promotion.hpp"
+#include "messages/public_limits.hpp"
 
 namespace troupe::cluster {
 
-inline constexpr std::size_t max_attributes = 4096; // of one node, and of the cluster
+inline constexpr std::size_t max_attributes = public_limits::attributes_of_node; // of one node, and of the cluster
 
 // The resource whose promotion score has this name; nullptr: none that is configured and promotable.
 const standing* promoted_by(const state& s, const std::string& attribute);

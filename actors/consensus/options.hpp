@@ -4,6 +4,7 @@
 
 #include "conf/stall_limit.hpp"
 #include "conf/timers.hpp"
+#include "messages/public_limits.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -44,7 +45,7 @@ struct options {
   std::size_t max_batch_bytes = std::size_t{256} << 10; // size_of() of one batch
   std::size_t message_bytes = std::size_t{384} << 10;   // where a long answer is cut (a batch more may fit in)
   std::size_t chunk_bytes = std::size_t{128} << 10;     // of a snapshot
-  std::size_t max_snapshot_bytes = std::size_t{256} << 20;
+  std::size_t max_snapshot_bytes = public_limits::snapshot_bytes;
   std::size_t snapshot_after = 4096;                       // slots beyond the snapshot: ask the owner for a new one
   std::size_t snapshot_after_bytes = std::size_t{8} << 20; // or so many bytes
   std::size_t keep_behind = 512; // slots kept below the snapshot, for followers that lag a little

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "conf/toml/diagnostics.hpp"
+#include "messages/public_limits.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -16,7 +17,7 @@
 
 namespace troupe::conf {
 
-inline constexpr std::size_t max_file = std::size_t{8} << 20;
+inline constexpr std::size_t max_file = public_limits::configuration_bytes;
 inline constexpr std::size_t max_depth = 16; // nested values, and parts of a dotted key
 
 struct value;

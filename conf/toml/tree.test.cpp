@@ -81,7 +81,7 @@ TEST_CASE("depth is not what stands in strings and comments") {
 }
 
 TEST_CASE("a file beyond the limit is not read") {
-  CHECK(fault_of(std::string(max_file + 1, '#')) == "f: error: the file has 8388609 bytes; at most 8388608 are "
+  CHECK(fault_of(std::string(max_file + 1, '#')) == "f: error: the file has 16777217 bytes; at most 16777216 are "
                                                     "allowed\n");
 }
 

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "messages/command/command.hpp"
+#include "messages/public_limits.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/result.hpp"
 
 namespace troupe::command {
 
-inline constexpr std::size_t max_encoded = std::size_t{8} << 20; // a ConfigSet of max_resources fits
+inline constexpr std::size_t max_encoded = public_limits::configuration_bytes;
 
 // In the encoding of c.from.level. The body must pass can_encode() at that level.
 byte_buffer encode(const command& c);

@@ -114,10 +114,17 @@ TEST_CASE("pieces: what is damaged is refused, and nothing claims more than ther
 TEST_CASE("pieces: what can never be carried is known beforehand") {
   CHECK(carriage_fault(encode(large(5000))).empty());
   CHECK(carriage_fault(noise(max_packed / 2)).empty());
-  CHECK(carriage_fault(noise(max_packed)) ==
-        "the command takes 3148800 bytes in packed form, at most 3145728 can be carried");
+  CHECK(carriage_fault(noise(max_packed)).ends_with(" bytes in packed form, at most 6291456 can be carried"));
   CHECK(carriage_fault(byte_buffer(max_encoded)).empty());
   CHECK(carriage_fault(byte_buffer(max_encoded + 8)) ==
+        "the command takes 16777224 bytes, at most 16777216 can be carried");
+}
+
+TEST_CASE("pieces: below level 10 a command must fit the limits of released daemons") {
+  CHECK(carriage_fault(noise(released_max_packed), 9) ==
+        "the command takes 3148800 bytes in packed form, at most 3145728 can be carried");
+  CHECK(carriage_fault(byte_buffer(released_max_encoded), 9).empty());
+  CHECK(carriage_fault(byte_buffer(released_max_encoded + 8), 9) ==
         "the command takes 8388616 bytes, at most 8388608 can be carried");
 }
 

@@ -2,13 +2,14 @@
 #pragma once
 
 #include "messages/command/records.hpp"
+#include "messages/public_limits.hpp"
 #include "messages/types/digest.hpp"
 
 #include <functional>
 
 namespace troupe::cluster {
 
-inline constexpr std::size_t max_snapshot = std::size_t{64} << 20;
+inline constexpr std::size_t max_snapshot = public_limits::snapshot_bytes;
 
 struct snapshot_header {
   log_index index;

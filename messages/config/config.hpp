@@ -7,6 +7,7 @@
 // Members are bound to the fields of schema/config.capnp by position. Append a new member here and a new field there.
 #pragma once
 
+#include "messages/public_limits.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/score.hpp"
 #include "messages/types/time.hpp"
@@ -23,17 +24,17 @@
 namespace troupe::config {
 
 // --- limits: one place, checked by conf and asserted where they matter ---
-inline constexpr std::size_t max_nodes = 1'024;
-inline constexpr std::size_t max_full_nodes = 128; // that are not light
+inline constexpr std::size_t max_nodes = public_limits::nodes;
+inline constexpr std::size_t max_full_nodes = public_limits::full_nodes; // that are not light
 using troupe::max_voters;
 inline constexpr std::size_t max_addresses = 8;   // of one node
 inline constexpr std::size_t max_attributes = 64; // of one node
 inline constexpr std::size_t max_amounts = 16;    // kinds of capacity, of one node or resource
 inline constexpr std::size_t max_choices = 32;    // of an order that needs any of several
-inline constexpr std::size_t max_resources = 20'000;
-inline constexpr std::size_t max_groups = 20'000;
-inline constexpr std::size_t max_constraints = 50'000; // of each kind
-inline constexpr std::size_t max_devices = 512;
+inline constexpr std::size_t max_resources = public_limits::resources;
+inline constexpr std::size_t max_groups = public_limits::groups;
+inline constexpr std::size_t max_constraints = public_limits::constraints; // of each kind
+inline constexpr std::size_t max_devices = public_limits::fence_devices;
 inline constexpr std::size_t max_parameters = 256;   // of one resource or device
 inline constexpr std::size_t max_monitors = 16;      // of one resource
 inline constexpr std::uint32_t max_instances = 128;  // of one clone

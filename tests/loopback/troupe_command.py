@@ -237,7 +237,7 @@ def test_an_agent_that_is_not_executable(folder):
 
 def test_a_file_that_is_too_large_as_a_whole(folder):
     path = folder / "cluster.toml"
-    long = "\n".join(f'p{i} = "{os.urandom(24000).hex()}"' for i in range(120))  # each is within its limit
+    long = "\n".join(f'p{i} = "{os.urandom(24000).hex()}"' for i in range(140))  # each is within its limit
     path.write_text((EXAMPLES / "cluster.toml").read_text() +
                     f'[resource.long]\nagent = "ocf:nobody:nothing"\nmonitor = {{ interval = "10s" }}\n[resource.long.params]\n{long}\n')
     status, out, _ = run("check", "--no-agents", path)

@@ -47,7 +47,9 @@ void bounded_stream::start_reading() {
 
 bool bounded_stream::write(byte_buffer data) {
   if (closing_) return true; // it is ending anyway
-  if (uv_stream_get_write_queue_size(stream()) + data.size() > max_backlog_) return false;
+  const auto queued = uv_stream_get_write_queue_size(stream());
+  const bool single_answer = queued == 0 && stream()->type == UV_NAMED_PIPE; // a backup can exceed the backlog
+  if (!single_answer && queued + data.size() > max_backlog_) return false;
   auto buffer_of = [](byte_buffer& b) {
     return uv_buf_init(reinterpret_cast<char*>(b.data()), static_cast<unsigned>(b.size()));
   };

@@ -11,6 +11,7 @@
 #pragma once
 
 #include "actors/env/disk.hpp"
+#include "messages/public_limits.hpp"
 #include "messages/types/digest.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/result.hpp"
@@ -22,7 +23,8 @@
 
 namespace troupe::consensus {
 
-inline constexpr std::size_t max_snapshot = 257 * 1024 * 1024; // bytes of state, with room for who votes
+inline constexpr std::size_t max_snapshot =
+    public_limits::snapshot_bytes + public_limits::mib; // with room for the voters
 inline const std::string new_snapshot_name = "snapshot.new";
 
 struct snapshot {

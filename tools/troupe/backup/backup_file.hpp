@@ -3,13 +3,14 @@
 #pragma once
 
 #include "messages/command/command.hpp"
+#include "messages/public_limits.hpp"
 #include "messages/types/result.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
 namespace troupe::backup {
 
-inline constexpr std::size_t max_file = std::size_t{64} << 20;
+inline constexpr std::size_t max_file = 8 * (public_limits::configuration_bytes + public_limits::attribute_bytes); // JSON escapes a byte with up to six
 
 using sealed_secrets = std::map<std::string, std::vector<std::string>>; // by name; one copy for each key
 
