@@ -189,13 +189,40 @@ static bool can_be_numbered(const resource& r, const slot& s) {
   return false;
 }
 
+static std::size_t parameter_bytes(const resource& r) {
+  constexpr std::size_t overhead = 16; // two pointers in the encoded form
+  std::size_t sum = 0;
+  for (const auto& [name, text] : r.params) sum += overhead + name.size() + text.size();
+  return sum;
+}
+
+// Checked before the last resource is expanded, because a small file can describe millions of instances.
+static bool instances_fit(const config::cluster& c, const slot& s) {
+  const auto& written = c.resources.back();
+  const std::size_t added = std::max(*written.clone->max, 1U) - 1;
+  if (const auto all = c.resources.size() + added; all > config::max_resources) {
+    s.wrong(std::to_string(all) + " resources, counting each numbered instance",
+            "at most " + std::to_string(config::max_resources) + " are allowed");
+    return false;
+  }
+  // Instances of average size cannot exceed the limit together, so only larger ones cost a pass over all resources.
+  const auto each = parameter_bytes(written);
+  if (added == 0 || each <= public_limits::configuration_bytes / config::max_resources) return true;
+  auto bytes = added * each;
+  for (const auto& r : c.resources) bytes += parameter_bytes(r);
+  if (bytes <= public_limits::configuration_bytes) return true;
+  s.wrong("the parameters take " + std::to_string(bytes) + " bytes, counting each numbered instance",
+          "at most " + std::to_string(public_limits::configuration_bytes) + " are allowed; keep long values in files");
+  return false;
+}
+
 // A numbered clone is written as one resource, and stored as a group with one resource for each instance.
 static section_spec with_numbered_clones(section_spec plain) {
   plain.add = [add = plain.add](config::cluster& c, const std::string& called, const slot& s,
                                 const section_spec::filler& fill) {
     add(c, called, s, fill);
     if (!c.resources.back().numbered) return;
-    if (!can_be_numbered(c.resources.back(), s)) return c.resources.back().numbered.reset();
+    if (!can_be_numbered(c.resources.back(), s) || !instances_fit(c, s)) return c.resources.back().numbered.reset();
     auto written = std::move(c.resources.back());
     c.resources.pop_back();
     config::add_numbered(c, written);
