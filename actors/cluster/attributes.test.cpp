@@ -102,7 +102,7 @@ TEST_CASE("what may not be noted is refused") {
   CHECK(note(c, "n1", lifetime::reboot, std::string(256, 'x').c_str(), "1") == refusal::too_large);
   CHECK(note(c, "n1", lifetime::reboot, "a", std::string(4097, 'x')) == refusal::too_large);
   command::attributes many;
-  for (std::size_t i = 0; i <= command::max_attribute_items; ++i)
+  for (std::size_t i = 0; i <= command::max_secret_items; ++i)
     many.items.push_back({node_name{"n1"}, lifetime::reboot, "a" + std::to_string(i), "1"});
   CHECK(c.say(many) == refusal::too_large);
   many.items.resize(command::max_attribute_items);

@@ -50,6 +50,8 @@ std::string_view name_of(refusal r) {
            "first, or change fewer at once, and wait until others are elected";
   case refusal::broken: return "it cannot be carried out, which is a bug of Troupe: the log of any trouped says more";
   case refusal::not_allowed: return "this user has no right to it; [access] in cluster.toml gives rights";
+  case refusal::state_full: return "the state is full";
+  case refusal::attributes_full: return "the attributes are full";
   case refusal::lapsed: return "void: its author had stopped waiting before it could be decided";
   }
   return "unknown refusal";

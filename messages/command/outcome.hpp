@@ -52,8 +52,10 @@ enum class refusal : std::uint8_t {
   broken = 38,              // from level 6 on: it breaks an assertion, which is a bug of ours
   not_allowed = 39,         // a user asked for what he has no right to (command::denied)
   lapsed = 40,              // nobody waited for the order any more (command::denied)
+  state_full = 41,          // the state would grow beyond public_limits::state_bytes
+  attributes_full = 42,     // attributes and secrets would grow beyond public_limits::attribute_bytes
 };
-inline constexpr refusal last_refusal = refusal::lapsed;
+inline constexpr refusal last_refusal = refusal::attributes_full;
 std::string_view name_of(refusal r);
 // True for refusals that two planners racing produce in the ordinary course; any other is a bug of the planner.
 constexpr bool is_ordinary(refusal r) {

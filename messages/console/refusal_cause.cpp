@@ -76,6 +76,8 @@ refusal_kind kind_of(refusal r) {
   case refusal::bad_level:
   case refusal::is_voter: return refusal_kind::level_too_low;
   case refusal::no_directive: return refusal_kind::no_directive;
+  case refusal::state_full:
+  case refusal::attributes_full:
   case refusal::too_large: return refusal_kind::too_large;
   case refusal::not_promotable: return refusal_kind::not_promotable;
   case refusal::nothing_changes: return refusal_kind::nothing_changes;

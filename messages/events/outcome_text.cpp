@@ -1,4 +1,5 @@
 #include "messages/events/text.hpp"
+#include "messages/public_limits.hpp"
 
 namespace troupe {
 
@@ -47,6 +48,12 @@ std::string_view plain_text(refusal r) {
     return "the remaining voters would not have quorum. Start the offline voters first, or change fewer nodes at once";
   case refusal::broken: return "internal error in Troupe. See the log of trouped on any node";
   case refusal::not_allowed: return "permission denied. See [access] in cluster.toml";
+  case refusal::state_full:
+    static_assert(public_limits::state_bytes == 128 * public_limits::mib);
+    return "the cluster state would exceed 128 MiB. Remove unused resources, nodes, secrets or attributes";
+  case refusal::attributes_full:
+    static_assert(public_limits::attribute_bytes == 32 * public_limits::mib);
+    return "attributes and secrets would exceed 32 MiB, counting each node's copy. Remove unused ones";
   case refusal::lapsed: return "the request expired before the cluster could commit it";
   }
   return "unknown";

@@ -31,7 +31,8 @@ void forget(transaction& t, const node_name& node, Which which) {
 } // namespace
 
 refusal check(const state& s, const provenance&, const command::attributes& c) {
-  if (c.items.size() > command::max_attribute_items) return refusal::too_large;
+  const auto most = s.has(feature::size_limits) ? command::max_secret_items : command::max_attribute_items;
+  if (c.items.size() > most) return refusal::too_large;
   std::map<node_name, std::size_t> more;
   for (auto& item : c.items) {
     if (auto bad = check_item(s, item); bad != refusal::none) return bad;
