@@ -10,6 +10,7 @@
 // (by the message's flight), which errs on the side of "heard lately".
 #pragma once
 
+#include "messages/public_limits.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/time.hpp"
@@ -29,7 +30,7 @@ namespace troupe::consensus {
 inline constexpr std::size_t max_encoded_bytes = std::size_t{1} << 20; // encoded
 inline constexpr std::size_t max_batch_commands = 1024;
 inline constexpr std::size_t max_values = 4096;  // accepted or chosen values in one message
-inline constexpr std::size_t max_contacts = 1'024; // the cluster's most nodes
+inline constexpr std::size_t max_contacts = public_limits::nodes;
 
 // Totally ordered; no two proposers share one. Round 0 is before every ballot.
 //
@@ -169,12 +170,28 @@ struct refusal { // of a prepare, an accept or a tick: a higher ballot is promis
 };
 
 // --- contact ---
+inline constexpr std::size_t max_compact_ages = 64; // in one tick
+
+// Silent members by their positions in the configuration; see actors/consensus/compact_ticks.hpp.
+struct silence_map {
+  struct age {
+    std::uint16_t index = 0;
+    std::uint32_t milliseconds = 0;
+    bool operator==(const age&) const = default;
+  };
+  std::uint64_t roster = 0; // a fingerprint of the names
+  byte_buffer bits;
+  std::vector<age> ages;
+  bool operator==(const silence_map&) const = default;
+};
+
 struct tick {
   ballot number;
   slot_number chosen;          // every slot up to here is chosen
   std::vector<contact> silent; // members that owe acks for some ticks; mostly empty
   std::vector<node_name> mute{}; // voters that answer with another journal, so that they have no vote; mostly empty
   std::vector<stalled_node> stalled{};
+  std::optional<silence_map> compact{}; // only on the wire: more silent members
   bool operator==(const tick&) const = default;
 };
 

@@ -129,8 +129,7 @@ static void put(body_builder out, const refusal& m) {
   b.setChosen(m.chosen.value);
 }
 
-static void put(body_builder out, const tick& m) {
-  auto b = out.initTick();
+static void fill(schema::Tick::Builder b, const tick& m) {
   fill(b.initNumber(), m.number);
   b.setChosen(m.chosen.value);
   if (!m.silent.empty()) fill(b.initSilent(list_size(m.silent)), m.silent);
@@ -138,6 +137,20 @@ static void put(body_builder out, const tick& m) {
   if (m.mute.empty()) return;
   auto mute = b.initMute(list_size(m.mute));
   for (unsigned i = 0; i < mute.size(); ++i) mute.set(i, {m.mute[i].text.data(), m.mute[i].text.size()}); // it need not be of ours
+}
+
+static void put(body_builder out, const tick& m) {
+  if (!m.compact) return fill(out.initTick(), m);
+  auto b = out.initCompactTick();
+  fill(b.initTick(), m);
+  b.setRoster(m.compact->roster);
+  b.setBits(data_of(m.compact->bits));
+  auto indexes = b.initIndexes(list_size(m.compact->ages));
+  auto ages = b.initAgesMs(indexes.size());
+  for (unsigned i = 0; i < indexes.size(); ++i) {
+    indexes.set(i, m.compact->ages[i].index);
+    ages.set(i, m.compact->ages[i].milliseconds);
+  }
 }
 
 static void put(body_builder out, const ack& m) {
@@ -332,6 +345,22 @@ static snapshot_chunk from(schema::SnapshotChunk::Reader in) {
   return c;
 }
 
+static tick from(schema::Tick::Reader in) {
+  return {ballot_from(in.getNumber()), up_to_from(in.getChosen()), contacts_from(in.getSilent()),
+          mute_from(in.getMute()), stalled_from(in.getStalled())};
+}
+
+static tick from(schema::CompactTick::Reader in) {
+  auto indexes = in.getIndexes();
+  auto ages = in.getAgesMs();
+  if (indexes.size() != ages.size() || ages.size() > max_compact_ages) throw malformed{"a wrong number of ages"};
+  silence_map map{in.getRoster(), bytes_of(in.getBits()), {}};
+  for (unsigned i = 0; i < ages.size(); ++i) map.ages.push_back({indexes[i], ages[i]});
+  auto out = from(in.getTick());
+  out.compact = std::move(map);
+  return out;
+}
+
 static message_body body_from(schema::Message::Body::Reader in) {
   switch (in.which()) {
   case schema::Message::Body::PRE_VOTE:
@@ -349,11 +378,8 @@ static message_body body_from(schema::Message::Body::Reader in) {
     return accepted{ballot_from(in.getAccepted().getNumber()), slot_from(in.getAccepted().getSlot())};
   case schema::Message::Body::REFUSAL:
     return refusal{ballot_from(in.getRefusal().getPromised()), up_to_from(in.getRefusal().getChosen())};
-  case schema::Message::Body::TICK: {
-    auto m = in.getTick();
-    return tick{ballot_from(m.getNumber()), up_to_from(m.getChosen()), contacts_from(m.getSilent()),
-                mute_from(m.getMute()), stalled_from(m.getStalled())};
-  }
+  case schema::Message::Body::TICK: return from(in.getTick());
+  case schema::Message::Body::COMPACT_TICK: return from(in.getCompactTick());
   case schema::Message::Body::ACK: {
     auto m = in.getAck();
     ack a{ballot_from(m.getNumber()), up_to_from(m.getApplied()), contacts_from(m.getWards()), m.getCannotVote()};

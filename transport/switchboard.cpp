@@ -162,6 +162,16 @@ bool switchboard::send(const moment& m, const node_name& to, route by, message_k
   return true;
 }
 
+void switchboard::send_if_connected(const moment& m, const node_name& to, route by, message_kind kind,
+                                    byte_view payload, effects& out) {
+  auto* link = link_for(m, to, true);
+  if (link == nullptr) return;
+  const bool connected = by == route::datagram ? link->datagrams().sending_channel().has_value()
+                                               : link->stream().open_stream().has_value();
+  if (connected) link->send(m, by, kind, payload, out);
+  file_touched();
+}
+
 void switchboard::reject(const moment& m, refusal why, const endpoint& from, effects& out) {
   out.emplace_back(turned_away{why, from, std::nullopt});
   count_refusals(m, out.size() - 1, out);

@@ -39,6 +39,9 @@ public:
   [[nodiscard]] const link_timing& timing() const { return timing_; }
   // False, and nothing is done, for a node that is not in the directory. `payload` is within its route's limit.
   bool send(const moment& m, const node_name& to, route by, message_kind kind, byte_view payload, effects& out);
+  // Drops the message instead of queueing it if this route is not connected yet. The link is opened in either case.
+  void send_if_connected(const moment& m, const node_name& to, route by, message_kind kind, byte_view payload,
+                         effects& out);
   void on_event(const moment& m, network_event event, effects& out);
   void reject(const moment& m, refusal why, const endpoint& from, effects& out); // input that was handled elsewhere
   void dialled(const node_name& whom, stream_id stream);

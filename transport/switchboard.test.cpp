@@ -56,6 +56,23 @@ TEST_CASE("link: payloads arrive authenticated, with who, how and under which te
   CHECK(got == std::map<route, std::string>{{route::datagram, "early gossip"}, {route::stream, "early command"}});
 }
 
+TEST_CASE("link: a message for a connected peer only is not queued") {
+  two_nodes w;
+  w.boot_both();
+  auto send_both = [&] {
+    effects out;
+    for (auto by : {route::datagram, route::stream})
+      w.at("n1").board->send_if_connected({w.now, w.at("n1").random}, node_name{"n2"}, by, message_kind::gossip,
+                                          view_of("a"), out);
+    return out.size();
+  };
+  CHECK(send_both() == 0);
+  REQUIRE(w.run_until([&] { return w.up(); }));
+  w.run_for(1s);
+  CHECK(w.at("n2").got.empty());
+  CHECK(send_both() == 2);
+}
+
 TEST_CASE("link: lost, repeated, delayed and reordered handshake datagrams: it comes up, nothing is delivered twice") {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     two_nodes w(seed);

@@ -24,6 +24,7 @@ struct applied_up_to {
   slot_number slot;
   log_index index{};
   std::shared_ptr<const history_update> history{}; // see fork_check.hpp; null: no change
+  std::uint32_t level = 0;                         // of the cluster; 0: not stated
 };
 struct snapshot_taken {
   slot_number slot;

@@ -196,7 +196,7 @@ void replica::finish(instant now, effects& out) {
   attach_reports(now, out);
   bool much = log_.chosen().since(log_.snapshot_slot()) >= limits_.snapshot_after ||
               log_.beyond_snapshot_bytes() >= limits_.snapshot_after_bytes;
-  if (much && !snapshot_wanted_) {
+  if (much && !snapshot_wanted_ && log_.chosen() >= retry_snapshot_at_) {
     snapshot_wanted_ = true;
     out.emplace_back(want_snapshot{});
   }
@@ -260,15 +260,21 @@ void replica::tell_split(instant now, effects& out) {
 }
 
 std::vector<node_name> replica::heard_of(const std::vector<contact>& silent) const {
+  std::vector<std::string_view> names;
+  for (const auto& c : silent) names.emplace_back(c.node.text);
+  std::ranges::sort(names);
   auto heard = contacts_.members();
-  std::erase_if(heard,
-                [&](const node_name& n) { return std::ranges::find(silent, n, &contact::node) != silent.end(); });
+  std::erase_if(heard, [&](const node_name& n) { return std::ranges::binary_search(names, std::string_view(n.text)); });
   return heard;
 }
 
 void replica::snapshot_made(slot_number slot, shared_bytes state, instant now, effects& out) {
   snapshot_wanted_ = false;
   if (slot <= log_.snapshot_slot()) return; // one that was installed meanwhile is newer
+  if (state->size() > limits_.max_snapshot_bytes) { // nobody could read it, so the journal must stay
+    retry_snapshot_at_ = slot.plus(limits_.snapshot_after);
+    return;
+  }
   log_.cut(slot, std::move(state), limits_.keep_behind);
   gate_.record(snapshot_record(slot, log_.voters_at_snapshot(), *log_.snapshot()));
   finish(now, out);

@@ -301,6 +301,7 @@ private:
   bool sole_voter_held_ = false;
   bool restricted_ = false;
   bool snapshot_wanted_ = false;
+  slot_number retry_snapshot_at_; // after one that was too large
   bool unfit_ = false;             // our log lacks an election: a program of a level that knows none has written it
   leader_known last_known_;        // as emitted
   even_split split_;               // as emitted

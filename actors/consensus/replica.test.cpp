@@ -294,6 +294,26 @@ TEST_CASE("a learner is fed as slots are chosen, and asks for what it missed") {
   CHECK(c.at("n4").applied == c.at("n1").applied);
 }
 
+TEST_CASE("the journal is not cut behind a snapshot that is too large to read") {
+  auto limits = small();
+  limits.max_snapshot_bytes = 900;
+  cluster c{3, 1, {}, limits, 1};
+  REQUIRE(c.pass_until_leader());
+  auto work_with = [&](std::size_t state_bytes) {
+    c.state_bytes = state_bytes;
+    for (int i = 0; i < 30; ++i) {
+      c.propose("n1", std::to_string(state_bytes) + "/" + std::to_string(i));
+      c.pass(50ms);
+      snapshots(c);
+    }
+  };
+  work_with(901);
+  CHECK(c.core("n1").status().snapshot.value == 0);
+  CHECK(c.core("n1").status().kept >= 30);
+  work_with(900);
+  CHECK(c.core("n1").status().snapshot.value >= 40);
+}
+
 TEST_CASE("far behind, a node installs a snapshot fetched in chunks, also when chunks are lost") {
   cluster c{3, 1, {}, small(), 1};
   c.state_bytes = 950;

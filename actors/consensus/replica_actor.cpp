@@ -2,6 +2,7 @@
 
 #include "actors/consensus/stall_text.hpp"
 #include "messages/consensus_codec.hpp"
+#include "messages/level.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
@@ -109,14 +110,32 @@ bool says_the_same(const message& a, const message& b) {
   return accept_a && accept_b && accept_a->number == accept_b->number && accept_a->slot == accept_b->slot &&
          accept_a->chosen == accept_b->chosen && accept_a->value == accept_b->value;
 }
+byte_buffer encode_compactly(replica_actor* self, const message& said, const tick& full) {
+  auto& state = self->state;
+  const auto turn = static_cast<std::uint64_t>(env::now_of(self).time_since_epoch() / state.core->limits().tick);
+  auto with_ages = [&](std::size_t ages) {
+    return state.guard->encode({said.sender, state.roster.compact(full, ages, turn), said.progress});
+  };
+  auto payload = with_ages(max_compact_ages);
+  return payload.size() <= transport::max_datagram_payload ? payload : with_ages(0);
+}
 void post_what_was_said(replica_actor* self) {
   auto& state = self->state;
   if (!state.said) return;
   auto payload = state.guard->encode(state.said->what);
-  auto by = route_of(state.said->what.body, payload.size());
+  const auto& body = state.said->what.body;
+  const auto* full = std::get_if<tick>(&body);
+  // A large heartbeat means that many nodes are offline. Queued for each of them, heartbeats would fill the memory.
+  const bool large = payload.size() > transport::max_datagram_payload && (full || std::holds_alternative<ack>(body));
+  if (large && full && has(state.level, feature::size_limits))
+    payload = encode_compactly(self, state.said->what, *full);
+  // So would the log for many learners that were switched off. They ask for what they have missed.
+  const bool feeds_crowd = std::holds_alternative<learned>(body) && state.roster.size() > state.core->limits().crowd;
+  auto by = route_of(body, payload.size());
   state.said.reset();
-  self->send(state.set.links, links::post_to_all{std::exchange(state.said_to, {}), by,
-                                                 transport::message_kind::consensus, std::move(payload)});
+  self->send(state.set.links,
+             links::post_to_all{std::exchange(state.said_to, {}), by, transport::message_kind::consensus,
+                                std::move(payload), large || feeds_crowd});
 }
 void carry_out_one(replica_actor* self, send& s) {
   auto& state = self->state;
@@ -253,6 +272,9 @@ void receive(replica_actor* self, const links::delivered& d) {
     return;
   }
   if (!state.restricted.admit(d.from, state.core->log().voters().voters, *incoming)) return;
+  if (auto* heartbeat = std::get_if<message>(&incoming->body);
+      heartbeat && std::holds_alternative<tick>(heartbeat->body))
+    state.roster.expand(std::get<tick>(heartbeat->body), d.from, state.set.owner.node);
   const auto* read = state.guard->admit(d.from, *incoming);
   if (read == nullptr) return carry_out(self);
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
@@ -319,6 +341,7 @@ caf::behavior running(replica_actor* self) {
         return taken;
       },
       [=](const applied_up_to& a) {
+        self->state.level = std::max(self->state.level, a.level);
         self->state.core->applied(a.slot);
         self->state.guard->applied(a);
         after_applying(self);
@@ -326,10 +349,17 @@ caf::behavior running(replica_actor* self) {
       [=](replay_halted) { self->state.guard->halted(), after_applying(self); },
       [=](const peer_is_off& o) { self->state.guard->is_off(o.peer), carry_out(self); },
       [=](const snapshot_taken& s) {
+        if (const auto most = self->state.core->limits().max_snapshot_bytes; s.state->size() > most)
+          self->state.env->log.write(
+              env::log_level::error, "replica",
+              fmt::format("No snapshot was written: the state has {} bytes, and the limit is {}. "
+                          "Remove resources, nodes or attributes before the journal is full.",
+                          s.state->size(), most));
         self->state.core->snapshot_made(s.slot, s.state, now(), self->state.effects);
         carry_out(self);
       },
       [=](members_are& m) {
+        self->state.roster = tick_roster(m.members);
         self->state.core->set_members(std::move(m.members));
         self->state.core->others_lead(m.others_lead);
         self->state.keeps_no_log = m.keeps_no_log;

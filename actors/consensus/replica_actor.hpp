@@ -10,6 +10,7 @@
 #pragma once
 
 #include "actors/consensus/calendars.hpp"
+#include "actors/consensus/compact_ticks.hpp"
 #include "actors/consensus/forks/fork_guard.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/consensus/quorum_messages.hpp"
@@ -74,6 +75,8 @@ struct replica_actor_state {
   bool disk_lost = false;
   bool keeps_no_log = false; // see members_are
   restricted_nodes restricted;
+  tick_roster roster;
+  std::uint32_t level = 0; // of the cluster, as far as the log is applied
   std::optional<instant> settle_at; // the journal's last batch is not told from a torn one yet
   env::alarm alarm;
 };

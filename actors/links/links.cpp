@@ -185,8 +185,12 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
         carry_out(self);
       },
       [=](post_to_all& p) {
+        auto& board = *self->state.board;
         for (auto& to : p.to)
-          self->state.board->send(moment_of(self), to, p.by, p.kind, p.payload, self->state.effects);
+          if (p.only_if_connected)
+            board.send_if_connected(moment_of(self), to, p.by, p.kind, p.payload, self->state.effects);
+          else
+            board.send(moment_of(self), to, p.by, p.kind, p.payload, self->state.effects);
         carry_out(self);
       },
       [=](network_said& n) {

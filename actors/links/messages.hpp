@@ -22,6 +22,7 @@ struct post_to_all { // the same to each, in this order
   transport::route by{};
   transport::message_kind kind{};
   byte_buffer payload;
+  bool only_if_connected = false; // otherwise it is queued until there is a connection
 };
 struct subscribe { // messages of this kind, and (kind unset) changes of links, go to `to`
   std::optional<transport::message_kind> kind;

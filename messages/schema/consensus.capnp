@@ -104,6 +104,14 @@ struct Tick @0x87d3b0a65e2c1f49 {
   stalled @4 :List(StalledNode);
 }
 
+struct CompactTick {
+  tick @0 :Tick;
+  roster @1 :UInt64;
+  bits @2 :Data;
+  indexes @3 :List(UInt16);
+  agesMs @4 :List(UInt32); # one for each of the indexes
+}
+
 struct Ack @0xde94160b7ca8f253 {
   number @0 :Ballot;
   applied @1 :UInt64;
@@ -176,6 +184,7 @@ struct Message @0xf27b6a90d38e14c5 {
     snapshotAsk @12 :SnapshotAsk;
     snapshotChunk @13 :SnapshotChunk;
     forkNotice @14 :ForkNotice; # only to a peer that has sent a summary
+    compactTick @17 :CompactTick; # from level 10 on
   }
   summary @15 :LogSummary;
   progress @16 :ProgressReport;
