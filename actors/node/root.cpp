@@ -85,7 +85,9 @@ void on_delivered(root_actor* self, const links::delivered& d) {
   if (whole && !*whole) return;
   auto read = whole ? formation::decode(**whole) : tl::unexpected(whole.error());
   // A recovered cluster replaces this node's whole state, so a restricted node cannot offer one.
-  if (read && d.restricted && !self->state.formed && std::holds_alternative<formation::form>(*read)) return;
+  const bool offers = read && (std::holds_alternative<formation::form>(*read) ||
+                               std::holds_alternative<formation::genesis_part>(*read));
+  if (offers && d.restricted && !self->state.formed) return;
   if (read) return on_formation(self, d.from, *read);
   say(self, env::log_level::warning, fmt::format("rejected a message from {}: {}", d.from.text, read.error().text));
 }

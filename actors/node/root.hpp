@@ -17,6 +17,7 @@
 #include "actors/node/charter_files.hpp"
 #include "actors/node/drain.hpp"
 #include "actors/node/founder.hpp"
+#include "actors/node/genesis_transfer.hpp"
 #include "actors/node/node_main.hpp"
 #include "actors/resource/local_stop.hpp"
 #include "actors/resource/messages.hpp"
@@ -121,6 +122,8 @@ struct root_state {
   instant heir_at{}; // not before
   duration heir_pause = std::chrono::seconds{10};
   cluster::arrivals arriving; // a large genesis, in pieces
+  genesis_download download;  // a still larger one
+  std::optional<std::pair<lineage_id, byte_buffer>> offered; // the encoded genesis that others may download
 
   std::shared_ptr<const config::cluster> configuration; // the present one, as far as the ledger has come
   std::optional<cluster::member> self; // our own record, as far as the ledger has come

@@ -13,10 +13,22 @@ namespace troupe::node {
 
 constexpr std::size_t longest_part = std::size_t{960} << 10; // of a genesis, which may be larger than a message
 
+// Unset: the genesis is small enough to be sent at once, as released daemons expect it.
+static std::optional<formation::genesis_part> offer_for(root_actor* self, const formation::form& f) {
+  auto& offered = self->state.offered;
+  if (!offered || offered->first != f.of.lineage) {
+    if (command::carriage_fault(formation::encode(f), level_for(feature::base)).empty()) return std::nullopt;
+    offered.emplace(f.of.lineage, formation::encode_genesis(f.of));
+  }
+  return formation::genesis_part{.lineage = f.of.lineage, .size = offered->second.size(), .member = f.member};
+}
+
 // To itself without the links: the own node takes part like any other.
 void send_formation(root_actor* self, const node_name& to, const formation::message& m) {
   auto& state = self->state;
   if (to == state.options.name) return on_formation(self, to, m);
+  if (const auto* whole = std::get_if<formation::form>(&m))
+    if (auto offer = offer_for(self, *whole)) return send_formation(self, to, *offer);
   for (auto& part : command::cut(formation::encode(m), longest_part))
     self->send(state.links,
                links::post{to, transport::route::stream, transport::message_kind::joining, std::move(part)});
@@ -80,15 +92,18 @@ std::string why_not(root_actor* self, const formation::form& f) {
   return wrong.empty() && !f.member ? misnamed(self, f.of.configuration) : wrong;
 }
 
+// This node has a genesis already, and `from` offers the one of `lineage`.
+void answer_as_member(root_actor* self, const node_name& from, const lineage_id& lineage) {
+  auto& state = self->state;
+  if (state.formed->lineage != lineage)
+    return send_formation(self, from, formation::refused{lineage, "it belongs to another cluster"});
+  if (state.genesis_durable) return send_formation(self, from, formation::formed{lineage});
+  state.waiting_formed.push_back(from);
+}
+
 void take(root_actor* self, const node_name& from, const formation::form& f) {
   auto& state = self->state;
-  if (state.formed) {
-    if (state.formed->lineage != f.of.lineage)
-      return send_formation(self, from, formation::refused{f.of.lineage, "it belongs to another cluster"});
-    if (state.genesis_durable) return send_formation(self, from, formation::formed{f.of.lineage});
-    state.waiting_formed.push_back(from);
-    return;
-  }
+  if (state.formed) return answer_as_member(self, from, f.of.lineage);
   if (state.old && !takes_place_of(f.of, *state.old)) return;
   if (auto wrong = why_not(self, f); !wrong.empty()) {
     say(self, env::log_level::error, fmt::format("cannot join the cluster of {}: {}", from.text, wrong));
@@ -110,6 +125,24 @@ void take(root_actor* self, const node_name& from, const formation::seek&) {
   auto* now = state.configuration.get();
   bool member = now && std::any_of(now->nodes.begin(), now->nodes.end(), [&](auto& n) { return n.name == from; });
   send_formation(self, from, formation::form{*state.formed, member});
+}
+
+void take(root_actor* self, const node_name& from, const formation::ask_genesis& asked) {
+  const auto& offered = self->state.offered;
+  if (!offered || offered->first != asked.lineage) return;
+  if (auto part = part_of_genesis(asked.lineage, offered->second, asked.offset)) send_formation(self, from, *part);
+}
+
+void take(root_actor* self, const node_name& from, const formation::genesis_part& part) {
+  auto& state = self->state;
+  if (state.formed) return answer_as_member(self, from, part.lineage);
+  if (state.old && state.old->lineage == part.lineage) return;
+  auto step = state.download.add(from, part, env::now_of(self));
+  if (step.ask) return send_formation(self, from, *step.ask);
+  if (!step.whole) return;
+  auto read = formation::decode_genesis(*step.whole);
+  if (read) return take(self, from, formation::form{std::move(*read), step.member});
+  say(self, env::log_level::error, fmt::format("cannot join the cluster of {}: {}", from.text, read.error().text));
 }
 
 void take(root_actor* self, const node_name& from, const formation::ask_certificate&) {

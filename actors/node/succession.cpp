@@ -4,7 +4,6 @@
 #include "actors/cluster/ledger/fold.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/state_codec.hpp"
-#include "messages/command/command_pieces.hpp"
 #include "messages/config/trust.hpp"
 
 #include <algorithm>
@@ -131,7 +130,7 @@ result<genesis> begin_anew(estate e, const cluster::heir& h, const std::vector<c
                                   cluster::encode_snapshot(e.state)};
   g.recovered->after.push_back(e.formed.lineage);
   if (g.recovered->after.size() > max_ancestors) g.recovered->after.erase(g.recovered->after.begin());
-  if (!command::carriage_fault(formation::encode(formation::form{g, true})).empty())
+  if (g.recovered->state.size() > cluster::max_snapshot)
     return failure(
         "the cluster state is too large to recover. Save the configuration with `troupe config` on the node with the "
         "newest data, then create a new cluster with `troupe init`.");

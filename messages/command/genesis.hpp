@@ -5,6 +5,7 @@
 
 #include "messages/config/config.hpp"
 #include "messages/level.hpp"
+#include "messages/public_limits.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/voter.hpp"
@@ -37,7 +38,9 @@ struct genesis {
 
 namespace formation {
 
-inline constexpr std::size_t max_encoded = std::size_t{8} << 20;
+inline constexpr std::size_t max_encoded = std::size_t{8} << 20; // of one message
+inline constexpr std::size_t max_genesis = public_limits::snapshot_bytes + 4 * public_limits::configuration_bytes;
+inline constexpr std::size_t max_part = std::size_t{128} << 10;
 
 // From the initiator to each node that will vote: are you free, and which journal have you?
 struct reserve {
@@ -83,7 +86,22 @@ struct certificate {
   byte_buffer encoded{};
   bool operator==(const certificate&) const = default;
 };
-using message = std::variant<reserve, reserved, taken, form, formed, refused, seek, ask_certificate, certificate>;
+// In place of a `form` that released daemons could not receive (actors/node/genesis_transfer.hpp).
+struct genesis_part {
+  lineage_id lineage{};
+  std::uint64_t size = 0; // of the result of encode_genesis()
+  std::uint64_t offset = 0;
+  byte_buffer data{};  // empty: an offer
+  bool member = false; // of an offer; as in `form`
+  bool operator==(const genesis_part&) const = default;
+};
+struct ask_genesis {
+  lineage_id lineage{};
+  std::uint64_t offset = 0;
+  bool operator==(const ask_genesis&) const = default;
+};
+using message = std::variant<reserve, reserved, taken, form, formed, refused, seek, ask_certificate, certificate,
+                             genesis_part, ask_genesis>;
 
 byte_buffer encode(const message& m);
 result<message> decode(byte_view bytes);

@@ -87,6 +87,27 @@ void fill_body(wire_message::Builder b, const ask_certificate&) { b.setAskCertif
 void fill_body(wire_message::Builder b, const certificate& m) {
   b.setCertificate(kj::arrayPtr(reinterpret_cast<const kj::byte*>(m.encoded.data()), m.encoded.size()));
 }
+void fill_body(wire_message::Builder b, const genesis_part& m) {
+  set_bytes(b.initLineage(16), m.lineage.bytes);
+  b.setMember(m.member);
+  auto part = b.initGenesisPart();
+  part.setSize(m.size);
+  part.setOffset(m.offset);
+  set_bytes(part.initData(list_size(m.data)), m.data);
+}
+void fill_body(wire_message::Builder b, const ask_genesis& m) {
+  set_bytes(b.initLineage(16), m.lineage.bytes);
+  b.setAskGenesis(m.offset);
+}
+
+genesis_part part_from(const lineage_id& lineage, wire::formation::GenesisPart::Reader r, bool member) {
+  auto data = r.getData();
+  const auto size = r.getSize(), offset = r.getOffset();
+  if (size == 0 || size > max_genesis || offset > size || data.size() > size - offset)
+    throw malformed{"a part outside of its genesis"};
+  const auto* bytes = reinterpret_cast<const std::byte*>(data.begin());
+  return {lineage, size, offset, byte_buffer(bytes, bytes + data.size()), member};
+}
 
 message message_from(wire_message::Reader r) {
   auto lineage = [&] { return lineage_id{bytes_from<16>(r.getLineage(), "lineage")}; };
@@ -98,6 +119,8 @@ message message_from(wire_message::Reader r) {
   case wire_message::FORM: return form{genesis_from(r.getForm()), r.getMember()};
   case wire_message::FORMED: return formed{lineage()};
   case wire_message::REFUSED: return refused{lineage(), text_from(r.getRefused(), 1024, "reason")};
+  case wire_message::GENESIS_PART: return part_from(lineage(), r.getGenesisPart(), r.getMember());
+  case wire_message::ASK_GENESIS: return ask_genesis{lineage(), r.getAskGenesis()};
   case wire_message::SEEK: return seek{};
   case wire_message::ASK_CERTIFICATE: return ask_certificate{};
   case wire_message::CERTIFICATE: {
@@ -128,7 +151,7 @@ byte_buffer encode_genesis(const genesis& g) {
 
 result<genesis> decode_genesis(byte_view bytes) {
   if (!has_canonical_marker(bytes)) return legacy::decode_genesis(bytes);
-  return decode_canonical<wire::formation::Genesis>(bytes, {.max_bytes = max_encoded}, genesis_from);
+  return decode_canonical<wire::formation::Genesis>(bytes, {.max_bytes = max_genesis}, genesis_from);
 }
 
 } // namespace troupe::formation

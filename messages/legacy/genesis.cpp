@@ -58,7 +58,7 @@ byte_buffer encode_genesis(const genesis& g) {
 }
 
 result<genesis> decode_genesis(byte_view bytes) {
-  return decode_message<wire::legacy_genesis::Genesis>(bytes, {.max_bytes = max_encoded}, genesis_from);
+  return decode_message<wire::legacy_genesis::Genesis>(bytes, {.max_bytes = formation::max_genesis}, genesis_from);
 }
 
 } // namespace troupe::formation::legacy

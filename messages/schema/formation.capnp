@@ -25,9 +25,15 @@ struct Recovery {
   state @1 :Data;
 }
 
+struct GenesisPart {
+  size @0 :UInt64;
+  offset @1 :UInt64;
+  data @2 :Data;
+}
+
 struct Message {
   round @0 :UInt64;         # reserve, reserved, taken
-  lineage @1 :Data;         # taken, formed, refused
+  lineage @1 :Data;         # taken, formed, refused, genesisPart, askGenesis
   union {
     reserve @2 :Void;
     reserved @3 :UInt64;    # the journal
@@ -39,6 +45,8 @@ struct Message {
     form @10 :Genesis;
     askCertificate @11 :Void;
     certificate @12 :Data;
+    genesisPart @13 :GenesisPart;
+    askGenesis @14 :UInt64; # an offset
   }
-  member @9 :Bool;          # form
+  member @9 :Bool;          # form, genesisPart
 }
