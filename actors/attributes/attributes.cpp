@@ -138,8 +138,14 @@ caf::result<attribute_noted> on_note(attributes_actor* self, const note_attribut
   return caf::delegated<attribute_noted>{};
 }
 
-console::attribute_list list_of(const book& notes) {
+console::attribute_list list_of(const book& notes, bool complete) {
   console::attribute_list out;
+  if (complete) {
+    for (auto& [key, value] : notes.all(book::secrets::omitted))
+      console::append(out.items, out.left_out, command::attribute_item{key.node, key.lasts, key.name, std::move(value)},
+                      console::max_all_attributes);
+    return out;
+  }
   std::size_t bytes = 0;
   for (auto& [key, value] : notes.all()) {
     if (key.name.starts_with(config::secret_attribute)) value = "(sealed)";
@@ -170,7 +176,7 @@ caf::behavior attributes(attributes_actor* self, const watching::directory_ptr& 
       [=](const cluster::not_proposed&) {}, // due_writes() repeats them
       [=](const note_attribute& asked_for) { return on_note(self, asked_for); },
       [=](const read_attribute& r) { return attribute_read{self->state.delayed.read(self->state.notes, r.what)}; },
-      [=](list_attributes) { return list_of(self->state.notes); },
+      [=](list_attributes asked) { return list_of(self->state.notes, asked.complete); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) on_time(self);
       },

@@ -27,7 +27,9 @@ struct attribute_noted {};
 struct read_attribute { // answered with attribute_read
   cluster::attribute_key what;
 };
-struct list_attributes {}; // answered with console::attribute_list
+struct list_attributes { // answered with console::attribute_list
+  bool complete = false; // see console::ask_attributes
+};
 struct attribute_read {
   std::optional<std::string> value;
 };

@@ -3,6 +3,7 @@
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
+#include "messages/config/secret_reference.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/console/console.hpp"
 #include "messages/findings/published.hpp"
@@ -107,13 +108,18 @@ std::optional<std::string> book::committed(const attribute_key& key) const {
   return found == said_.end() ? std::nullopt : std::optional(found->second);
 }
 
-std::map<attribute_key, std::string> book::all() const {
-  auto out = said_;
+std::map<attribute_key, std::string> book::all(secrets copies) const {
+  auto is_wanted = [copies](const attribute_key& key) {
+    return copies == secrets::included || !key.name.starts_with(config::secret_attribute);
+  };
+  std::map<attribute_key, std::string> out;
+  for (const auto& row : said_)
+    if (is_wanted(row.first)) out.insert(out.end(), row);
   out.insert(of_records_.begin(), of_records_.end());
   out.insert(configured_.begin(), configured_.end());
   for (auto* changed : {&landing_, &singly_, &on_its_way_, &waiting_}) // the last word last
     for (auto& [key, change] : *changed)
-      if (change.value)
+      if (change.value && is_wanted(key))
         out[key] = *change.value;
       else
         out.erase(key);

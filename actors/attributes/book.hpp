@@ -39,7 +39,8 @@ public:
 
   [[nodiscard]] bool has_node(const node_name& node) const { return nodes_.contains(node); }
   // All that have a value, as read() tells each.
-  [[nodiscard]] std::map<cluster::attribute_key, std::string> all() const;
+  enum class secrets : std::uint8_t { included, omitted };
+  [[nodiscard]] std::map<cluster::attribute_key, std::string> all(secrets copies = secrets::included) const;
 
   struct noted {
     taken how{};

@@ -1,7 +1,10 @@
 // troupe restore FILE. The whole change is one log entry, so an interruption leaves either all of it or none.
+// Only secrets that do not fit in that entry are set before it.
 #include "actors/env/posix_basics.hpp"
 #include "conf/file.hpp"
 #include "conf/sealed.hpp"
+#include "messages/command/command_codec.hpp"
+#include "messages/command/command_pieces.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/findings/kinds.hpp"
@@ -16,6 +19,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/reloadable.hpp"
 #include "tools/troupe/compat/restore_preview.hpp"
+#include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -85,6 +89,19 @@ command::config_set command_for(const changes& c, const secret_values& secrets) 
   return out;
 }
 
+bool fits_one_entry(const command::config_set& order) {
+  return order.restored.attributes.size() <= command::max_restored_items &&
+         command::carriage_fault(command::encode({{.level = known_level}, order})).empty();
+}
+
+// Nodes that the restore adds get their copies from the others. Returns why it failed; empty: all are set.
+std::string set_one_by_one(const options& o, const config::cluster& active, const secret_values& secrets) {
+  for (const auto& [name, value] : secrets)
+    if (auto why = cli::ordered(o, console::order{cli::copies_of_secret(active, name, &value)}); !why.empty())
+      return fmt::format("cannot set secret {}: {}", name, why);
+  return {};
+}
+
 int finish(const options& o, nlohmann::ordered_json report, bool applied, const std::string& text) {
   report["applied"] = applied;
   if (o.json)
@@ -138,6 +155,11 @@ int restore_into(const options& o, const contents& saved, const console::backup_
   for (const auto& [name, value] : *secrets) names.push_back(name);
 
   auto order = command_for(*merged, *secrets);
+  secret_values set_before;
+  if (!fits_one_entry(order)) {
+    set_before = *secrets;
+    order = command_for(*merged, {});
+  }
   order.replaces = live.version;
   order.reloadable = cli::reloadable_resources(o, order.configuration);
   order.note = "restore of the backup from " + cli::text_of(saved.created);
@@ -155,9 +177,12 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     if (!confirmed(o, "Type yes to restore the backup: "))
       return refuse(o, refusal_kind::not_confirmed, "not confirmed");
     return cli::with_settle(o, {}, [&] {
-      if (is_preview_current(o, saved, live, o.merging, now)) return submit(o, order, report);
-      return refuse(o, refusal_kind::conflict,
-                    "directives or attributes have changed since the preview. Run the restore again.");
+      if (!is_preview_current(o, saved, live, o.merging, now))
+        return refuse(o, refusal_kind::conflict,
+                      "directives or attributes have changed since the preview. Run the restore again.");
+      if (auto why = set_one_by_one(o, live.configuration, set_before); !why.empty())
+        return refuse(o, refusal_kind::failed, why);
+      return submit(o, order, report);
     });
   });
 }

@@ -5,6 +5,7 @@
 #include "messages/config/trust.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -19,17 +20,6 @@ namespace secret_detail {
 struct options : talk_options {
   std::string what, name;
 };
-
-// The copies of nodes that are not entitled to the secret are removed.
-command::attributes items_for(const config::cluster& c, const std::string& name, const std::string* value) {
-  command::attributes out;
-  for (const auto& n : c.nodes) {
-    command::attribute_item item{n.name, command::lifetime::forever, std::string(config::secret_attribute) + name, {}};
-    if (value != nullptr && config::entitlement(c, n).includes(name)) item.value = conf::seal(n.key, name, *value);
-    out.items.push_back(std::move(item));
-  }
-  return out;
-}
 
 std::string fault_of(const std::string& value) {
   if (value.size() < conf::min_secret || value.size() > conf::max_secret)
@@ -69,7 +59,7 @@ int run(const options& o) {
     auto readers = std::ranges::count_if(
         nodes, [&](const auto& n) { return config::entitlement(a.configuration, n).includes(o.name); });
     auto status =
-        give_order(o, items_for(a.configuration, o.name, sets ? &value : nullptr),
+        give_order(o, copies_of_secret(a.configuration, o.name, sets ? &value : nullptr),
                    fmt::format("Secret {} {} {} nodes", o.name, sets ? "encrypted for" : "removed from", readers));
     if (sets && status == good) name_what_has_failed(o, a.configuration);
     return status;

@@ -96,7 +96,7 @@ int grant_or_standby(const options& o, command::ticket_state state, const consol
 
 int show(const options& o, const std::vector<config::ticket>& all) {
   return ask_for<console::attribute_list>(
-      o, console::ask_attributes{}, [&](const console::attribute_list& list) -> int {
+      o, console::ask_attributes{.complete = true}, [&](const console::attribute_list& list) -> int {
         auto state = [&](const std::string& name) -> std::string {
           auto found = std::ranges::find_if(
               list.items, [&](auto& a) { return a.node.empty() && a.name == config::ticket_attribute(name); });

@@ -84,7 +84,7 @@ config::cluster troupe_configuration(const session& s) {
 }
 
 runtime_state troupe_runtime_state(const session& s) {
-  const auto list = query<console::attribute_list>(s, console::ask_attributes{});
+  const auto list = query<console::attribute_list>(s, console::ask_attributes{.complete = true});
   if (list.left_out > 0) throw step_failure("the cluster has too many attributes. Delete those that are not needed");
   const auto nodes = s.pacemaker_nodes();
   runtime_state out;
