@@ -140,6 +140,7 @@ enum class feature : std::uint32_t {
   restore_conflicts = 10, // a restore is refused if it would undo a request that is newer than its preview
   directive_claims = 10, // several origins can hold the same directive
   operations = 10, // requests that take several steps are records, and the leader advances them
+  size_limits = 10, // the growth of the state is limited, commands can be larger, and ticks can be compact
   addresses = 10, // the agent troupe:address, its lease, and the resource key `track`
 };
 

@@ -29,9 +29,24 @@ void subtract(digest& sum, const digest& part) {
 
 constexpr auto number = le_bytes<std::uint64_t>;
 
+struct hashed_record {
+  digest hash;
+  std::size_t bytes;
+};
+
 template <class Key>
-digest record_hash(const Key& key, const entry<record_of_t<Key>>& e, std::uint32_t level) {
-  return digest_of({encode_record(std::pair{&key, &e.value}, level), number(e.version.value)});
+hashed_record record_hash(const Key& key, const entry<record_of_t<Key>>& e, std::uint32_t level) {
+  const auto encoded = encode_record(std::pair{&key, &e.value}, level);
+  return {digest_of({encoded, number(e.version.value)}), encoded.size()};
+}
+
+template <class Key>
+void recount(state_bytes& sum, std::size_t before, std::size_t after) {
+  constexpr bool counts =
+      !std::is_same_v<Key, kept_version_key> && !std::is_same_v<Key, news_key> && !std::is_same_v<Key, client_key>;
+  constexpr bool is_attribute = std::is_same_v<Key, attribute_key> || std::is_same_v<Key, delayed_key>;
+  if (counts) sum.total = sum.total - before + after;
+  if (is_attribute) sum.attributes = sum.attributes - before + after;
 }
 
 } // namespace
@@ -70,21 +85,28 @@ std::uint32_t state::encoding_level() const {
 
 void state::rehash() {
   // Everything that can throw comes before the first change, so that a transaction can still be undone.
-  std::vector<std::pair<digest*, digest>> hashes;
-  auto hash_table = [&, level = encoding_level()](auto& t) {
-    for (auto& [key, found] : t) hashes.emplace_back(&found.hash, record_hash(key, found, level));
+  std::vector<std::tuple<digest*, std::size_t*, hashed_record>> hashes;
+  state_bytes counted;
+  auto hash_table = [&, level = encoding_level()]<class Table>(Table& t) {
+    for (auto& [key, found] : t) {
+      const auto hashed = record_hash(key, found, level);
+      hashes.emplace_back(&found.hash, &found.bytes, hashed);
+      recount<typename Table::key_type>(counted, 0, hashed.bytes);
+    }
   };
   std::apply([&](auto&... t) { (hash_table(t), ...); }, tables_);
   sum_ = {};
-  for (auto& [place, hash] : hashes) {
-    *place = hash;
-    add(sum_, hash);
+  bytes_ = counted;
+  for (auto& [hash, length, hashed] : hashes) {
+    *hash = hashed.hash;
+    *length = hashed.bytes;
+    add(sum_, hashed.hash);
   }
 }
 
 transaction::transaction(state& of, log_index at, stamp now, because origin)
   : state_(of), at_(at), origin_(origin), index_before_(of.index_), now_before_(of.now_), sum_before_(of.sum_),
-    level_before_(of.encoding_level()) {
+    bytes_before_(of.bytes_), level_before_(of.encoding_level()) {
   state_.index_ = at;
   state_.now_ = std::max(state_.now_, now);
 }
@@ -95,11 +117,17 @@ transaction::~transaction() {
   state_.index_ = index_before_;
   state_.now_ = now_before_;
   state_.sum_ = sum_before_;
+  state_.bytes_ = bytes_before_;
+}
+
+state_bytes transaction::measure() {
+  for (auto& one : touched_) std::visit([&](auto& key) { add_hash(key); }, one);
+  return state_.bytes_;
 }
 
 std::vector<record_key> transaction::commit() {
   if (state_.encoding_level() != level_before_) state_.rehash();
-  for (auto& one : touched_) std::visit([&](auto& key) { add_hash(key); }, one);
+  measure();
   committed_ = true;
   return std::move(touched_);
 }
@@ -126,6 +154,7 @@ void transaction::put(const Key& key, record_of_t<Key> value) {
   if (found == t.end()) found = t.try_emplace(key).first;
   auto& place = found->second;
   subtract(state_.sum_, place.hash);
+  recount<Key>(state_.bytes_, place.bytes, 0);
   place = {std::move(value), at_, origin_, {}};
 }
 
@@ -135,7 +164,10 @@ void transaction::add_hash(const Key& key) {
   auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found == t.end() || found->second.hash != digest{}) return;
-  found->second.hash = record_hash(key, found->second, state_.encoding_level());
+  const auto hashed = record_hash(key, found->second, state_.encoding_level());
+  found->second.hash = hashed.hash;
+  found->second.bytes = hashed.bytes;
+  recount<Key>(state_.bytes_, 0, hashed.bytes);
   add(state_.sum_, found->second.hash);
 }
 
@@ -146,6 +178,7 @@ void transaction::erase(const Key& key) {
   if (found == t.end()) return;
   remember(key);
   subtract(state_.sum_, found->second.hash);
+  recount<Key>(state_.bytes_, found->second.bytes, 0);
   t.erase(found);
 }
 
@@ -186,10 +219,12 @@ void mirror::follow(const delta& d) {
           auto& t = std::get<table<Key>>(state_.tables_);
           if (auto old = t.find(row.key); old != t.end()) {
             subtract(state_.sum_, old->second.hash);
+            recount<Key>(state_.bytes_, old->second.bytes, 0);
             if (!row.now) t.erase(old);
           }
           if (!row.now) return;
           add(state_.sum_, row.now->hash);
+          recount<Key>(state_.bytes_, 0, row.now->bytes);
           t[row.key] = *row.now;
         },
         one);

@@ -30,6 +30,15 @@ struct entry {
   log_index version; // the command that wrote it
   because origin;
   digest hash{}; // all zeros while the transaction that wrote it is open
+  std::size_t bytes = 0; // encoded; 0 as long as it has no hash
+};
+
+// Encoded sizes of records. Earlier configurations, pending alerts and clients' answers have their own limits and do
+// not count: they grow even when a command removes something.
+struct state_bytes {
+  std::size_t total = 0;
+  std::size_t attributes = 0; // part of the total
+  bool operator==(const state_bytes&) const = default;
 };
 
 template <class Key>
@@ -82,6 +91,7 @@ public:
   [[nodiscard]] std::uint32_t encoding_level() const;
 
   [[nodiscard]] std::size_t size() const;
+  [[nodiscard]] const state_bytes& bytes() const { return bytes_; }
   // Calls `visit(key, entry)` for every record, table by table, in the order of the keys.
   template <class Visit>
   void for_each(Visit visit) const {
@@ -103,6 +113,7 @@ private:
   log_index index_;
   stamp now_{};
   digest sum_{}; // of the records' hashes, as four 64-bit lanes
+  state_bytes bytes_;
 };
 
 // Writes to a state while one command is applied. Undone unless commit() is called.
@@ -132,6 +143,9 @@ public:
     put(key, std::move(value));
   }
 
+  // The size of the state with the changes so far.
+  state_bytes measure();
+
   // Keeps the changes and brings the digest of the whole up to them: a report writes some records once for each of its
   // items, and only the last of these is hashed. Returns what was touched, in order of writing.
   std::vector<record_key> commit();
@@ -148,6 +162,7 @@ private:
   log_index index_before_;
   stamp now_before_;
   digest sum_before_;
+  state_bytes bytes_before_;
   std::uint32_t level_before_;
   std::vector<std::function<void()>> undo_;
   std::vector<record_key> touched_;

@@ -9,6 +9,7 @@ consensus_core_lib = static_library('consensus_core',
     'calendars.cpp',
     'campaign.cpp',
     'catch_up.cpp',
+    'compact_ticks.cpp',
     'configuration.cpp',
     'contacts.cpp',
     'electorate.cpp',
@@ -40,7 +41,7 @@ consensus_testing_dep = declare_dependency(link_with: consensus_testing_lib, inc
   dependencies: consensus_core_dep)
 
 actor_sources += files('forks/fork_guard.cpp', 'replica_actor.cpp')
-actor_tests += files('replica_actor.test.cpp')
+actor_tests += files('compact_ticks.test.cpp', 'replica_actor.test.cpp')
 
 unit_tests += [['consensus',
   files(

@@ -35,6 +35,8 @@ inline constexpr std::chrono::hours max_lease{1};
 inline constexpr std::size_t max_attribute_name = 255;   // bytes
 inline constexpr std::size_t max_attribute_value = 4096; // bytes
 inline constexpr std::size_t max_attribute_items = 256;  // of one command
+// With feature::size_limits, so that one command sets a secret on all nodes.
+inline constexpr std::size_t max_secret_items = config::max_nodes;
 inline constexpr std::size_t max_note = 1024; // bytes of an operator's reason, of evidence, of an agent's last words
 
 // Who stands behind a command. A node may speak only for itself; an operator is known by the credentials of the

@@ -491,7 +491,7 @@ lease lease_from(wire::command::Lease::Reader r) {
 
 attributes attributes_from(capnp::List<wire::command::AttributeItem>::Reader list) {
   attributes a;
-  bounded(list.size(), max_attribute_items, "attributes");
+  bounded(list.size(), max_secret_items, "attributes");
   for (auto r : list) a.items.push_back(attribute_from(r));
   return a;
 }
@@ -615,6 +615,8 @@ bool can_encode(const body& what, std::uint32_t level) {
   if (concerns_operation(what)) return has(level, feature::operations);
   if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
   if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);
+  if (const auto* noted = std::get_if<attributes>(&what); noted && noted->items.size() > max_attribute_items)
+    return has(level, feature::size_limits);
   if (std::holds_alternative<plug_report>(what)) return has(level, feature::plug_records);
   if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
   if (auto* d = std::get_if<directive>(&what); d && d->kind > last_legacy_directive) return has(level, feature_of(d->kind));

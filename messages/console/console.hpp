@@ -18,6 +18,7 @@
 #include "messages/events/text.hpp"
 #include "messages/findings/finding.hpp"
 #include "messages/operations/summary.hpp"
+#include "messages/public_limits.hpp"
 
 #include <string>
 #include <variant>
@@ -26,11 +27,13 @@
 namespace troupe::console {
 
 inline constexpr std::uint32_t protocol = 1;
-inline constexpr std::size_t max_request = (std::size_t{8} << 20) + 4096; // a command at its own limit, and the rest
-inline constexpr std::size_t max_answer = std::size_t{7} << 20;           // below what a caller may leave unread
+inline constexpr std::size_t max_request = public_limits::configuration_bytes + 4096; // a command at its limit, and the rest
+inline constexpr std::size_t max_answer = 2 * public_limits::configuration_bytes + public_limits::attribute_bytes; // a backup fits
 inline constexpr std::size_t max_rows = 4'096;    // of one list in an answer; what was left out is counted
 inline constexpr std::size_t all_rows = SIZE_MAX; // for a list that is not sent as it is
 inline constexpr std::size_t max_listed = std::size_t{4} << 20; // bytes of attributes in an answer
+// Of a list with all attributes. No record of an attribute is encoded in less than 32 bytes.
+inline constexpr std::size_t max_all_attributes = (public_limits::attribute_bytes + public_limits::reserve_bytes) / 32;
 inline constexpr std::size_t max_history = 1'000; // lines of one answer
 inline constexpr std::size_t max_shown = 1024;    // bytes of a free text in an answer; the rest is cut
 inline constexpr std::size_t max_noted = 256;     // of a note in a list: max_rows of them fit into an answer
@@ -114,7 +117,9 @@ struct ask_attribute { // from agents, through their commands
   std::string name{};
   bool operator==(const ask_attribute&) const = default;
 };
-struct ask_attributes { // all of them
+struct ask_attributes {
+  // Without the copies of secrets, and without the limits max_rows and max_listed. Released daemons ignore it.
+  bool complete = false;
   bool operator==(const ask_attributes&) const = default;
 };
 struct ask_config {

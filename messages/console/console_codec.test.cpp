@@ -157,6 +157,7 @@ TEST_CASE("requests come back as they were") {
                            note_attribute{{node_name{"n1"}, command::lifetime::reboot, "pingd", "0"}, std::chrono::seconds{5}},
                            note_attribute{{node_name{"n1"}, command::lifetime::forever, "site", {}}},
                            ask_attributes{},
+                           ask_attributes{.complete = true},
                            ask_config{},
                            ask_config{log_index{0}},
                            ask_versions{},

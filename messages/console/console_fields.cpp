@@ -223,7 +223,8 @@ static bool is(wire_fields& w, ask_status& x) {
 static bool is(wire_fields& w, ask_actors&) {
   return w.member("actors");
 }
-static bool is(wire_fields& w, ask_attributes&) {
+static bool is(wire_fields& w, ask_attributes& x) {
+  w("complete", x.complete);
   return w.member("attributes");
 }
 static bool is(wire_fields& w, ask_tokens&) {
@@ -781,15 +782,15 @@ static void fields(wire_fields& w, attribute_value& x) {
   if (std::string none; !x.value) w("value", none);
 }
 static void fields(wire_fields& w, attribute_list& x) {
-  w("items", x.items);
+  w("items", x.items, max_all_attributes);
   w("leftOut", x.left_out);
 }
 static void fields(wire_fields& w, backup_data& x) {
   w("version", x.version);
   w("configuration", x.configuration);
   w("ofOperators", x.of_operators);
-  w("ofAgents", x.of_agents, command::max_restored_items);
-  w("secrets", x.secrets, command::max_restored_items);
+  w("ofAgents", x.of_agents, max_all_attributes);
+  w("secrets", x.secrets, max_all_attributes);
   w("grantedTickets", x.granted_tickets);
 }
 static void fields(wire_fields& w, token_line& x) {

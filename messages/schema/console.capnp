@@ -50,6 +50,7 @@ struct Request @0xc3a58e2f70d1964b {
   terms @37 :ChangeTerms;
   hasSettling @38 :Bool;    # of status
   settling @39 :Parts.SettleQuestion;
+  complete @40 :Bool;       # of attributes
 }
 
 struct ChangeTerms {

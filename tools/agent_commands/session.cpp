@@ -25,7 +25,7 @@ const console::config_answer& session::configured() {
 }
 
 bool session::has_all_attributes() {
-  if (!attributes_) attributes_ = ask<console::attribute_list>(console::ask_attributes{});
+  if (!attributes_) attributes_ = ask<console::attribute_list>(console::ask_attributes{.complete = true});
   return attributes_->left_out == 0;
 }
 

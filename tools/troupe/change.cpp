@@ -1,5 +1,6 @@
 #include "tools/troupe/change.hpp"
 
+#include "messages/command/command_pieces.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/text.hpp"
 #include "messages/types/utf8.hpp"
@@ -90,7 +91,7 @@ console::ask_plan plan_question(const talk_options& o, config::cluster next,
 int change_part(change_options o, const console::config_answer& read, config::cluster next,
                 const conf::diagnostics& found) {
   // One request has room for both, except near the size limit.
-  if (config::encode(read.configuration).size() + config::encode(next).size() < console::max_request / 2)
+  if (config::encode(read.configuration).size() + config::encode(next).size() < command::released_max_encoded / 2)
     o.basis = read.configuration;
   return change_to(o, read.version.value, std::move(next), found);
 }

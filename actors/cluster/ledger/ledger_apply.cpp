@@ -232,7 +232,8 @@ void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen) {
   if (!apply_all(self, *chosen.value, of)) return tell_watchers(self, of, true);
   state.slot = chosen.slot;
   self->send(state.set.replica, consensus::applied_up_to{state.slot, state.content.index(),
-                                                         history_since(state.content, before, of.touched)});
+                                                         history_since(state.content, before, of.touched),
+                                                         state.content.constitution().level});
   if (state.snapshot_owed) hand_in_snapshot(self);
   // Who catches up reads of hundreds: all that waits would be brought as often.
   if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read(env::now_of(self));

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/rules/growth.hpp"
 #include "actors/cluster/rules/lease_coverage.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "actors/cluster/rules/orphans.hpp"
@@ -53,7 +54,10 @@ refusal check(const state& s, const command::command& c) {
 }
 
 // `refused`: whatever the rules would say.
-static applied apply_one(state& s, log_index at, const command::command& c, std::optional<refusal> refused = {}) {
+// If the effects exceed a size limit, the state stays as it was, and the error is the refusal.
+static tl::expected<applied, refusal> try_apply(state& s, log_index at, const command::command& c,
+                                                std::optional<refusal> refused) {
+  const auto size_before = s.bytes();
   auto& from = c.from;
   applied result{.answer = {at, refusal::none}, .repeated = false, .touched = {}};
   transaction t(s, at, from.at, {from.why, from.causes.empty() ? log_index{} : from.causes.front()});
@@ -81,10 +85,18 @@ static applied apply_one(state& s, log_index at, const command::command& c, std:
     rules::follow_addresses(t);
     keep_expiry_news(t, c);
     leases.carry_over(t);
+    if (s.has(feature::size_limits))
+      if (auto full = rules::check_growth(t, c, size_before); full != refusal::none) return tl::unexpected(full);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);
   result.touched = t.commit();
   return result;
+}
+
+static applied apply_one(state& s, log_index at, const command::command& c, std::optional<refusal> refused = {}) {
+  auto done = try_apply(s, at, c, refused);
+  if (!done) done = try_apply(s, at, c, done.error());
+  return std::move(done).value();
 }
 
 applied apply(state& s, log_index at, const command::command& c) {

@@ -31,8 +31,9 @@ void carry_out(caller_actor* self, const ask_attribute& asked) {
                                        });
 }
 
-void carry_out(caller_actor* self, const ask_attributes&) {
-  ask_book<attribute_list>(self, attributes::list_attributes{}, [](attribute_list& told) { return std::move(told); });
+void carry_out(caller_actor* self, const ask_attributes& asked) {
+  ask_book<attribute_list>(self, attributes::list_attributes{asked.complete},
+                           [](attribute_list& told) { return std::move(told); });
 }
 
 // What agents note goes to the log together, and in the name of the node. Who has a right to it is an operator.

@@ -6,13 +6,10 @@
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/changes.hpp"
+#include "messages/command/command_pieces.hpp"
 #include "messages/config/config_codec.hpp"
-#include "transport/peer_link.hpp"
 
 namespace troupe::console::serving {
-
-// One message of a formation: a larger configuration could never arrive. It is applied once the cluster is formed.
-constexpr std::size_t max_founded = transport::max_stream_payload - 4096;
 
 // Calls use() if nothing new is wrong with this configuration.
 template <class Use>
@@ -32,12 +29,8 @@ void if_sound(caller_actor* self, const cluster::state_ptr& present, const confi
 }
 
 void carry_out(caller_actor* self, init& asked) {
-  if (auto size = config::encode(asked.configuration).size(); size > max_founded)
-    return reply(self, failed{fmt::format("the configuration is {} bytes, but `troupe init` accepts at most {}. "
-                                          "Create the cluster with fewer resources, then add the rest with `troupe "
-                                          "apply`.",
-                                          size, max_founded),
-                              because(refusal_kind::too_large)});
+  if (auto why = command::carriage_fault(config::encode(asked.configuration)); !why.empty())
+    return reply(self, failed{"the configuration is too large: " + why, because(refusal_kind::too_large)});
   if_sound(self, {}, asked.configuration, [self, configuration = asked.configuration] {
     self->request(self->state.set.root, caf::infinite, node::init_cluster{configuration})
         .then([self](const node::formed_cluster& done) { reply(self, formed{done.lineage}); }, fail(self));
