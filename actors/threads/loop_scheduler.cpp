@@ -111,6 +111,7 @@ void loop_scheduler::start() {
     deep_stacks thinkers_need;
     thinkers_.emplace_back([this] { think(first_); });
     for (std::size_t i = 0; i < question_threads; ++i) thinkers_.emplace_back([this] { think(questions_); });
+    thinkers_.emplace_back([this] { think(plans_); });
   }
   loop_.each_turn([this] { return turn(); });
 }
@@ -121,7 +122,7 @@ void loop_scheduler::stop() {
     std::scoped_lock held(mutex_);
     off_ = true;
   }
-  for (auto* each : {&first_, &questions_}) each->more.notify_all();
+  for (auto* each : {&first_, &questions_, &plans_}) each->more.notify_all();
   for (auto& each : thinkers_) each.join();
   thinkers_.clear();
   loop_.call([this] {
@@ -131,14 +132,16 @@ void loop_scheduler::stop() {
     caf::logger::set_current_actor_system(nullptr);
   });
   for (auto* job : std::exchange(from_outside_, {})) forget(job);
-  for (auto* each : {&first_, &questions_})
+  for (auto* each : {&first_, &questions_, &plans_})
     for (auto* job : std::exchange(each->jobs, {})) forget(job);
   clock_.cancel_all();
 }
 
 loop_scheduler::lane* loop_scheduler::lane_of(const caf::resumable& job) {
   auto kind = job.subtype();
-  return kind == first_thinker::mark ? &first_ : kind == thinker::mark ? &questions_ : nullptr;
+  if (kind == first_thinker::mark) return &first_;
+  if (kind != thinker::mark) return nullptr;
+  return dynamic_cast<const plan_thinker*>(&job) != nullptr ? &plans_ : &questions_; // CAF has no further mark
 }
 
 void loop_scheduler::enqueue(caf::resumable* job) {

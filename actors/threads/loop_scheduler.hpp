@@ -4,8 +4,8 @@
 // every message: in an idle cluster that was a third of a follower's work.
 //
 // Because of that nothing may wait or think for long in a handler. Who must think is a thinker, and runs on a thread of
-// others: `place()` on the one for first thinkers, questions on `question_threads`; between its handlers and everybody
-// else's there is nothing but messages, as everywhere.
+// others: `place()` on the one for first thinkers, operators' plans on another, other questions on
+// `question_threads`; between its handlers and everybody else's there is nothing but messages, as everywhere.
 //
 // Limits: turn_length actors between two looks at the sockets, max-throughput (of CAF's configuration) messages each,
 // and no new one after longest_turn: a daemon that replays its log has thousands of messages for one actor, and must be
@@ -87,7 +87,7 @@ private:
 
   std::mutex mutex_;
   std::vector<caf::resumable*> from_outside_; // made ready by other threads
-  lane first_, questions_;
+  lane first_, questions_, plans_;
   bool off_ = false;
   std::vector<std::thread> thinkers_;
 };

@@ -190,6 +190,31 @@ TEST_CASE("whom the cluster waits for thinks on, however many questions take lon
   release.set_value();
 }
 
+TEST_CASE("a question is answered while any number of plans wait") {
+  on_a_loop t;
+  std::promise<void> release, thought;
+  auto held = release.get_future().share();
+  for (std::size_t i = 0; i <= threads::question_threads; ++i)
+    caf::anon_send(t.system->spawn(worker<watching::observed<threads::plan_thinker>>, t.directory),
+                   work{[held] { held.wait(); }});
+  caf::anon_send(t.thinking(), work{[&] { thought.set_value(); }});
+  got(thought.get_future());
+  release.set_value();
+}
+
+TEST_CASE("an actor has ended once it has handled its exit message") {
+  on_a_loop t;
+  std::promise<void> ended;
+  auto actor = t.plain();
+  const auto pointer = caf::actor_cast<caf::strong_actor_ptr>(actor);
+  actor->attach_functor([&] { ended.set_value(); });
+  CHECK_FALSE(threads::has_ended(pointer));
+  CHECK_FALSE(threads::has_ended(nullptr));
+  caf::anon_send_exit(actor, caf::exit_reason::user_shutdown);
+  got(ended.get_future());
+  CHECK(threads::has_ended(pointer));
+}
+
 TEST_CASE("what is delayed comes in the order of its times, not before them") {
   on_a_loop t;
   auto actor = t.plain();

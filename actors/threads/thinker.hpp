@@ -17,6 +17,12 @@ public:
   subtype_t subtype() const override { return mark; }
 };
 
+// One that computes a plan for an operator. Plans share one thread of their own, so `status` never waits behind them.
+class plan_thinker : public thinker {
+public:
+  using thinker::thinker;
+};
+
 // One whose thoughts the cluster waits for. It has a thread that no question of an operator's can take: a question may
 // turn out to be longer than anybody's patience, and a thought cannot be taken back.
 class first_thinker : public caf::event_based_actor {
@@ -25,5 +31,11 @@ public:
   static constexpr auto mark = caf::resumable::io_actor; // no other actor here is one
   subtype_t subtype() const override { return mark; }
 };
+
+// Whether the actor has ended. Any thread may ask. A thinker checks the sender of a request before it begins, because
+// the request may have waited for a thread, and a client's actor ends when the client hangs up.
+inline bool has_ended(const caf::strong_actor_ptr& actor) {
+  return actor && actor->get()->getf(caf::abstract_actor::is_terminated_flag | caf::abstract_actor::is_cleaned_up_flag);
+}
 
 } // namespace troupe::threads
