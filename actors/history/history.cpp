@@ -1,7 +1,9 @@
 #include "actors/history/history.hpp"
 
 #include "actors/history/describe.hpp"
+#include "actors/history/file_search.hpp"
 #include "actors/history/log_entry.hpp"
+#include "actors/threads/thinker.hpp"
 #include "messages/console/failovers.hpp"
 
 #include <fmt/format.h>
@@ -18,12 +20,21 @@ struct history_read {
 struct history_written {
   env::disk_result result;
 };
+struct read_for_search {
+  env::disk_result result;
+};
+struct search_task { // answered with event_list
+  file_search asked;
+  env::disk_answer files;
+};
 
 } // namespace
 } // namespace troupe::history
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_read)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_written)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::read_for_search)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::search_task)
 
 namespace troupe::history {
 
@@ -51,6 +62,59 @@ void write_history(history_actor* self) {
   auto& state = self->state;
   if (!state.failed.empty()) return;
   if (auto request = state.book.next_write()) ask_history_disk<history_written>(self, std::move(*request));
+}
+
+std::size_t wanted_count(const ask_history& asked) {
+  return std::min<std::size_t>(asked.last, max_history);
+}
+
+event_list from_memory(const history_book& book, const ask_history& asked) {
+  if (asked.only_fencing) return {book.newest_fencing(wanted_count(asked))};
+  return {book.newest(wanted_count(asked), asked.filter), book.kept_from()};
+}
+
+caf::behavior searcher(watching::observed<threads::thinker>* self, const watching::directory_ptr& directory) {
+  self->publish(directory, "node/history/search", "inquiry");
+  return {[=](const search_task& task) {
+    self->quit();
+    return search_files(task.asked, task.files);
+  }};
+}
+
+void begin_next_search(history_actor* self) {
+  auto& searches = self->state.searches;
+  while (!searches.empty() && threads::has_ended(searches.front().asker)) searches.pop_front();
+  if (!searches.empty()) ask_history_disk<read_for_search>(self, history_book::read());
+}
+
+template <class Answer>
+void end_search(history_actor* self, Answer found) {
+  self->state.searches.front().promise.deliver(std::move(found));
+  self->state.searches.pop_front();
+  begin_next_search(self);
+}
+
+void on_files(history_actor* self, env::disk_result& result) {
+  auto& state = self->state;
+  if (const auto* failure = std::get_if<env::disk_failure>(&result))
+    return end_search(self, caf::make_error(caf::sec::runtime_error, failure->what));
+  const auto& asked = state.searches.front().what;
+  search_task task{begin_search(state.book, wanted_count(asked), asked.filter),
+                   std::get<env::disk_answer>(std::move(result))};
+  self->request(self->spawn(searcher, state.directory), caf::infinite, std::move(task))
+      .then([self](event_list& found) { end_search(self, std::move(found)); },
+            [self](const caf::error& e) { end_search(self, e); });
+}
+
+caf::result<event_list> on_search(history_actor* self, const ask_history& asked) {
+  auto& state = self->state;
+  if (asked.only_fencing || !state.book.needs_files(wanted_count(asked), asked.filter))
+    return from_memory(state.book, asked);
+  if (state.searches.size() == max_waiting_searches)
+    return caf::make_error(caf::sec::runtime_error, std::string("too many searches are waiting"));
+  state.searches.push_back({asked, self->current_sender(), self->make_response_promise()});
+  if (state.searches.size() == 1) begin_next_search(self);
+  return caf::delegated<event_list>{};
 }
 
 caf::behavior keeping(history_actor* self) {
@@ -81,16 +145,17 @@ caf::behavior keeping(history_actor* self) {
       },
       [=](ask_history_trouble) { return history_trouble{self->state.failed}; },
       [=](ask_kept_events) {
-        auto& all = self->state.book.kept();
-        return kept_events{std::make_shared<const std::vector<event>>(all.begin(), all.end())};
+        return kept_events{std::make_shared<const std::vector<event>>(self->state.book.kept_with_incidents())};
       },
       [=](ask_failover_events) {
-        return kept_events{std::make_shared<const std::vector<event>>(events_of_failovers(self->state.book.kept()))};
+        const auto& book = self->state.book;
+        return kept_events{std::make_shared<const std::vector<event>>(events_of_failovers(book.kept())),
+                           book.earlier_failover()};
       },
-      [=](const ask_history& a) {
-        auto& book = self->state.book;
-        return event_list{book.newest(std::min<std::size_t>(a.last, max_history), a.filter), book.kept_from()};
-      },
+      [=](const ask_event& a) { return found_event{self->state.book.find(a.index)}; },
+      [=](const ask_history& a) { return from_memory(self->state.book, a); },
+      [=](const search_history& a) { return on_search(self, a.what); },
+      [=](read_for_search& r) { on_files(self, r.result); },
   };
 }
 
@@ -100,6 +165,7 @@ caf::behavior history(history_actor* self, env::environment* env, const watching
   auto& state = self->state;
   self->publish(directory, "node/history", "history");
   state.env = env;
+  state.directory = directory;
   self->set_default_handler(caf::skip); // until the files are read
   ask_history_disk<history_read>(self, history_book::read());
   return {[=](const history_read& r) {

@@ -1,5 +1,6 @@
 // The history: what happened, when, by whom and why, for people. An actor beside the ledger: it writes what it is
-// told to files of its own and answers from memory. A disk that fails it costs the history and nothing else.
+// told to files of its own and answers from memory; only a search reads
+// them again. A disk that fails it costs the history and nothing else.
 #pragma once
 
 #include "actors/env/env.hpp"
@@ -9,8 +10,18 @@
 
 namespace troupe::history {
 
+inline constexpr std::size_t max_waiting_searches = 16;
+
+struct waiting_search {
+  console::ask_history what;
+  caf::strong_actor_ptr asker;
+  caf::response_promise promise;
+};
+
 struct history_state {
   env::environment* env = nullptr;
+  watching::directory_ptr directory;
+  std::deque<waiting_search> searches; // the first one is in progress, so the files are in memory only once
   history_book book;
   std::string failed; // why nothing is written any more; empty: it is
 };

@@ -1,5 +1,7 @@
 #include "actors/history/history_file.hpp"
 
+#include "messages/console/failovers.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -22,6 +24,7 @@ bool history_book::keep(event e) {
   if (e.data.kind == event_kind::cluster_recovered) {
     if (lineage_ && lineage_->index == e.index && lineage_->at == e.at) return false;
     lineage_ = e;
+    incidents_.forget_from(e.index);
     for (; !tail_.empty() && tail_.back().index >= e.index; tail_.pop_back())
       parts_bytes_ -= weight_of(tail_.back().parts);
   } else if (e.index <= last_) {
@@ -31,24 +34,45 @@ bool history_book::keep(event e) {
   link_results(e, tail_);
   e.parts.shrink_to_fit();
   parts_bytes_ += weight_of(e.parts);
+  incidents_.note(e);
   tail_.push_back(std::move(e));
-  for (; tail_.size() > max_kept_events || parts_bytes_ > max_kept_parts_bytes; tail_.pop_front()) {
-    parts_bytes_ -= weight_of(tail_.front().parts);
-    dropped_ = true;
-  }
+  while (tail_.size() > max_kept_events || parts_bytes_ > max_kept_parts_bytes) drop_oldest();
   return true;
+}
+
+// A failover that is still in progress cannot be followed any further, so it is not remembered.
+void history_book::drop_oldest() {
+  const auto kind = tail_.front().data.kind;
+  if (kind == event_kind::node_lost || kind == event_kind::address_lease_expired) {
+    const auto last = last_failover(tail_);
+    if (last) earlier_failover_ = last->over ? last : std::nullopt;
+  }
+  parts_bytes_ -= weight_of(tail_.front().parts);
+  tail_.pop_front();
+  dropped_ = true;
+}
+
+std::string history_book::carried_lines() const {
+  std::string out;
+  for (const auto& [index, e] : incidents_.all()) out += carried_line_of(e);
+  return out;
 }
 
 std::uint64_t history_book::read_lines(byte_view content) {
   std::string_view text(reinterpret_cast<const char*>(content.data()), content.size());
   std::size_t at = 0;
   for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n', at)) {
-    auto e = parse_line(text.substr(at, end - at));
+    const auto line = text.substr(at, end - at);
+    auto e = parse_line(line);
     at = end + 1;
-    if (e)
-      keep(std::move(*e)); // entries repeat in the heading, and after a downgrade
-    else
+    if (!e) {
       ++damaged_;
+    } else if (is_carried(line)) {
+      incidents_.note(*e);
+      dropped_ = true;
+    } else {
+      keep(std::move(*e)); // entries repeat in the heading, and after a downgrade
+    }
   }
   return at;
 }
@@ -69,9 +93,9 @@ std::optional<env::disk_request> history_book::next_write() {
   if (size_ >= max_history_file) {
     out = {env::sync_file{history_file}, env::rename_to{history_file, history_older}, env::sync_folder{}};
     size_ = 0;
-    unsynced_ = 0;
+    unsynced_ = history_sync_every; // the incidents may now be in no other file
     torn_ = false;
-    waiting_.insert(0, heading_);
+    waiting_.insert(0, heading_ + carried_lines());
   }
   if (lineage_) heading_ = line_of(*lineage_);
   if (std::exchange(torn_, false)) out.push_back(env::set_size{history_file, size_});
@@ -96,13 +120,50 @@ std::vector<event> history_book::newest(std::size_t count, const console::event_
   std::vector<event> out;
   for (auto e = tail_.rbegin(); e != tail_.rend() && out.size() < count; ++e)
     if (auto match = filtered(*e, filter)) out.push_back(std::move(*match));
-  std::reverse(out.begin(), out.end());
-  std::size_t bytes = 0;
-  for (auto e = out.rbegin(); e != out.rend(); ++e) {
-    e->what = text_of(*e);
-    limit_parts(*e, bytes);
-  }
+  if (filter == event_filter{}) return for_answer(std::move(out)); // its readers expect no gaps
+  for (auto at = incidents_.all().rbegin(); at != incidents_.all().rend() && out.size() < count; ++at)
+    if (auto match = is_before_tail(at->first) ? filtered(at->second, filter) : std::nullopt)
+      out.push_back(std::move(*match));
+  return for_answer(std::move(out));
+}
+
+std::vector<event> history_book::newest_fencing(std::size_t count) const {
+  std::vector<event> out;
+  for (auto at = incidents_.all().rbegin(); at != incidents_.all().rend() && out.size() < count; ++at)
+    if (is_about_fencing(at->second.data.kind)) out.push_back(at->second);
+  return for_answer(std::move(out));
+}
+
+std::vector<event> history_book::kept_with_incidents() const {
+  std::vector<event> out;
+  for (const auto& [index, e] : incidents_.all())
+    if (is_before_tail(index)) out.push_back(e);
+  out.insert(out.end(), tail_.begin(), tail_.end());
   return out;
+}
+
+std::optional<event> history_book::find(log_index index) const {
+  const auto found = std::ranges::lower_bound(tail_, index, {}, &event::index);
+  return found != tail_.end() && found->index == index ? std::optional(*found) : std::nullopt;
+}
+
+bool history_book::needs_files(std::size_t count, const event_filter& filter) const {
+  const auto from = kept_from();
+  if (!from || (filter.since && *from < *filter.since)) return false;
+  std::size_t matches = 0;
+  for (auto e = tail_.rbegin(); e != tail_.rend() && matches < count; ++e)
+    if (filtered(*e, filter)) ++matches;
+  return matches < count;
+}
+
+std::vector<event> for_answer(std::vector<event> newest_first) {
+  std::size_t bytes = 0;
+  for (auto& e : newest_first) {
+    e.what = text_of(e);
+    limit_parts(e, bytes);
+  }
+  std::reverse(newest_first.begin(), newest_first.end());
+  return newest_first;
 }
 
 } // namespace troupe::history

@@ -6,6 +6,8 @@
 // line says so, and takes the place of all from its number on. It heads each later file as well: the ledger tells of
 // it at each start, and it must be known then.
 //
+// Copies of the retained incidents (incidents.hpp) follow that heading, so they outlive the file that first had them.
+//
 // It serves people and is no part of what must be durable: lines are synced when sync_every bytes have come together.
 // What a power loss takes is told again by the ledger, which reads its log anew, unless a snapshot was made meanwhile.
 // Rejected: a sync for each line, on the thread where the journal's syncs wait; SQLite, for a file that is only
@@ -14,6 +16,7 @@
 
 #include "actors/env/disk.hpp"
 #include "actors/history/history_line.hpp"
+#include "actors/history/incidents.hpp"
 #include "messages/console/console.hpp"
 
 #include <deque>
@@ -25,9 +28,12 @@ inline const std::string history_file = "history";
 inline const std::string history_older = "history.old";
 inline constexpr std::uint64_t max_history_file = std::uint64_t{4} << 20; // then it becomes the older one
 inline constexpr std::size_t history_sync_every = std::size_t{64} << 10;
-inline constexpr std::size_t max_kept_events = 4096; // in memory: how far back `why` can look
+inline constexpr std::size_t max_kept_events = 4096; // in memory, beside the incidents
 inline constexpr std::size_t max_unwritten = std::size_t{1} << 20; // bytes that wait for the disk; then lines are lost
 inline constexpr std::size_t max_kept_parts_bytes = std::size_t{8} << 20; // in memory, by weight_of()
+
+// Sorts entries that were collected newest first, and adds their text.
+std::vector<console::event> for_answer(std::vector<console::event> newest_first);
 
 class history_book {
 public:
@@ -43,7 +49,14 @@ public:
 
   [[nodiscard]] std::vector<console::event>
   newest(std::size_t count, const console::event_filter& filter = {}) const; // oldest first; with their text, for an answer
+  [[nodiscard]] std::vector<console::event> newest_fencing(std::size_t count) const; // likewise
   [[nodiscard]] const std::deque<console::event>& kept() const { return tail_; }
+  [[nodiscard]] std::vector<console::event> kept_with_incidents() const; // oldest first
+  [[nodiscard]] std::optional<console::event> find(log_index index) const; // in kept()
+  // The last finished failover whose beginning has left kept().
+  [[nodiscard]] const std::optional<console::failover_summary>& earlier_failover() const { return earlier_failover_; }
+  // Whether the files may have matches that newest() would omit.
+  [[nodiscard]] bool needs_files(std::size_t count, const console::event_filter& filter) const;
   // The date of the oldest entry in memory, if older ones were dropped.
   [[nodiscard]] std::optional<stamp> kept_from() const;
   [[nodiscard]] std::uint64_t damaged() const { return damaged_; }
@@ -52,9 +65,14 @@ public:
 private:
   std::uint64_t read_lines(byte_view content); // the length of its whole lines
   bool keep(console::event e);                 // false: it is known, or out of order
+  void drop_oldest();
+  [[nodiscard]] std::string carried_lines() const;
+  [[nodiscard]] bool is_before_tail(log_index index) const { return tail_.empty() || index < tail_.front().index; }
 
   std::deque<console::event> tail_; // at most max_kept_events, oldest first
   std::size_t parts_bytes_ = 0;     // of tail_
+  incident_log incidents_;
+  std::optional<console::failover_summary> earlier_failover_;
   log_index last_;
   std::optional<console::event> lineage_; // how the present one began, if by a recovery
   std::string heading_;                   // the same as a line, as far as it is in the file

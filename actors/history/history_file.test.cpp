@@ -1,5 +1,6 @@
 #include "actors/history/history_file.hpp"
 
+#include "actors/history/file_search.hpp"
 #include "messages/types/digest.hpp"
 
 #include <doctest/doctest.h>
@@ -51,15 +52,18 @@ struct folder {
   void one(const Other&) {
     FAIL("a step that a history does not use");
   }
-  history_book open() {
-    history_book book;
+  env::disk_answer read() {
     env::disk_answer answer;
     for (auto& step : history_book::read()) {
       auto& name = std::get<env::read_all>(step).file;
       answer.results.push_back(files[name]);
       answer.found.push_back(true);
     }
-    book.opened(answer);
+    return answer;
+  }
+  history_book open() {
+    history_book book;
+    book.opened(read());
     return book;
   }
   void write(history_book& book) {
@@ -259,6 +263,128 @@ TEST_CASE("the parts in memory are limited") {
     book.note(std::move(e));
   }
   CHECK(book.kept().size() == max_kept_parts_bytes / weight_of(book.kept().back().parts));
+}
+
+event about_node(std::uint64_t n, event_kind kind, const char* node) {
+  auto e = numbered(n, "", kind);
+  e.data.node = node_name{node};
+  return e;
+}
+
+event failure_of(std::uint64_t n, const std::string& resource) {
+  auto e = numbered(n, "", event_kind::report);
+  e.parts = {{.kind = event_kind::monitor_result, .result = event_result::ok, .resource = resource_name{"well"}},
+             {.kind = event_kind::monitor_result, .result = event_result::failed, .resource = resource_name{resource}}};
+  return e;
+}
+
+using numbers = std::vector<std::uint64_t>;
+
+numbers numbers_of(const std::vector<event>& events) {
+  numbers out;
+  for (const auto& e : events) out.push_back(e.index.value);
+  return out;
+}
+
+event_list search(folder& disk, const history_book& book, const event_filter& filter, std::size_t count = max_history) {
+  return search_files(begin_search(book, count, filter), disk.read());
+}
+
+// Writes ordinary entries with these numbers.
+void fill(folder& disk, history_book& book, std::uint64_t from, std::uint64_t to, std::size_t bytes = 0) {
+  for (auto n = from; n <= to; ++n) {
+    book.note(numbered(n, std::string(bytes, 'x')));
+    disk.write(book);
+  }
+}
+
+TEST_CASE("a search finds entries that only the files have, and those that only memory has") {
+  folder disk;
+  auto book = disk.open();
+  book.note(about_node(1, event_kind::node_joined, "n3"));
+  book.note(about_node(2, event_kind::node_joined, "n33"));
+  book.note(about_node(3, event_kind::standby_on, "n3"));
+  const event_filter of_n3{{"n3"}};
+  CHECK_FALSE(book.needs_files(10, of_n3));
+  fill(disk, book, 4, 5000);
+  book.note(about_node(5001, event_kind::standby_off, "n3"));
+
+  CHECK(book.needs_files(10, of_n3));
+  CHECK_FALSE(book.needs_files(1, of_n3));
+  CHECK_FALSE(book.needs_files(10, {{"n3"}, numbered(4000).at}));
+  const auto found = search(disk, book, of_n3);
+  CHECK(numbers_of(found.events) == numbers{1, 3, 5001});
+  CHECK(found.events.at(0).what == text_of(about_node(1, event_kind::node_joined, "n3")));
+  CHECK_FALSE(found.searched_from);
+  CHECK(numbers_of(search(disk, book, of_n3, 2).events) == numbers{3, 5001});
+  CHECK(numbers_of(search(disk, book, {{"n3"}, numbered(2).at}).events) == numbers{3, 5001});
+}
+
+TEST_CASE("fencing and failures outlive both files, and a restart") {
+  folder disk;
+  auto book = disk.open();
+  book.note(about_node(1, event_kind::node_joined, "n3"));
+  book.note(about_node(2, event_kind::fenced, "n3"));
+  book.note(failure_of(3, "db"));
+  fill(disk, book, 4, 14'000, 1000);
+  for (const auto& each : {book, disk.open()}) {
+    const auto found = search(disk, each, {{"n3", "db", "well"}});
+    CHECK(numbers_of(found.events) == numbers{2, 3});
+    CHECK(found.events.at(1).parts.size() == 1);
+    CHECK((found.searched_from > numbered(3).at));
+    CHECK(numbers_of(each.newest(9, {{"n3"}})) == numbers{2});
+    CHECK(numbers_of(each.newest_fencing(9)) == numbers{2});
+    CHECK(each.kept_with_incidents().size() == max_kept_events + 2);
+    CHECK(each.newest(99'999).size() == max_kept_events);
+    CHECK(each.damaged() == 0);
+  }
+}
+
+TEST_CASE("a recovery also removes the incidents that this node alone had") {
+  folder disk;
+  auto book = disk.open();
+  book.note(about_node(1, event_kind::fenced, "n3"));
+  book.note(about_node(3, event_kind::fenced, "n3"));
+  book.note(numbered(2, "n2 is gone", event_kind::cluster_recovered));
+  book.note(about_node(4, event_kind::fenced, "n3"));
+  for (const std::uint64_t last : {5000U, 18'000U}) {
+    fill(disk, book, book.kept().back().index.value + 1, last, last == 5000 ? 0 : 1000);
+    CHECK(numbers_of(search(disk, book, {{"n3"}}).events) == numbers{1, 4});
+    CHECK(numbers_of(disk.open().newest_fencing(9)) == numbers{1, 4});
+  }
+}
+
+TEST_CASE("failures displace no fencing, and one resource displaces no other") {
+  incident_log log;
+  log.note(about_node(1, event_kind::fenced, "n3"));
+  log.note(failure_of(2, "db"));
+  std::uint64_t n = 3;
+  for (; n < 10'000; ++n) log.note(failure_of(n, "flapping"));
+  CHECK(log.all().size() == 2 + max_incidents_of_a_subject);
+  CHECK(log.all().contains(log_index{2}));
+
+  for (; n < 20'000; ++n) log.note(failure_of(n, "r" + std::to_string(n)));
+  CHECK(log.all().contains(log_index{1}));
+  CHECK_FALSE(log.all().contains(log_index{2}));
+  std::size_t bytes = 0;
+  for (const auto& [index, e] : log.all()) bytes += index == log_index{1} ? 0 : carried_line_of(e).size();
+  CHECK(bytes <= max_incident_bytes);
+  CHECK(bytes > max_incident_bytes - 1000);
+}
+
+TEST_CASE("the last failover is remembered when its entries leave memory") {
+  folder disk;
+  auto book = disk.open();
+  auto fenced = about_node(2, event_kind::fenced, "n3");
+  fenced.data.result = event_result::power;
+  book.note(about_node(1, event_kind::node_lost, "n3"));
+  book.note(fenced);
+  fill(disk, book, 3, max_kept_events);
+  CHECK_FALSE(book.earlier_failover());
+  fill(disk, book, max_kept_events + 1, 5000);
+  REQUIRE(book.earlier_failover());
+  CHECK(book.earlier_failover()->node.text == "n3");
+  CHECK((disk.open().earlier_failover() == book.earlier_failover()));
 }
 
 } // namespace troupe::history_test

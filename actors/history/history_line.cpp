@@ -15,6 +15,7 @@ namespace lines {
 
 constexpr std::size_t checksum_digits = 16;
 constexpr std::string_view format_mark = "v2";
+constexpr std::string_view carried_mark = "v2\tcarried=1";
 
 std::string checksum_of(std::string_view text) {
   return to_hex(byte_view(short_digest_of(view_of(text))).first(checksum_digits / 2));
@@ -176,10 +177,12 @@ bool read_released(std::span<const std::string_view> all, event& e) {
   return true;
 }
 
-} // namespace lines
+bool has_mark(std::string_view line, std::string_view mark) {
+  return line.size() > checksum_digits && line.substr(checksum_digits + 1).starts_with(mark);
+}
 
-std::string line_of(const event& e) {
-  std::string text{lines::format_mark};
+std::string marked_line(const event& e, std::string_view mark) {
+  std::string text{mark};
   auto put_field = [&]<class Value>(const char* name, const Value& value) {
     if (std::is_same_v<Value, event_kind> || value != Value{}) lines::put(text, name, value);
   };
@@ -188,6 +191,24 @@ std::string line_of(const event& e) {
   for_each_event_field(e.data, put_data);
   for (const auto& part : e.parts) for_each_event_field(part, put_data);
   return lines::checksum_of(text) + "\t" + text + "\n";
+}
+
+} // namespace lines
+
+std::string line_of(const event& e) {
+  return lines::marked_line(e, lines::format_mark);
+}
+
+std::string carried_line_of(const event& e) {
+  return lines::marked_line(e, lines::carried_mark);
+}
+
+bool is_carried(std::string_view line) {
+  return lines::has_mark(line, lines::carried_mark);
+}
+
+bool has_named_fields(std::string_view line) {
+  return lines::has_mark(line, lines::format_mark);
 }
 
 std::optional<event> parse_line(std::string_view line) {

@@ -15,4 +15,10 @@ namespace troupe::history {
 std::string line_of(const console::event& e);                    // with its newline; `what` is not stored
 std::optional<console::event> parse_line(std::string_view line); // without its newline
 
+// A copy of an older entry at the head of a file. It has the field `carried`, which released versions skip.
+std::string carried_line_of(const console::event& e);
+bool is_carried(std::string_view line);
+// Of the format with named fields. Does not check the line.
+bool has_named_fields(std::string_view line);
+
 } // namespace troupe::history

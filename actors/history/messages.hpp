@@ -30,6 +30,19 @@ struct ask_kept_events {}; // answered with kept_events
 struct ask_failover_events {}; // answered with kept_events: see console::events_of_failovers()
 struct kept_events {
   std::shared_ptr<const std::vector<console::event>> events; // all that is in memory, oldest first
+  std::optional<console::failover_summary> earlier_failover{}; // for ask_failover_events, if `events` have none
+};
+
+struct ask_event { // answered with found_event, from memory
+  log_index index;
+};
+struct found_event {
+  std::optional<console::event> what;
+};
+
+// Like ask_history, but also reads the files. Answered with event_list, or with an error if they cannot be searched now.
+struct search_history {
+  console::ask_history what;
 };
 
 struct ask_history_trouble {}; // answered with history_trouble
@@ -37,7 +50,7 @@ struct history_trouble {
   std::string why; // nothing is written any more; empty: all is
 };
 
-// ask_history (messages/console/console.hpp) is answered with event_list.
+// ask_history (messages/console/console.hpp) is answered with event_list, from memory.
 
 } // namespace troupe::history
 
@@ -46,6 +59,9 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_recovery)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_failover_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_event)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::found_event)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::search_history)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_history_trouble)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_trouble)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::ask_history)

@@ -63,11 +63,13 @@ int search(const options& o) {
     for (auto& name : o.names) // a removed resource still has its history
       if (now && found.events.empty() && !is_configured(now->configuration, name))
         return fail(o, because(refusal_kind::unknown_name, {{"name", name}}), "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
-    auto from = all.events.size() == console::max_history ? all.events.front().at : all.searched_from;
+    const bool is_cut = all.events.size() == console::max_history;
+    auto from = is_cut ? all.events.front().at : all.searched_from;
     if (!o.all_since && found.events.size() >= o.last)
       found.events.erase(found.events.begin(), found.events.end() - o.last);
     else if (from && from > o.since)
-      fail("warning: entries before " + text_of(*from) + " are not shown. See the file `history` in the data directory.");
+      fail("warning: entries before " + text_of(*from) +
+           (is_cut ? " are not shown. See the file `history` in the data directory." : " may be missing."));
     return show(o, found);
   });
 }
@@ -92,7 +94,8 @@ void add_history(CLI::App& troupe, work& chosen) {
                       "  troupe history --last 200 --json\n"
                       "  troupe history --versions\n\n"
                       "Each node keeps its own history and drops the oldest entries when the file is\n"
-                      "full. --versions shows who applied each stored configuration, when and why.");
+                      "full. Fencing and failures are kept longest. --versions shows who applied each\n"
+                      "stored configuration, when and why.");
   auto o = std::make_shared<history_detail::options>();
   auto* names = sub.add_option("NAME", o->names, "Only these resources, groups, nodes or devices")->type_name("SUBJECT");
   names->check([](const std::string& text) { return text.empty() ? "must not be empty" : ""; });
