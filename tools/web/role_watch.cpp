@@ -68,7 +68,8 @@ void role_watch::run() {
   }
   cli::conversation talk;
   for (;;) {
-    const bool connected = talk.is_open() || talk.open(socket_, console::watch{}, /*read_only=*/true).empty();
+    const bool connected =
+        talk.is_open() || talk.open(socket_, console::watch{.without_survival = true}, /*read_only=*/true).empty();
     if (connected) {
       pollfd data{talk.fd(), POLLIN, 0};
       ::poll(&data, 1, talk.patience(turn_ms));

@@ -120,6 +120,10 @@ caf::behavior change_check(inquiry_actor* self, env::environment* env, const wat
                            const std::string& path, installed_agents installed, change_plants plants) {
   self->publish(directory, path, "inquiry");
   return {[=](inquire_faults& question) -> caf::result<found_faults> {
+    if (threads::has_ended(self->current_sender())) {
+      self->quit();
+      return caf::make_error(caf::sec::request_receiver_down);
+    }
     if (plants.accepts_everything && question.whole) question.next = question.whole->config().value;
     if (plants.ignores_sharing) {
       for (auto& r : question.next.resources) r.shared.clear();

@@ -40,6 +40,10 @@ caf::behavior change_preparation(inquiry_actor* self, env::environment* env, con
                                  const std::string& path, installed_agents installed) {
   self->publish(directory, path, "inquiry");
   return {[=](prepare_change& asked) -> caf::result<prepared_change> {
+    if (threads::has_ended(self->current_sender())) {
+      self->quit();
+      return caf::make_error(caf::sec::request_receiver_down);
+    }
     const auto whole = asked.whole;
     auto out = std::make_shared<prepared_change>(preparation::for_state(*whole, std::move(asked.change), asked.terms));
     conf::agent_names names;

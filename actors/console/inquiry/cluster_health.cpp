@@ -3,24 +3,28 @@
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/inquiry/address_findings.hpp"
-#include "actors/console/inquiry/conflict_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/unreadable_secrets.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 
 namespace troupe::console {
 
 cluster_status whole_status(const cluster::state& s, stamp now) {
+  return whole_status(s, now, analyze_state(s, now));
+}
+
+cluster_status whole_status(const cluster::state& s, stamp now, const state_analysis& analysis) {
   auto out = cluster::status_of(s, all_rows);
-  add_services(out, s, now);
+  add_services(out, s, now, analysis.services);
   add_weaknesses(out, s, now);
   add_address_findings(out, s, now);
   add_service_advice(out, s, now);
   add_unreadable_secrets(out, s);
-  add_conflicts(out.findings, s.config().value);
+  out.findings.insert(out.findings.end(), analysis.conflicts.begin(), analysis.conflicts.end());
   add_ordered_fencings(out, s, all_rows);
   add_operations(out, s, now);
   return out;

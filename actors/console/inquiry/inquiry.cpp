@@ -8,7 +8,6 @@
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/versions.hpp"
-#include "actors/console/inquiry/weakness.hpp"
 #include "actors/console/inquiry/why.hpp"
 
 namespace troupe::console {
@@ -19,10 +18,12 @@ node_status status(const inquire_status& asked) {
   const auto known = with_lapsed_addresses(*asked.whole, asked.known);
   auto s = as_known_here(asked.whole, known);
   auto now = std::max(asked.now, s->now());
-  auto out = whole_status(*s, now);
+  const auto cache = asked.cache ? asked.cache : std::make_shared<status_cache>();
+  auto out = whole_status(*s, now, *cache->analysis(*s, now));
   out.halted = cut(asked.halted, max_shown);
   add_stopped(out, known);
-  add_next_losses(out, *s, now);
+  const auto losses = cache->next_losses(*s);
+  out.findings.insert(out.findings.end(), losses->begin(), losses->end());
   cluster::show_dates(out, *s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   auto whole = joined_status(asked.local, std::move(out));
@@ -38,34 +39,40 @@ answer why(const inquire_why& asked) {
                 because(refusal_kind::unknown_name, {{"name", asked.subject}})};
 }
 
+// An inquiry ends with its first answer. A question that breaks an assertion ends it, and the caller hears of that.
+template <class Work>
+caf::result<std::invoke_result_t<Work>> answer_once(caf::event_based_actor* self, Work work) {
+  self->quit();
+  if (threads::has_ended(self->current_sender())) return caf::make_error(caf::sec::request_receiver_down);
+  return work();
+}
+
 } // namespace
 
-// It ends with its first answer; a question that breaks an assertion ends it, and the caller hears of that.
 caf::behavior inquiry(inquiry_actor* self, const watching::directory_ptr& directory, const std::string& path) {
   self->publish(directory, path, "inquiry");
   return {
-      [=](const inquire_status& asked) {
-        self->quit();
-        return worked_out{status(asked)};
-      },
-      [=](const inquire_why& asked) {
-        self->quit();
-        return worked_out{why(asked)};
-      },
+      [=](const inquire_status& asked) { return answer_once(self, [&] { return worked_out{status(asked)}; }); },
+      [=](const inquire_why& asked) { return answer_once(self, [&] { return worked_out{why(asked)}; }); },
       [=](const inquire_faults& asked) {
-        self->quit();
-        return found_faults{new_faults(asked.whole ? &asked.whole->config().value : nullptr, asked.next)};
+        const auto* active = asked.whole ? &asked.whole->config().value : nullptr;
+        return answer_once(self, [&] { return found_faults{new_faults(active, asked.next)}; });
       },
       [=](const inquire_versions& asked) {
-        self->quit();
-        return worked_out{list_versions(*asked.whole, asked.formed)};
-      },
-      [=](const inquire_plan& asked) {
-        self->quit();
-        const auto known = with_lapsed_addresses(*asked.whole, asked.known);
-        return worked_out{answer_plan(asked.whole, asked.what, known, asked.now)};
+        return answer_once(self, [&] { return worked_out{list_versions(*asked.whole, asked.formed)}; });
       },
   };
+}
+
+caf::behavior plan_inquiry(watching::observed<threads::plan_thinker>* self, const watching::directory_ptr& directory,
+                           const std::string& path) {
+  self->publish(directory, path, "inquiry");
+  return {[=](const inquire_plan& asked) {
+    return answer_once(self, [&] {
+      const auto known = with_lapsed_addresses(*asked.whole, asked.known);
+      return worked_out{answer_plan(asked.whole, asked.what, known, asked.now)};
+    });
+  }};
 }
 
 } // namespace troupe::console

@@ -27,7 +27,8 @@ node_status joined_status(local_status local, std::optional<cluster_status> whol
     out.replica = line_of(*local.replica);
     if (out.cluster) set_standings(out.cluster->voters, out.node, *local.replica);
   }
-  if (const auto& events = local.failover_events) out.last_failover = last_failover({events->begin(), events->end()});
+  if (const auto& events = local.failover_events)
+    if (auto last = last_failover({events->begin(), events->end()})) out.last_failover = std::move(last);
   return std::move(out);
 }
 

@@ -12,16 +12,27 @@ namespace missing_needs {
 
 using lines_by_name = std::map<resource_name, service_line*>;
 
+// By the name of a resource or group: the position of its first mandatory colocation whose target is down.
+using unmet_colocations = std::map<std::string, std::size_t>;
+
+unmet_colocations find_unmet(const config::cluster& c, const std::map<std::string, resource_name>& down) {
+  unmet_colocations out;
+  for (std::size_t i = 0; i < c.colocations.size(); ++i)
+    if (const auto& rule = c.colocations[i]; rule.weight == score::infinity() && down.contains(rule.with))
+      out.emplace(rule.what, i);
+  return out;
+}
+
 // An earlier member of its group, or the target of a mandatory order or colocation.
 resource_name down_dependency(const service_line& line, const std::map<std::string, resource_name>& down,
-                              const config::cluster& c, const supervisor::ordering& orders) {
+                              const config::cluster& c, const supervisor::ordering& orders,
+                              const unmet_colocations& unmet) {
   for (const auto& edge : orders.predecessors(line.resource))
     if (edge.mandatory && down.contains(edge.other.text)) return edge.other;
-  for (const auto& rule : c.colocations)
-    if ((rule.what == line.resource.text || rule.what == line.group) && rule.weight == score::infinity() &&
-        down.contains(rule.with))
-      return down.at(rule.with);
-  return {};
+  auto first = c.colocations.size();
+  for (const auto& name : {line.resource.text, line.group})
+    if (const auto found = unmet.find(name); found != unmet.end()) first = std::min(first, found->second);
+  return first < c.colocations.size() ? down.at(c.colocations[first].with) : resource_name{};
 }
 
 // Asks the scheduler what it would do if all nodes were online.
@@ -61,8 +72,9 @@ void add_missing_needs(cluster_status& out, const cluster::state& s) {
   if (unplaced.empty()) return;
   const auto& c = s.config().value;
   const supervisor::ordering orders(c);
+  const auto unmet = missing_needs::find_unmet(c, down);
   for (const auto& [name, line] : unplaced)
-    line->needs_resource = missing_needs::down_dependency(*line, down, c, orders);
+    line->needs_resource = missing_needs::down_dependency(*line, down, c, orders, unmet);
   missing_needs::find_offline_nodes(unplaced, s);
 }
 

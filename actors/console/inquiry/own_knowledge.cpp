@@ -61,6 +61,14 @@ own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known
   return known;
 }
 
+std::vector<cluster::holder_key> doubted_addresses(const cluster::state& s, const own_knowledge& known) {
+  std::vector<cluster::holder_key> doubted;
+  for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
+    for (const auto& held : addresses_in_doubt(s, known, key.node))
+      if (s.find(held) != nullptr) doubted.push_back(held);
+  return doubted;
+}
+
 cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known) {
   const auto* self = cluster::member_of(*s, known.self);
   if (known.stopped.instances.empty() || self == nullptr) return s;
@@ -73,10 +81,7 @@ cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& kn
 cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known) {
   s = without_stopped(std::move(s), known);
   auto nodes = awaited(*s, known);
-  std::vector<cluster::holder_key> doubted;
-  for (const auto& [key, lease] : s->all<cluster::address_lease_key>())
-    for (const auto& held : addresses_in_doubt(*s, known, key.node))
-      if (s->find(held) != nullptr) doubted.push_back(held);
+  const auto doubted = doubted_addresses(*s, known);
   if (nodes.empty() && doubted.empty()) return s;
   return corrected(*s, [&](cluster::transaction& t) {
     for (const auto& key : doubted) t.update(key, [](cluster::holder& h) { h.now = cluster::unknown{}; });

@@ -44,6 +44,9 @@ std::string awaited_text(const cluster::state& s);
 // few voters to renew it.
 own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known);
 
+// The held addresses whose lease may have run out for lack of quorum.
+std::vector<cluster::holder_key> doubted_addresses(const cluster::state& s, const own_knowledge& known);
+
 // Without what was stopped here.
 cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known);
 // And who is awaited is under suspicion, with all that it held unknown. So is each other address whose lease may have

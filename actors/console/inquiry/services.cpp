@@ -297,9 +297,20 @@ void proofs(cluster_status& out, const cluster::state& s) {
 
 } // namespace service_view
 
-void add_services(cluster_status& out, const cluster::state& s, stamp now) {
+service_lines services_of(const cluster::state& s, stamp now) {
+  cluster_status out;
   service_view::viewer(s, out, now).services();
   add_missing_needs(out, s);
+  return {std::move(out.services), std::move(out.waits)};
+}
+
+void add_services(cluster_status& out, const cluster::state& s, stamp now) {
+  add_services(out, s, now, services_of(s, now));
+}
+
+void add_services(cluster_status& out, const cluster::state& s, stamp now, const service_lines& services) {
+  out.services.insert(out.services.end(), services.lines.begin(), services.lines.end());
+  out.waits.insert(out.waits.end(), services.waits.begin(), services.waits.end());
   for (auto& a : out.attempts) a.age = now - a.opened_at;
   service_view::overdue(out, s, now);
   service_view::proofs(out, s);

@@ -10,8 +10,16 @@
 
 namespace troupe::console {
 
+struct service_lines {
+  std::vector<service_line> lines;
+  std::vector<wait_line> waits;
+};
+// Only service_line::again of a service that is due depends on `now`.
+service_lines services_of(const cluster::state& s, stamp now);
+
 // Fills services, waits, overdue and proofs. `now` is cluster time: that of the newest command may be long past.
 void add_services(cluster_status& out, const cluster::state& s, stamp now);
+void add_services(cluster_status& out, const cluster::state& s, stamp now, const service_lines& services);
 
 // Why what this node has stopped by itself does not run.
 void add_stopped(cluster_status& out, const own_knowledge& known);

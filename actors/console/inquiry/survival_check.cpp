@@ -1,9 +1,13 @@
 #include "actors/console/inquiry/survival_check.hpp"
 
 #include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/restart_pauses.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/supervisor/survival/survival.hpp"
+#include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>
@@ -43,6 +47,37 @@ std::vector<dead_address> dead_addresses_of(const config::cluster& c, const own_
   return dead;
 }
 
+static bool has_running_timers(const cluster::state& s, stamp now) {
+  const auto any = [](const auto& table, auto test) {
+    return std::ranges::any_of(table, [&](const auto& each) { return test(each.second.value); });
+  };
+  return cluster::next_deadline(s) || !s.all<cluster::lease_key>().empty() ||
+         any(s.all<cluster::member_key>(),
+             [](const cluster::member& m) {
+               return m.configured && !std::holds_alternative<cluster::joined>(m.here);
+             }) ||
+         any(s.all<cluster::attempt_key>(),
+             [](const cluster::attempt& a) { return a.ended != cluster::attempt::end::proved; }) ||
+         any(s.all<cluster::operation_key>(), [](const auto& operation) { return !operation.result; }) ||
+         any(s.all<cluster::failure_key>(),
+             [&](const cluster::failures& f) { return now <= f.last + cluster::longest_restart_pause; });
+}
+
+stamp forecast_expiry(const cluster::state& s, stamp now) {
+  stamp expires = now + (has_running_timers(s, now) ? max_survival_age : max_quiet_survival_age);
+  // The end of a timer changes the forecast without a change of the state. A plan runs ahead of `now`, so the forecast
+  // can already change shortly before.
+  const auto ends_at = [&](stamp end) {
+    if (now <= end) expires = std::min({expires, end, now + max_survival_age});
+  };
+  const auto brake = std::chrono::ceil<stamp::duration>(conf::timers_of(s.config().value).brake_window);
+  for (const auto& loss : s.constitution().recent_losses) {
+    ends_at(loss.at + brake);
+    ends_at(loss.at + std::chrono::ceil<stamp::duration>(cluster::rest_for));
+  }
+  return expires;
+}
+
 survival survival_check::of(const cluster::state& s, const own_knowledge& known, stamp now) {
   auto faults = faults_of(s, known);
   if (ignores_devices_)
@@ -50,12 +85,12 @@ survival survival_check::of(const cluster::state& s, const own_knowledge& known,
   auto state = s.content();
   {
     std::lock_guard lock(mutex_);
-    if (last_ && last_->state == state && last_->faults == faults && now < last_->made_at + max_survival_age)
-      return last_->result;
+    if (last_ && last_->state == state && last_->faults == faults && now < last_->expires) return last_->result;
   }
   auto result = supervisor::survival_of(s, faults, known.self, now);
+  const auto expires = forecast_expiry(s, now);
   std::lock_guard lock(mutex_);
-  last_ = {state, std::move(faults), now, result};
+  last_ = {state, std::move(faults), expires, result};
   return result;
 }
 

@@ -8,8 +8,12 @@
 
 namespace troupe::console {
 
-// Time alone can remove an obstacle, such as the mass-loss brake.
+// Time alone can remove an obstacle, such as the pause before a retry. A state is quiet if it has no such timer.
 inline constexpr std::chrono::seconds max_survival_age{10};
+inline constexpr std::chrono::seconds max_quiet_survival_age{300};
+
+// Until when a forecast that was made at `now` holds for the same state and faults. In cluster time.
+stamp forecast_expiry(const cluster::state& s, stamp now);
 
 supervisor::known_faults faults_of(const cluster::state& s, const own_knowledge& known);
 std::vector<dead_address> dead_addresses_of(const config::cluster& c, const own_knowledge& known);
@@ -27,7 +31,7 @@ private:
   struct forecast {
     digest state;
     supervisor::known_faults faults;
-    stamp made_at;
+    stamp expires;
     survival result;
   };
   bool ignores_devices_;

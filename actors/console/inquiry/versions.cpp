@@ -28,6 +28,15 @@ std::optional<stamp> formed_at(const std::vector<event>& history) {
   return history.front().at;
 }
 
+version_line active_version(const cluster::state& s) {
+  const auto version = s.version_of(cluster::configuration_key{});
+  const auto* kept = s.find(kept_version_key{version});
+  auto line = kept != nullptr ? line_of(s, version, kept->value) : version_line{version};
+  line.note.clear();
+  line.in_force = true;
+  return line;
+}
+
 version_list list_versions(const cluster::state& s, std::optional<stamp> formed) {
   version_list out;
   auto present = s.version_of(cluster::configuration_key{});

@@ -105,20 +105,29 @@ private:
     }
   }
 
-  // Of a resource or group. Without its ticket it may still be on its way down, or be frozen.
-  [[nodiscard]] bool is_held(const std::string& name, bool promoted) const {
-    return std::ranges::any_of(s_.all<cluster::holder_key>(), [&](auto& each) {
-      auto& r = each.first.resource;
-      return (!promoted || each.second.value.role == config::role::promoted) &&
-             (r.text == name || cluster::group_of(s_, r) == name);
-    });
+  // The resources and groups that are held, and with `true` those that are held promoted.
+  [[nodiscard]] std::set<std::pair<std::string, bool>> held_names() const {
+    std::set<std::pair<std::string, bool>> held;
+    for (auto& [key, h] : s_.all<cluster::holder_key>()) {
+      held.emplace(key.resource.text, false);
+      if (h.value.role == config::role::promoted) held.emplace(key.resource.text, true);
+    }
+    for (auto& g : s_.config().value.groups)
+      for (auto& member : g.members)
+        for (bool promoted : {false, true})
+          if (held.contains({member.text, promoted})) held.emplace(g.name.text, promoted);
+    return held;
   }
 
+  // Without its ticket a resource may still be on its way down, or be frozen.
   void tickets() {
+    const auto missed = cluster::missed_tickets(s_);
+    if (missed.empty()) return;
+    const auto held = held_names();
     std::map<std::pair<std::string, finding_kind>, std::vector<resource_name>> affected;
-    for (auto& [whose, ticket] : cluster::missed_tickets(s_)) {
-      auto& [name, promoted] = whose;
-      auto kind = is_held(name, promoted) ? finding_kind::active_without_ticket : finding_kind::ticket_not_granted;
+    for (auto& [whose, ticket] : missed) {
+      auto& name = whose.first;
+      auto kind = held.contains(whose) ? finding_kind::active_without_ticket : finding_kind::ticket_not_granted;
       affected[{ticket, kind}].emplace_back(name);
     }
     for (auto& [key, names] : affected) say({.kind = key.second, .name = key.first, .resources = names});
@@ -151,7 +160,8 @@ private:
       kinds.insert(config::proof_kind::storage);
     }
     if (s_.find(cluster::lease_key{n}) != nullptr) kinds.insert(config::proof_kind::watchdog);
-    bool waits = kinds.empty() || s_.constitution().voters.size() == 2;
+    if (kinds.empty() || s_.constitution().voters.size() == 2) return true;
+    bool waits = false;
     cluster::for_each_holder_on(s_, n, [&](const cluster::holder_key& key, const cluster::holder& h) {
       waits = waits || std::ranges::none_of(kinds, [&](auto kind) {
                 return cluster::accepts_proof(s_, key.resource, h.definition, kind);

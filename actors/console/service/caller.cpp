@@ -52,8 +52,8 @@ void send_away(caller_actor* self, const std::string& why) {
 // From now on an actor of its own speaks, until this caller asks something else.
 void carry_out(caller_actor* self, watch& asked) {
   auto& state = self->state;
-  status_place where{state.set.self, state.set.root, state.directory, path_of(self) + "/live", state.set.survives,
-                     state.set.status_rows};
+  auto where = status_place_of(self, !asked.without_survival);
+  where.path += "/live";
   state.live = self->spawn(live, std::move(where), state.set.peers, std::move(asked), caf::actor_cast<caf::actor>(self));
   state.busy = false;
   self->send(self, next_request{});

@@ -8,6 +8,18 @@ std::string path_of(const caller_actor* self) {
   return fmt::format("node/console/{}", self->state.id.value);
 }
 
+status_place status_place_of(const caller_actor* self, bool with_survival) {
+  const auto& set = self->state.set;
+  return {.self = set.self,
+          .root = set.root,
+          .directory = self->state.directory,
+          .path = path_of(self),
+          .survives = with_survival ? set.survives : nullptr,
+          .rows = set.status_rows,
+          .cache = set.cache,
+          .queries = set.queries};
+}
+
 // While an order waits: whoever waits for it hears at once that there is no leader, and not only in the end.
 void look_for_leader(caller_actor* self) {
   auto& state = self->state;

@@ -13,6 +13,7 @@ namespace troupe::console::serving {
 
 void reply(caller_actor* self, answer a);
 std::string path_of(const caller_actor* self);
+status_place status_place_of(const caller_actor* self, bool with_survival);
 void look_for_leader(caller_actor* self);
 void submit(caller_actor* self, command::body what, std::vector<log_index> causes = {});
 void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use);
@@ -48,9 +49,9 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
   look_for_leader(self);
 }
 
-// Calls use(state, parts) with a copy of the state.
+// Calls use(parts) if this node has a ledger.
 template <class Use>
-void with_state(caller_actor* self, Use use) {
+void with_cluster_parts(caller_actor* self, Use use) {
   self->request(self->state.set.root, part_patience, node::ask_parts{})
       .then(
           [self, use](const node::node_parts& parts) {
@@ -58,10 +59,18 @@ void with_state(caller_actor* self, Use use) {
               return reply(self, failed{"this node is not in a cluster yet. Run `troupe init` to "
                                         "create one.",
                                         because(refusal_kind::no_cluster)});
-            self->request(parts.ledger, part_patience, cluster::ask_state{})
-                .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
+            use(parts);
           },
           fail(self));
+}
+
+// Calls use(state, parts) with a copy of the state.
+template <class Use>
+void with_state(caller_actor* self, Use use) {
+  with_cluster_parts(self, [self, use](const node::node_parts& parts) {
+    self->request(parts.ledger, part_patience, cluster::ask_state{})
+        .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
+  });
 }
 
 } // namespace troupe::console::serving

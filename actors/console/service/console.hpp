@@ -6,6 +6,8 @@
 #pragma once
 
 #include "actors/console/checks/change_plants.hpp"
+#include "actors/console/inquiry/query_limit.hpp"
+#include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/env/disk_space.hpp"
@@ -41,6 +43,9 @@ struct console_settings {
   caf::actor changes{}; // see change_queue.hpp
   caf::actor peers{}; // takes questions to other nodes
   std::shared_ptr<survival_check> survives = std::make_shared<survival_check>();
+  std::shared_ptr<status_cache> cache = std::make_shared<status_cache>();
+  query_limit queries{max_pending_queries};
+  query_limit plans{max_pending_plans};
 };
 
 struct console_state {

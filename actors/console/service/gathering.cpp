@@ -4,6 +4,7 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/console/health/settled.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
+#include "actors/console/inquiry/partial_status.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/host_warnings.hpp"
 #include "actors/env/clock.hpp"
@@ -64,12 +65,14 @@ void answer_without_state(gathering& g) {
 
 // The rest takes thinking: on a copy of the state, in an actor of its own.
 void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
+  auto place = g->where.queries.take();
+  if (!place) return g->then(failed{too_many_queries, because(refusal_kind::failed)});
   auto silent = [g](const caf::error&) { answer_without_state(*g); };
   self->request(g->ledger, part_patience, cluster::ask_state{})
       .then(
-          [self, g, silent](const cluster::state_is& s) {
-            inquire_status question{s.whole,  s.halted,          s.now,         g->known,
-                                    g->local, g->where.survives, g->where.rows, g->where.settling};
+          [self, g, silent, place](const cluster::state_is& s) {
+            inquire_status question{s.whole,           s.halted,      s.now,             g->known,       g->local,
+                                    g->where.survives, g->where.rows, g->where.settling, g->where.cache, place};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, std::move(question))
                 .then([g](worked_out& told) { g->then(std::move(told.what)); }, silent);
@@ -77,11 +80,26 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
           silent);
 }
 
+// A part of the status needs neither a copy nor a thread.
+void read_records(caf::event_based_actor* self, const gathering_ptr& g) {
+  auto read = [known = g->known, scope = g->where.scope, id = g->where.resource](const cluster::state& s, stamp now) {
+    return answer{node_status{.cluster = partial_status(s, known, now, scope, id)}};
+  };
+  self->request(g->ledger, part_patience, cluster::read_state{std::move(read)})
+      .then(
+          [g](cluster::state_read& found) {
+            auto& part = std::get<node_status>(found.what).cluster;
+            part->halted = cut(found.halted, max_shown);
+            g->then(joined_status(std::move(g->local), std::move(part)));
+          },
+          [g](const caf::error&) { answer_without_state(*g); });
+}
+
 void gathered(caf::event_based_actor* self, const gathering_ptr& g) {
   if (--g->missing > 0) return;
   if (const auto& replica = g->local.replica; replica && replica->leader.empty() && g->leader_heard)
     g->local.status.unled = env::now_of(self) - *g->leader_heard;
-  if (g->ledger) return ask_state_part(self, g);
+  if (g->ledger) return g->where.scope == status_scope::whole ? ask_state_part(self, g) : read_records(self, g);
   answer_without_state(*g);
 }
 
@@ -158,7 +176,27 @@ void take_unreachable(knowing& k, links::links_status& s) {
       k.so_far.unreachable.emplace_back(p.peer, p.address);
 }
 
-void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::node_parts& parts) {
+void gather_troubles(caf::event_based_actor* self, const gathering_ptr& g, const node::node_parts& parts) {
+  if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
+  if (parts.executor)
+    ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},
+                                  [](gathering& to, resource::boot_units& u) {
+                                    for (auto& f : u.findings) to.local.observed.push_back(std::move(f));
+                                  });
+  ask_one<history::history_trouble>(self, g, parts.history, history::ask_history_trouble{},
+                                    [](gathering& to, history::history_trouble& t) {
+                                      to.local.status.history_trouble = shortened(std::move(t.why), max_noted);
+                                    });
+  if (g->where.survives)
+    ask_one<history::kept_events>(
+        self, g, parts.history, history::ask_failover_events{},
+        [](gathering& to, history::kept_events& kept) {
+          to.local.failover_events = std::move(kept.events);
+          to.local.status.last_failover = kept.earlier_failover;
+        });
+}
+
+void gather(caf::event_based_actor* self, const gathering_ptr& g, node::node_parts parts) {
   g->local.status.node = g->where.self;
   g->local.status.session = parts.session;
   g->local.status.kept_out = cut(parts.kept_out, max_shown);
@@ -175,20 +213,9 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, const node::no
                                        for (auto& stalled : c.stalled)
                                          add(to.local.status.findings, stall_finding(stalled));
                                      });
-  if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
-  if (parts.executor)
-    ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},
-                                  [](gathering& to, resource::boot_units& u) {
-                                    for (auto& f : u.findings) to.local.observed.push_back(std::move(f));
-                                  });
-  ask_one<history::history_trouble>(self, g, parts.history, history::ask_history_trouble{},
-                                    [](gathering& to, history::history_trouble& t) {
-                                      to.local.status.history_trouble = shortened(std::move(t.why), max_noted);
-                                    });
-  if (g->where.survives)
-    ask_one<history::kept_events>(
-        self, g, parts.history, history::ask_failover_events{},
-        [](gathering& to, history::kept_events& kept) { to.local.failover_events = std::move(kept.events); });
+  if (g->where.scope == status_scope::whole) gather_troubles(self, g, parts);
+  if (g->where.scope != status_scope::whole) parts.fencing = nullptr;  // its knowledge serves only the forecast
+  if (g->where.scope == status_scope::nodes) parts.executor = nullptr; // its knowledge corrects only holders
   if (parts.ledger) {
     ++g->missing;
     g->ledger = parts.ledger;

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/console/inquiry/query_limit.hpp"
+#include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"
@@ -30,6 +32,10 @@ struct status_place {
   std::shared_ptr<survival_check> survives{}; // null: the status has no survival forecast
   std::size_t rows = max_rows;                // see console_settings::status_rows
   std::optional<settle_question> settling{};
+  std::shared_ptr<status_cache> cache{};
+  query_limit queries{max_pending_queries};
+  status_scope scope = status_scope::whole;
+  std::string resource{}; // see ask_status
 };
 
 // Calls then() with a node_status, or `failed`.

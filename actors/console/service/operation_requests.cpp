@@ -105,7 +105,7 @@ void leave_by_mark(const request_channel& to) {
 }
 
 void add_plan(const request_channel& to, const operations::verdict& judged, const cluster::state_ptr& supposed) {
-  const auto worker = to.self->spawn(inquiry, to.evaluator.directory, to.evaluator.path + "/inquiry");
+  const auto worker = to.self->spawn(plan_inquiry, to.evaluator.directory, to.evaluator.path + "/inquiry");
   to.self
       ->request(worker, inquiry_patience,
                 inquire_plan{supposed, {}, {to.evaluator.self, false, {}, {}}, supposed->now()})

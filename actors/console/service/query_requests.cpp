@@ -1,5 +1,6 @@
 // Requests that only read.
 #include "actors/console/inquiry/backup_view.hpp"
+#include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/token_list.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -11,9 +12,7 @@
 
 namespace troupe::console::serving {
 
-static caf::actor start_inquiry(caller_actor* self) {
-  return self->spawn(inquiry, self->state.directory, path_of(self) + "/inquiry");
-}
+constexpr duration max_search_time = std::chrono::seconds{5}; // of the history's files
 
 void carry_out(caller_actor* self, const ask_actors&) {
   auto now = env::now_of(self);
@@ -30,11 +29,11 @@ void carry_out(caller_actor* self, const ask_actors&) {
 }
 
 static void answer_status(caller_actor* self, const ask_status& asked) {
-  auto survives = asked.with_survival ? self->state.set.survives : nullptr;
-  const auto& set = self->state.set;
-  gather_status(self,
-                {set.self, set.root, self->state.directory, path_of(self), survives, set.status_rows, asked.settling},
-                [self](answer told) { reply(self, told); });
+  auto where = status_place_of(self, asked.with_survival);
+  where.settling = asked.settling;
+  where.scope = asked.with_survival || asked.settling ? status_scope::whole : asked.scope;
+  where.resource = asked.resource;
+  gather_status(self, where, [self](answer told) { reply(self, std::move(told)); });
 }
 
 void carry_out(caller_actor* self, ask_node& asked) {
@@ -48,19 +47,29 @@ void carry_out(caller_actor* self, const ask_status& asked) {
   submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { answer_status(self, asked); });
 }
 
-void carry_out(caller_actor* self, const ask_history& asked) {
-  self->request(self->state.set.root, part_patience, node::ask_parts{})
-      .then(
-          [self, asked](const node::node_parts& parts) {
-            self->request(parts.history, part_patience, asked)
-                .then([self](event_list& events) { reply(self, std::move(events)); }, fail(self));
-          },
-          fail(self));
+// If the files cannot be searched in time, the answer from memory says how far back it reaches.
+static void answer_history(caller_actor* self, const caf::actor& keeper, const ask_history& asked) {
+  auto answered = [self](event_list& events) { reply(self, std::move(events)); };
+  auto from_memory = [=] { self->request(keeper, part_patience, asked).then(answered, fail(self)); };
+  if (asked.filter == event_filter{}) return from_memory();
+  self->request(keeper, max_search_time, history::search_history{asked})
+      .then(answered, [from_memory](const caf::error&) { from_memory(); });
 }
 
-template <class Question>
-void inquire(caller_actor* self, Question question) {
-  self->request(start_inquiry(self), inquiry_patience, std::move(question))
+void carry_out(caller_actor* self, const ask_history& asked) {
+  self->request(self->state.set.root, part_patience, node::ask_parts{})
+      .then([self, asked](const node::node_parts& parts) { answer_history(self, parts.history, asked); }, fail(self));
+}
+
+static void refuse_query(caller_actor* self) {
+  reply(self, failed{too_many_queries, because(refusal_kind::failed)});
+}
+
+template <class Inquiry, class Question>
+void inquire(caller_actor* self, Inquiry worker, Question question) {
+  if (!question.place) return refuse_query(self);
+  self->request(self->spawn(worker, self->state.directory, path_of(self) + "/inquiry"), inquiry_patience,
+                std::move(question))
       .then([self](worked_out& told) { reply(self, told.what); }, fail(self));
 }
 
@@ -70,7 +79,7 @@ void carry_out(caller_actor* self, const ask_why& asked) {
       self->request(history, part_patience, history::ask_kept_events{})
           .then(
               [self, asked, s, known](const history::kept_events& kept) {
-                inquire(self, inquire_why{s, kept.events, asked.subject, known});
+                inquire(self, inquiry, inquire_why{s, kept.events, asked.subject, known, self->state.set.queries.take()});
               },
               fail(self));
     });
@@ -78,14 +87,16 @@ void carry_out(caller_actor* self, const ask_why& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_plan& asked) {
-  with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
-    gather_knowledge(self, self->state.set.self, parts, [self, asked, ledger = parts.ledger](auto known) {
-      auto plan = [self, asked, known](const cluster::state_is& s) {
+  const auto place = self->state.set.plans.take();
+  if (!place) return refuse_query(self);
+  with_state(self, [self, asked, place](const cluster::state_ptr&, const node::node_parts& parts) {
+    gather_knowledge(self, self->state.set.self, parts, [self, asked, place, ledger = parts.ledger](auto known) {
+      auto plan = [self, asked, place, known](const cluster::state_is& s) {
         auto question = asked;
         if (question.configuration && !self->state.may_all)
           question.configuration = conf::with_active_secrets(*asked.configuration, s.whole->config().value);
-        prepare_plan(self, s.whole, std::move(question), [self, s, known](ask_plan prepared) {
-          inquire(self, inquire_plan{s.whole, std::move(prepared), known, s.now});
+        prepare_plan(self, s.whole, std::move(question), [self, s, place, known](ask_plan prepared) {
+          inquire(self, plan_inquiry, inquire_plan{s.whole, std::move(prepared), known, s.now, place});
         });
       };
       self->request(ledger, part_patience, cluster::ask_state{}).then(plan, fail(self));
@@ -93,15 +104,21 @@ void carry_out(caller_actor* self, const ask_plan& asked) {
   });
 }
 
+static answer list_evacuations(const cluster::state& s, stamp) {
+  evacuation_list out;
+  for (const auto& [key, found] : s.all<cluster::evacuation_key>()) out.items.push_back(found.value);
+  return out;
+}
+
 // A daemon that has not joined may still replay an evacuation that ended long ago, and an agent would act on it.
 void carry_out(caller_actor* self, const ask_evacuations&) {
-  with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-    if (!parts.session)
-      return reply(self, failed{"this node has not joined the cluster. Run `troupe status`.",
-                                because(refusal_kind::node_offline, {{"node", self->state.set.self.text}})});
-    evacuation_list out;
-    for (const auto& [key, found] : s->all<cluster::evacuation_key>()) out.items.push_back(found.value);
-    reply(self, std::move(out));
+  with_cluster_parts(self, [self](const node::node_parts& parts) {
+    auto answered = [self, has_joined = parts.session.has_value()](cluster::state_read& found) {
+      if (has_joined) return reply(self, std::move(found.what));
+      reply(self, failed{"this node has not joined the cluster. Run `troupe status`.",
+                         because(refusal_kind::node_offline, {{"node", self->state.set.self.text}})});
+    };
+    self->request(parts.ledger, part_patience, cluster::read_state{list_evacuations}).then(answered, fail(self));
   });
 }
 
@@ -125,32 +142,52 @@ void carry_out(caller_actor* self, const ask_tokens&) {
 
 void carry_out(caller_actor* self, const ask_versions&) {
   with_state(self, [self](const cluster::state_ptr& s, const node::node_parts& parts) {
-    auto told = [self, s](std::optional<stamp> at) { inquire(self, inquire_versions{s, at}); };
+    auto told = [self, s](std::optional<stamp> at) {
+      inquire(self, inquiry, inquire_versions{s, at, self->state.set.queries.take()});
+    };
     self->request(parts.history, part_patience, history::ask_kept_events{})
         .then([told](const history::kept_events& kept) { told(formed_at(*kept.events)); },
               [told](const caf::error&) { told({}); });
   });
 }
 
+static answer read_config(const cluster::state& s, const ask_config& asked) {
+  const auto active = s.version_of(cluster::configuration_key{});
+  if (asked.version && *asked.version != active) {
+    auto kept = find_version(s, *asked.version);
+    if (kept) return std::move(*kept);
+    return failed{cut(kept.error().text, max_shown),
+                  because(refusal_kind::unknown_version, {{"version", std::to_string(asked.version->value)}})};
+  }
+  const auto& c = s.config().value;
+  return config_answer{.version = active,
+                       .configuration = asked.resource.empty() ? c : excerpt_of(c, asked.resource),
+                       .origin = active_version(s)};
+}
+
+// Version 0 is no entry of the log: see formed_at().
+static void answer_with_event(caller_actor* self, const caf::actor& keeper, config_answer active) {
+  const auto out = std::make_shared<config_answer>(std::move(active));
+  const bool is_first = out->version == log_index{};
+  self->request(keeper, part_patience, history::ask_event{is_first ? log_index{1} : out->version})
+      .then(
+          [self, out, is_first](history::found_event& found) {
+            if (is_first && found.what && !out->origin->at) out->origin->at = found.what->at;
+            if (!is_first) out->applied = std::move(found.what);
+            reply(self, std::move(*out));
+          },
+          [self, out](const caf::error&) { reply(self, std::move(*out)); }); // who applied it matters less than what
+}
+
 void carry_out(caller_actor* self, const ask_config& asked) {
-  with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts& parts) {
-    if (asked.version && *asked.version != s->version_of(cluster::configuration_key{})) {
-      auto kept = find_version(*s, *asked.version);
-      if (!kept)
-        return reply(
-            self, failed{cut(kept.error().text, max_shown),
-                         because(refusal_kind::unknown_version, {{"version", std::to_string(asked.version->value)}})});
-      return reply(self, std::move(*kept));
-    }
-    auto told = [self, s](const std::vector<event>& kept) {
-      config_answer out{s->version_of(cluster::configuration_key{}), s->config().value, {}};
-      auto applied = std::find_if(kept.begin(), kept.end(), [&](const event& e) { return e.index == out.version; });
-      if (applied != kept.end()) out.applied = *applied;
-      reply(self, std::move(out));
+  with_cluster_parts(self, [self, asked](const node::node_parts& parts) {
+    auto read = [asked](const cluster::state& s, stamp) { return read_config(s, asked); };
+    auto answered = [self, keeper = parts.history](cluster::state_read& found) {
+      auto* configured = std::get_if<config_answer>(&found.what);
+      if (configured == nullptr || configured->past) return reply(self, std::move(found.what));
+      answer_with_event(self, keeper, std::move(*configured));
     };
-    self->request(parts.history, part_patience, history::ask_kept_events{})
-        .then([told](const history::kept_events& kept) { told(*kept.events); },
-              [told](const caf::error&) { told({}); }); // who applied it matters less than what
+    self->request(parts.ledger, part_patience, cluster::read_state{read}).then(answered, fail(self));
   });
 }
 

@@ -1,0 +1,38 @@
+#include "actors/console/inquiry/inquiry.hpp"
+
+#include <doctest/doctest.h>
+
+#include <future>
+
+namespace troupe::console::inquiry_test {
+
+static std::future<caf::error> end_of(const caf::actor& actor) {
+  auto ended = std::make_shared<std::promise<caf::error>>();
+  actor->attach_functor([ended](const caf::error& reason) { ended->set_value(reason); });
+  return ended->get_future();
+}
+
+static bool comes(const std::future<caf::error>& end) {
+  return end.wait_for(std::chrono::minutes{1}) == std::future_status::ready;
+}
+
+// The state has no configuration, so computing any answer would break an assertion and end the inquiry with an error.
+TEST_CASE("nothing is computed for a caller that has ended") {
+  caf::actor_system_config config;
+  caf::actor_system system(config);
+  const auto directory = std::make_shared<watching::actor_directory>();
+  const auto caller = system.spawn([] {});
+  REQUIRE(comes(end_of(caller)));
+  const auto is_dropped = [&](auto kind, auto question) {
+    const caf::actor worker = system.spawn(kind, watching::directory_ptr(directory), std::string("inquiry"));
+    auto end = end_of(worker);
+    caf::send_as(caller, worker, std::move(question));
+    return comes(end) && !end.get();
+  };
+  const auto empty = std::make_shared<const cluster::state>();
+  CHECK(is_dropped(plan_inquiry, inquire_plan{empty, {}, {}, {}}));
+  CHECK(is_dropped(inquiry, inquire_status{empty, {}, {}, {}, {}}));
+  CHECK(is_dropped(inquiry, inquire_versions{empty}));
+}
+
+} // namespace troupe::console::inquiry_test

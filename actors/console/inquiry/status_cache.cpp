@@ -1,0 +1,46 @@
+#include "actors/console/inquiry/status_cache.hpp"
+
+#include "actors/console/inquiry/conflict_findings.hpp"
+#include "actors/console/inquiry/weakness.hpp"
+
+#include <algorithm>
+
+namespace troupe::console {
+
+state_analysis analyze_state(const cluster::state& s, stamp now) {
+  state_analysis out{services_of(s, now), {}};
+  add_conflicts(out.conflicts, s.config().value);
+  return out;
+}
+
+template <class Value>
+std::shared_ptr<const Value> status_cache::find(const slot<Value>& in, const digest& state) {
+  const std::lock_guard lock(mutex_);
+  return in.state == state ? in.value : nullptr;
+}
+
+template <class Value>
+void status_cache::store(slot<Value>& in, const digest& state, std::shared_ptr<const Value> value) {
+  const std::lock_guard lock(mutex_);
+  in.state = state;
+  in.value.swap(value);
+}
+
+std::shared_ptr<const state_analysis> status_cache::analysis(const cluster::state& s, stamp now) {
+  if (auto known = find(analysis_, s.content())) return known;
+  auto made = std::make_shared<const state_analysis>(analyze_state(s, now));
+  if (std::ranges::count(made->services.lines, service_state::due, &service_line::now) == 0)
+    store(analysis_, s.content(), made);
+  return made;
+}
+
+std::shared_ptr<const std::vector<finding>> status_cache::next_losses(const cluster::state& s) {
+  if (auto known = find(next_losses_, s.content())) return known;
+  cluster_status found;
+  add_next_losses(found, s, s.now());
+  auto made = std::make_shared<const std::vector<finding>>(std::move(found.findings));
+  store(next_losses_, s.content(), made);
+  return made;
+}
+
+} // namespace troupe::console
