@@ -141,3 +141,14 @@ def test_many_agents_at_once(c):
              for i in range(100)]
     c["n1"].process.send_signal(signal.SIGCONT)
     assert [each.wait(DEADLINE) for each in calls] == [0] * len(calls)
+
+
+@pytest.mark.slow
+def test_a_busy_attribute_hides_no_older_entry_of_the_history(c):
+    form(c)
+    out(c, "crm_standby -N n3 -v on")
+    for value in range(4200):  # more entries than the daemon keeps in memory
+        out(c, f"attrd_updater -n lag -U {value}", OCF_RESKEY_CRM_meta_on_node="n1", OCF_RESOURCE_INSTANCE="web")
+    answer = c["n1"].troupe("history", "n3", "--since", "1d", "--json")
+    assert (answer.status, answer.err) == (0, ""), answer
+    assert {"node_joined", "standby_on"} <= {entry["kind"] for entry in answer.json}

@@ -60,7 +60,7 @@ int run_command(const std::string& command, const word_list& words, session& s) 
     if (guessed.node.empty()) guessed.node = guessed.host;
     work = read_call(command, words, guessed);
     if (s.from.node.empty() && !fixed_answer(command, words)) {
-      s.from.node = s.status().node.text;
+      s.from.node = s.node_status().node.text;
       work = read_call(command, words, s.from);
     }
     auto xml = work.as_xml ? begin_result(doc, request) : pugi::xml_node{};

@@ -44,11 +44,11 @@ drbd_peers peers_in_cluster(session& s, const drbd_environment& variable, bool f
   if (fencing && peers->outdated.empty()) throw command_error(error, "DRBD reports no outdated peer");
   auto own_name = variable("DRBD_NODE_ID_" + variable("DRBD_MY_NODE_ID"));
   if (own_name.empty()) return *peers; // DRBD 8
-  if (own_name != s.status().node.text)
+  if (own_name != s.node_status().node.text)
     throw command_error(error,
                         "DRBD calls this node " + own_name + "; the host names in DRBD must match the node names");
   auto is_outside = [&](const std::string& host) {
-    const auto* m = find_member(s.cluster(), node_name{host});
+    const auto* m = find_member(s.nodes(), node_name{host});
     return m == nullptr || !m->configured;
   };
   std::erase_if(peers->outdated, is_outside);
@@ -61,7 +61,7 @@ drbd_peers peers_in_cluster(session& s, const drbd_environment& variable, bool f
 int drbd_fence_peer(session& s, const drbd_environment& variable) try {
   using namespace drbd_detail;
   auto peers = peers_in_cluster(s, variable, true);
-  const auto& here = s.status().node.text;
+  const auto& here = s.node_status().node.text;
   if (!is_marked(s, here, peers.mark)) {
     auto unmarked = peers.outdated;
     std::erase_if(unmarked, [&](const auto& n) { return is_marked(s, n, peers.mark); });
@@ -78,7 +78,7 @@ int drbd_fence_peer(session& s, const drbd_environment& variable) try {
 
 int drbd_unfence_peer(session& s, const drbd_environment& variable) try {
   auto peers = drbd_detail::peers_in_cluster(s, variable, false);
-  peers.current.push_back(s.status().node.text);
+  peers.current.push_back(s.node_status().node.text);
   drbd_detail::set_marks(s, peers.current, peers.mark, {});
   return ok;
 } catch (const command_error& e) {

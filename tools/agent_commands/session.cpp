@@ -1,26 +1,55 @@
 #include "tools/agent_commands/session.hpp"
 
+#include "messages/types/printable.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/options.hpp"
 #include "tools/client/settle/goal.hpp"
 
 namespace troupe::agent_commands {
 
+static const console::cluster_status& cluster_in(const console::node_status& status) {
+  if (!status.cluster) throw command_error(disconnected, "this node is not in a cluster yet. Run `troupe status`.");
+  return *status.cluster;
+}
+
+// An ID that the daemon would refuse names no resource, which the whole configuration shows as well.
+void session::focus_on(const std::string& id) {
+  if (id.size() <= console::max_subject && printable(id) == id) focus_ = id;
+}
+
+console::node_status session::ask_status(console::status_scope scope) {
+  auto told = ask<console::node_status>(console::ask_status{.scope = scope, .resource = focus_});
+  // If not all rows fit, the whole status has the important ones. Only that has services; an older daemon always sends it.
+  if (told.cluster && told.cluster->left_out > 0 && told.cluster->services.empty())
+    told = ask<console::node_status>(console::ask_status{});
+  // Agents keep the last agreed state: they would react to a missing primary, and only the cluster may decide that.
+  if (!called_by_agent()) doubt_without_quorum(told);
+  return told;
+}
+
+const console::node_status& session::node_status() {
+  if (status_) return *status_;
+  if (!node_status_) node_status_ = ask_status(console::status_scope::nodes);
+  return *node_status_;
+}
+
+const console::cluster_status& session::nodes() {
+  return cluster_in(node_status());
+}
+
 const console::node_status& session::status() {
   if (status_) return *status_;
-  status_ = ask<console::node_status>(console::ask_status{});
-  // Agents keep the last agreed state: they would react to a missing primary, and only the cluster may decide that.
-  if (!called_by_agent()) doubt_without_quorum(*status_);
+  const bool has_whole = node_status_ && node_status_->cluster && !node_status_->cluster->services.empty();
+  status_ = has_whole ? *node_status_ : ask_status(console::status_scope::records);
   return *status_;
 }
 
 const console::cluster_status& session::cluster() {
-  if (!status().cluster) throw command_error(disconnected, "this node is not in a cluster yet. Run `troupe status`.");
-  return *status_->cluster;
+  return cluster_in(status());
 }
 
 const console::config_answer& session::configured() {
-  if (!configured_) configured_ = ask<console::config_answer>(console::ask_config{});
+  if (!configured_) configured_ = ask<console::config_answer>(console::ask_config{.resource = focus_});
   return *configured_;
 }
 
@@ -39,7 +68,15 @@ const std::vector<console::event>& session::history() {
   return history_->events;
 }
 
+const std::vector<console::event>& session::fencing_history() {
+  const console::ask_history question{.last = console::max_history, .only_fencing = true};
+  if (!fencing_history_) fencing_history_ = ask<console::event_list>(question);
+  return fencing_history_->events;
+}
+
 void session::forget() {
+  node_status_.reset();
+  fencing_history_.reset();
   status_.reset();
   configured_.reset();
   attributes_.reset();
@@ -61,17 +98,26 @@ bool session::is_idle() {
 }
 
 node_name session::node_named(const std::string& name) {
-  if (name == from.node || find_member(cluster(), node_name{name}) != nullptr) return node_name{name};
-  for (const auto& m : cluster().members)
+  if (name == from.node || find_member(nodes(), node_name{name}) != nullptr) return node_name{name};
+  for (const auto& m : nodes().members)
     if (lowercase(m.node.text) == lowercase(name)) return m.node;
   if (!name.empty() && lowercase(name) == lowercase(from.host)) return node_name{from.node};
   throw command_error(no_such, "there is no node " + name + " in this cluster");
 }
 
-const console::directive_line* session::directive(command::directive_kind kind, const std::string& subject) {
-  for (const auto& d : cluster().directives)
+static const console::directive_line* directive_in(const console::cluster_status& c, command::directive_kind kind,
+                                                   const std::string& subject) {
+  for (const auto& d : c.directives)
     if (d.kind == kind && d.subject == subject) return &d;
   return nullptr;
+}
+
+const console::directive_line* session::directive(command::directive_kind kind, const std::string& subject) {
+  return directive_in(cluster(), kind, subject);
+}
+
+const console::directive_line* session::node_directive(command::directive_kind kind, const std::string& node) {
+  return directive_in(nodes(), kind, node);
 }
 
 static void require_applied(refusal refused) {

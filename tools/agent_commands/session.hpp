@@ -25,13 +25,19 @@ public:
     throw command_error(error, "unexpected response from the daemon. Use the same version for all Troupe programs.");
   }
 
-  const console::node_status& status();
+  // From now on, the configuration and the records may be limited to this resource or group (console::ask_config).
+  void focus_on(const std::string& id);
+
+  const console::node_status& node_status(); // see console::status_scope::nodes
+  const console::cluster_status& nodes();
+  const console::node_status& status(); // see console::status_scope::records
   const console::cluster_status& cluster();
   const console::config_answer& configured();
   const config::cluster& configuration() { return configured().configuration; }
   bool has_all_attributes(); // if not, attributes() fails
   const std::vector<command::attribute_item>& attributes();
   const std::vector<console::event>& history();
+  const std::vector<console::event>& fencing_history(); // may have other entries too
   // Both invalidate the references that the functions above have returned.
   void forget();
   bool poll(duration limit, const std::function<bool()>& done);
@@ -40,6 +46,7 @@ public:
   // Accepts any letter case, and this machine's host name.
   node_name node_named(const std::string& name);
   const console::directive_line* directive(command::directive_kind kind, const std::string& subject);
+  const console::directive_line* node_directive(command::directive_kind kind, const std::string& node); // or cluster
   [[nodiscard]] bool called_by_agent() const { return !from.resource.empty(); }
 
   void submit(const console::request& r); // cancelling a request that does not exist is not an error
@@ -55,11 +62,14 @@ public:
   exit_code exit_status = ok; // of a command that does not throw
 
 private:
+  console::node_status ask_status(console::status_scope scope);
+
   link daemon_;
-  std::optional<console::node_status> status_;
+  std::string focus_;
+  std::optional<console::node_status> node_status_, status_;
   std::optional<console::config_answer> configured_;
   std::optional<console::attribute_list> attributes_;
-  std::optional<console::event_list> history_;
+  std::optional<console::event_list> history_, fencing_history_;
 };
 
 } // namespace troupe::agent_commands

@@ -39,6 +39,7 @@ struct fake_cluster {
 
   console::answer answer(const console::request& r) {
     ++requests;
+    asked.push_back(r);
     if (std::holds_alternative<console::ask_status>(r)) return status;
     if (std::holds_alternative<console::ask_config>(r))
       return console::config_answer{{}, configuration, console::event{}};
@@ -76,7 +77,7 @@ struct fake_cluster {
   config::cluster configuration;
   console::attribute_list attributes;
   console::event_list history;
-  std::vector<console::request> changes;
+  std::vector<console::request> asked, changes;
   int requests = 0;
 };
 

@@ -49,7 +49,7 @@ static std::vector<command::attribute_item> query_attributes(session& s, const a
   }
   bool derived = is_derived_attribute(item.node, item.name);
   if (o.of_all && derived) {
-    for (const auto& m : s.cluster().members)
+    for (const auto& m : s.nodes().members)
       if (auto value = derived_value(s, {m.node, item.lasts, item.name}))
         found.push_back({m.node, item.lasts, item.name, value});
   } else if (o.of_all) {
@@ -99,7 +99,7 @@ static void change_derived(session& s, attribute_order o) {
   d.subject = o.item.node.text;
   if (!d.lifted && o.item.lasts == command::lifetime::reboot)
     s.warn("Warning: in Troupe, " + o.item.name + " does not end with a reboot. Turn it off afterwards.");
-  bool existed = s.directive(d.kind, d.subject) != nullptr;
+  bool existed = s.node_directive(d.kind, d.subject) != nullptr;
   s.submit(*o.instead);
   if (existed && !o.item.value && o.item.lasts == command::lifetime::forever) print_deleted(s, o);
 }
@@ -155,7 +155,7 @@ call crm_standby(const word_list& words, const surroundings& from) {
   auto order = read_crm_attribute(all, from);
   if (!order || order->wanted != attribute_order::what::query || has_lifetime) return attribute_call(order);
   return {[o = *order](session& s, pugi::xml_node) mutable {
-    bool on = s.directive(command::directive_kind::standby, s.node_named(o.item.node.text).text) != nullptr;
+    bool on = s.node_directive(command::directive_kind::standby, s.node_named(o.item.node.text).text) != nullptr;
     o.item.lasts = on ? command::lifetime::forever : command::lifetime::reboot;
     s.out += text_of(o, on ? "on" : "off");
   }};
@@ -179,6 +179,7 @@ call crm_failcount(const word_list& words, const surroundings& from) {
   if (chosen == "delete")
     return crm_resource({"--cleanup", "--resource", id, "--node", node, quiet ? "--quiet" : ""}, from);
   return {[=](session& s, pugi::xml_node) {
+    s.focus_on(id);
     auto target = target_named(s, id);
     auto on = s.node_named(node);
     std::uint64_t count = 0;

@@ -80,7 +80,7 @@ call crm_verify(const word_list& words, const surroundings&) {
     throw command_error(usage, "--live-check is required. To check a file, run `troupe check`.");
   bool as_xml = in.wants_xml();
   in.refuse_unread();
-  return {[](session& s, pugi::xml_node) { s.cluster(); }, as_xml};
+  return {[](session& s, pugi::xml_node) { s.nodes(); }, as_xml};
 }
 
 } // namespace troupe::agent_commands

@@ -166,4 +166,35 @@ TEST_CASE("DRBD hosts outside the cluster get no mark, and a misnamed node canno
   CHECK(c.changes.size() == 1);
 }
 
+TEST_CASE("a call asks only for the records that it needs") {
+  using console::status_scope;
+  using requests = std::vector<console::request>;
+  const auto asked_by = [](const std::string& line) {
+    fake_cluster c;
+    c.caller = {"n1", "db", "n1"};
+    c.add("db", "n1");
+    c.out(line);
+    return c.asked;
+  };
+  for (std::string line : {"crm_node -q", "crm_node -l", "crmadmin -D", "crm_standby -G -N n2", "crm_verify -L"})
+    CHECK_MESSAGE((asked_by(line) == requests{console::ask_status{.scope = status_scope::nodes}}), line);
+
+  const console::request records = console::ask_status{.scope = status_scope::records, .resource = "db"};
+  const console::request excerpt = console::ask_config{.resource = "db"};
+  CHECK((asked_by("crm_resource -W -r db") == requests{records, excerpt}));
+  CHECK((asked_by("crm_resource -r db -m -g is-managed") == requests{excerpt, records}));
+  CHECK((asked_by("crm_failcount -G -r db") == requests{excerpt, records}));
+  CHECK((asked_by("crm_mon -1").at(0) == console::request{console::ask_status{.scope = status_scope::records}}));
+}
+
+TEST_CASE("the whole status of an older daemon is fetched once") {
+  fake_cluster c;
+  c.add("db", "n1");
+  c.status.cluster->services.push_back({.resource = resource_name{"db"}});
+  auto s = c.connect();
+  CHECK(s.nodes().members.size() == 3);
+  CHECK(s.cluster().holders.size() == 1);
+  CHECK(c.requests == 1);
+}
+
 } // namespace troupe::pacemaker_commands_test

@@ -8,10 +8,10 @@ namespace troupe::agent_commands {
 
 static void answer_node_query(session& s, const given& query) {
   if (query.name == "name") return s.print(s.from.node);
-  s.cluster();
-  if (query.name == "quorum") return s.print(has_quorum(s.status()) ? "1" : "0");
-  if (query.name == "partition") return s.print(fmt::format("{} ", fmt::join(partition_of(s.status()), " ")));
-  auto all = numbers_of(s.status());
+  s.nodes();
+  if (query.name == "quorum") return s.print(has_quorum(s.node_status()) ? "1" : "0");
+  if (query.name == "partition") return s.print(fmt::format("{} ", fmt::join(partition_of(s.node_status()), " ")));
+  auto all = numbers_of(s.node_status());
   if (!all) throw command_error(error, all.error().text);
   for (const auto& n : *all) {
     if (query.name == "list") s.print(fmt::format("{} {} {}", n.number, n.name, n.member ? "member" : "lost"));
@@ -39,7 +39,7 @@ call crm_node(const word_list& words, const surroundings&) {
 
 static void list_nodes(session& s, const std::string& types, bool quiet, pugi::xml_node xml) {
   auto list = add_element(xml, "nodes");
-  for (const auto& m : s.cluster().members) {
+  for (const auto& m : s.nodes().members) {
     std::string type = !m.runs_in.empty() ? "guest" : m.light ? "remote" : "cluster";
     if (!m.configured || (!types.empty() && types != "all" && types.find(type) == std::string::npos)) continue;
     add_element(list, "node", {{"type", type}, {"name", m.node.text}, {"id", node_id(m.node)}});
@@ -48,14 +48,14 @@ static void list_nodes(session& s, const std::string& types, bool quiet, pugi::x
 }
 
 static void show_controller(session& s, const node_name& node, bool quiet, pugi::xml_node xml) {
-  auto state = controller_state(s.status(), node);
+  auto state = controller_state(s.node_status(), node);
   if (!state) throw command_error(error, node.text + " is not an online node of this cluster");
   add_element(xml, "crmd", {{"node_name", node.text}, {"state", *state}, {"result", "ok"}});
   s.print(quiet ? *state : "Controller on " + node.text + " in state " + *state + ": ok");
 }
 
 static void show_dc(session& s, bool quiet, pugi::xml_node xml) {
-  const auto& leader = s.status().replica.leader.text;
+  const auto& leader = s.node_status().replica.leader.text;
   if (leader.empty()) throw command_error(error, "there is no DC, because this node has no quorum");
   add_element(xml, "dc", {{"node_name", leader}});
   s.print(quiet ? leader : "Designated Controller is: " + leader);

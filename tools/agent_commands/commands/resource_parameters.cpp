@@ -46,6 +46,7 @@ static std::optional<std::string> parameter_value(session& s, const resource_req
 }
 
 void get_parameter(session& s, const resource_request& r) {
+  s.focus_on(r.id);
   auto value = parameter_value(s, r);
   if (!value) return s.warn("Attribute '" + r.parameter + "' not found for '" + r.id + "'");
   if (*value == secret_placeholder || value->find(conf::mask) != std::string::npos)

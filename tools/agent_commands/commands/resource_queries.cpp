@@ -43,6 +43,7 @@ void list_operations(session& s, const resource_request& r) {
 }
 
 void locate_resource(session& s, const resource_request& r) {
+  s.focus_on(r.id);
   auto tree = resources_of(s);
   // The agent of a removed resource still asks while it stops.
   bool orphaned = std::ranges::any_of(tree, [&](auto& each) { return each.orphaned && each.id == r.id; });

@@ -47,6 +47,7 @@ bool is_outdated(session& s, const fence_call& c, const console::member_line& m)
 
 // The caller continues as if the node were off, so success needs a proof that the caller's resource accepts.
 void fence_node(session& s, const fence_call& c) {
+  if (s.called_by_agent()) s.focus_on(s.from.resource);
   auto target = s.node_named(c.target);
   const auto* found = find_member(s.cluster(), target);
   if (found == nullptr) throw command_error(no_such, "there is no node " + target.text + " in this cluster");
@@ -89,7 +90,7 @@ std::vector<fence_event> history_of(session& s, const std::string& node, bool on
   std::erase_if(all, [&](auto& e) {
     return (!target.empty() && e.target != target) || (only_last_success && e.state != fence_state::successful);
   });
-  if (all.empty() && s.history().size() >= console::max_history)
+  if (all.empty() && s.fencing_history().size() >= console::max_history)
     throw command_error(no_such, "no recent fencing was found, and older events are not available");
   if (only_last_success && all.size() > 1) all.resize(1);
   return all;

@@ -38,7 +38,7 @@ static attribute_map cluster_properties(session& s) {
               {"concurrent-fencing", "true"},
               {"start-failure-is-fatal", "false"},
               {"stop-all-resources", "false"}});
-  if (s.directive(command::directive_kind::maintenance, {}) != nullptr) out["maintenance-mode"] = "true";
+  if (s.node_directive(command::directive_kind::maintenance, {}) != nullptr) out["maintenance-mode"] = "true";
   return out;
 }
 
@@ -47,11 +47,11 @@ attribute_map derived_attributes(session& s, const node_name& node, command::lif
   if (node.empty()) return cluster_properties(s);
   attribute_map out;
   if (lasts == command::lifetime::forever) {
-    if (s.directive(kind::standby, node.text) != nullptr) out["standby"] = "on";
-    if (s.directive(kind::maintenance, node.text) != nullptr) out["maintenance"] = "on";
+    if (s.node_directive(kind::standby, node.text) != nullptr) out["standby"] = "on";
+    if (s.node_directive(kind::maintenance, node.text) != nullptr) out["maintenance"] = "on";
     return out;
   }
-  if (s.directive(kind::fence, node.text) != nullptr) out["terminate"] = "true";
+  if (s.node_directive(kind::fence, node.text) != nullptr) out["terminate"] = "true";
   for (const auto& f : s.cluster().failures) {
     if (f.node != node) continue;
     auto operation = operation_of(s.configuration(), f);

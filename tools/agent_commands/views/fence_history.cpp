@@ -12,7 +12,7 @@ static std::string fence_action(const config::cluster& c, const node_name& targe
 
 std::vector<fence_event> unresolved_fencing(session& s) {
   std::vector<fence_event> out;
-  for (const auto& a : s.cluster().attempts) {
+  for (const auto& a : s.nodes().attempts) {
     fence_event e{a.target, fence_state::pending, fence_action(s.configuration(), a.target), a.executor.text,
                   a.opened_at};
     if (!a.failed) out.push_back(e);
@@ -26,7 +26,7 @@ std::vector<fence_event> unresolved_fencing(session& s) {
 std::vector<fence_event> fence_history(session& s) {
   auto out = unresolved_fencing(s);
   std::erase_if(out, [](auto& e) { return e.state != fence_state::pending; });
-  for (auto e = s.history().rbegin(); e != s.history().rend(); ++e) {
+  for (auto e = s.fencing_history().rbegin(); e != s.fencing_history().rend(); ++e) {
     bool failed = e->data.kind == console::event_kind::fence_failed;
     bool fenced = e->data.kind == console::event_kind::fenced && e->data.result != console::event_result::assumed;
     if (e->refused != refusal::none || (!failed && !fenced)) continue;

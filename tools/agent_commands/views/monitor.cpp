@@ -33,9 +33,12 @@ static std::string dc_summary(session& s, pugi::xml_node summary) {
 
 static std::string times_summary(session& s, pugi::xml_node summary) {
   auto change = s.configured().applied.value_or(console::event{.at = s.cluster().now});
-  if (!s.configured().applied) // the change is older than the history
-    for (const auto& v : s.ask<console::version_list>(console::ask_versions{}).versions)
+  if (!s.configured().applied) { // the change is older than the history
+    const auto& active = s.configured().origin;
+    const auto versions = active ? std::vector{*active} : s.ask<console::version_list>(console::ask_versions{}).versions;
+    for (const auto& v : versions)
       if (v.in_force) change = {.at = v.at.value_or(stamp{}), .node = v.node, .user = v.user};
+  }
   auto user = change.user.empty() ? "root" : change.user.substr(0, change.user.find(' '));
   auto origin = change.node.empty() ? s.from.node : change.node;
   add_element(summary, "last_update", {{"time", date_text(s.now())}});
