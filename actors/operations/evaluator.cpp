@@ -51,7 +51,7 @@ caf::behavior thinker(thinker_actor* self, const watching::directory_ptr& direct
   self->publish(directory, path, "inquiry");
   return {[=](const think& task) {
     self->quit();
-    task.work();
+    if (!threads::has_ended(self->current_sender())) task.work();
     return thought{};
   }};
 }

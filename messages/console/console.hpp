@@ -30,6 +30,7 @@ inline constexpr std::uint32_t protocol = 1;
 inline constexpr std::size_t max_request = public_limits::configuration_bytes + 4096; // a command at its limit, and the rest
 inline constexpr std::size_t max_answer = 2 * public_limits::configuration_bytes + public_limits::attribute_bytes; // a backup fits
 inline constexpr std::size_t max_rows = 4'096;    // of one list in an answer; what was left out is counted
+inline constexpr std::size_t max_holder_rows = 32'768; // of a status with status_scope::records
 inline constexpr std::size_t all_rows = SIZE_MAX; // for a list that is not sent as it is
 inline constexpr std::size_t max_listed = std::size_t{4} << 20; // bytes of attributes in an answer
 // Of a list with all attributes. No record of an attribute is encoded in less than 32 bytes.
@@ -54,10 +55,19 @@ std::string cut(std::string text, std::size_t max);
 std::string shortened(std::string text, std::size_t max);
 
 // --- requests ---
+// A part of the status costs only the records that it shows, and waits for no other query. It has no health, and is
+// never combined with a forecast or a goal. Daemons up to level 9 always send the whole status.
+enum class status_scope : std::uint8_t {
+  whole,
+  nodes,   // members, voters, fence attempts, and the directives for nodes and for the cluster
+  records, // also holders, failures, all directives, and the findings about fence devices
+};
 struct ask_status {
   bool with_survival = false; // costs one plan for each node
   bool up_to_date = false;    // includes all that was committed before the request; costs a log entry and needs quorum
   std::optional<settle_question> settling{}; // costs one plan; daemons up to level 9 ignore it
+  status_scope scope = status_scope::whole;
+  std::string resource{}; // limits status_scope::records as in ask_config
   bool operator==(const ask_status&) const = default;
 };
 struct ask_actors {
@@ -66,6 +76,7 @@ struct ask_actors {
 struct ask_history {
   std::uint32_t last = 20; // how many lines, the newest; at most max_history
   event_filter filter{};   // daemons up to level 8 ignore it
+  bool only_fencing = false; // the retained fencing entries, without the filter; daemons up to level 9 ignore it
   bool operator==(const ask_history&) const = default;
 };
 struct init { // form a cluster
@@ -124,6 +135,9 @@ struct ask_attributes {
 };
 struct ask_config {
   std::optional<log_index> version{}; // one that is kept; unset: the one that is in force
+  // The name or clone ID of a resource or group. If set, the active configuration is answered with an excerpt
+  // (actors/console/inquiry/excerpt.hpp), which must not be applied. Daemons up to level 9 ignore it.
+  std::string resource{};
   bool operator==(const ask_config&) const = default;
 };
 struct ask_evacuations { // answered with evacuation_list
@@ -186,6 +200,7 @@ struct ask_node {
 inline constexpr duration pulse = std::chrono::seconds{1};
 struct watch {
   std::optional<ask_node> node{}; // unset: the cluster
+  bool without_survival = false;  // omits the failover forecast; daemons up to level 9 ignore it
   bool operator==(const watch&) const = default;
 };
 using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
@@ -302,7 +317,7 @@ struct node_facts { // of what was asked; by node
 
 struct event_list {
   std::vector<event> events{}; // oldest first
-  std::optional<stamp> searched_from{}; // set if older entries could not be searched
+  std::optional<stamp> searched_from{}; // set if older entries may be missing
   bool operator==(const event_list&) const = default;
 };
 
@@ -629,15 +644,6 @@ struct plan_answer {
 };
 
 // --- config: what is in force ---
-struct config_answer {
-  log_index version{};
-  config::cluster configuration{};
-  std::optional<event> applied{}; // none: this node's history does not have it any more
-  bool past = false;              // it is in force no more
-  command::restored_state restored{}; // what a rollback to it sets again for removed resources
-  bool operator==(const config_answer&) const = default;
-};
-
 struct version_line { // a configuration that was in force, or is
   log_index version{};
   std::optional<stamp> at{};  // when it was applied; unset: by a program that did not note it
@@ -647,6 +653,16 @@ struct version_line { // a configuration that was in force, or is
   std::vector<change_line> changes{}; // from the one before it; none of the oldest
   bool operator==(const version_line&) const = default;
 };
+struct config_answer {
+  log_index version{};
+  config::cluster configuration{};
+  std::optional<event> applied{}; // none: this node's history does not have it any more
+  bool past = false;              // it is in force no more
+  command::restored_state restored{}; // what a rollback to it sets again for removed resources
+  std::optional<version_line> origin{}; // of the active one, without note and changes; not sent up to level 9
+  bool operator==(const config_answer&) const = default;
+};
+
 struct evacuation_list {
   std::vector<command::evacuation> items{}; // by node
   bool operator==(const evacuation_list&) const = default;

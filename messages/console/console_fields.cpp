@@ -86,6 +86,9 @@ static console::check_kind last_of(wire_fields&, console::check_kind) {
 static console::check_result last_of(wire_fields&, console::check_result) {
   return console::check_result::failed;
 }
+static console::status_scope last_of(wire_fields&, console::status_scope) {
+  return console::status_scope::records;
+}
 static console::part last_of(wire_fields&, console::part) {
   return console::part::leader;
 }
@@ -218,6 +221,8 @@ static bool is(wire_fields& w, ask_status& x) {
   w("withSurvival", x.with_survival);
   w("upToDate", x.up_to_date);
   w.maybe("hasSettling", "settling", x.settling);
+  w("scope", x.scope);
+  if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
   return w.member("status");
 }
 static bool is(wire_fields& w, ask_actors&) {
@@ -245,6 +250,7 @@ static bool is(wire_fields& w, ask_versions&) {
 static bool is(wire_fields& w, ask_history& x) {
   w("subjects", x.filter.subjects);
   w.maybe("hasSince", "since", x.filter.since);
+  w("onlyFencing", x.only_fencing);
   return w.member("history", x.last);
 }
 static bool is(wire_fields& w, init& x) {
@@ -270,6 +276,7 @@ static bool is(wire_fields& w, note_attribute& x) {
   return w.member("noteAttribute", x.what);
 }
 static bool is(wire_fields& w, ask_config& x) {
+  if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
   return w.member("configOf", x.version) || w.member("config");
 }
 static bool is(wire_fields& w, ask_node& x) {
@@ -285,6 +292,7 @@ static bool is(wire_fields& w, ask_preview& x) {
   return w.member("previewOperation", x);
 }
 static bool is(wire_fields& w, watch& x) {
+  w("withoutSurvival", x.without_survival);
   return w.member("watchNode", x.node) || w.member("watchCluster");
 }
 static bool is(wire_fields& w, leave& x) {
@@ -516,7 +524,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w("lateMargin", x.limits.late_margin);
   w("members", x.members);
   w("voters", x.voters);
-  w("holders", x.holders);
+  w("holders", x.holders, max_holder_rows);
   w("failures", x.failures);
   w("attempts", x.attempts);
   directive_fields(w, x.directives);
@@ -693,6 +701,7 @@ static void fields(wire_fields& w, config_answer& x) {
   w("packed", packed);
   w.maybe("hasApplied", "applied", x.applied);
   w("past", x.past);
+  w.maybe("hasOrigin", "origin", x.origin);
   w("restored", x.restored);
   if (!w.reads()) return;
   auto read = unpack(packed, config::max_encoded).and_then([](const byte_buffer& flat) {

@@ -50,7 +50,11 @@ struct Request @0xc3a58e2f70d1964b {
   terms @37 :ChangeTerms;
   hasSettling @38 :Bool;    # of status
   settling @39 :Parts.SettleQuestion;
-  complete @40 :Bool;       # of attributes
+  scope @40 :UInt8;         # of status
+  resource @41 :Text;       # of status and config
+  onlyFencing @42 :Bool;    # of history
+  withoutSurvival @43 :Bool; # of watchCluster
+  complete @44 :Bool;       # of attributes
 }
 
 struct ChangeTerms {
@@ -566,6 +570,8 @@ struct Configuration @0x9b73b5a40c58fd12 {
   applied @3 :Event;
   past @4 :Bool;
   restored @5 :Command.RestoredState;
+  hasOrigin @6 :Bool;
+  origin @7 :Version;
 }
 
 struct Passed @0xca529f6b0a64aeca {

@@ -53,7 +53,7 @@ private:
     now.status = asked<console::node_status>(socket_, console::ask_status{});
     if (now.status && now.status->cluster) { // else there is neither
       now.config = asked<console::config_answer>(socket_, console::ask_config{});
-      now.attributes = asked<console::attribute_list>(socket_, console::ask_attributes{.complete = true});
+      now.attributes = asked<console::attribute_list>(socket_, console::ask_attributes{});
     }
     std::vector<prometheus::MetricFamily> out;
     for (const auto& from : families(now)) {

@@ -151,10 +151,12 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
       [=](const reseal_secret& r) {
         return resealed_secret{self->state.secrets->reseal(r.what.name, r.what.sealed, r.what.recipient)};
       },
-      [=](ask_cluster) {
-        auto told = status_of(self->state.content);
-        told.halted = console::cut(self->state.halted, console::max_shown);
-        return told;
+      [=](const read_state& r) -> caf::result<state_read> {
+        try {
+          return state_read{r.read(self->state.content, time_now(self)), self->state.halted};
+        } catch (const std::logic_error& e) { // a bug in a query must not restart the ledger
+          return caf::make_error(caf::sec::runtime_error, std::string("internal error: ") + e.what());
+        }
       },
       [=](ask_state) {
         return state_is{copy_of_content(self), self->state.halted, false, time_now(self)};

@@ -32,7 +32,14 @@ struct resealed_secret {
   std::optional<std::string> sealed;
 };
 
-struct ask_cluster {}; // answered with console::cluster_status
+// For a question about a few records, which needs no copy. `read` runs in the ledger's handler, so it must be quick.
+struct read_state { // answered with state_read
+  std::function<console::answer(const state& s, stamp now)> read;
+};
+struct state_read {
+  console::answer what;
+  std::string halted; // see state_is
+};
 struct ask_state {};   // answered with state_is: a copy, for questions that take long
 
 // From now on `who` is told of the state: state_is at once and whenever it is replaced, state_changed after each slot
@@ -114,7 +121,7 @@ struct applied_command {
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::submit)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::told_outcome)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::close_lane)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ask_cluster)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::read_state)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ask_state)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::watch_state)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::propose_now)
@@ -122,7 +129,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::not_proposed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_changed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::leader_is)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::cluster_status)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_read)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::standing_of_node)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::removal_requested)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ledger_halted)

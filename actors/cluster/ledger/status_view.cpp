@@ -95,28 +95,11 @@ const char* operation_name(failed_operation operation) {
   return "";
 }
 
-void fill_services(const state& s, console::cluster_status& out, std::size_t rows) {
-  for (auto& [key, found] : s.all<holder_key>()) {
-    auto line = line_of(key, found.value);
-    auto* m = member_of(s, key.node);
-    if (m && m->boot != key.boot && line.now == console::phase::running) line.now = console::phase::unknown;
-    append(out.holders, out.left_out, std::move(line), rows);
-  }
-  for (auto& [key, found] : s.all<failure_key>()) {
-    if (is_orphaned(s, key)) continue; // kept in the state without feature::failure_records
-    auto& f = found.value;
-    append(out.failures, out.left_out,
-           {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(failure_detail(f), max_noted),
-            f.failed_starts, f.failed_promotes, operation_name(f.operation)},
-           rows);
-  }
-}
-
 } // namespace status_lines
 
 static constexpr stamp::duration longest_told = std::chrono::hours{24 * 365 * 200};
 
-console::cluster_status status_of(const state& s, std::size_t rows) {
+console::cluster_status status_of_nodes(const state& s) {
   using namespace status_lines;
   console::cluster_status out;
   auto& configured = s.config().value;
@@ -132,7 +115,6 @@ console::cluster_status status_of(const state& s, std::size_t rows) {
   out.limits = {configured.tolerate, configured.restart_grace, configured.boot_grace, configured.late_margin};
   for (auto& [key, found] : s.all<member_key>()) append(out.members, out.left_out, line_of(s, key, found.value));
   for (auto& v : constitution.voters) out.voters.push_back({v.node, console::standing::unknown});
-  fill_services(s, out, rows);
   for (auto& [key, found] : s.all<attempt_key>()) {
     auto& a = found.value;
     auto* target = member_of(s, key.target);
@@ -142,16 +124,46 @@ console::cluster_status status_of(const state& s, std::size_t rows) {
              {key.target, a.executor, a.opened_at, console::shortened(attempt_detail(a), max_noted), failed, {},
               a.failures, console::shortened(a.last_error, max_noted)});
   }
-  for (auto& [key, found] : s.all<directive_key>()) {
-    auto claim_line = [&key = key](const directive& d) -> console::directive_line {
-      return {key.kind, key.subject, d.role, d.to, cut(d.owner, max_noted), cut(d.note, max_noted), d.expires, {}, d.ticket,
-              key.node, d.restart, d.rolling, d.origin};
-    };
-    auto line = claim_line(found.value);
-    for (auto& other : found.value.other_claims)
-      if (line.other_claims.size() < max_other_claims) line.other_claims.push_back(claim_line(other));
-    append(out.directives, out.left_out, std::move(line), rows);
-  }
+  return out;
+}
+
+console::member_line member_line_of(const state& s, const member_key& key, const member& m) {
+  return status_lines::line_of(s, key, m);
+}
+
+console::holder_line holder_line_of(const state& s, const holder_key& key, const holder& h) {
+  auto line = status_lines::line_of(key, h);
+  auto* m = member_of(s, key.node);
+  if (m && m->boot != key.boot && line.now == console::phase::running) line.now = console::phase::unknown;
+  return line;
+}
+
+console::failure_line failure_line_of(const failure_key& key, const failures& f) {
+  return {key.resource, key.node, f.count, f.last, f.exit_code, console::shortened(failure_detail(f), console::max_noted),
+          f.failed_starts, f.failed_promotes, status_lines::operation_name(f.operation)};
+}
+
+console::directive_line directive_line_of(const directive_key& key, const directive& d) {
+  using namespace status_lines;
+  auto claim_line = [&](const directive& c) -> console::directive_line {
+    return {key.kind, key.subject, c.role, c.to, cut(c.owner, max_noted), cut(c.note, max_noted), c.expires, {}, c.ticket,
+            key.node, c.restart, c.rolling, c.origin};
+  };
+  auto line = claim_line(d);
+  for (auto& other : d.other_claims)
+    if (line.other_claims.size() < max_other_claims) line.other_claims.push_back(claim_line(other));
+  return line;
+}
+
+console::cluster_status status_of(const state& s, std::size_t rows) {
+  auto out = status_of_nodes(s);
+  for (auto& [key, found] : s.all<holder_key>())
+    console::append(out.holders, out.left_out, holder_line_of(s, key, found.value), rows);
+  for (auto& [key, found] : s.all<failure_key>())
+    if (!is_orphaned(s, key)) // kept in the state without feature::failure_records
+      console::append(out.failures, out.left_out, failure_line_of(key, found.value), rows);
+  for (auto& [key, found] : s.all<directive_key>())
+    console::append(out.directives, out.left_out, directive_line_of(key, found.value), rows);
   return out;
 }
 

@@ -48,6 +48,7 @@ console_users::console_users(workplace at, instant works_from, const draws& draw
   for (const auto& kind : request_kinds()) kinds_.insert(kinds_.end(), user_detail::draw_weight(kind, random_), &kind);
   auto& k = at_.k;
   k.after(5s, k.world(), [this] { monitor(); });
+  if (drawn.has("agent-questions")) k.after(5s, k.world(), [this] { ask_as_agent(); });
   k.at(works_from + 10s, k.world(), [this] { work(); });
   if (auto random = k.random_for("typing mistakes"); one_in(random, 4))
     k.at(works_from + time_between(random, 10s, 40s), k.world(), [this] { make_typing_mistake(); });
@@ -71,6 +72,18 @@ machine_index console_users::any_member() {
 void console_users::monitor() {
   at_.ask({at_.k.find(pick(random_, at_.plan.machines)), console::ask_status{}}, {});
   at_.k.after(time_between(random_, 1s, 5s), at_.k.world(), [this] { monitor(); });
+}
+
+void console_users::ask_as_agent() {
+  auto& random = agent_random_;
+  const bool names_one = !log_.empty() && !log_.config().resources.empty() && one_in(random, 2);
+  const auto id = names_one ? pick(random, log_.config().resources).name.text : std::string{};
+  const std::vector<console::request> questions{
+      console::ask_status{.scope = console::status_scope::nodes},
+      console::ask_status{.scope = console::status_scope::records, .resource = id}, console::ask_config{.resource = id},
+      console::ask_history{.only_fencing = true}};
+  at_.ask({at_.k.find(pick(random, at_.plan.machines)), pick(random, questions)}, {});
+  at_.k.after(time_between(random, 1s, 5s), at_.k.world(), [this] { ask_as_agent(); });
 }
 
 void console_users::work() {

@@ -18,6 +18,7 @@ public:
 
 private:
   void monitor();
+  void ask_as_agent();
   void work();
   void send(const console::request& kind);
   void make_typing_mistake();
@@ -30,6 +31,7 @@ private:
 
   workplace at_;
   random_source random_;
+  random_source agent_random_ = at_.k.random_for("agents' questions");
   log_view log_;
   node_changes nodes_{at_, log_};
   operation_users operations_{at_, log_, nodes_};

@@ -60,6 +60,7 @@ const std::vector<row>& rows() {
       {"keys", feature, 1},
       {"small-limits", feature, 2},
       {"raise-level", feature, 20},
+      {"agent-questions", feature, 8},
       // Nodes
       {"guests", feature, 6, nullptr, 5, family::nodes},
       {"compute-nodes", feature, 6, nullptr, 4, family::nodes},

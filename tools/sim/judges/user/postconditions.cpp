@@ -2,7 +2,9 @@
 // request and of command has a postcondition here; a type without one does not compile.
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/directive_claims.hpp"
+#include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/service/rights.hpp"
+#include "actors/history/incidents.hpp"
 #include "messages/config/sites.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -169,9 +171,18 @@ struct answer_check {
   bool operator()(const reseal&) const {
     return is<attribute_value>([](const auto& a) { return !a.value; });
   } // it was no sealed value
+  [[nodiscard]] bool keeps_to_scope(const ask_status& r, const cluster_status& c) const {
+    if (r.scope == status_scope::whole) return true;
+    if (c.members.empty() || !c.services.empty()) return false;
+    if (r.scope == status_scope::nodes) return c.holders.empty() && c.failures.empty();
+    const auto configured = past.configurations.find(c.configuration);
+    if (r.resource.empty() || configured == past.configurations.end()) return true;
+    const auto names = names_concerning(configured->second, r.resource);
+    return std::ranges::all_of(c.holders, [&](const auto& h) { return names.contains(h.resource.text); });
+  }
   bool operator()(const ask_status& r) const {
     return is<node_status>([&](const auto& a) {
-      return a.node == name_of(done.call.where) &&
+      return a.node == name_of(done.call.where) && (!a.cluster || keeps_to_scope(r, *a.cluster)) &&
              (!a.cluster || (a.cluster->index <= log.index() && (!r.up_to_date || is_current(a.cluster->index))));
     });
   }
@@ -189,7 +200,9 @@ struct answer_check {
   bool operator()(const ask_history& r) const {
     return is<event_list>([&](const auto& a) {
       return a.events.size() <= r.last &&
-             std::ranges::all_of(a.events, [&](const auto& e) { return e.index <= log.index(); });
+             std::ranges::all_of(a.events, [&](const auto& e) {
+               return e.index <= log.index() && (!r.only_fencing || troupe::history::is_about_fencing(e.data.kind));
+             });
     });
   }
   bool operator()(const ask_why& r) const {
@@ -215,6 +228,8 @@ struct answer_check {
   }
   bool operator()(const ask_config& r) const {
     return is<config_answer>([&](const auto& a) {
+      if (const auto whole = past.configurations.find(a.version); !r.resource.empty())
+        return whole != past.configurations.end() && a.configuration == excerpt_of(whole->second, r.resource);
       return r.version.value_or(a.version) == a.version && was_configured(a.version, a.configuration);
     });
   }

@@ -32,6 +32,8 @@ public:
 
   void answered(instant at, const exchange& done) override {
     const auto* status = std::get_if<console::node_status>(&done.answer);
+    const auto* asked = std::get_if<console::ask_status>(&done.call.what);
+    if (asked != nullptr && asked->scope != console::status_scope::whole) return; // it says nothing about health
     if (status == nullptr || !status->cluster || !cli::is_healthy(*status)) return;
     count_case();
     for (const auto& [s, since] : wrong_since_) {
