@@ -69,14 +69,16 @@ bool loop_clock::move(const caf::abstract_actor* whose, env::wake which, instant
 
 // --- the scheduler ---
 
-void loop_scheduler::use(caf::actor_system_config& config, loop::event_loop& loop) {
-  config.module_factories.push_back(
-      [&loop](caf::actor_system& system) -> caf::actor_system::module* { return new loop_scheduler(system, loop); });
+void loop_scheduler::use(caf::actor_system_config& config, loop::event_loop& loop, priority_scope with_priority) {
+  config.module_factories.push_back([&loop, with_priority](caf::actor_system& system) -> caf::actor_system::module* {
+    return new loop_scheduler(system, loop, with_priority);
+  });
 }
 
-loop_scheduler::loop_scheduler(caf::actor_system& system, loop::event_loop& loop)
+loop_scheduler::loop_scheduler(caf::actor_system& system, loop::event_loop& loop, priority_scope with_priority)
   : one_thread(system)
   , loop_(loop)
+  , with_priority_(std::move(with_priority))
   , clock_(loop) {}
 
 namespace {
@@ -111,6 +113,9 @@ void loop_scheduler::start() {
     deep_stacks thinkers_need;
     thinkers_.emplace_back([this] { think(first_); });
     for (std::size_t i = 0; i < question_threads; ++i) thinkers_.emplace_back([this] { think(questions_); });
+    // The ledger waits for this thread, and a watchdog lease waits for the ledger.
+    auto start_steps = [this] { thinkers_.emplace_back([this] { think(steps_); }); };
+    with_priority_ ? with_priority_(start_steps) : start_steps();
   }
   loop_.each_turn([this] { return turn(); });
 }
@@ -121,7 +126,7 @@ void loop_scheduler::stop() {
     std::scoped_lock held(mutex_);
     off_ = true;
   }
-  for (auto* each : {&first_, &questions_}) each->more.notify_all();
+  for (auto* each : {&first_, &questions_, &steps_}) each->more.notify_all();
   for (auto& each : thinkers_) each.join();
   thinkers_.clear();
   loop_.call([this] {
@@ -131,13 +136,14 @@ void loop_scheduler::stop() {
     caf::logger::set_current_actor_system(nullptr);
   });
   for (auto* job : std::exchange(from_outside_, {})) forget(job);
-  for (auto* each : {&first_, &questions_})
+  for (auto* each : {&first_, &questions_, &steps_})
     for (auto* job : std::exchange(each->jobs, {})) forget(job);
   clock_.cancel_all();
 }
 
 loop_scheduler::lane* loop_scheduler::lane_of(const caf::resumable& job) {
   auto kind = job.subtype();
+  if (kind == step_runner::mark) return &steps_;
   return kind == first_thinker::mark ? &first_ : kind == thinker::mark ? &questions_ : nullptr;
 }
 
@@ -174,7 +180,7 @@ std::optional<instant> loop_scheduler::turn() {
   for (std::size_t i = 0; i < turn_length && !ready_.empty() && clock_.now() < ends; ++i) {
     auto* job = ready_.front();
     ready_.pop_front();
-    let_run(job, max_throughput());
+    let_run_until(job, max_throughput(), ends);
   }
   if (!ready_.empty()) return instant{};
   return clock_.next_deadline();

@@ -5,11 +5,12 @@
 //
 // Because of that nothing may wait or think for long in a handler. Who must think is a thinker, and runs on a thread of
 // others: `place()` on the one for first thinkers, questions on `question_threads`; between its handlers and everybody
-// else's there is nothing but messages, as everywhere.
+// else's there is nothing but messages, as everywhere. Single long steps of other actors have a thread too
+// (offload.hpp).
 //
 // Limits: turn_length actors between two looks at the sockets, max-throughput (of CAF's configuration) messages each,
-// and no new one after longest_turn: a daemon that replays its log has thousands of messages for one actor, and must be
-// heard meanwhile.
+// and no new message after longest_turn: a daemon that replays its log has thousands of messages for one actor, and
+// must be heard meanwhile.
 #pragma once
 
 #include "actors/env/movable_clock.hpp"
@@ -18,6 +19,7 @@
 
 #include <condition_variable>
 #include <deque>
+#include <functional>
 #include <mutex>
 #include <thread>
 
@@ -61,10 +63,13 @@ private:
 
 class loop_scheduler final : public one_thread {
 public:
-  // For a system that ends before the loop does.
-  static void use(caf::actor_system_config& config, loop::event_loop& loop);
+  // Calls its argument so that the threads that it starts have the priority of the event loop.
+  using priority_scope = std::function<void(const std::function<void()>&)>;
 
-  loop_scheduler(caf::actor_system& system, loop::event_loop& loop);
+  // For a system that ends before the loop does.
+  static void use(caf::actor_system_config& config, loop::event_loop& loop, priority_scope with_priority = {});
+
+  loop_scheduler(caf::actor_system& system, loop::event_loop& loop, priority_scope with_priority);
   caf::actor_clock& clock() noexcept override { return clock_; }
 
 protected:
@@ -82,12 +87,13 @@ private:
   lane* lane_of(const caf::resumable& job); // nullptr: no thinker
 
   loop::event_loop& loop_;
+  priority_scope with_priority_;
   loop_clock clock_;
   std::deque<caf::resumable*> ready_; // the loop's thread's alone; each holds a reference, here and below
 
   std::mutex mutex_;
   std::vector<caf::resumable*> from_outside_; // made ready by other threads
-  lane first_, questions_;
+  lane first_, questions_, steps_;
   bool off_ = false;
   std::vector<std::thread> thinkers_;
 };

@@ -1,6 +1,7 @@
 #include "actors/threads/loop_scheduler.hpp"
 
 #include "actors/env/clock.hpp"
+#include "actors/threads/offload.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 
@@ -141,7 +142,7 @@ TEST_CASE("an actor with much to do does not keep the loop from its sockets") {
                        while (t.system->clock().now() < until) {}
                      }});
   });
-  CHECK(got(seen.get_future()) == 4); // what max-throughput allows at once takes longer than a turn
+  CHECK(got(seen.get_future()) <= 2); // two fill a turn, although max-throughput allows four
 }
 
 TEST_CASE("a thinker may go deep: half a kilobyte for each of the longest chain of resources") {
@@ -188,6 +189,53 @@ TEST_CASE("whom the cluster waits for thinks on, however many questions take lon
   caf::anon_send(first, work{[&] { thought.set_value(); }});
   got(thought.get_future());
   release.set_value();
+}
+
+TEST_CASE("during an offloaded step other actors run, and the actor's own messages wait in order") {
+  on_a_loop t;
+  auto actor = t.plain();
+  auto* self = static_cast<plain_actor*>(caf::actor_cast<caf::abstract_actor*>(actor));
+  std::promise<void> release, begun, other_ran;
+  std::promise<std::vector<int>> done;
+  std::vector<int> seen, expected{-2, -1};
+  std::thread::id of_step, of_continuation;
+  auto second_step = [&] { threads::offload(self, [&] { seen.push_back(-1); }, [] {}); };
+  auto first_step = [&] {
+    of_step = std::this_thread::get_id();
+    begun.set_value();
+    release.get_future().wait();
+    seen.push_back(-2);
+  };
+  caf::anon_send(actor, work{[&] {
+                   threads::offload(self, first_step, [&] { of_continuation = std::this_thread::get_id(), second_step(); });
+                 }});
+  got(begun.get_future());
+  for (int i = 0; i < 100; ++i) {
+    caf::anon_send(actor, work{[&, i] { seen.push_back(i); }});
+    expected.push_back(i);
+  }
+  caf::anon_send(actor, work{[&] { done.set_value(seen); }});
+  caf::anon_send_exit(actor, caf::exit_reason::kill);
+  caf::anon_send(t.plain(), work{[&] { other_ran.set_value(); }});
+  got(other_ran.get_future());
+  release.set_value();
+  CHECK(got(done.get_future()) == expected);
+  CHECK(of_step != t.id_of_loop());
+  CHECK(of_continuation == t.id_of_loop());
+}
+
+TEST_CASE("an exception in an offloaded step ends the actor that has asked for it") {
+  on_a_loop t;
+  auto actor = t.plain();
+  auto* self = static_cast<plain_actor*>(caf::actor_cast<caf::abstract_actor*>(actor));
+  std::promise<caf::error> ended;
+  bool continued = false;
+  actor->attach_functor([&](const caf::error& why) { ended.set_value(why); });
+  caf::anon_send(actor, work{[&] {
+                   threads::offload(self, [] { throw std::runtime_error("broken"); }, [&] { continued = true; });
+                 }});
+  CHECK(static_cast<bool>(got(ended.get_future())));
+  CHECK(!continued);
 }
 
 TEST_CASE("what is delayed comes in the order of its times, not before them") {

@@ -6,4 +6,6 @@ loop_scheduler_lib = static_library('loop_scheduler', 'loop_scheduler.cpp', incl
 loop_scheduler_dep = declare_dependency(link_with: loop_scheduler_lib, include_directories: root_inc,
   dependencies: [one_thread_dep, loop_dep])
 
+actor_sources += files('offload.cpp')
+
 unit_tests += [['actors', files('loop_scheduler.test.cpp'), [loop_scheduler_dep, watching_dep]]]

@@ -18,7 +18,19 @@ void one_thread::start() {
 
 void one_thread::let_run(caf::resumable* job, std::size_t messages) {
   unit host{this};
-  switch (job->resume(&host, messages)) {
+  after_run(job, job->resume(&host, messages));
+}
+
+void one_thread::let_run_until(caf::resumable* job, std::size_t messages, caf::actor_clock::time_point deadline) {
+  unit host{this};
+  auto result = job->resume(&host, 1);
+  for (std::size_t i = 1; i < messages && result == caf::resumable::resume_later && clock().now() < deadline; ++i)
+    result = job->resume(&host, 1);
+  after_run(job, result);
+}
+
+void one_thread::after_run(caf::resumable* job, caf::resumable::resume_result result) {
+  switch (result) {
   case caf::resumable::resume_later: enqueue(job); break;
   case caf::resumable::done:
   case caf::resumable::awaiting_message: forget(job); break;

@@ -26,10 +26,13 @@ protected:
   void start() override; // CAF's utility actors, which do nothing here
   // Lets an actor handle so many messages at most; one that has more is enqueued again. Takes over the reference.
   void let_run(caf::resumable* job, std::size_t messages);
+  // The same, but the actor begins no further message after `deadline`.
+  void let_run_until(caf::resumable* job, std::size_t messages, caf::actor_clock::time_point deadline);
   static void forget(caf::resumable* job);
 
 private:
   struct printer;
+  void after_run(caf::resumable* job, caf::resumable::resume_result result);
 };
 
 } // namespace troupe::threads

@@ -26,4 +26,12 @@ public:
   subtype_t subtype() const override { return mark; }
 };
 
+// Runs a step for an actor of the event loop (offload.hpp). That actor waits, so the step has a thread of its own.
+class step_runner : public caf::event_based_actor {
+public:
+  using caf::event_based_actor::event_based_actor;
+  static constexpr auto mark = caf::resumable::unspecified; // only actors are scheduled here, and no other has it
+  subtype_t subtype() const override { return mark; }
+};
+
 } // namespace troupe::threads
