@@ -29,8 +29,18 @@ void subtract(digest& sum, const digest& part) {
 
 constexpr auto number = le_bytes<std::uint64_t>;
 
+// Each report of a probe rewrites this record, and encoding thousands of names takes several times as long as hashing.
+digest plain_hash(const inventory_key& key, const entry<inventory>& e) {
+  const auto& [boot, pending] = e.value; // a new member must be hashed too
+  std::string names = key.node.text;
+  for (const auto& name : pending) (names += '\0') += name.text; // no name contains that byte
+  return digest_of({std::as_bytes(std::span(names)), number(boot.value), number(e.version.value)});
+}
+
 template <class Key>
 digest record_hash(const Key& key, const entry<record_of_t<Key>>& e, std::uint32_t level) {
+  if constexpr (std::is_same_v<Key, inventory_key>)
+    if (has(level, feature::plain_inventory_hash)) return plain_hash(key, e);
   return digest_of({encode_record(std::pair{&key, &e.value}, level), number(e.version.value)});
 }
 
@@ -95,6 +105,20 @@ transaction::~transaction() {
   state_.index_ = index_before_;
   state_.now_ = now_before_;
   state_.sum_ = sum_before_;
+  state_.allowed_on_.clear();
+}
+
+std::span<const resource_name> transaction::allowed_on(const node_name& node) const {
+  auto found = state_.allowed_on_.find(node);
+  if (found == state_.allowed_on_.end()) return {};
+  return *found->second;
+}
+
+void transaction::note_allowed_on(const node_name& node, std::vector<resource_name> resources) {
+  if (resources.empty())
+    state_.allowed_on_.erase(node);
+  else
+    state_.allowed_on_[node] = std::make_shared<const std::vector<resource_name>>(std::move(resources));
 }
 
 std::vector<record_key> transaction::commit() {
@@ -115,6 +139,7 @@ void transaction::remember(const Key& key) {
     undo_.push_back([&t, key, before = std::move(found->second)] { t[key] = before; });
   }
   touched_.push_back(key);
+  if constexpr (std::is_same_v<Key, configuration_key>) state_.allowed_on_.clear();
 }
 
 template <class Key>
@@ -180,6 +205,7 @@ void mirror::follow(const delta& d) {
   auto level_before = state_.encoding_level();
   state_.index_ = d.at;
   state_.now_ = d.now;
+  state_.allowed_on_.clear();
   for (auto& one : d.changes)
     std::visit(
         [&]<class Key>(const row_change<Key>& row) {

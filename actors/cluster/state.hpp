@@ -13,6 +13,8 @@
 
 #include <functional>
 #include <map>
+#include <memory>
+#include <span>
 #include <tuple>
 
 namespace troupe::cluster {
@@ -103,6 +105,8 @@ private:
   log_index index_;
   stamp now_{};
   digest sum_{}; // of the records' hashes, as four 64-bit lanes
+  // A cache, which is dropped when the configuration changes: see transaction::allowed_on().
+  std::map<node_name, std::shared_ptr<const std::vector<resource_name>>> allowed_on_;
 };
 
 // Writes to a state while one command is applied. Undone unless commit() is called.
@@ -131,6 +135,11 @@ public:
     change(value);
     put(key, std::move(value));
   }
+
+  // Sorted resources that are known not to be in config::never_on() for this node; it need not be all of them. That
+  // function reads the whole configuration, which is too slow for each report of a probe.
+  [[nodiscard]] std::span<const resource_name> allowed_on(const node_name& node) const;
+  void note_allowed_on(const node_name& node, std::vector<resource_name> resources);
 
   // Keeps the changes and brings the digest of the whole up to them: a report writes some records once for each of its
   // items, and only the last of these is hashed. Returns what was touched, in order of writing.

@@ -103,13 +103,23 @@ void node_view::row(const cluster::row_change<cluster::member_key>& c) {
 
 void node_view::row(const cluster::row_change<cluster::inventory_key>& c) {
   if (c.key.node != self_) return;
-  auto before = std::exchange(pending_, {});
-  if (c.now) pending_.insert(c.now->value.pending.begin(), c.now->value.pending.end());
   // Only what came or went: the record is rewritten with every report of a long inventory.
-  std::vector<resource_name> changed;
-  std::set_symmetric_difference(before.begin(), before.end(), pending_.begin(), pending_.end(),
-                                std::back_inserter(changed));
-  for (auto& name : changed) dirty_.insert({name, 0});
+  auto known = pending_.begin();
+  auto drop_known = [&] {
+    dirty_.insert({*known, 0});
+    known = pending_.erase(known);
+  };
+  if (c.now)
+    for (const auto& name : c.now->value.pending) { // sorted
+      while (known != pending_.end() && *known < name) drop_known();
+      if (known != pending_.end() && *known == name) {
+        ++known;
+        continue;
+      }
+      pending_.insert(known, name);
+      dirty_.insert({name, 0});
+    }
+  while (known != pending_.end()) drop_known();
 }
 
 // Only the order of operations depends on this, so it need not survive a restart of the daemon.

@@ -217,13 +217,24 @@ void remove_members(transaction& t, const config::cluster& next) {
 
 } // namespace
 
+// Removes what the configuration keeps off the node, unless the node has an instance of it.
+static void drop_needless_probes(transaction& t, const node_name& node, std::vector<resource_name>& pending) {
+  if (pending.empty()) return t.note_allowed_on(node, {});
+  if (std::ranges::includes(t.allowed_on(node), pending)) return;
+  auto unsought = config::never_on(t.now().config().value, node);
+  const auto is_unsought = [&](const resource_name& r) { return unsought.contains(r); };
+  auto allowed = pending;
+  std::erase_if(allowed, is_unsought);
+  t.note_allowed_on(node, std::move(allowed));
+  if (unsought.empty()) return;
+  for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder&) { unsought.erase(key.resource); });
+  std::erase_if(pending, is_unsought);
+}
+
 void put_inventory(transaction& t, const node_name& node, log_index boot, std::vector<resource_name> pending) {
-  std::sort(pending.begin(), pending.end());
+  if (!std::is_sorted(pending.begin(), pending.end())) std::sort(pending.begin(), pending.end());
   pending.erase(std::unique(pending.begin(), pending.end()), pending.end());
-  if (auto unsought = config::never_on(t.now().config().value, node); !unsought.empty()) {
-    for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder&) { unsought.erase(key.resource); });
-    std::erase_if(pending, [&](const resource_name& r) { return unsought.contains(r); });
-  }
+  drop_needless_probes(t, node, pending);
   if (pending.empty()) t.erase(inventory_key{node});
   else t.put(inventory_key{node}, {boot, std::move(pending)});
 }
@@ -259,7 +270,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
 refusal check(const state& s, const provenance& from, const command::config_set& c) {
   if (c.replaces != s.version_of(configuration_key{})) return refusal::stale_config;
   if (!c.token.empty() && !is_valid_token(s, c.token)) return refusal::not_allowed;
-  if (!unsound(c.configuration).empty()) return refusal::bad_config;
+  if (c.patch || !unsound(c.configuration).empty()) return refusal::bad_config;
   bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
   if (conditions && !s.has(feature::location_conditions)) return refusal::bad_config;
   if (!c.reloadable.empty() && !s.has(feature::reload_agent)) return refusal::bad_level;
