@@ -5,6 +5,7 @@
 #include "conf/cluster/set_key.hpp"
 #include "conf/table/random_config.hpp"
 #include "messages/config/config_codec.hpp"
+#include "messages/config/patch.hpp"
 #include "messages/config/virtual_ip.hpp"
 
 #include <doctest/doctest.h>
@@ -109,6 +110,28 @@ TEST_CASE("diff finds every change, and set accepts each key and value that diff
         }
   });
   CHECK(checked > 200);
+}
+
+TEST_CASE("a patch turns any configuration into exactly the one that it was made for") {
+  std::vector<config::cluster> earlier;
+  random_source random(7);
+  auto check = [](const config::cluster& base, const config::cluster& next) {
+    auto patched = config::apply_patch(base, config::make_patch(base, next));
+    REQUIRE(patched);
+    CHECK(*patched == next);
+  };
+  for_random_steps(known_level, 2, [&](const config::cluster& before, const config::cluster& after) {
+    check(before, after);
+    check(after, before);
+    earlier.push_back(before);
+    check(earlier[random.below(earlier.size())], after);
+    auto reordered = after;
+    reordered.locations.insert(reordered.locations.end(), before.locations.begin(), before.locations.end());
+    random.shuffle(reordered.locations);
+    random.shuffle(reordered.orders);
+    check(after, reordered);
+    check(reordered, after);
+  });
 }
 
 } // namespace troupe::conf::round_trip_test

@@ -16,6 +16,7 @@
 #include "messages/command/procedures.hpp"
 #include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
+#include "messages/config/patch.hpp"
 #include "messages/level.hpp"
 #include "messages/operations/operation.hpp"
 
@@ -366,6 +367,8 @@ struct config_set {
   std::vector<resource_name> reloadable{}; // only their reloadable parameters change (actors/cluster/reload.hpp)
   restored_state restored{};
   token_id token{};                    // of a join: the token that authorizes the change
+  // Stands for `configuration`, which is empty then, between the ledgers (actors/cluster/ledger/config_patches.hpp).
+  std::optional<config::patch> patch{};
   bool operator==(const config_set&) const = default;
 };
 

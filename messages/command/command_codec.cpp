@@ -58,9 +58,22 @@ void fill(wire_command::Builder b, const node_lost& c) {
   w.setSession(c.session.value);
   w.setEvidence(c.evidence);
 }
+void fill_patch(wire::command::ConfigPatch::Builder w, const config::patch& p) {
+  config::fill(w.initRest(), p.rest);
+  auto runs = w.initKept(list_size(p.kept));
+  for (unsigned i = 0; i < runs.size(); ++i) {
+    runs[i].setList(to_wire(p.kept[i].list));
+    runs[i].setAt(p.kept[i].at);
+    runs[i].setFrom(p.kept[i].from);
+    runs[i].setCount(p.kept[i].count);
+  }
+}
 void fill_config_set(wire::command::ConfigSet::Builder w, const config_set& c) {
   w.setReplaces(c.replaces.value);
-  config::fill(w.initConfiguration(), c.configuration);
+  if (c.patch)
+    fill_patch(w.initPatch(), *c.patch);
+  else
+    config::fill(w.initConfiguration(), c.configuration);
   if (c.restored != restored_state{}) fill_restored(w.initRestored(), c.restored);
   w.setNote(c.note);
   if (!c.token.empty()) w.setToken(c.token.text);
@@ -412,9 +425,21 @@ report_item item_from(wire::command::ReportItem::Reader r) {
   throw malformed{"unknown item of a report"};
 }
 
+config::patch patch_from(wire::command::ConfigPatch::Reader r) {
+  config::patch p{config::cluster_from(r.getRest())};
+  bounded(r.getKept().size(), config::max_kept_runs, "kept runs");
+  for (auto run : r.getKept())
+    p.kept.push_back(
+        {enum_from(run.getList(), config::patched_list::tickets, "list"), run.getAt(), run.getFrom(), run.getCount()});
+  return p;
+}
+
 config_set config_set_from(wire::command::ConfigSet::Reader r) {
-  config_set c{log_index{r.getReplaces()}, config::cluster_from(r.getConfiguration()),
+  if (r.hasPatch() && r.hasConfiguration()) throw malformed{"a change has both a configuration and a difference"};
+  config_set c{log_index{r.getReplaces()},
+               r.hasPatch() ? config::cluster{} : config::cluster_from(r.getConfiguration()),
                text_from(r.getNote(), max_note, "note")};
+  if (r.hasPatch()) c.patch = patch_from(r.getPatch());
   c.token = name_from<token_id>(r.getToken(), "token");
   c.restored = restored_from(r.getRestored());
   bounded(r.getReloadable().size(), config::max_resources, "reloadable resources");
@@ -610,6 +635,8 @@ byte_buffer encode_compatible(const body& what) {
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
+  if (const auto* set = std::get_if<config_set>(&what); set && set->patch)
+    return has(level, feature::configuration_patches);
   if (const auto* set = std::get_if<config_set>(&what); set && config::needs_address_level(set->configuration))
     return has(level, feature::addresses);
   if (concerns_operation(what)) return has(level, feature::operations);

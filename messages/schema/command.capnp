@@ -145,6 +145,18 @@ struct ConfigSet {
   reloadable @3 :List(Text);
   restored @4 :RestoredState;
   token @5 :Text;
+  patch @6 :ConfigPatch; # level 10; instead of `configuration`
+}
+
+struct ConfigPatch {
+  struct KeptRun {
+    list @0 :UInt8;
+    at @1 :UInt32;
+    from @2 :UInt32;
+    count @3 :UInt32;
+  }
+  rest @0 :Config.Cluster;
+  kept @1 :List(KeptRun);
 }
 
 struct RestartProgress {

@@ -1,5 +1,6 @@
 #include "actors/cluster/ledger/fold.hpp"
 
+#include "actors/cluster/ledger/config_patches.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/unreadable.hpp"
 #include "messages/command/command_codec.hpp"
@@ -30,6 +31,7 @@ std::string fold::apply_next(const byte_buffer& bytes) {
     return {};
   }
   try {
+    expand_change(content_, read->what);
     (void)apply(content_, at, *read);
   } catch (const std::bad_alloc&) {
     throw;

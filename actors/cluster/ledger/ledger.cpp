@@ -1,5 +1,7 @@
 #include "actors/cluster/ledger/ledger.hpp"
 
+#include "actors/cluster/large.hpp"
+#include "actors/cluster/ledger/config_patches.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/cluster/ledger/log_history.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
@@ -7,6 +9,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "actors/history/messages.hpp"
+#include "actors/threads/offload.hpp"
 #include "messages/command/command_codec.hpp"
 
 namespace troupe::cluster {
@@ -62,8 +65,20 @@ static void copy_secrets(ledger_actor* self) {
   if (!state.copying) state.secrets->recheck();
 }
 
+void with_content(ledger_actor* self, bool is_long, std::function<void()> work, std::function<void()> then) {
+  TROUPE_ASSERT(!self->state.is_offloaded, "the ledger offloads one step at a time");
+  if (!is_long) return work(), then();
+  self->state.is_offloaded = true;
+  threads::offload(self, std::move(work), [self, then = std::move(then)] {
+    self->state.is_offloaded = false;
+    then();
+    go_on(self);
+  });
+}
+
 void go_on(ledger_actor* self) {
   auto& state = self->state;
+  if (state.is_offloaded) return; // it is called again when the step has ended
   state.alarm.set(self, watch_calendars(self));
   void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed(state.content)));
   propose_what_is_due(self);
@@ -85,21 +100,43 @@ static std::string encoding_fault(command::command c, std::uint32_t level) {
   return command::carriage_fault(command::encode(c));
 }
 
+struct submission {
+  submit asked;
+  caf::response_promise promise;
+  std::optional<instant> until;
+  std::string fault{}; // why the command cannot be logged
+};
+
+// The size limit applies to the whole configuration, which must still fit in one answer to a client.
+static void prepare_for_log(const state& content, submission& s) {
+  auto& c = s.asked.what;
+  s.fault = why_not_yet(content, c.what);
+  if (s.fault.empty()) s.fault = encoding_fault(c, content.constitution().level);
+  if (s.fault.empty()) compress_change(content, c.what);
+}
+
+static void bring_to_desk(ledger_actor* self, submission& s) {
+  auto& state = self->state;
+  if (!s.fault.empty()) return s.promise.deliver(caf::make_error(caf::sec::runtime_error, s.fault));
+  auto number = state.desk->submit(s.asked.lane, std::move(s.asked.what), fresh_client(self), s.until);
+  if (number) state.waiting.emplace(*number, std::move(s.promise));
+  else s.promise.deliver(caf::make_error(caf::sec::runtime_error, "too many requests are queued. Try again later."));
+}
+
 static void take_in(ledger_actor* self, submit& s, caf::response_promise promise) {
   auto& state = self->state;
   // What our calendar shows now, less our monotonic clock: whenever the command leaves, that is added again. So its dates
   // mean what they meant when it was said, whatever becomes of our calendar until there is a leader.
   s.what.from.at = state.env->calendar.now() -
                    std::chrono::floor<stamp::duration>(env::now_of(self).time_since_epoch());
-  if (auto why = why_not_yet(state.content, s.what.what); !why.empty())
-    return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
-  if (auto why = encoding_fault(s.what, state.content.constitution().level); !why.empty())
-    return promise.deliver(caf::make_error(caf::sec::runtime_error, why));
   std::optional<instant> until;
   if (s.patience) until = env::now_of(self) + *s.patience;
-  auto number = state.desk->submit(s.lane, std::move(s.what), fresh_client(self), until);
-  if (number) state.waiting.emplace(*number, std::move(promise));
-  else promise.deliver(caf::make_error(caf::sec::runtime_error, "too many requests are queued. Try again later."));
+  const auto* change = std::get_if<command::config_set>(&s.what.what);
+  const bool is_long = change != nullptr && (is_large(change->configuration) || is_large(state.content.config().value));
+  const auto taken = std::make_shared<submission>(submission{std::move(s), std::move(promise), until});
+  with_content(
+      self, is_long, [self, taken] { prepare_for_log(self->state.content, *taken); },
+      [self, taken] { bring_to_desk(self, *taken); });
 }
 
 } // namespace ledger_parts

@@ -64,6 +64,7 @@ struct ledger_state {
   env::environment* env = nullptr;
   ledger_settings set;
   state content;
+  bool is_offloaded = false; // the worker thread uses `content`: see with_content()
   cluster_clock time;
   of_content derived;
   slot_number slot;   // applied

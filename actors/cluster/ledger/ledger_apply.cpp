@@ -1,6 +1,8 @@
 // The ledger on every node: what is chosen is applied, in order, and told to whoever waits or watches.
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/large.hpp"
+#include "actors/cluster/ledger/config_patches.hpp"
 #include "actors/cluster/ledger/history_context.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/cluster/ledger/log_history.hpp"
@@ -15,6 +17,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 
 namespace troupe::cluster::ledger_parts {
 
@@ -129,25 +132,53 @@ static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer&
                           done.answer.refused, nullptr, &state.content});
 }
 
-// False: halted.
-static bool apply_one(ledger_actor* self, const byte_buffer& bytes, slot_effects& of) {
-  auto& state = self->state;
-  auto at = state.content.index().next();
-  if (auto outgrown = why_not_on(state.content); !outgrown.empty()) return halt(self, at, outgrown, true), false;
-  auto read = command::decode(bytes);
-  if (!read && !state.content.has(feature::broken_command_refusal)) return halt(self, at, read.error().text), false;
-  if (!read) return pass_unreadable(self, at, bytes, read.error().text), true;
-  if (state.set.own_clock_in_apply) read->from.at = state.env->calendar.now();
-  state.derived.copy.reset(); // at most one copy more than its users keep
-  applied done;
+// One command on its way through the kernel.
+struct command_run {
+  const byte_buffer* bytes = nullptr;
+  std::optional<result<command::command>> read{};
+  std::optional<stamp> own_date{};          // a plant
+  std::shared_ptr<const state> old_copy{};  // of the content; freeing a large one takes long too
+  applied done{};
+  std::optional<std::string> broken{}; // a bug of ours, before level 6, and so on every node; the state is as before
+};
+
+// Whether the kernel reads the whole configuration for it, or the whole state.
+static bool takes_long(const state& s, const command::body& what) {
+  if (std::holds_alternative<command::level_set>(what)) return has_large_snapshot(s);
+  const auto* change = std::get_if<command::config_set>(&what);
+  if (const auto* step = std::get_if<command::operation_advanced>(&what); step != nullptr && step->configuration)
+    change = &*step->configuration;
+  if (change == nullptr) return false;
+  return is_large(s.config().value) || is_large(change->patch ? change->patch->rest : change->configuration);
+}
+
+// Uses nothing but its arguments, so it can run on the worker thread.
+static void run_kernel(state& content, const plants& planted, command_run& run) {
+  run.old_copy.reset();
+  if (!run.read) run.read = command::decode(*run.bytes);
+  if (!*run.read) return;
+  auto& c = **run.read;
+  if (run.own_date) c.from.at = *run.own_date;
   try {
-    done = apply(state.content, at, *read);
-    if (!state.set.planted.none()) state.set.planted.after(state.content, *read, done);
+    expand_change(content, c.what);
+    run.done = apply(content, content.index().next(), c);
+    if (!planted.none()) planted.after(content, c, run.done);
   } catch (const std::bad_alloc&) { // no fault of the command, and of this node alone: it reads its log anew
     throw;
-  } catch (const std::exception& e) { // a bug of ours, before level 6, and so on every node; the state is as before
-    return halt(self, at, e.what()), false;
+  } catch (const std::exception& e) {
+    run.broken = e.what();
   }
+}
+
+// Tells everybody what the kernel has made of the command. False: halted.
+static bool finish_command(ledger_actor* self, log_index at, command_run& run, slot_effects& of) {
+  auto& state = self->state;
+  const auto& bytes = *run.bytes;
+  auto& read = *run.read;
+  const auto& done = run.done;
+  if (!read && !state.content.has(feature::broken_command_refusal)) return halt(self, at, read.error().text), false;
+  if (!read) return pass_unreadable(self, at, bytes, read.error().text), true;
+  if (run.broken) return halt(self, at, *run.broken), false;
   if (!done.bug.empty()) tell_bug(self, at, done.bug);
   note_time(self);
   for (auto& key : done.touched) {
@@ -192,33 +223,85 @@ static void pass_over(ledger_actor* self, std::size_t bytes) {
         env::log_kind::partial_command_skipped);
 }
 
-// The next piece of a large command; with the last one it is applied.
-static bool take_piece(ledger_actor* self, const byte_buffer& piece, slot_effects& of) {
-  auto& so_far = self->state.in_pieces;
-  auto before = so_far.bytes();
-  auto whole = so_far.add(piece);
-  if (!whole) return pass_over(self, before + piece.size()), true;
-  if (so_far.open() && so_far.bytes() <= before) pass_over(self, before); // begun anew
-  return !*whole || apply_one(self, **whole, of);
-}
+// One slot on its way through the kernel.
+struct slot_run {
+  consensus::chosen_slot chosen;
+  log_index before;                   // the last command of the previous slot
+  std::optional<byte_buffer> whole{}; // the large command whose last piece is in this slot
+  std::span<const byte_buffer> left{};
+  slot_effects of{};
+};
 
-// False: halted.
-static bool apply_all(ledger_actor* self, const consensus::batch& value, slot_effects& of) {
-  if (value.commands.size() == 1 && command::is_piece(value.commands.front()))
-    return take_piece(self, value.commands.front(), of);
-  pass_over(self, self->state.in_pieces.bytes());
-  self->state.in_pieces.forget();
-  for (auto& bytes : value.commands)
-    if (!apply_one(self, bytes, of)) return false;
-  return true;
+static void find_commands(ledger_actor* self, slot_run& slot) {
+  auto& so_far = self->state.in_pieces;
+  const auto& commands = slot.chosen.value->commands;
+  const auto before = so_far.bytes();
+  if (commands.size() != 1 || !command::is_piece(commands.front())) {
+    pass_over(self, before);
+    so_far.forget();
+    slot.left = commands;
+    return;
+  }
+  auto whole = so_far.add(commands.front());
+  if (!whole) return pass_over(self, before + commands.front().size());
+  if (so_far.open() && so_far.bytes() <= before) pass_over(self, before); // begun anew
+  slot.whole = std::move(*whole);
+  if (slot.whole) slot.left = std::span<const byte_buffer>(&*slot.whole, 1);
 }
 
 void hand_in_snapshot(ledger_actor* self) {
   auto& state = self->state;
   state.snapshot_owed = state.in_pieces.open();
   if (state.snapshot_owed || !state.halted.empty()) return;
-  self->send(state.set.replica,
-             consensus::snapshot_taken{state.slot, std::make_shared<const byte_buffer>(encode_snapshot(state.content))});
+  const auto bytes = std::make_shared<byte_buffer>();
+  with_content(
+      self, has_large_snapshot(state.content), [self, bytes] { *bytes = encode_snapshot(self->state.content); },
+      [self, bytes] { self->send(self->state.set.replica, consensus::snapshot_taken{self->state.slot, bytes}); });
+}
+
+static void finish_slot(ledger_actor* self, slot_run& slot) {
+  auto& state = self->state;
+  auto& of = slot.of;
+  state.slot = slot.chosen.slot;
+  self->send(state.set.replica, consensus::applied_up_to{state.slot, state.content.index(),
+                                                         history_since(state.content, slot.before, of.touched)});
+  // Who catches up reads of hundreds: all that waits would be brought as often.
+  if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read(env::now_of(self));
+  tell_watchers(self, of, !slot.chosen.value->commands.empty()); // also if it only moved the time
+  if (of.configuration_changed) retime(self);
+  if (of.own_changed || of.configuration_changed) tell_root(self, of.configuration_changed);
+  if (state.snapshot_owed) hand_in_snapshot(self);
+}
+
+static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& slot);
+
+static void offload_command(ledger_actor* self, log_index at, command_run run, const std::shared_ptr<slot_run>& slot) {
+  const auto shared = std::make_shared<command_run>(std::move(run));
+  with_content(
+      self, true, [self, shared] { run_kernel(self->state.content, self->state.set.planted, *shared); },
+      [self, at, shared, slot] {
+        if (!finish_command(self, at, *shared, slot->of)) return tell_watchers(self, slot->of, true);
+        continue_slot(self, slot);
+      });
+}
+
+static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& slot) {
+  auto& state = self->state;
+  while (!slot->left.empty()) {
+    const auto at = state.content.index().next();
+    if (auto outgrown = why_not_on(state.content); !outgrown.empty())
+      return halt(self, at, outgrown, true), tell_watchers(self, slot->of, true);
+    command_run run{&slot->left.front()};
+    slot->left = slot->left.subspan(1);
+    if (state.set.own_clock_in_apply) run.own_date = state.env->calendar.now();
+    run.old_copy = std::exchange(state.derived.copy, nullptr); // at most one copy more than its users keep
+    if (run.bytes->size() < large_message) run.read = command::decode(*run.bytes);
+    if (!run.read || (*run.read && takes_long(state.content, (*run.read)->what)))
+      return offload_command(self, at, std::move(run), slot);
+    run_kernel(state.content, state.set.planted, run);
+    if (!finish_command(self, at, run, slot->of)) return tell_watchers(self, slot->of, true);
+  }
+  finish_slot(self, *slot);
 }
 
 void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen) {
@@ -226,26 +309,15 @@ void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen) {
   state.to_log->slot_taken();
   propose_next(self);
   if (!state.halted.empty()) return;
-  slot_effects of;
   state.newest = std::max(state.newest, chosen.newest);
-  auto before = state.content.index();
-  if (!apply_all(self, *chosen.value, of)) return tell_watchers(self, of, true);
-  state.slot = chosen.slot;
-  self->send(state.set.replica, consensus::applied_up_to{state.slot, state.content.index(),
-                                                         history_since(state.content, before, of.touched)});
-  if (state.snapshot_owed) hand_in_snapshot(self);
-  // Who catches up reads of hundreds: all that waits would be brought as often.
-  if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read(env::now_of(self));
-  tell_watchers(self, of, !chosen.value->commands.empty()); // also if it only moved the time
-  if (of.configuration_changed) retime(self);
-  if (of.own_changed || of.configuration_changed) tell_root(self, of.configuration_changed);
+  const auto slot = std::make_shared<slot_run>(slot_run{chosen, state.content.index()});
+  find_commands(self, *slot);
+  continue_slot(self, slot);
 }
 
-void replace(ledger_actor* self, const consensus::replace_state& r) {
+// The content is that of the snapshot by now.
+static void finish_replace(ledger_actor* self, const consensus::replace_state& r) {
   auto& state = self->state;
-  auto read = decode_snapshot(*r.state);
-  if (!read) return halt(self, state.content.index().next(), read.error().text);
-  state.content = std::move(*read);
   state.derived = {};
   state.secrets->recheck();
   note_time(self);
@@ -261,6 +333,18 @@ void replace(ledger_actor* self, const consensus::replace_state& r) {
   retime(self);
   tell_root(self, true);
   for (auto& w : state.watchers) show(self, w);
+}
+
+void replace(ledger_actor* self, const consensus::replace_state& r) {
+  const auto fault = std::make_shared<std::optional<std::string>>();
+  with_content(
+      self, r.state->size() >= large_message,
+      [self, bytes = r.state, fault] {
+        auto read = decode_snapshot(*bytes);
+        if (read) self->state.content = std::move(*read);
+        else *fault = read.error().text;
+      },
+      [self, r, fault] { *fault ? halt(self, self->state.content.index().next(), **fault) : finish_replace(self, r); });
 }
 
 } // namespace troupe::cluster::ledger_parts

@@ -47,6 +47,9 @@ std::shared_ptr<const state> copy_of_content(ledger_actor* self);
 std::optional<stamp> due_of_content(ledger_actor* self);
 
 // --- ledger.cpp ---
+// Calls `work`, which may read and write the content, and afterwards `then`. Long work runs on the worker thread while
+// the ledger waits (actors/threads/offload.hpp), so after this call a handler may only call go_on().
+void with_content(ledger_actor* self, bool is_long, std::function<void()> work, std::function<void()> then);
 void go_on(ledger_actor* self); // whatever came: deliver what is due, and set the alarm for the rest
 void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what);
 void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded); // a command, in pieces if it is large
