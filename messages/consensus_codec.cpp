@@ -407,7 +407,9 @@ byte_buffer encode_for_peer(const peer_message& m) {
     if (const auto* plain = std::get_if<message>(&m.body)) {
       b.setSender(plain->sender.value);
       if (plain->progress) fill(b.initProgress(), *plain->progress);
-      return std::visit([&](const auto& body) { put(b.initBody(), body); }, plain->body);
+      std::visit([&](const auto& body) { put(b.initBody(), body); }, plain->body);
+      if (m.replaying && b.getBody().isPreVote()) b.getBody().getPreVote().setReplaying(true);
+      return;
     }
     const auto& notice = std::get<fork_notice>(m.body);
     b.setSender(notice.sender.value);
@@ -428,8 +430,9 @@ result<peer_message> decode_from_peer(byte_view bytes) {
   return decode_message<schema::Message>(bytes, {.max_bytes = max_encoded_bytes}, [](schema::Message::Reader in) {
     auto sender = journal_from(in.getSender());
     auto summary = in.hasSummary() ? std::optional(summary_from(in.getSummary())) : std::nullopt;
+    const bool replaying = in.getBody().isPreVote() && in.getBody().getPreVote().getReplaying();
     if (!in.getBody().isForkNotice())
-      return peer_message{message{sender, body_from(in.getBody()), progress_from(in)}, summary};
+      return peer_message{message{sender, body_from(in.getBody()), progress_from(in)}, summary, replaying};
     if (!summary) throw malformed{"a fork notice without a log summary"};
     auto n = in.getBody().getForkNotice();
     fork_notice notice{sender, journal_from(n.getReceiver()), n.getCanLead(), n.getOffer(), n.getAccepted()};

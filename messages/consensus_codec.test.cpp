@@ -146,4 +146,14 @@ TEST_CASE("mutated bytes are refused or read, and what is read can be written ag
   CHECK(refused > 10000);
 }
 
+TEST_CASE("the answer of a replaying daemon is a plain pre-vote to an older one") {
+  const consensus::message plain{journal_id{7}, consensus::pre_vote{}};
+  for (const bool replaying : {false, true}) {
+    const consensus::peer_message sent{plain, std::nullopt, replaying};
+    const auto bytes = consensus::encode_for_peer(sent);
+    CHECK(consensus::decode_from_peer(bytes).value() == sent);
+    CHECK(consensus::decode(bytes).value() == plain);
+  }
+}
+
 } // namespace troupe::consensus_codec_test

@@ -41,6 +41,9 @@ struct fork_notice {
 struct peer_message {
   std::variant<message, fork_notice> body;
   std::optional<log_summary> summary{}; // always set with a notice; older daemons send none
+  // The answer to a heartbeat from a daemon that replays its journal. The body is a pre-vote, which is harmless to an
+  // older daemon that does not know this field.
+  bool replaying = false;
   bool operator==(const peer_message&) const = default;
 };
 

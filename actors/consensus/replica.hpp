@@ -103,6 +103,7 @@ public:
   // The state after `slot`, which the owner has applied. Older log goes.
   void snapshot_made(slot_number slot, shared_bytes state, instant now, effects& out);
   void opinion(const node_name& node, bool suspected, instant now, effects& out); // the detector's
+  void peer_replays(const node_name& peer, instant now);                          // see replay_contact.hpp
   // Whether this node may take part in deciding an even split: see tie.hpp.
   void stands(bool does, instant now, effects& out);
   // The machine of this voter is off, or was since the even split of this round was told.

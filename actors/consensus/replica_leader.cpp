@@ -238,6 +238,10 @@ void replica::tell_progress(leading_state& l, instant now, effects& out) {
   if (l.feed_at && now >= *l.feed_at) feed_learners(l, out);
 }
 
+void replica::peer_replays(const node_name& peer, instant now) {
+  if (std::holds_alternative<leading_state>(state_) && !has_withdrawn(peer)) contacts_.heard(peer, now);
+}
+
 void replica::on(const node_name& from, journal_id sender, const ack& m, instant now, effects& out) {
   if (auto w = wards_.find(from); w != wards_.end() && m.number == watch_.number()) {
     if (!has_withdrawn(from)) w->second.heard = now;

@@ -36,6 +36,7 @@ struct PreVote @0xd9473a05e8c26bf1 {
   chosen @1 :UInt64;
   round @2 :UInt64;
   lasting @3 :Bool;
+  replaying @4 :Bool; # no question: it answers a tick while the sender replays its journal
 }
 
 struct PreVoteAnswer @0xb06e91d8572c4fa3 {

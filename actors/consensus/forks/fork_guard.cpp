@@ -29,7 +29,8 @@ fork_guard::fork_guard(caf::event_based_actor* owner, env::environment& env, rep
   , core_(core)
   , set_(std::move(set))
   , check_(set_.self, env.host.boot)
-  , forks_(core.attempt()) {
+  , forks_(core.attempt())
+  , started_at_(env::now_of(owner)) {
   if (core_.log().chosen() != slot_number{}) replay_until_ = core_.log().chosen();
   if (!set_.skips_wait) wait_.emplace();
   core_.hold_sole_voter(wait_.has_value());
@@ -72,8 +73,18 @@ void fork_guard::fencing_is(caf::actor fencing) {
 }
 
 bool fork_guard::defers(const links::delivered& incoming) {
-  if (replay_until_ && deferred_.size() < max_deferred) deferred_.push_back(incoming);
-  return replay_until_.has_value();
+  if (!replay_until_) return false;
+  if (deferred_.size() < max_deferred) deferred_.push_back(incoming);
+  if (env::now_of(owner_) >= started_at_ + unannounced_replay) announce_replay(incoming);
+  return true;
+}
+
+// Without a summary, because the state is that of an earlier time.
+void fork_guard::announce_replay(const links::delivered& incoming) {
+  const auto read = decode_from_peer(incoming.payload);
+  const auto* asked = read ? std::get_if<message>(&read->body) : nullptr;
+  if (asked == nullptr || !std::holds_alternative<tick>(asked->body)) return;
+  post(incoming.from, encode_for_peer({message{core_.journal(), pre_vote{}}, std::nullopt, true}));
 }
 
 std::vector<links::delivered> fork_guard::take_deferred() {
@@ -96,7 +107,13 @@ const message* fork_guard::admit(const node_name& from, const peer_message& inco
   if (theirs && !set_.merges_forks && check_.has_forked(from, *theirs, position()))
     add_fork(from, sender, theirs->session);
   if (!may_send_to(from)) return nullptr;
+  if (incoming.replaying) {
+    if (replaying_.counts(from, env::now_of(owner_))) core_.peer_replays(from, env::now_of(owner_));
+    return nullptr;
+  }
   const auto& admitted = std::get<message>(incoming.body);
+  if (std::holds_alternative<ack>(admitted.body)) replaying_.replay_ended(from);
+  if (std::holds_alternative<tick>(admitted.body) && !core_.may_propose()) replaying_.forget();
   if (auto chosen = chosen_in(admitted.body); chosen && wait_)
     wait_->heard(from, *chosen, theirs ? theirs->era : 0, env::now_of(owner_));
   return &admitted;

@@ -6,6 +6,7 @@
 #include "actors/consensus/forks/fork_messages.hpp"
 #include "actors/consensus/forks/fork_resolution.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/consensus/replay_contact.hpp"
 #include "actors/env/env.hpp"
 #include "actors/links/messages.hpp"
 
@@ -29,6 +30,7 @@ public:
   void fencing_is(caf::actor fencing);
 
   // Logs cannot be compared until the ledger has replayed the journal. True: the message is put aside until then.
+  // A heartbeat is answered even so (replay_contact.hpp).
   bool defers(const links::delivered& incoming);
   std::vector<links::delivered> take_deferred();
 
@@ -45,6 +47,7 @@ private:
   [[nodiscard]] fork_resolution::side side_against(const node_name& peer) const;
   void on_notice(const node_name& from, const fork_notice& notice, const log_summary& theirs);
   void add_fork(const node_name& peer, journal_id journal, session_id session);
+  void announce_replay(const links::delivered& incoming);
   void notify(const node_name& peer);
   void post(const node_name& to, byte_buffer payload);
   std::vector<node_name> awaited_peers(instant now);
@@ -58,6 +61,8 @@ private:
   fork_resolution forks_;
   std::optional<boot_wait> wait_;           // unset: over
   std::optional<slot_number> replay_until_; // unset: done
+  instant started_at_;
+  replay_contacts replaying_;
   std::vector<links::delivered> deferred_;
   start_is_blocked reported_;
   instant send_at_{};
