@@ -34,8 +34,24 @@ struct hashed_record {
   std::size_t bytes;
 };
 
+// Each report of a probe rewrites this record, and encoding thousands of names takes several times as long as hashing.
+hashed_record plain_hash(const inventory_key& key, const entry<inventory>& e) {
+  constexpr std::size_t word = 8, fixed_part = 16 * word;
+  auto encoded_size = [](const std::string& text) { return (2 + text.size() / word) * word; }; // with its pointer
+  const auto& [boot, pending] = e.value; // a new member must be hashed too
+  std::string names = key.node.text;
+  auto bytes = fixed_part + encoded_size(names);
+  for (const auto& name : pending) {
+    (names += '\0') += name.text; // no name contains that byte
+    bytes += encoded_size(name.text);
+  }
+  return {digest_of({std::as_bytes(std::span(names)), number(boot.value), number(e.version.value)}), bytes};
+}
+
 template <class Key>
 hashed_record record_hash(const Key& key, const entry<record_of_t<Key>>& e, std::uint32_t level) {
+  if constexpr (std::is_same_v<Key, inventory_key>)
+    if (has(level, feature::plain_inventory_hash)) return plain_hash(key, e);
   const auto encoded = encode_record(std::pair{&key, &e.value}, level);
   return {digest_of({encoded, number(e.version.value)}), encoded.size()};
 }
@@ -117,12 +133,26 @@ transaction::~transaction() {
   state_.index_ = index_before_;
   state_.now_ = now_before_;
   state_.sum_ = sum_before_;
+  state_.allowed_on_.clear();
   state_.bytes_ = bytes_before_;
 }
 
 state_bytes transaction::measure() {
   for (auto& one : touched_) std::visit([&](auto& key) { add_hash(key); }, one);
   return state_.bytes_;
+}
+
+std::span<const resource_name> transaction::allowed_on(const node_name& node) const {
+  auto found = state_.allowed_on_.find(node);
+  if (found == state_.allowed_on_.end()) return {};
+  return *found->second;
+}
+
+void transaction::note_allowed_on(const node_name& node, std::vector<resource_name> resources) {
+  if (resources.empty())
+    state_.allowed_on_.erase(node);
+  else
+    state_.allowed_on_[node] = std::make_shared<const std::vector<resource_name>>(std::move(resources));
 }
 
 std::vector<record_key> transaction::commit() {
@@ -143,6 +173,7 @@ void transaction::remember(const Key& key) {
     undo_.push_back([&t, key, before = std::move(found->second)] { t[key] = before; });
   }
   touched_.push_back(key);
+  if constexpr (std::is_same_v<Key, configuration_key>) state_.allowed_on_.clear();
 }
 
 template <class Key>
@@ -213,6 +244,7 @@ void mirror::follow(const delta& d) {
   auto level_before = state_.encoding_level();
   state_.index_ = d.at;
   state_.now_ = d.now;
+  state_.allowed_on_.clear();
   for (auto& one : d.changes)
     std::visit(
         [&]<class Key>(const row_change<Key>& row) {

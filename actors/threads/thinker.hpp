@@ -38,4 +38,12 @@ inline bool has_ended(const caf::strong_actor_ptr& actor) {
   return actor && actor->get()->getf(caf::abstract_actor::is_terminated_flag | caf::abstract_actor::is_cleaned_up_flag);
 }
 
+// Runs a step for an actor of the event loop (offload.hpp). That actor waits, so the step has a thread of its own.
+class step_runner : public caf::event_based_actor {
+public:
+  using caf::event_based_actor::event_based_actor;
+  static constexpr auto mark = caf::resumable::unspecified; // only actors are scheduled here, and no other has it
+  subtype_t subtype() const override { return mark; }
+};
+
 } // namespace troupe::threads
