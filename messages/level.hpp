@@ -141,6 +141,8 @@ enum class feature : std::uint32_t {
   directive_claims = 10, // several origins can hold the same directive
   operations = 10, // requests that take several steps are records, and the leader advances them
   size_limits = 10, // the growth of the state is limited, commands can be larger, and ticks can be compact
+  configuration_patches = 10, // the log stores a configuration change as a difference
+  plain_inventory_hash = 10, // the list of pending probes is hashed without being encoded
   addresses = 10, // the agent troupe:address, its lease, and the resource key `track`
 };
 

@@ -27,7 +27,8 @@ RULES = [
      ROOMS, (), "use has(feature::NAME), with a feature from messages/level.hpp"),
     ("one way to spawn", r"\bposix_spawnp?\(", ROOMS, ("tools/client/child_process.cpp",),
      "client programs call spawn_child(); the daemon uses agents/runner"),
-    ("no .await", r"\)\s*\.await\(", ("actors",), (), "an actor in .await is immune to kill"),
+    ("no .await", r"\)\s*\.await\(", ("actors",), ("actors/threads/offload.cpp",),
+     "an actor in .await is immune to kill; offload() needs that, and its work is bounded"),
     ("clang 14 knows it", r"std::(views|format|expected)\b|"
      r"std::ranges::(subrange|(stable_)?partition|unique|remove(_if)?|rotate|search(_n)?|find_end|equal_range)\b",
      ROOMS + ("tests",), (), "clang 14 does not compile it with this standard library (a subrange neither)"),

@@ -2,11 +2,13 @@
 
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/large.hpp"
 #include "actors/cluster/leaving_mark.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"
 #include "actors/supervisor/placement/planner.hpp"
+#include "actors/threads/offload.hpp"
 
 #include <fmt/format.h>
 
@@ -333,19 +335,36 @@ void on_not_proposed(director_actor* self, const cluster::not_proposed& n) {
   }
 }
 
-void follow(director_actor* self, const cluster::delta_ptr& what) {
+bool has_large_configuration(const cluster::change& c) {
+  const auto* row = std::get_if<cluster::row_change<cluster::configuration_key>>(&c);
+  return row != nullptr && row->now && cluster::is_large(row->now->value.value);
+}
+
+// Only pure cores, so it can run on the worker thread.
+void update_cores(director_actor* self, const cluster::delta& d) {
   auto& state = self->state;
-  if (!state.follows) return;
-  auto& d = *what;
   state.follows->follow(d);
-  state.time.saw(seen(self).now(), env::now_of(self), counts_cluster_time(self));
-  keep_for_planner(self, what);
   state.ready.note(seen(self), d);
   state.fences.note(seen(self), d);
   state.places.note(seen(self), d);
+}
+
+void react(director_actor* self, const cluster::delta_ptr& what) {
+  auto& state = self->state;
+  auto& d = *what;
+  state.time.saw(seen(self).now(), env::now_of(self), counts_cluster_time(self));
+  keep_for_planner(self, what);
   state.losses->note(seen(self), d);
   if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);
   for (auto& told : d.told) on_told(self, told);
+  go_on(self);
+}
+
+void follow(director_actor* self, const cluster::delta_ptr& what) {
+  if (!self->state.follows) return;
+  threads::offload_if(
+      std::ranges::any_of(what->changes, has_large_configuration), self, [self, what] { update_cores(self, *what); },
+      [self, what] { react(self, what); });
 }
 
 } // namespace
@@ -374,7 +393,7 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
 
   return {
       [=](const cluster::state_is& s) { begin(self, s), go_on(self); },
-      [=](const cluster::state_changed& c) { follow(self, c.what), go_on(self); },
+      [=](const cluster::state_changed& c) { follow(self, c.what); },
       [=](const cluster::leader_is&) {}, // the root ends a director that does not lead any more
       [=](const detector::opinion_is& o) { self->state.losses->opinion(o.what), go_on(self); },
       [=](const detector::host_answer& h) { self->state.losses->host_answered(h.node, h.at), go_on(self); },

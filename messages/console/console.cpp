@@ -42,7 +42,9 @@ std::string lifting(command::directive_kind kind, const std::string& subject) {
 }
 
 bool may_order(const command::body& what) {
-  return std::holds_alternative<command::config_set>(what) || std::holds_alternative<command::directive>(what) ||
+  // The daemon validates whole configurations, so only its ledger may make a patch.
+  if (const auto* change = std::get_if<command::config_set>(&what)) return !change->patch;
+  return std::holds_alternative<command::directive>(what) ||
          std::holds_alternative<command::cleanup>(what) || std::holds_alternative<command::level_set>(what) ||
          std::holds_alternative<command::evacuation>(what) || command::is_enrollment(what) ||
          (command::concerns_operation(what) && !std::holds_alternative<command::operation_advanced>(what)) ||

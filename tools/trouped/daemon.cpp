@@ -238,7 +238,7 @@ result<ending> run(settings what, env::posix_log& log) {
   on.call([&] { ours.raise_this_thread(); });
   caf::actor_system_config config;
   config.set("scheduler.max-throughput", 64u); // one flooded actor must not keep its thread
-  threads::loop_scheduler::use(config, on);
+  threads::loop_scheduler::use(config, on, [&ours](const std::function<void()>& start) { ours.over_others(start); });
   caf::actor_system system(config);
   agents::process_runner::options places{scopes, what.cgroup};
   if (claimed->no_cgroup) places = {scopes, {}, *claimed->no_cgroup};

@@ -45,7 +45,7 @@ caf::behavior change_preparation(inquiry_actor* self, env::environment* env, con
       return caf::make_error(caf::sec::request_receiver_down);
     }
     const auto whole = asked.whole;
-    auto out = std::make_shared<prepared_change>(preparation::for_state(*whole, std::move(asked.change), asked.terms));
+    auto out = std::make_shared<prepared_change>(preparation::for_state(*whole, *asked.change, *asked.terms));
     conf::agent_names names;
     if (out->conflicts.empty() && whole->has(feature::reload_agent))
       names.resource = conf::agents_that_may_reload(whole->config().value, out->change.configuration);

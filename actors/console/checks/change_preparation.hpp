@@ -8,8 +8,8 @@ namespace troupe::console::checks {
 
 struct prepare_change { // answered with prepared_change
   cluster::state_ptr whole;
-  command::config_set change;
-  change_terms terms;
+  std::shared_ptr<const command::config_set> change; // shared, so that the event loop copies no configuration
+  std::shared_ptr<const change_terms> terms;
 };
 
 struct prepared_change {

@@ -1,10 +1,12 @@
 #include "actors/console/service/caller.hpp"
 
+#include "actors/cluster/large.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/live.hpp"
 #include "actors/console/service/permission.hpp"
 #include "actors/console/service/veil.hpp"
+#include "actors/threads/offload.hpp"
 
 #include <fmt/format.h>
 
@@ -25,6 +27,12 @@ namespace serving {
 
 constexpr std::size_t max_waiting = max_request + (std::size_t{64} << 10); // bytes of a caller: a request and a read
 
+static bool has_large_configuration(const answer& a) {
+  if (const auto* told = std::get_if<config_answer>(&a)) return cluster::is_large(told->configuration);
+  const auto* backup = std::get_if<backup_data>(&a);
+  return backup != nullptr && cluster::is_large(backup->configuration);
+}
+
 // The next request is a message of its own: a caller may have sent thousands that are answered at once.
 void reply(caller_actor* self, answer a) {
   auto& state = self->state;
@@ -34,12 +42,23 @@ void reply(caller_actor* self, answer a) {
     return next(std::move(a));
   }
   if (!state.may_all) hide_secrets(a, state.passwords);
-  auto bytes = encode(a);
-  if (bytes.size() > max_answer) bytes = encode(failed{"the response is too large to send", because(refusal_kind::too_large)});
-  state.set.socket->write(state.id, frame(bytes));
-  state.busy = false;
-  state.order_waits = false;
-  self->send(self, next_request{});
+  const bool is_long = has_large_configuration(a);
+  const auto framed = std::make_shared<byte_buffer>();
+  threads::offload_if(
+      is_long, self,
+      [framed, a = std::move(a)] {
+        auto bytes = encode(a);
+        if (bytes.size() > max_answer)
+          bytes = encode(failed{"the response is too large to send", because(refusal_kind::too_large)});
+        *framed = frame(bytes);
+      },
+      [self, framed] {
+        auto& s = self->state;
+        s.set.socket->write(s.id, std::move(*framed));
+        s.busy = false;
+        s.order_waits = false;
+        self->send(self, next_request{});
+      });
 }
 
 void send_away(caller_actor* self, const std::string& why) {
@@ -63,13 +82,8 @@ void end_watch(caller_actor* self) {
   if (auto speaks = std::exchange(self->state.live, {})) self->send_exit(speaks, caf::exit_reason::user_shutdown);
 }
 
-void take_next(caller_actor* self) {
+static void take_request(caller_actor* self, result<call>& read) {
   auto& state = self->state;
-  if (state.busy) return;
-  auto next = state.reader.next();
-  if (!next) return send_away(self, next.error().text);
-  if (!*next) return;
-  auto read = decode_request(**next);
   if (!read) return send_away(self, read.error().text);
   end_watch(self);
   state.busy = true;
@@ -83,6 +97,18 @@ void take_next(caller_actor* self) {
     if (!why_not.empty()) return reply(self, failed{std::move(why_not), because(refusal_kind::permission_denied)});
     std::visit([self](auto& one) { carry_out(self, one); }, *asked);
   });
+}
+
+void take_next(caller_actor* self) {
+  if (self->state.busy) return;
+  auto next = self->state.reader.next();
+  if (!next) return send_away(self, next.error().text);
+  if (!*next) return;
+  const bool is_long = (*next)->size() >= cluster::large_message;
+  const auto read = std::make_shared<std::optional<result<call>>>();
+  threads::offload_if(
+      is_long, self, [read, bytes = std::move(**next)] { read->emplace(decode_request(bytes)); },
+      [self, read] { take_request(self, **read); });
 }
 
 } // namespace serving

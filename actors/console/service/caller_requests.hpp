@@ -22,7 +22,7 @@ void carry_out(caller_actor* self, ask_node& asked);
 void carry_out(caller_actor* self, const ask_status& asked);
 void carry_out(caller_actor* self, const ask_history& asked);
 void carry_out(caller_actor* self, const ask_why& asked);
-void carry_out(caller_actor* self, const ask_plan& asked);
+void carry_out(caller_actor* self, ask_plan& asked);
 void carry_out(caller_actor* self, const ask_evacuations&);
 void carry_out(caller_actor* self, const ask_backup&);
 void carry_out(caller_actor* self, const reseal& asked);

@@ -64,7 +64,8 @@ void attempt(caller_actor* self, const pending_ptr& pending) {
     const auto& plants = self->state.set.change_plants;
     if (plants.overwrites) pending->change.replaces = s->version_of(cluster::configuration_key{});
     if (plants.ignores_newer_requests) pending->change.restored.as_of = {};
-    prepare(self, {s, pending->change, pending->terms}, [self, pending, s](checks::prepared_change& prepared) {
+    checks::prepare_change asked{s, {pending, &pending->change}, {pending, &pending->terms}};
+    prepare(self, std::move(asked), [self, pending, s](checks::prepared_change& prepared) {
       const auto active = s->version_of(cluster::configuration_key{});
       if (prepared.conflicts.empty()) return submit_prepared(self, pending, active, prepared);
       const auto why = prepared.change.replaces < active ? refusal::stale_config : refusal::stale_if;
@@ -97,7 +98,9 @@ void prepare_plan(caller_actor* self, const cluster::state_ptr& s, ask_plan aske
   if (!self->state.may_all) terms.basis.reset();
   const auto active = s->version_of(cluster::configuration_key{});
   command::config_set change{terms.basis ? log_index{} : active, *std::exchange(asked.configuration, std::nullopt)};
-  changing::prepare(self, {s, std::move(change), std::move(terms)},
+  changing::prepare(self,
+                    {s, std::make_shared<const command::config_set>(std::move(change)),
+                     std::make_shared<const change_terms>(std::move(terms))},
                     [self, asked = std::move(asked), use = std::move(use)](checks::prepared_change& prepared) {
                       if (!prepared.conflicts.empty()) {
                         const auto keys =

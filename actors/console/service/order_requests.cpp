@@ -39,12 +39,15 @@ void carry_out(caller_actor* self, init& asked) {
 
 // Whoever applies what is applied already is told so, and nothing is done. But this node may be behind, or cut off: so
 // it counts only after something has gone through the log, which brings all that was decided before.
-static void apply_unless_same(caller_actor* self, command::config_set asked, bool up_to_date = false) {
-  with_state(self, [self, up_to_date, asked = std::move(asked)](const cluster::state_ptr& s, const node::node_parts&) {
-    bool same = s->version_of(cluster::configuration_key{}) == asked.replaces &&
-                s->config().value == asked.configuration && asked.restored == command::restored_state{};
-    const auto unset = unset_secret_refusal(*s, asked);
-    if (!same && unset.empty()) return if_sound(self, s, asked.configuration, [self, asked] { submit(self, asked); });
+// Handlers are copied, so they share the change.
+static void apply_unless_same(caller_actor* self, const std::shared_ptr<command::config_set>& asked,
+                              bool up_to_date = false) {
+  with_state(self, [self, up_to_date, asked](const cluster::state_ptr& s, const node::node_parts&) {
+    bool same = s->version_of(cluster::configuration_key{}) == asked->replaces &&
+                s->config().value == asked->configuration && asked->restored == command::restored_state{};
+    const auto unset = unset_secret_refusal(*s, *asked);
+    if (!same && unset.empty())
+      return if_sound(self, s, asked->configuration, [self, asked] { submit(self, std::move(*asked)); });
     if (up_to_date && !same) return reply(self, failed{cut("refused: " + unset, max_shown)});
     if (up_to_date) return reply(self, ordered{{s->index(), refusal::nothing_changes}});
     submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { apply_unless_same(self, asked, true); });
@@ -63,7 +66,8 @@ static void clean_up_from(caller_actor* self, const cleanups& all, std::size_t n
 void carry_out(caller_actor* self, order& asked) {
   if (auto* change = std::get_if<command::config_set>(&asked.what); change && asked.terms)
     return apply_change(self, std::move(*change), std::move(*asked.terms));
-  if (auto* apply = std::get_if<command::config_set>(&asked.what)) return apply_unless_same(self, std::move(*apply));
+  if (auto* apply = std::get_if<command::config_set>(&asked.what))
+    return apply_unless_same(self, std::make_shared<command::config_set>(std::move(*apply)));
   if (auto* clean = std::get_if<command::cleanup>(&asked.what); clean && !clean->resource.empty())
     return with_state(self, [self, asked = *clean](const cluster::state_ptr& s, const node::node_parts&) {
       auto all = std::make_shared<const std::vector<command::cleanup>>(cleanup_orders(*s, asked));

@@ -97,9 +97,12 @@ private:
 std::string request_label(const command::body& what) {
   const auto* change = std::get_if<command::config_set>(&what);
   if (change == nullptr) return history::describe(what);
+  const auto& patch = change->patch; // a change that is refused as stale is not expanded
+  const auto& listed = patch ? patch->rest : change->configuration;
+  const auto kept = [&](config::patched_list list) { return patch ? config::kept_items(*patch, list) : 0; };
   return fmt::format("{} ({} nodes, {} resources, replaces version {})", history::describe(what),
-                     change->configuration.nodes.size(), change->configuration.resources.size(),
-                     change->replaces.value);
+                     listed.nodes.size() + kept(config::patched_list::nodes),
+                     listed.resources.size() + kept(config::patched_list::resources), change->replaces.value);
 }
 
 std::unique_ptr<observer> kept_word() {
