@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <arpa/inet.h>
 #include <algorithm>
+#include <arpa/inet.h>
 #include <array>
 #include <charconv>
 
@@ -29,7 +29,8 @@ bool needs_only_leases(const cluster& c) {
   for (const auto& g : c.groups)
     if (is_everywhere(g.clone)) in_full_clone.insert(g.members.begin(), g.members.end());
   return std::ranges::all_of(c.resources, [&](const resource& r) {
-    return is_address(r) || (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone.contains(r.name)));
+    return is_address(r) ||
+           (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone.contains(r.name)));
   });
 }
 

@@ -46,8 +46,8 @@ inline constexpr const char* node_lost = "node-lost";       // node
 
 // The client
 inline constexpr const char* no_quorum = "no-quorum";
-inline constexpr const char* no_answer = "no-answer";                   // detail
-inline constexpr const char* still_running = "still-running";           // operation: the client has stopped waiting
+inline constexpr const char* no_answer = "no-answer";         // detail
+inline constexpr const char* still_running = "still-running"; // operation: the client has stopped waiting
 inline constexpr const char* already_ended = "already-ended";
 inline constexpr const char* too_late = "too-late"; // operation: it has succeeded in spite of a cancellation
 inline constexpr const char* not_confirmed = "not-confirmed";

@@ -19,7 +19,8 @@ void session::focus_on(const std::string& id) {
 
 console::node_status session::ask_status(console::status_scope scope) {
   auto told = ask<console::node_status>(console::ask_status{.scope = scope, .resource = focus_});
-  // If not all rows fit, the whole status has the important ones. Only that has services; an older daemon always sends it.
+  // If not all rows fit, the whole status has the important ones. Only that has services; an older daemon always sends
+  // it.
   if (told.cluster && told.cluster->left_out > 0 && told.cluster->services.empty())
     told = ask<console::node_status>(console::ask_status{});
   // Agents keep the last agreed state: they would react to a missing primary, and only the cluster may decide that.

@@ -71,8 +71,9 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
   self->request(g->ledger, part_patience, cluster::ask_state{})
       .then(
           [self, g, silent, place](const cluster::state_is& s) {
-            inquire_status question{s.whole,           s.halted,      s.now,             g->known,       g->local,
-                                    g->where.survives, g->where.rows, g->where.settling, g->where.cache, place};
+            inquire_status question{
+                s.whole,       s.halted,          s.now,          g->known, g->local, g->where.survives,
+                g->where.rows, g->where.settling, g->where.cache, place};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, std::move(question))
                 .then([g](worked_out& told) { g->then(std::move(told.what)); }, silent);
@@ -188,12 +189,11 @@ void gather_troubles(caf::event_based_actor* self, const gathering_ptr& g, const
                                       to.local.status.history_trouble = shortened(std::move(t.why), max_noted);
                                     });
   if (g->where.survives)
-    ask_one<history::kept_events>(
-        self, g, parts.history, history::ask_failover_events{},
-        [](gathering& to, history::kept_events& kept) {
-          to.local.failover_events = std::move(kept.events);
-          to.local.status.last_failover = kept.earlier_failover;
-        });
+    ask_one<history::kept_events>(self, g, parts.history, history::ask_failover_events{},
+                                  [](gathering& to, history::kept_events& kept) {
+                                    to.local.failover_events = std::move(kept.events);
+                                    to.local.status.last_failover = kept.earlier_failover;
+                                  });
 }
 
 void gather(caf::event_based_actor* self, const gathering_ptr& g, node::node_parts parts) {

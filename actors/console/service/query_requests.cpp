@@ -79,7 +79,8 @@ void carry_out(caller_actor* self, const ask_why& asked) {
       self->request(history, part_patience, history::ask_kept_events{})
           .then(
               [self, asked, s, known](const history::kept_events& kept) {
-                inquire(self, inquiry, inquire_why{s, kept.events, asked.subject, known, self->state.set.queries.take()});
+                inquire(self, inquiry,
+                        inquire_why{s, kept.events, asked.subject, known, self->state.set.queries.take()});
               },
               fail(self));
     });

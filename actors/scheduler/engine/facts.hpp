@@ -193,10 +193,10 @@ struct manner {
   bool instances_by_node = true; // who comes to where another one was has the score and the role that are there
   bool hands_off = false;        // all that has its turn stays as it is
   bool stop_all = false;
-  bool counts_sticky = false; // a running resource with stickiness counts for its node before its own turn
+  bool counts_sticky = false;      // a running resource with stickiness counts for its node before its own turn
   bool reserves_unmanaged = false; // an unmanaged resource takes its capacity before any other has its turn
-  bool frozen = false;        // nothing may become more than it is
-  bool no_new_roles = false;  // what has a role is promoted no further
+  bool frozen = false;             // nothing may become more than it is
+  bool no_new_roles = false;       // what has a role is promoted no further
 };
 
 struct facts : population {

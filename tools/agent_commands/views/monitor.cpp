@@ -35,7 +35,8 @@ static std::string times_summary(session& s, pugi::xml_node summary) {
   auto change = s.configured().applied.value_or(console::event{.at = s.cluster().now});
   if (!s.configured().applied) { // the change is older than the history
     const auto& active = s.configured().origin;
-    const auto versions = active ? std::vector{*active} : s.ask<console::version_list>(console::ask_versions{}).versions;
+    const auto versions =
+        active ? std::vector{*active} : s.ask<console::version_list>(console::ask_versions{}).versions;
     for (const auto& v : versions)
       if (v.in_force) change = {.at = v.at.value_or(stamp{}), .node = v.node, .user = v.user};
   }

@@ -69,10 +69,12 @@ health health_of(const console::output_line& o) {
 
 bool is_about_fencing(const console::event& e) {
   using kind = console::event_kind;
-  static constexpr kind all[] = {kind::node_suspected,          kind::node_lost,     kind::fence_requested,
-                                 kind::fence_request_cancelled, kind::fence_started, kind::fence_failed,
-                                 kind::fence_may_complete,      kind::fenced,        kind::storage_access_granted,
-                                 kind::storage_access_failed,   kind::address_lease_expired};
+  static constexpr kind all[] = {kind::node_suspected,         kind::node_lost,
+                                 kind::fence_requested,        kind::fence_request_cancelled,
+                                 kind::fence_started,          kind::fence_failed,
+                                 kind::fence_may_complete,     kind::fenced,
+                                 kind::storage_access_granted, kind::storage_access_failed,
+                                 kind::address_lease_expired};
   return std::ranges::count(all, e.data.kind) > 0;
 }
 

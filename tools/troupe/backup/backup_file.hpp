@@ -10,7 +10,8 @@
 
 namespace troupe::backup {
 
-inline constexpr std::size_t max_file = 8 * (public_limits::configuration_bytes + public_limits::attribute_bytes); // JSON escapes a byte with up to six
+inline constexpr std::size_t max_file =
+    8 * (public_limits::configuration_bytes + public_limits::attribute_bytes); // JSON escapes a byte with up to six
 
 using sealed_secrets = std::map<std::string, std::vector<std::string>>; // by name; one copy for each key
 

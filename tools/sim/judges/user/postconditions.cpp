@@ -199,8 +199,7 @@ struct answer_check {
   }
   bool operator()(const ask_history& r) const {
     return is<event_list>([&](const auto& a) {
-      return a.events.size() <= r.last &&
-             std::ranges::all_of(a.events, [&](const auto& e) {
+      return a.events.size() <= r.last && std::ranges::all_of(a.events, [&](const auto& e) {
                return e.index <= log.index() && (!r.only_fencing || troupe::history::is_about_fencing(e.data.kind));
              });
     });
