@@ -105,6 +105,9 @@ TEST_CASE("addresses and clones on all nodes need no fencing, but two nodes need
   for (const std::string more :
        {"", "clone.max = 2\n", "clone.notify = true\n", "promotable = {}\n", "clone = { numbered = true, max = 3 }\n"})
     CHECK_MESSAGE(reported(address() + dummy("a", more)) == "fence", more);
+  const auto with_clone = address() + dummy("a", "clone = {}\n");
+  CHECK(reported(with_clone + "[[order]]\nfirst = 'vip'\nthen = 'a'\n") == "fence");
+  CHECK(reported(with_clone + "[[order]]\nfirst = 'a'\nthen = 'vip'\n") == "");
   const auto pair = cluster_text::nodes.substr(0, cluster_text::nodes.find("[node.n3]"));
   CHECK(reported(address(), pair) == "fence node");
   CHECK(reported(address(), cluster_text::nodes + "witness = true\n") == "");

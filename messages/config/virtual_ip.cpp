@@ -17,8 +17,21 @@ bool is_address(const resource& r) {
   return r.agent.standard == builtin_standard && r.agent == address_agent();
 }
 
+// Then the address can move only after the instances on all nodes have stopped, a lost one included.
+static bool has_service_after_address(const cluster& c) {
+  std::set<std::string> addresses;
+  for (const auto& r : c.resources)
+    if (is_address(r)) addresses.insert(r.name.text);
+  for (const auto& g : c.groups)
+    if (!g.members.empty() && addresses.contains(g.members.front().text)) addresses.insert(g.name.text);
+  return std::ranges::any_of(c.orders, [&](const order& o) {
+    return o.kind == order_kind::mandatory && o.symmetrical && addresses.contains(o.first) &&
+           !addresses.contains(o.then);
+  });
+}
+
 bool needs_only_leases(const cluster& c) {
-  if (std::ranges::none_of(c.resources, is_address)) return false;
+  if (std::ranges::none_of(c.resources, is_address) || has_service_after_address(c)) return false;
   const auto hosts = std::ranges::count(c.nodes, false, &node::witness);
   // With `notify` or `ordered`, the other instances depend on the lost one.
   const auto is_everywhere = [&](const std::optional<clone_options>& clone) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace troupe::console {
@@ -55,6 +56,7 @@ public:
     caused_.insert(e.index);
     bool brings_up = e.data.action == event_action::start || e.data.action == event_action::promote;
     if (e.data.kind != kind::action_requested || !brings_up) return;
+    if (succeeded_.contains({e.data.resource, e.data.node, e.data.action})) return; // a later restart
     open_[e.index] = {out_.steps.size(), e.data};
     out_.steps.push_back({text_of(e.data) + ": in progress", e.at, e.at, how::under_way});
   }
@@ -134,6 +136,7 @@ private:
       if (!reported && !left_out && !node_gone) return false;
       bool is_up = reported && part->result == event_result::ok;
       outcomes_[request.resource] = is_up;
+      if (is_up) succeeded_.insert({request.resource, request.node, request.action});
       end(step, e.at, is_up ? how::done : how::failed,
           reported ? label_of(*part) : text_of(request) + ": result unknown");
       return true;
@@ -157,6 +160,7 @@ private:
   std::set<log_index> caused_; // by the loss, directly or not
   std::map<log_index, std::pair<std::size_t, event_data>> open_; // request -> its step and its data
   std::map<resource_name, bool> outcomes_;                       // whether the last action succeeded
+  std::set<std::tuple<resource_name, node_name, event_action>> succeeded_;
   stamp newest_{};
 };
 

@@ -64,6 +64,9 @@ TEST_CASE("a failover has its stages: silence, the proof, and what starts becaus
                                                          {"db started on n1", at(12'010), at(13'500), how::done}});
   CHECK(cli::failover_text(told[0]) == "Failover from n3: 1 resource recovered in 5.55s");
 
+  s.add(19'000, started(db, s.add(18'000, act{{db, 0, n1}, config::action::start, {}, {}}, {placed}))); // a restart
+  CHECK(cli::failovers_of(s.events)[0].to == at(13'500));
+
   s.add(20'000, node_lost{n2, {}, "silent"}); // it ran nothing
   const auto needed = console::events_of_failovers(s.events);
   CHECK(needed.front().index == lost);
@@ -123,9 +126,14 @@ TEST_CASE("a start beyond the steps that are shown keeps the failover open") {
   story s;
   auto lost = s.add(1'000, node_lost{n3, {}, ""});
   s.add(1'001, fence_proof{n3, log_index{3}, config::proof_kind::power, {}, ""});
-  auto start = [&] { return s.add(2'000, act{{db, 0, n1}, config::action::start, {}, {}}, {lost}); };
-  for (std::size_t i = 0; i < console::max_steps; ++i) s.add(2'000, started(db, start()));
-  auto last = start();
+  auto start = [&](const resource_name& r) {
+    return s.add(2'000, act{{r, 0, n1}, config::action::start, {}, {}}, {lost});
+  };
+  for (std::size_t i = 0; i < console::max_steps; ++i) {
+    const resource_name other{"r" + std::to_string(i)};
+    s.add(2'000, started(other, start(other)));
+  }
+  auto last = start(db);
   s.add(3'000, node_joined{.node = n3});
   CHECK_FALSE(cli::failovers_of(s.events).at(0).over);
   s.add(4'000, started(db, last));
