@@ -6,9 +6,7 @@
 
 namespace troupe::threads::offloading {
 
-struct step {
-  std::function<void()> work;
-};
+struct step {};
 struct step_ended {
   std::exception_ptr error{};
 };
@@ -22,11 +20,12 @@ namespace troupe::threads {
 
 namespace offloading {
 
-caf::behavior run_step(step_runner* self) {
-  return {[self](step& asked) {
+// CAF dereferences a null pointer when it spawns a function without arguments, so the work is one.
+caf::behavior run_step(step_runner* self, std::function<void()> given) {
+  return {[self, work = std::make_shared<std::function<void()>>(std::move(given))](step) {
     step_ended ended;
     try {
-      std::exchange(asked.work, nullptr)(); // what it has captured is freed here too, before the actor continues
+      std::exchange(*work, nullptr)(); // what it has captured is freed here too, before the actor continues
     } catch (...) {
       ended.error = std::current_exception();
     }
@@ -38,7 +37,7 @@ caf::behavior run_step(step_runner* self) {
 } // namespace offloading
 
 void offload(caf::event_based_actor* self, std::function<void()> work, std::function<void()> then) {
-  self->request(self->spawn(offloading::run_step), caf::infinite, offloading::step{std::move(work)})
+  self->request(self->spawn(offloading::run_step, std::move(work)), caf::infinite, offloading::step{})
       .await(
           [then = std::move(then)](const offloading::step_ended& ended) {
             if (ended.error) std::rethrow_exception(ended.error);
