@@ -46,7 +46,7 @@ def c(loopback):
 
 
 @pytest.fixture
-def make_lab(request):
+def make_lab(request, folder):  # the labs end before the folder is removed, because agents write there
     """Creates clusters of lab machines behind a virtual switch, with the options of lab.cluster.Cluster.
 
     After the test, the run log must show that no resource ran twice, except those named in `clones`.

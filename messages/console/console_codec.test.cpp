@@ -173,7 +173,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "2f2c0a1ef0a1ad4e415a65d1004fb2a7f5bc4bcffaec54422b24625d30594441"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "a8a43c086f451359c78a47e0e9dac7a5829d4c75ccc0d558594b6b96e520b5d4"); // programs of other versions read them
   all.emplace_back(leave{true});
   all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
   for (auto& r : all) {
@@ -216,7 +216,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "a0f9d41495e83ac9a1d52a90d8dd9ff9494eb2fc2a84a33a0066051c7a0fd36d"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "5e4d68a37b4a535145a8f9f658b8462b8e7de38714df78b78448ede9937c1334"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

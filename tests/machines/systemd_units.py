@@ -321,7 +321,7 @@ def test_service_of_another_user(n):
     where = n.path(f"/proc/{service}/cgroup").read_text()
     assert "/login.slice/" in where, where
     last = -1000 if may_lower_score(n) else 0
-    assert of_process(n, n.show("trouped", "MainPID")) == (True, last, 5)  # loop, journal, log, disk and Pacemaker checks
+    assert of_process(n, n.show("trouped", "MainPID")) == (True, last, 6)  # loop, its steps, journal, log, two checks
     assert of_process(n, service) == (False, 0, 0)
     assert open_files(n, n.show("trouped", "MainPID")) > 4096
     n.order("stop", "login")

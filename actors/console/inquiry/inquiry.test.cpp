@@ -21,7 +21,7 @@ TEST_CASE("nothing is computed for a caller that has ended") {
   caf::actor_system_config config;
   caf::actor_system system(config);
   const auto directory = std::make_shared<watching::actor_directory>();
-  const auto caller = system.spawn([] {});
+  const auto caller = system.spawn<caf::event_based_actor>(); // it has no behaviour, so it ends at once
   REQUIRE(comes(end_of(caller)));
   const auto is_dropped = [&](auto kind, auto question) {
     const caf::actor worker = system.spawn(kind, watching::directory_ptr(directory), std::string("inquiry"));
