@@ -45,11 +45,14 @@ void node_view::take(const cluster::state& whole) {
 
 void node_view::take(const cluster::delta& news) {
   auto before = here();
-  bool about_us = std::any_of(news.changes.begin(), news.changes.end(), [this](auto& c) {
+  // Each of this node's reports changes its record, so only the changes that boot_is_dead() reads count.
+  bool may_die = std::any_of(news.changes.begin(), news.changes.end(), [this](auto& c) {
     auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&c);
-    return m && m->key.node == self_;
+    if (!m || m->key.node != self_ || !m->now) return false;
+    auto& next = m->now->value;
+    return std::holds_alternative<cluster::down>(next.here) || std::ranges::count(next.dead_marks, boot_) > 0;
   });
-  auto held = about_us ? holdings() : std::vector<holding>{};
+  auto held = may_die ? holdings() : std::vector<holding>{};
   for (auto& c : news.changes) std::visit([this](auto& one) { row(one); }, c);
   index_ = news.at;
   notice_death(before, std::move(held));
@@ -324,7 +327,7 @@ static std::optional<cluster::allowance> copies_of(const config::resource& d, co
 
 // As configured; of what is configured no more, as it was defined.
 static bool notifies(const config::resource& d, const cluster::configuration* c, const std::string& group) {
-  if (c)
+  if (c && !group.empty())
     for (auto& g : c->value.groups)
       if (g.name.text == group) return g.clone && g.clone->notify;
   return d.clone && d.clone->notify;

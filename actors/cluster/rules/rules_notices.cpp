@@ -126,8 +126,16 @@ void ask_anew(transaction& t, const node_name& node) {
   for (auto& key : open) t.update(key, [&](notices& n) { n.asked[node] = session; });
 }
 
+// A quick test for a proof that frees thousands of instances: notifies() compares the names of all resources.
+static bool may_notify(const state& s, const resource_name& resource) {
+  const auto* configured = standing_of(s, resource);
+  const auto* defined = configured != nullptr ? definition_of(s, resource, configured->defined_at) : nullptr;
+  if (defined == nullptr || defined->clone) return true;
+  return std::ranges::any_of(s.config().value.groups, [](const auto& g) { return g.clone && g.clone->notify; });
+}
+
 void note_untold(transaction& t, const resource_name& resource, const node_name& gone) {
-  if (!notifies(t.now().config().value, resource)) return;
+  if (!may_notify(t.now(), resource) || !notifies(t.now().config().value, resource)) return;
   auto* before = t.now().find(untold_key{resource});
   auto all = before ? before->value.gone : std::vector<node_name>{};
   auto at = std::ranges::lower_bound(all, gone);

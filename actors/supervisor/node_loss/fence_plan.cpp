@@ -22,10 +22,11 @@ using namespace cluster;
 namespace fence_detail {
 
 // The newest stop that failed on the node's present boot. Retries do not count.
-std::optional<log_index> failed_stop_on(const state& s, const node_name& node, log_index boot) {
+std::optional<log_index> failed_stop_on(const state& s, const unclean_holders& unclean, const node_name& node,
+                                        log_index boot) {
   std::optional<log_index> newest;
-  for (const auto& [key, found] : s.all<holder_key>())
-    if (key.node == node && key.boot == boot && needs_death(found.value))
+  for (const auto& key : unclean.keys())
+    if (key.node == node && key.boot == boot && needs_death(s.all<holder_key>().at(key).value))
       newest = std::max(newest, unstopped_since(s, key.resource, node));
   return newest;
 }
@@ -47,7 +48,8 @@ std::set<node_name> candidates(const state& s, const unclean_holders& unclean) {
 }
 
 // The last attempt, if it was made for what the node waits for now.
-const entry<attempt>* attempt_for(const state& s, const node_name& target, const member& m) {
+const entry<attempt>* attempt_for(const state& s, const unclean_holders& unclean, const node_name& target,
+                                  const member& m) {
   const auto* row = s.find(attempt_key{target});
   if (row == nullptr || row->value.ended == attempt::end::open) return row;
   if (row->value.boot != m.boot) return nullptr;
@@ -55,7 +57,7 @@ const entry<attempt>* attempt_for(const state& s, const node_name& target, const
   if (order != nullptr && row->value.id < order->version) return nullptr;
   if (const auto* gone = std::get_if<lost>(&m.here)) return row->value.opened_at < gone->since ? nullptr : row;
   if (order != nullptr) return row; // whatever else fails there: other levels and executors must have their turn
-  auto stop = failed_stop_on(s, target, m.boot);
+  auto stop = failed_stop_on(s, unclean, target, m.boot);
   return stop && row->value.id < *stop ? nullptr : row;
 }
 
@@ -188,7 +190,7 @@ std::vector<command::command> fence_plan::look(const state& s, const node_name& 
   for (const auto& target : targets) {
     const auto* m = member_of(s, target);
     if (m == nullptr) continue;
-    consider({s, self, target, *m, attempt_for(s, target, *m), std::holds_alternative<lost>(m->here),
+    consider({s, self, target, *m, attempt_for(s, unclean_, target, *m), std::holds_alternative<lost>(m->here),
               fencing_ordered(s, target)},
              now, out);
     bool proposes = !waiting_.empty() && waiting_.back().target == target && waiting_.back().why == fence_wait::proposed;
@@ -461,7 +463,7 @@ void fence_plan::propose(const view& v, pace& p, instant now, command::body what
   command::command c;
   c.from.why = why;
   c.from.by.node = v.self;
-  auto stop = v.lost ? std::nullopt : failed_stop_on(v.s, v.target, v.node.boot);
+  auto stop = v.lost ? std::nullopt : failed_stop_on(v.s, unclean_, v.target, v.node.boot);
   c.from.causes.push_back(v.order != nullptr ? v.order->version
                           : stop             ? *stop
                                              : v.s.version_of(member_key{v.target}));
