@@ -79,7 +79,7 @@ struct contact {
 };
 
 // --- stalls ---
-enum class stall_cause : std::uint8_t { none, disk, network };
+enum class stall_cause : std::uint8_t { none, disk, network, replay }; // replay: only in a tick
 enum class exclusion : std::uint8_t { none, disk, network, requested, deaf }; // actors/consensus/peer_progress.hpp
 
 inline constexpr std::size_t max_stalled = 7; // nodes listed in one tick

@@ -53,6 +53,15 @@ static void fill(capnp::List<schema::StalledNode>::Builder out, const std::vecto
   }
 }
 
+static void fill_stalled(schema::Tick::Builder out, const std::vector<stalled_node>& all) {
+  std::vector<stalled_node> replaying, others;
+  for (const auto& s : all) (s.cause == stall_cause::replay ? replaying : others).push_back(s);
+  if (!others.empty()) fill(out.initStalled(list_size(others)), others);
+  if (replaying.empty()) return;
+  auto names = out.initReplaying(list_size(replaying));
+  for (unsigned i = 0; i < names.size(); ++i) names.set(i, text_of(replaying[i].node));
+}
+
 static void fill(schema::ProgressReport::Builder out, const progress_report& report) {
   out.setBlocked(report.blocked);
   out.setDiskSlow(report.disk_slow);
@@ -133,7 +142,7 @@ static void fill(schema::Tick::Builder b, const tick& m) {
   fill(b.initNumber(), m.number);
   b.setChosen(m.chosen.value);
   if (!m.silent.empty()) fill(b.initSilent(list_size(m.silent)), m.silent);
-  if (!m.stalled.empty()) fill(b.initStalled(list_size(m.stalled)), m.stalled);
+  if (!m.stalled.empty()) fill_stalled(b, m.stalled);
   if (m.mute.empty()) return;
   auto mute = b.initMute(list_size(m.mute));
   for (unsigned i = 0; i < mute.size(); ++i) mute.set(i, {m.mute[i].text.data(), m.mute[i].text.size()}); // it need not be of ours
@@ -299,11 +308,14 @@ static stall_cause stall_cause_from(std::uint8_t raw) {
   return static_cast<stall_cause>(raw);
 }
 
-static std::vector<stalled_node> stalled_from(capnp::List<schema::StalledNode>::Reader in) {
-  if (in.size() > max_stalled) throw malformed{"too many stalled nodes"};
+static std::vector<stalled_node> stalled_from(schema::Tick::Reader whole) {
+  const auto in = whole.getStalled();
+  if (std::size_t{in.size()} + whole.getReplaying().size() > max_stalled) throw malformed{"too many stalled nodes"};
   std::vector<stalled_node> list;
   for (auto s : in)
     list.push_back({node_name{text_from(s.getNode(), config::max_name, "node")}, stall_cause_from(s.getCause())});
+  for (auto name : whole.getReplaying())
+    list.push_back({node_name{text_from(name, config::max_name, "node")}, stall_cause::replay});
   return list;
 }
 
@@ -347,7 +359,7 @@ static snapshot_chunk from(schema::SnapshotChunk::Reader in) {
 
 static tick from(schema::Tick::Reader in) {
   return {ballot_from(in.getNumber()), up_to_from(in.getChosen()), contacts_from(in.getSilent()),
-          mute_from(in.getMute()), stalled_from(in.getStalled())};
+          mute_from(in.getMute()), stalled_from(in)};
 }
 
 static tick from(schema::CompactTick::Reader in) {

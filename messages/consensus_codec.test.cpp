@@ -77,7 +77,9 @@ TEST_CASE("progress reports and stalled nodes are encoded and checked") {
             progress_report{true, true, stall_cause::network, true, exclusion::deaf, std::chrono::seconds{3}}};
   CHECK(decode(encode(m)).value() == m);
   CHECK(std::get<message>(decode_from_peer(encode_for_peer({m, {}})).value().body) == m);
-  t.stalled.front().cause = static_cast<stall_cause>(3);
+  t.stalled.push_back({node_name{"n3"}, stall_cause::replay});
+  CHECK(std::get<tick>(decode(encode(message{journal_id{42}, t})).value().body) == t);
+  t.stalled.front().cause = static_cast<stall_cause>(4);
   CHECK(why(t) == "malformed message: an unknown cause of a stall");
   t.stalled.resize(max_stalled + 1);
   CHECK(why(t) == "malformed message: too many stalled nodes");

@@ -15,6 +15,10 @@ const standing* promoted_by(const state& s, const std::string& attribute) {
   return found && found->may.promoted_max > 0 ? found : nullptr;
 }
 
+bool is_always_accepted(const state& s, const std::string& attribute) {
+  return s.has(feature::size_limits) && promoted_by(s, attribute) != nullptr;
+}
+
 const std::string* attribute_of(const state& s, const node_name& node, lifetime lasts, const std::string& name) {
   if (auto* said = s.find(attribute_key{node, lasts, name})) return &said->value.value;
   if (lasts == lifetime::reboot) return nullptr;

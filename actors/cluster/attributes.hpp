@@ -17,6 +17,9 @@ inline constexpr std::size_t max_attributes = public_limits::attributes_of_node;
 // The resource whose promotion score has this name; nullptr: none that is configured and promotable.
 const standing* promoted_by(const state& s, const std::string& attribute);
 
+// A promotion score is exempt from max_attributes: without it, its resource would have no primary.
+bool is_always_accepted(const state& s, const std::string& attribute);
+
 // As an agent asks: until a restart, else for ever, else as configured. nullptr: nobody has said.
 const std::string* attribute_of(const state& s, const node_name& node, command::lifetime lasts,
                                 const std::string& name);

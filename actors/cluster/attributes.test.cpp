@@ -113,6 +113,14 @@ TEST_CASE("what may not be noted is refused") {
   CHECK(note(c, "n1", lifetime::reboot, "one more", "1") == refusal::too_large);
   CHECK(note(c, "n1", lifetime::reboot, "a0", "2") == refusal::none); // no new one
   CHECK(note(c, "n2", lifetime::reboot, "one more", "1") == refusal::none);
+
+  auto promotable = c.s.config().value;
+  promotable.resources.front().promotable.emplace();
+  promotable.resources.front().clone.emplace();
+  const auto score = promotion_attribute(promotable.resources.front().name);
+  CHECK(note(c, "n1", lifetime::reboot, score.c_str(), "1") == refusal::too_large);
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), promotable}) == refusal::none);
+  CHECK(note(c, "n1", lifetime::reboot, score.c_str(), "1") == refusal::none);
 }
 
 TEST_CASE("what lasts until a restart goes with the node; a new session on the same boot keeps it") {

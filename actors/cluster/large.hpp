@@ -9,6 +9,10 @@ inline constexpr std::size_t large_section_count = 1'000;
 inline constexpr std::size_t large_record_count = 4'000; // a snapshot spends less time on each than a change does
 inline constexpr std::size_t large_message = std::size_t{512} << 10; // bytes to decode
 
+// A change is small in the log, but is applied as a whole configuration. A snapshot is taken when the changes since the
+// last one add up to this many sections, which take about a second to replay.
+inline constexpr std::size_t max_replayed_sections = 60'000;
+
 inline std::size_t section_count(const config::cluster& c) {
   return c.nodes.size() + c.resources.size() + c.groups.size() + c.locations.size() + c.colocations.size() +
          c.orders.size() + c.devices.size() + c.tickets.size();

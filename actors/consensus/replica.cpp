@@ -52,6 +52,7 @@ void replica::set_members(std::vector<node_name> members) {
   std::ranges::sort(members);
   members.erase(std::unique(members.begin(), members.end()), members.end());
   std::erase(members, self_);
+  std::erase_if(replaying_, [&](const auto& r) { return !std::ranges::binary_search(members, r.first); });
   std::erase_if(learners_, [&](const auto& l) { return !std::ranges::binary_search(members, l.first); });
   peers_.keep_only(members);
   contacts_.set_members(std::move(members));

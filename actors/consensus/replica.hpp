@@ -292,6 +292,7 @@ private:
   std::optional<instant> withdrawn_at_; // see progress_report::withdrawn
   instant next_probe_{};
   std::vector<stalled_node> stalled_by_tick_;
+  std::map<node_name, instant> replaying_; // members whose last answer came during a replay, and when
   std::variant<following, asking, campaigning, leading_state> state_;
 
   std::uint64_t attempt_;       // of pre-vote, from a random start: answers to an earlier life match nothing

@@ -239,7 +239,9 @@ void replica::tell_progress(leading_state& l, instant now, effects& out) {
 }
 
 void replica::peer_replays(const node_name& peer, instant now) {
-  if (std::holds_alternative<leading_state>(state_) && !has_withdrawn(peer)) contacts_.heard(peer, now);
+  if (!std::holds_alternative<leading_state>(state_) || has_withdrawn(peer)) return;
+  contacts_.heard(peer, now);
+  if (std::ranges::binary_search(contacts_.members(), peer)) replaying_[peer] = now;
 }
 
 void replica::on(const node_name& from, journal_id sender, const ack& m, instant now, effects& out) {
@@ -250,6 +252,7 @@ void replica::on(const node_name& from, journal_id sender, const ack& m, instant
   auto* l = std::get_if<leading_state>(&state_);
   if (l == nullptr || m.number != l->number) return;
   if (!has_withdrawn(from)) contacts_.heard(from, now);
+  replaying_.erase(from);
   for (const auto& w : m.wards) contacts_.heard(w.node, now - w.age);
   if (const auto* v = voters_.find(from, sender)) {
     l->acked[v->journal] = now;

@@ -168,6 +168,8 @@ std::vector<stalled_node> replica::stalled(instant now) const {
   if (!follows && !voters_.quorum(reachable))
     std::erase_if(list, [](const stalled_node& s) { return s.cause == stall_cause::network; });
   if (const auto cause = own_.cause(now); cause != stall_cause::none) list.insert(list.begin(), {self_, cause});
+  for (const auto& [node, at] : replaying_)
+    if (!follows && now < at + limits_.leader_silence) list.push_back({node, stall_cause::replay});
   if (list.size() > max_stalled) list.resize(max_stalled);
   return list;
 }

@@ -11,6 +11,7 @@ namespace troupe::consensus {
   switch (cause) {
   case stall_cause::disk: return "writes to its data disk hang or are too slow";
   case stall_cause::network: return "it answers over UDP, but log data does not pass over TCP";
+  case stall_cause::replay: return "it replays its journal after a restart";
   case stall_cause::none: break;
   }
   return {};

@@ -67,6 +67,7 @@ private:
 
 file_search begin_search(const history_book& book, std::size_t count, const console::event_filter& filter) {
   file_search out{count, filter, {}, book.kept().empty() ? log_index{UINT64_MAX} : book.kept().front().index};
+  out.gap_end = book.gap_end();
   for (auto e = book.kept().rbegin(); e != book.kept().rend() && out.recent.size() < count; ++e)
     if (auto match = filtered(*e, filter)) out.recent.push_back(std::move(*match));
   std::reverse(out.recent.begin(), out.recent.end());
@@ -82,6 +83,7 @@ console::event_list search_files(const file_search& asked, const env::disk_answe
   console::event_list out{for_answer(std::move(found))};
   const bool has_rotated = !files.results.at(0).empty();
   if (has_rotated && scan.first() && scan.first()->index > log_index{1}) out.searched_from = scan.first()->at;
+  out.searched_from = std::max(out.searched_from, asked.gap_end);
   return out;
 }
 

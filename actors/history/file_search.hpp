@@ -11,6 +11,7 @@ struct file_search {
   console::event_filter filter;
   std::vector<console::event> recent; // the matches in memory, oldest first; the files may lack some
   log_index recent_from;              // the first entry in memory
+  std::optional<stamp> gap_end{};
 };
 
 file_search begin_search(const history_book& book, std::size_t count, const console::event_filter& filter);

@@ -69,8 +69,8 @@ std::size_t wanted_count(const ask_history& asked) {
 }
 
 event_list from_memory(const history_book& book, const ask_history& asked) {
-  if (asked.only_fencing) return {book.newest_fencing(wanted_count(asked))};
-  return {book.newest(wanted_count(asked), asked.filter), book.kept_from()};
+  if (asked.only_fencing) return {book.newest_fencing(wanted_count(asked)), book.gap_end()};
+  return {book.newest(wanted_count(asked), asked.filter), std::max(book.kept_from(), book.gap_end())};
 }
 
 caf::behavior searcher(watching::observed<threads::thinker>* self, const watching::directory_ptr& directory) {
@@ -130,6 +130,9 @@ caf::behavior keeping(history_actor* self) {
           s.env->log.write(*level, "history", log_text_of(added, s.env->calendar.now()));
         if (s.book.lost() > lost && lost == 0 && s.failed.empty())
           s.env->log.write(env::log_level::warning, "history", "history entries were not saved: the disk is too slow");
+      },
+      [=](const note_snapshot& n) {
+        if (!n.at_start || self->state.book.kept().empty()) self->state.book.skip_to(n.at);
       },
       [=](const note_recovery& n) {
         event e{.index = n.at,

@@ -71,6 +71,7 @@ std::uint64_t history_book::read_lines(byte_view content) {
       incidents_.note(*e);
       dropped_ = true;
     } else {
+      if (is_after_gap(line)) gap_end_ = e->at;
       keep(std::move(*e)); // entries repeat in the heading, and after a downgrade
     }
   }
@@ -79,7 +80,8 @@ std::uint64_t history_book::read_lines(byte_view content) {
 
 bool history_book::note(event e) {
   if (!keep(std::move(e))) return false;
-  auto line = line_of(tail_.back());
+  if (gap_open_) gap_end_ = tail_.back().at;
+  auto line = std::exchange(gap_open_, false) ? line_after_gap(tail_.back()) : line_of(tail_.back());
   if (waiting_.size() + line.size() <= max_unwritten)
     waiting_ += line;
   else

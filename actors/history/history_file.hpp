@@ -57,6 +57,10 @@ public:
   [[nodiscard]] const std::optional<console::failover_summary>& earlier_failover() const { return earlier_failover_; }
   // Whether the files may have matches that newest() would omit.
   [[nodiscard]] bool needs_files(std::size_t count, const console::event_filter& filter) const;
+  // The entries up to `index` that are not noted yet never will be. The line of the next entry records that.
+  void skip_to(log_index index) { gap_open_ = gap_open_ || index > last_; }
+  // The date of the first entry after the newest such gap.
+  [[nodiscard]] std::optional<stamp> gap_end() const { return gap_end_; }
   // The date of the oldest entry in memory, if older ones were dropped.
   [[nodiscard]] std::optional<stamp> kept_from() const;
   [[nodiscard]] std::uint64_t damaged() const { return damaged_; }
@@ -71,6 +75,8 @@ private:
 
   std::deque<console::event> tail_; // at most max_kept_events, oldest first
   std::size_t parts_bytes_ = 0;     // of tail_
+  bool gap_open_ = false;
+  std::optional<stamp> gap_end_;
   incident_log incidents_;
   std::optional<console::failover_summary> earlier_failover_;
   log_index last_;

@@ -387,4 +387,21 @@ TEST_CASE("the last failover is remembered when its entries leave memory") {
   CHECK((disk.open().earlier_failover() == book.earlier_failover()));
 }
 
+TEST_CASE("a search warns of entries that a snapshot has skipped, also after a restart") {
+  folder f;
+  auto book = f.open();
+  book.note(numbered(1));
+  book.skip_to(log_index{1});
+  book.note(numbered(2));
+  CHECK_FALSE(book.gap_end());
+  book.skip_to(log_index{8});
+  book.note(numbered(9));
+  book.note(numbered(10));
+  f.write(book);
+  CHECK(book.gap_end() == numbered(9).at);
+  const auto reopened = f.open();
+  CHECK(newest(reopened, 10) == newest(book, 10));
+  CHECK(search_files(begin_search(reopened, 10, {}), f.read()).searched_from == numbered(9).at);
+}
+
 } // namespace troupe::history_test

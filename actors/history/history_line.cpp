@@ -16,6 +16,7 @@ namespace lines {
 constexpr std::size_t checksum_digits = 16;
 constexpr std::string_view format_mark = "v2";
 constexpr std::string_view carried_mark = "v2\tcarried=1";
+constexpr std::string_view gap_mark = "v2\tafter_gap=1";
 
 std::string checksum_of(std::string_view text) {
   return to_hex(byte_view(short_digest_of(view_of(text))).first(checksum_digits / 2));
@@ -205,6 +206,14 @@ std::string carried_line_of(const event& e) {
 
 bool is_carried(std::string_view line) {
   return lines::has_mark(line, lines::carried_mark);
+}
+
+std::string line_after_gap(const event& e) {
+  return lines::marked_line(e, lines::gap_mark);
+}
+
+bool is_after_gap(std::string_view line) {
+  return lines::has_mark(line, lines::gap_mark);
 }
 
 bool has_named_fields(std::string_view line) {

@@ -18,6 +18,9 @@ std::optional<console::event> parse_line(std::string_view line); // without its 
 // A copy of an older entry at the head of a file. It has the field `carried`, which released versions skip.
 std::string carried_line_of(const console::event& e);
 bool is_carried(std::string_view line);
+// The first entry after some that this node has missed. It has the field `after_gap`, which released versions skip.
+std::string line_after_gap(const console::event& e);
+bool is_after_gap(std::string_view line);
 // Of the format with named fields. Does not check the line.
 bool has_named_fields(std::string_view line);
 

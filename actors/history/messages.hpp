@@ -26,6 +26,12 @@ struct note_recovery {
   std::string story; // on whose word, and who is gone
 };
 
+// The ledger has continued from a snapshot, so it does not report the commands up to `at`.
+struct note_snapshot {
+  log_index at;
+  bool at_start = false; // it is probably this node's own, whose commands were reported before the restart
+};
+
 struct ask_kept_events {}; // answered with kept_events
 struct ask_failover_events {}; // answered with kept_events: see console::events_of_failovers()
 struct kept_events {
@@ -57,6 +63,7 @@ struct history_trouble {
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_command)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_recovery)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_snapshot)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_failover_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_event)

@@ -37,6 +37,8 @@ constexpr kind_entry entries[] = {
     {network_stalled, "network-stalled", critical, scope::node, general,
      "{node} is stalled: it answers over UDP, but log data does not pass over TCP", "",
      "Check the firewall and the MTU on the path to {node}"},
+    {node_replaying, "node-replaying", warning, scope::node, general, "{node} replays its journal after a restart",
+     "{node} does not vote or monitor its resources yet", "Wait. After one minute, {node} is declared lost"},
 
     // Quorum
     {no_cluster, "no-cluster", warning, scope::quorum, general, "This node is not in a cluster", "",

@@ -19,6 +19,7 @@ enum class finding_kind : std::uint8_t {
   // Stalled nodes
   disk_stalled,
   network_stalled,
+  node_replaying,
 
   // Quorum
   no_cluster,

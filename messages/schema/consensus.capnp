@@ -103,6 +103,7 @@ struct Tick @0x87d3b0a65e2c1f49 {
   silent @2 :List(Contact);
   mute @3 :List(Text);
   stalled @4 :List(StalledNode);
+  replaying @5 :List(Text); # stalled too, but older daemons refuse an unknown cause
 }
 
 struct CompactTick {

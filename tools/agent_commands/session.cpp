@@ -75,6 +75,10 @@ const std::vector<console::event>& session::fencing_history() {
   return fencing_history_->events;
 }
 
+bool session::may_lack_fencing() {
+  return fencing_history().size() >= console::max_history || fencing_history_->searched_from.has_value();
+}
+
 void session::forget() {
   node_status_.reset();
   fencing_history_.reset();

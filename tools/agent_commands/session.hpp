@@ -38,6 +38,7 @@ public:
   const std::vector<command::attribute_item>& attributes();
   const std::vector<console::event>& history();
   const std::vector<console::event>& fencing_history(); // may have other entries too
+  bool may_lack_fencing();                              // fencing_history() does not reach back to the beginning
   // Both invalidate the references that the functions above have returned.
   void forget();
   bool poll(duration limit, const std::function<bool()>& done);

@@ -73,6 +73,7 @@ struct ledger_state {
   command::assembly in_pieces; // a large command, of which the last slots held the beginning
   bool proof_read = false;     // of a leader; the desk is told at the end of what is known of the log, and once
   bool snapshot_owed = false;  // until it is whole: no snapshot is of half a command
+  std::size_t replay_cost = 0; // see max_replayed_sections
   std::unique_ptr<front_desk> desk;
   std::map<ticket, caf::response_promise> waiting;
   std::vector<watcher> watchers;

@@ -253,6 +253,7 @@ void hand_in_snapshot(ledger_actor* self) {
   auto& state = self->state;
   state.snapshot_owed = state.in_pieces.open();
   if (state.snapshot_owed || !state.halted.empty()) return;
+  state.replay_cost = 0;
   const auto bytes = std::make_shared<byte_buffer>();
   with_content(
       self, has_large_snapshot(state.content), [self, bytes] { *bytes = encode_snapshot(self->state.content); },
@@ -271,7 +272,8 @@ static void finish_slot(ledger_actor* self, slot_run& slot) {
   tell_watchers(self, of, !slot.chosen.value->commands.empty()); // also if it only moved the time
   if (of.configuration_changed) retime(self);
   if (of.own_changed || of.configuration_changed) tell_root(self, of.configuration_changed);
-  if (state.snapshot_owed) hand_in_snapshot(self);
+  if (of.configuration_changed) state.replay_cost += section_count(state.content.config().value);
+  if (state.snapshot_owed || state.replay_cost >= max_replayed_sections) hand_in_snapshot(self);
 }
 
 static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& slot);
@@ -322,6 +324,9 @@ static void finish_replace(ledger_actor* self, const consensus::replace_state& r
   state.derived = {};
   state.secrets->recheck();
   note_time(self);
+  if (state.set.history)
+    self->send(state.set.history, history::note_snapshot{state.content.index(), state.slot == slot_number{}});
+  state.replay_cost = 0;
   state.slot = r.slot;
   state.newest = std::max(state.newest, r.newest);
   state.in_pieces.forget(); // the snapshot is of whole commands

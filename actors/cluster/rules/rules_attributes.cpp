@@ -37,7 +37,8 @@ refusal check(const state& s, const provenance&, const command::attributes& c) {
   for (auto& item : c.items) {
     if (auto bad = check_item(s, item); bad != refusal::none) return bad;
     if (item.name == compat::storage_attribute && s.has(feature::storage_fencing)) return refusal::not_its_own;
-    if (item.value && !attribute_exists(s, {item.node, item.lasts, item.name})) ++more[item.node];
+    if (item.value && !attribute_exists(s, {item.node, item.lasts, item.name}) && !is_always_accepted(s, item.name))
+      ++more[item.node];
   }
   for (auto& [node, count] : more)
     if (attribute_count(s, node) + count > max_attributes) return refusal::too_large;

@@ -12,7 +12,8 @@ namespace troupe::console {
 [[nodiscard]] bool is_routine(const refused_line& r);
 
 [[nodiscard]] inline bool is_stall(finding_kind kind) {
-  return kind == finding_kind::disk_stalled || kind == finding_kind::network_stalled;
+  return kind == finding_kind::disk_stalled || kind == finding_kind::network_stalled ||
+         kind == finding_kind::node_replaying;
 }
 
 [[nodiscard]] inline const directive_line* find_directive(const cluster_status& c, command::directive_kind kind,

@@ -90,7 +90,7 @@ std::vector<fence_event> history_of(session& s, const std::string& node, bool on
   std::erase_if(all, [&](auto& e) {
     return (!target.empty() && e.target != target) || (only_last_success && e.state != fence_state::successful);
   });
-  if (all.empty() && s.fencing_history().size() >= console::max_history)
+  if (all.empty() && s.may_lack_fencing())
     throw command_error(no_such, "no recent fencing was found, and older events are not available");
   if (only_last_success && all.size() > 1) all.resize(1);
   return all;

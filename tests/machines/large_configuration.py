@@ -1,0 +1,28 @@
+"""A configuration that is large enough for the daemon to apply it on its worker thread."""
+from lab.cluster import toml
+
+RESOURCES = 10
+RULES = 600  # for each resource
+
+
+def dormant():
+    text = ""
+    for i in range(RESOURCES):
+        text += f'[resource.r{i}]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\n'
+        for rack in range(RULES):
+            text += f'[[location]]\nresource = "r{i}"\nwhere = {toml(f"rack == {rack}")}\nscore = 1\n'
+    return text
+
+
+def test_small_changes_lead_to_a_snapshot_that_a_restart_reads(make_lab):
+    c = make_lab()
+    c.form(c.config("", tolerate="4s"))
+    c["n1"].order("apply", c.config(dormant(), tolerate="20s"), "--no-agents")
+    for priority in range(1, 13):
+        c["n1"].order("set", "resource.r0.priority", priority, "--no-agents")
+    follower = next(node for node in c if node.name != c.leader())
+    c.wait("a snapshot bounds the replay", lambda: follower.status()["replica"]["snapshot"] > 0)
+    expected = c["n1"].order("config").out
+    assert "priority = 12" in expected
+    follower.machine.restart_daemon()
+    c.wait("the follower has the configuration", lambda: follower.troupe("config").out == expected)
