@@ -21,7 +21,7 @@ def test_small_changes_lead_to_a_snapshot_that_a_restart_reads(make_lab):
     for priority in range(1, 13):
         c["n1"].order("set", "resource.r0.priority", priority, "--no-agents")
     follower = next(node for node in c if node.name != c.leader())
-    c.wait("a snapshot bounds the replay", lambda: follower.status()["replica"]["snapshot"] > 0)
+    c.wait("a snapshot bounds the replay", lambda: list((follower.folder / "data").glob("snapshot-*")))
     expected = c["n1"].order("config").out
     assert "priority = 12" in expected
     follower.machine.restart_daemon()

@@ -43,6 +43,22 @@ struct running : consensus_testing::cluster {
   }
 };
 
+TEST_CASE("stalls: all nodes learn that a member replays its journal, until it answers in the usual way") {
+  running c(3);
+  const node_name replaying{c.others[0]};
+  c.crash(c.at(replaying.text));
+  for (int i = 0; i < 30; ++i) {
+    c.core(c.first).peer_replays(replaying, c.now);
+    c.pass(100ms);
+  }
+  CHECK(c.silence_of(replaying.text) < 1s);
+  for (const auto& name : {c.first, c.others[1]})
+    CHECK(c.core(name).stalled(c.now) == std::vector<stalled_node>{{replaying, stall_cause::replay}});
+  c.restart(c.at(replaying.text));
+  c.pass(2s);
+  CHECK(c.core(c.others[1]).stalled(c.now).empty());
+}
+
 TEST_CASE("stalls: a stalled node counts as silent after the limit, and returns when it recovers") {
   for (const auto cause : {stall_cause::disk, stall_cause::network})
     for (const std::string name : {"n1", "n2", "n3", "n4"}) { // the leader, followers and a learner

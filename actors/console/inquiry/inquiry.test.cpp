@@ -1,5 +1,8 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
+#include "actors/console/health/status_rows.hpp"
+#include "actors/console/inquiry/stall_findings.hpp"
+
 #include <doctest/doctest.h>
 
 #include <future>
@@ -33,6 +36,13 @@ TEST_CASE("nothing is computed for a caller that has ended") {
   CHECK(is_dropped(plan_inquiry, inquire_plan{empty, {}, {}, {}}));
   CHECK(is_dropped(inquiry, inquire_status{empty, {}, {}, {}, {}}));
   CHECK(is_dropped(inquiry, inquire_versions{empty}));
+}
+
+TEST_CASE("a node that replays its journal is a warning, and counts as stalled") {
+  const auto found = stall_finding({node_name{"n2"}, consensus::stall_cause::replay});
+  CHECK(found.kind == finding_kind::node_replaying);
+  CHECK(urgency_of(found) == urgency::warning);
+  CHECK(is_stall(found.kind));
 }
 
 } // namespace troupe::console::inquiry_test
