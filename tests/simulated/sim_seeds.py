@@ -185,7 +185,7 @@ PLANTED = {
     "ignore-orders": "2",
     "failed-is-off": "22",
     "ring-while-waiting": "1",
-    "forget-promise": "13",
+    "forget-promise": "22",
     "tell-first-finding": "27",
     "proof-by-name": "1",
     "no-late-margin": "2",
@@ -218,7 +218,7 @@ PLANTED = {
     "promise-without-fencing": "15",
     "misplaced-fence-device": "1",
     "trust-lease": "56",
-    "storage-for-death": "8",
+    "storage-for-death": "10",
     "forget-shut-out": "8",
     "let-in-unasked": "8",
     "skip-boot-wait": "1",
@@ -279,14 +279,14 @@ DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
 
 ADDRESS_PLANTS = {
     "lapse-early": "1",
-    "lease-without-grants": "1",
+    "lease-without-grants": "2",
     "keep-freed-address": "1",
-    "gate-in-maintenance": "2",
-    "never-lapse": "1",
+    "gate-in-maintenance": "3",
+    "never-lapse": "2",
     "never-confirm-expiry": "1",
-    "lease-needs-all-voters": "1",
+    "lease-needs-all-voters": "3",
     "skip-announcements": "1",
-    "ignore-tracks": "1",
+    "ignore-tracks": "2",
 }
 PLANTED.update(ADDRESS_PLANTS)
 DRAW_OF.update(dict.fromkeys(ADDRESS_PLANTS, "only-addresses"))
