@@ -183,13 +183,20 @@ void wave(root_actor* self) {
   write_down(self, say_goodbye);
 }
 
-void go(root_actor* self, command::body last_word) {
+// `drained`: the node leaves because it has nothing to stop. That can change before the command is committed.
+void go(root_actor* self, command::body last_word, bool drained = false) {
   auto& state = self->state;
   state.leaving = leaving_step::going;
   state.rejoin_if_kept.clear();
   self->request(state.ledger, caf::infinite, cluster::submit{"node", spoken(self, std::move(last_word))})
       .then(
-          [self](const cluster::told_outcome& told) {
+          [self, drained](const cluster::told_outcome& told) {
+            if (told.answer.refused == refusal::none && drained && self->state.seen &&
+                has_resources_to_stop(self->state.seen->now(), self->state.options.name)) {
+              self->state.leaving = leaving_step::draining;
+              self->state.may_go = env::now_of(self) + leave_again;
+              return rejoin(self, "its resources are managed again, and must stop before the shutdown");
+            }
             if (told.answer.refused == refusal::none) {
               tell_watchdog(self, watchdog::let_go{}); // the command has ended the lease
               return wave(self);
@@ -235,7 +242,7 @@ void look_whether_gone(root_actor* self) {
           ? "exiting without stopping resources: they are in maintenance or unmanaged"
           : "exiting: resources from an earlier boot of this node stay blocked until it is fenced");
   auto until = std::chrono::floor<stamp::duration>(state.env->calendar.now() + planned_absence);
-  go(self, command::detach{name, *state.session, until});
+  go(self, command::detach{name, *state.session, until}, true);
 }
 
 void begin_leaving(root_actor* self, std::string why) {
