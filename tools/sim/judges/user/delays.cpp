@@ -91,6 +91,17 @@ bool warms_up(const situation& w, const config::resource& r) {
          });
 }
 
+// A check that never passes is retried for the start timeout, which a daemon restart renews (docs/CONFIGURATION.md).
+bool waits_for_broken_check(const situation& w, const config::resource& r) {
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    const auto* believed = std::get_if<cluster::running>(&h.second.value.now);
+    if (h.first.resource != r.name || believed == nullptr || !believed->unready) return false;
+    const auto* real = w.find(r.name.text, h.first.node);
+    return real != nullptr && real->broken &&
+           w.now() < std::max(real->since, w.member_disturbed_at()) + r.start_timeout;
+  });
+}
+
 // A failed stop is retried with growing pauses, so the end of its cause may go unnoticed for one pause.
 bool waits_for_stop_retry(const situation& w, const std::string& resource) {
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
@@ -138,7 +149,8 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
-  return warms_up(w, r) || waits_for_stop_retry(w, resource) || waits_for_replaced_instance(w, r) ||
+  return warms_up(w, r) || waits_for_broken_check(w, r) || waits_for_stop_retry(w, resource) ||
+         waits_for_replaced_instance(w, r) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
                                return is_gated(w, n) || fencing_goes_on(w, n) || is_at_operation_limit(w, n) ||
