@@ -102,8 +102,8 @@ private:
       report(at, "I8", fmt::format("{} goes away, and nothing is wrong in this world", slice));
   }
 
-  // The moves that a request causes can outlast it, and its end causes a failback. So a resource that is placed anew
-  // after either is excused until it has arrived.
+  // Setting or clearing a request can move resources. A resource that gets a new assignment soon afterwards is excused
+  // until it runs on its assigned nodes.
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     absence_meter::fact(at, what, after);
     if (!calm_) return;

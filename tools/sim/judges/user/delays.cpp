@@ -98,7 +98,7 @@ bool waits_for_broken_check(const situation& w, const config::resource& r) {
     if (h.first.resource != r.name || believed == nullptr || !believed->unready) return false;
     const auto* real = w.find(r.name.text, h.first.node);
     return real != nullptr && real->broken &&
-           w.now() < std::max(real->since, w.member_disturbed_at()) + r.start_timeout;
+           (w.now() < real->since + r.start_timeout || !w.health().machine_ok(h.first.node, w.now() - r.start_timeout));
   });
 }
 
