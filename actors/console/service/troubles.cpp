@@ -110,7 +110,7 @@ void on_devices(const round_of_checks& round, const fencing::device_troubles& fo
 void on_replica(const round_of_checks& round, const consensus::replica_status& s) {
   auto& name = round.self->state.self;
   std::vector<finding> found;
-  if (!s.relay.empty())
+  if (!s.relay.empty() && !s.leader.empty())
     found.push_back({.kind = finding_kind::link_down, .node = name, .name = s.leader.text, .nodes = {s.relay}});
   if (s.disk_slow) found.push_back({.kind = finding_kind::disk_slow, .node = name});
   round.update(observer_part::replica, std::move(found));
