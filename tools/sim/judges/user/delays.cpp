@@ -60,6 +60,17 @@ bool fencing_goes_on(const situation& w, const node_name& node) {
   return w.now() < w.attempt_failed_at(node) + pause;
 }
 
+// A lost voter is not fenced while its own `off` may still reach a voter that the quorum needs. The wait ends when that
+// voter's gate opens (docs/SAFETY_FENCING.md).
+bool waits_for_own_late_off(const situation& w, const node_name& node) {
+  if (!w.log().is<cluster::lost>(node)) return false;
+  return std::ranges::any_of(w.log().all<cluster::attempt_key>(), [&](const auto& attempt) {
+    const auto& target = attempt.first.target;
+    return attempt.second.value.executor == node && w.quorum().depends_on(target) &&
+           w.now() < w.log().time_of(w.log().find(cluster::member_key{target})->acts_from);
+  });
+}
+
 // When the node's watchdog must have ended the resource. Unset: no lease covers it.
 std::optional<instant> lease_end(const situation& w, const config::resource& r, const node_name& node) {
   const auto* lease = w.log().find(cluster::lease_key{node});
@@ -153,7 +164,8 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
          waits_for_replaced_instance(w, r) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
-                               return is_gated(w, n) || fencing_goes_on(w, n) || is_at_operation_limit(w, n) ||
+                               return is_gated(w, n) || fencing_goes_on(w, n) || waits_for_own_late_off(w, n) ||
+                                      is_at_operation_limit(w, n) ||
                                       (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n));
                              }) ||
          std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) {
