@@ -7,9 +7,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
 #include <cctype>
+#include <charconv>
 #include <ctime>
+#include <strings.h>
 
 namespace troupe::agents::alert {
 
@@ -102,9 +105,11 @@ command hook_call(const config::alert& a, const std::string& recipient, const ev
   out.environment = {{"PATH", "/usr/bin:/bin"}};
   // Who sends us elsewhere was not told: curl fails at the first redirection, and a password goes to no other host.
   out.input = fmt::format("url = {}\ngloboff\nsilent\nshow-error\nfail\nlocation\nmax-redirs = 0\n"
-                          "proto = \"=http,https\"\nmax-time = {}\n"
-                          "header = \"Content-Type: application/json\"\n",
+                          "proto = \"=http,https\"\nmax-time = {}\n",
                           quoted(a.url), std::chrono::ceil<std::chrono::seconds>(a.timeout).count());
+  // curl replaces its own headers, but would send both of two that it is given.
+  if (std::ranges::none_of(a.params, [](const auto& p) { return ::strcasecmp(p.first.c_str(), "Content-Type") == 0; }))
+    out.input += "header = \"Content-Type: application/json\"\n";
   // Without capath, Debian's curl would also trust the system's directory of certificates.
   if (!a.ca_file.empty()) out.input += "cacert = " + quoted(a.ca_file) + "\ncapath = \"/dev/null\"\n";
   if (!a.proxy.empty()) out.input += "proxy = " + quoted(a.proxy) + "\n";
@@ -114,6 +119,21 @@ command hook_call(const config::alert& a, const std::string& recipient, const ev
   out.input += "data-binary = " + quoted(body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)) + "\n";
   out.input += "output = \"/dev/null\"\n";
   return out;
+}
+
+// The status decides. curl has one exit code for all HTTP errors, and also fails if the connection breaks after a
+// successful status, where a retry would send the event twice.
+std::optional<call_result> result_of_status(const std::string& output) {
+  int status = 0;
+  std::from_chars(output.data(), output.data() + output.size(), status);
+  if (status < 200) return std::nullopt;
+  if (status < 300) return call_result{};
+  const char* advice = status < 400                     ? ": a redirect is not followed. Use the final URL"
+                       : status == 401 || status == 403 ? ": access was denied. Check the token or password"
+                       : status == 404                  ? ": not found. Check the URL"
+                                                        : "";
+  return call_result{fmt::format("HTTP status {}{}", status, advice),
+                     status / 100 == 4 && status != 408 && status != 429};
 }
 
 } // namespace
@@ -155,11 +175,9 @@ call_result result_of(const config::alert& a, const outcome& how) {
   constexpr int cannot_execute = 126;   // from here on: the shell could not run a command, or a signal
   call_result out{fence::failure_of(how)};
   const auto* ended = std::get_if<exited>(&how);
-  if (out.failure.empty() || ended == nullptr || ended->timed_out) return out;
-  if (a.program.empty()) // the output is the HTTP status
-    out.refused = ended->output.starts_with('4') && ended->output != "408" && ended->output != "429";
-  else
-    out.refused = ended->status != temporary_failure && ended->status < cannot_execute;
+  if (ended == nullptr || ended->timed_out) return out;
+  if (a.program.empty()) return result_of_status(ended->output).value_or(out);
+  out.refused = !out.failure.empty() && ended->status != temporary_failure && ended->status < cannot_execute;
   return out;
 }
 

@@ -93,4 +93,22 @@ TEST_CASE("a refusal is an answer about the event, not an outage") {
   for (const char* http : {"000", "408", "429", "503"}) CHECK_FALSE(result_of(a, exited{22, false, http, ""}).refused);
 }
 
+TEST_CASE("the HTTP status decides the result of a webhook") {
+  using agents::exited;
+  auto a = mail();
+  a.program.clear();
+  CHECK(result_of(a, exited{56, false, "200", "curl: (56) Recv failure"}).failure.empty());
+  CHECK(result_of(a, exited{22, false, "503", ""}).failure == "HTTP status 503");
+  CHECK(result_of(a, exited{0, false, "304", ""}).failure.starts_with("HTTP status 304"));
+  CHECK(result_of(a, exited{7, false, "000", "curl: (7) Failed to connect"}).failure.ends_with("Failed to connect"));
+}
+
+TEST_CASE("params replace the content type of a webhook") {
+  auto a = mail();
+  a.program.clear();
+  CHECK(call_of(a, "", lost(), "shop").input.find("Content-Type: application/json") != std::string::npos);
+  a.params = {{"content-type", "text/plain"}};
+  CHECK(call_of(a, "", lost(), "shop").input.find("application/json") == std::string::npos);
+}
+
 } // namespace troupe::alert_call_test

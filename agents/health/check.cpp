@@ -3,6 +3,7 @@
 #include "agents/text.hpp"
 
 #include <cerrno>
+#include <sstream>
 
 namespace troupe::agents::health {
 
@@ -22,8 +23,21 @@ static std::string expanded(std::string text, const local_node& node) {
 static std::vector<std::string> http_arguments(const std::string& url, local_node node) {
   if (node.address.find(':') != std::string::npos) node.address = "[" + node.address + "]";
   // --disable ignores .curlrc. The environment is empty, so no proxy applies.
-  return {curl,      "--disable",   "--silent", "--show-error", "--fail", "--globoff",
-          "--proto", "=http,https", "--output", "/dev/null",    "--url",  expanded(url, node)};
+  // Unlike --write-out, --dump-header prints the status even if curl is killed later.
+  return {curl,          "--disable", "--silent",  "--show-error",  "--fail", "--globoff", "--proto",
+          "=http,https", "--output",  "/dev/null", "--dump-header", "-",      "--url",     expanded(url, node)};
+}
+
+// The status after any interim responses (1xx); 0: there is none.
+static int final_status(const std::string& headers) {
+  std::istringstream lines(headers);
+  for (std::string line; std::getline(lines, line);) {
+    std::string protocol;
+    int status = 0;
+    if (std::istringstream words(line); line.starts_with("HTTP/") && words >> protocol >> status && status >= 200)
+      return status;
+  }
+  return 0;
 }
 
 static std::vector<std::string> tcp_arguments(const std::string& endpoint, const local_node& node) {
@@ -56,8 +70,12 @@ std::optional<check_failure> failure_in(const config::health_check& check, const
   }
   const auto& end = std::get<exited>(how);
   if (end.status == 0 && !end.timed_out) return std::nullopt;
-  auto output = end.error_output + end.output;
+  // curl also fails if the connection breaks after the status, as it does with many scripts behind inetd.
+  const int status = check.http.empty() ? 0 : final_status(end.output);
+  if (status != 0 && status < 400 && !end.timed_out) return std::nullopt;
+  auto output = check.http.empty() ? end.error_output + end.output : end.error_output; // headers may have cookies
   auto detail = end.timed_out ? "no response" : output.substr(0, output.find('\n'));
+  if (end.timed_out && status != 0) detail = "status " + std::to_string(status) + ", but the response did not end";
   if (detail.empty()) detail = "exit code " + std::to_string(end.status);
   return check_failure{end.timed_out, true, cause(detail), output};
 }

@@ -40,7 +40,19 @@ TEST_CASE("backup: the file holds everything, and any truncation or changed byte
     auto changed = text;
     changed[at] ^= 1;
     REQUIRE_FALSE(parse_file(changed));
-    REQUIRE_FALSE(parse_file(text.substr(0, at)));
+    REQUIRE(parse_file(text.substr(0, at)).has_value() == (at + 1 == text.size())); // only the last newline is missing
+  }
+}
+
+TEST_CASE("backup: another encoding, other line ends and surrounding blank lines change nothing") {
+  const auto text = file_text(sample());
+  std::string windows, wide = "\xFF\xFE";
+  for (const char c : text) windows += c == '\n' ? "\r\n" : std::string(1, c);
+  for (const char c : windows) wide += std::string{c, '\0'};
+  for (auto saved : {windows, windows.substr(0, windows.size() - 1), "\xEF\xBB\xBF" + text, wide, "\n" + text + "\n"}) {
+    CHECK(parse_file(saved).value() == sample());
+    saved[saved.size() / 2] ^= 1;
+    CHECK_FALSE(parse_file(saved));
   }
 }
 

@@ -21,7 +21,8 @@ struct options : cli::talk_options {
 result<std::string> new_passphrase(const options& o, const contents& saved) {
   const bool asks = o.passphrase_file.empty();
   if (asks && (saved.secrets.empty() || !cli::on_terminal())) return std::string{};
-  auto passphrase = read_passphrase(o.passphrase_file, "Passphrase for the secrets (empty: use only the node keys): ");
+  auto passphrase = read_passphrase(o.passphrase_file, "Passphrase for the secrets (empty: use only the node keys): ")
+                        .map([](const passphrase_input& read) { return read.text; });
   if (!passphrase || (asks && passphrase->empty())) return passphrase;
   if (passphrase->size() < min_passphrase)
     return failure(fmt::format("the passphrase is too short. Use at least {} characters", min_passphrase));

@@ -2,6 +2,7 @@
 
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/cluster_writer.hpp"
+#include "conf/saved_text.hpp"
 #include "messages/types/digest.hpp"
 
 #include <nlohmann/json.hpp>
@@ -124,12 +125,19 @@ std::string file_text(const contents& saved) {
 
 result<contents> parse_file(std::string_view text) {
   using namespace file_detail;
+  // The body is JSON in ASCII, so its encoding, its line ends and the space around it carry no data.
+  const auto normalized = conf::normalized_text(std::string(text));
+  if (!normalized) return failure("not a readable Troupe backup: " + normalized.error().text);
+  constexpr std::string_view blank = " \t\n";
+  text = *normalized;
+  text.remove_prefix(std::min(text.find_first_not_of(blank), text.size()));
+  text = text.substr(0, text.find_last_not_of(blank) + 1);
   if (!text.starts_with(magic))
     return failure("not a Troupe backup. Use a file from `troupe backup`, or `troupe apply` for a cluster.toml");
   const auto end = text.find('\n');
   if (end != std::string_view::npos && !text.substr(magic.size()).starts_with(version))
     return failure("this backup has a newer format. Upgrade Troupe to read it");
-  if (end == std::string_view::npos || text.substr(0, end) != header_for(text.substr(end + 1)))
+  if (end == std::string_view::npos || text.substr(0, end) != header_for(std::string(text.substr(end + 1)) + "\n"))
     return failure("the checksum does not match: the file is truncated or was changed. Use another copy");
   try {
     return contents_from(json::parse(text.substr(end + 1)));

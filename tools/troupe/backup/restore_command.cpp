@@ -25,6 +25,8 @@
 
 #include <fmt/format.h>
 
+#include <set>
+
 namespace troupe::backup::restoring {
 
 struct options : cli::talk_options {
@@ -51,11 +53,12 @@ bool confirmed(const options& o, const std::string& question) {
 result<secret_values> open_by_passphrase(const options& o, const contents& saved) {
   const auto passphrase = read_passphrase(o.passphrase_file, "Passphrase of the backup: ");
   if (!passphrase) return tl::unexpected(passphrase.error());
-  const auto key = key_from_passphrase(*passphrase, saved.salt);
-  if (!key) return tl::unexpected(key.error());
-  auto values = open_with(*key, saved.secrets);
-  if (values.empty()) return failure("the passphrase is wrong");
-  return values;
+  for (const auto& candidate : std::set{passphrase->text, passphrase->as_saved}) {
+    const auto key = key_from_passphrase(candidate, saved.salt);
+    if (!key) return tl::unexpected(key.error());
+    if (auto values = open_with(*key, saved.secrets); !values.empty()) return values;
+  }
+  return failure("the passphrase is wrong");
 }
 
 result<secret_values> open_secrets(const options& o, const contents& saved, const public_key& here) {

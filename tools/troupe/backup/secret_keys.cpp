@@ -2,6 +2,7 @@
 
 #include "actors/env/posix_basics.hpp"
 #include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/sealed.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/types/digest.hpp"
@@ -28,11 +29,16 @@ std::string new_salt() {
   return to_hex(random_seed());
 }
 
-result<std::string> read_passphrase(const std::string& path, const std::string& prompt) {
-  if (path.empty()) return cli::hidden_line(prompt);
+result<passphrase_input> read_passphrase(const std::string& path, const std::string& prompt) {
+  if (path.empty()) {
+    const auto typed = cli::hidden_line(prompt);
+    return passphrase_input{typed, typed};
+  }
   const auto file = conf::read_file(path, conf::max_key_file);
   if (!file) return tl::unexpected(file.error());
-  return file->text.substr(0, file->text.find_first_of("\r\n"));
+  const auto first_line = [](const std::string& text) { return text.substr(0, text.find_first_of("\r\n")); };
+  // Random bytes are a valid passphrase too.
+  return passphrase_input{first_line(conf::normalized_text(file->text).value_or(file->text)), first_line(file->text)};
 }
 
 result<conf::identity> key_from_passphrase(const std::string& passphrase, const std::string& salt) {

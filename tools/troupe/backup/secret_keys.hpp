@@ -13,9 +13,14 @@ using secret_values = std::map<std::string, std::string>;
 
 sealed_secrets by_name(const std::vector<command::attribute_item>& copies);
 
+struct passphrase_input {
+  std::string text;
+  std::string as_saved; // not decoded. Up to level 9, `troupe backup` made its key from this.
+};
+
 std::string new_salt();
 // The first line of the file, or if `path` is empty a hidden prompt.
-result<std::string> read_passphrase(const std::string& path, const std::string& prompt);
+result<passphrase_input> read_passphrase(const std::string& path, const std::string& prompt);
 result<conf::identity> key_from_passphrase(const std::string& passphrase, const std::string& salt);
 
 // Both return only the secrets that they can open.
