@@ -92,6 +92,15 @@ def test_output_is_well_formed_and_goes_where_it_should(c):
     assert "Online" in (c.folder / "page").read_text() and (c.folder / "link").is_symlink()
 
 
+def test_the_cib_names_a_schema_only_if_it_fits(c):
+    form(c)
+    assert tree.fromstring(out(c, "cibadmin -Q")).get("validate-with") == "pacemaker-3.7"
+    path = c.config()
+    path.write_text(path.read_text() + CONFIG.replace("cl_web", "1st"))
+    assert c["n1"].troupe("apply", path, "--no-agents").status == 0
+    assert tree.fromstring(out(c, "cibadmin -Q")).get("validate-with") == "none"
+
+
 def test_calls_for_a_file_do_not_reach_the_cluster(c):
     c.form()
     assert call(c, "crm_standby -v on", CIB_file="copy.xml").status != 0

@@ -143,6 +143,8 @@ pugi::xml_node add_cib_configuration(pugi::xml_node cib, session& s) {
   remove_matches(configuration, ".//meta_attributes[not(*)] | .//instance_attributes[not(*)]");
   for (const auto& found : configuration.select_nodes(".//@value"))
     if (!config::secret_in(found.attribute().value()).empty()) found.attribute().set_value(secret_placeholder);
+  for (const auto& nested : configuration.select_nodes(".//rule/rule")) // the schema requires a score; it is not used
+    set_attributes(nested.node(), {{"score", "0"}});
   add_missing_ids(configuration);
   return configuration;
 }

@@ -5,6 +5,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cctype>
+#include <set>
+
 namespace troupe::agent_commands {
 
 static void add_attribute_set(pugi::xml_node parent, const char* tag, const std::string& id,
@@ -102,11 +106,28 @@ static void add_node_state(pugi::xml_node status, session& s, const console::mem
     if (failed_and_stopped.erase(r->name) > 0) add_history(resources, s, *r, m.node);
 }
 
+// The oldest schema with the role "Promoted". Pacemaker 3 accepts it too, and deprecates "none".
+static constexpr const char* cib_schema = "pacemaker-3.7";
+
+// Pacemaker's tools refuse a CIB that violates its schema. Troupe allows names that begin with a digit, one name in
+// several kinds of sections, and agent classes of its own.
+static bool fits_schema(pugi::xml_node configuration) {
+  const auto is_name_start = [](char c) { return std::isalpha(static_cast<unsigned char>(c)) != 0 || c == '_'; };
+  const auto is_name_part = [&](char c) { return is_name_start(c) || (c >= '0' && c <= '9') || c == '-' || c == '.'; };
+  std::set<std::string_view> ids;
+  return !configuration.find_node([&](pugi::xml_node e) {
+    const std::string_view tag = e.name(), id = e.attribute("id").value(), kind = e.attribute("class").as_string("ocf");
+    if (kind != "ocf" && kind != "systemd" && kind != "lsb" && kind != "stonith") return true;
+    if (id.empty() || tag == "node" || tag == "resource_ref") return false;
+    return !is_name_start(id.front()) || !std::ranges::all_of(id, is_name_part) || !ids.insert(id).second;
+  });
+}
+
 pugi::xml_node add_cib(pugi::xml_document& doc, session& s) {
   const auto& c = s.cluster();
   auto cib = add_element(doc, "cib",
                          {{"crm_feature_set", feature_set},
-                          {"validate-with", "none"},
+                          {"validate-with", cib_schema},
                           {"epoch", std::to_string(c.configuration.value)},
                           {"num_updates", std::to_string(c.index.value - c.configuration.value)},
                           {"admin_epoch", "0"},
@@ -134,6 +155,7 @@ pugi::xml_node add_cib(pugi::xml_document& doc, session& s) {
                  {"granted", bool_text(state != command::ticket_state::revoked)},
                  {"standby", bool_text(state == command::ticket_state::standby)}});
   add_missing_ids(cib);
+  if (!fits_schema(configuration)) set_attributes(cib, {{"validate-with", "none"}});
   return cib;
 }
 
