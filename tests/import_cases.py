@@ -20,7 +20,9 @@ from project import SCHEDULER_CASES, TROUPE
 FINE = {"0", "7", "8"}  # of a probe: what it found is no failure
 PLACED = "# note: fence device: "  # only a simulation gives devices a place, and counts them where services are spread
 # These matter to a running cluster, and to no decision that is compared here.
-BEYOND = {"no fence device", "two nodes", "transient attribute", "booth"}
+BEYOND = {"no fence device", "two nodes", "transient attribute", "booth", "check", "service", "init script",
+          "default timeout", "monitor timeout", "probe timeout", "dc-deadtime", "start-failure-is-fatal",
+          "fencing defaults"}
 
 
 def failed(path):

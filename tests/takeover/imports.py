@@ -106,7 +106,7 @@ def test_a_keepalived_conf_leads_to_its_own_import():
 def test_corosync_conf_from_another_editor(tmp_path, text):
     (tmp_path / "conf").write_bytes(text.encode())
     cluster = imported(cib(), "--corosync", tmp_path / "conf")[0]["cluster"]
-    assert (cluster["name"], cluster["tolerate"]) == ("shop", "5s")
+    assert (cluster["name"], cluster["tolerate"]) == ("shop", "11s")
 
 
 @pytest.mark.parametrize("text", ["", "# empty\n", COROSYNC + "a {\n" * 99 + "}\n" * 99, COROSYNC + "#\n" * 10**6],

@@ -1,8 +1,11 @@
 #include "tools/pacemaker/import/command.hpp"
 
+#include "conf/timers.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/import/corosync.hpp"
+#include "tools/pacemaker/import/defaults.hpp"
 #include "tools/pacemaker/simulate/cib_file.hpp"
 
 #include <fmt/format.h>
@@ -77,6 +80,27 @@ result<draft> read(const arguments& args) {
   return convert((*opened)->head(), *beside, args, std::move(transient));
 }
 
+void assume_default_token(draft& d) {
+  const auto full_nodes = std::ranges::count(d.cluster.nodes, false, &config::node::light);
+  d.cluster.tolerate = std::min(tolerated_silence({}, static_cast<std::size_t>(full_nodes)), conf::max_tolerate);
+  d.notes.push_back({false, "token",
+                     fmt::format("tolerate: {} assumes Corosync's default timeouts; add --corosync to use yours",
+                                 conf::text_of(d.cluster.tolerate))});
+}
+
+// The written text is checked, so the result holds for whatever any part of the import has put there.
+void report_errors(const arguments& args, draft& d) {
+  const auto checked = conf::check_text(cluster_toml(d, args.cib), conf::file_kind::cluster, {}, args.check_here);
+  for (const auto& each : checked.found.sorted()) {
+    const auto& f = each.found;
+    if (f.level != conf::severity::error) continue;
+    const auto key = f.key.text();
+    d.notes.push_back({true, "check",
+                       fmt::format("{}: `troupe check` refuses this: {}; {}", key.empty() ? "the file" : key, f.what,
+                                   f.fix)});
+  }
+}
+
 std::string counted(std::size_t n, const char* thing) {
   return fmt::format("{} {}{}", n, thing, n == 1 ? "" : "s");
 }
@@ -89,8 +113,12 @@ result<draft> convert(cib::contents head, const corosync& beside, const argument
     for (auto name : nodes_spoken_of(head, beside)) head.nodes.push_back({name, name, {}, {}, {}, {}});
   auto imported = simulate::from_cib(head, args.clock(), {.at = args.now, .all_reported = true});
   auto can = args.all ? all_abilities(head) : conf::abilities{};
-  auto d = draft_of(head, imported.input, can, args.no_proof ? args.no_proof : known_by_name);
-  if (!args.corosync.empty()) add_corosync(beside, head.nodes, d);
+  auto d = draft_of(head, imported.input, can, args.no_proof ? args.no_proof : known_by_name, args.find_service);
+  if (args.corosync.empty())
+    assume_default_token(d);
+  else
+    add_corosync(beside, head.nodes, d);
+  add_pacemaker_defaults(head, imported.input.now, d);
   if (unnamed && beside.nodes.empty())
     d.notes.push_back({false, "nodes", "the CIB has no nodes: the nodes in this file are placeholders"});
   bool guarded = std::ranges::any_of(d.cluster.resources,
@@ -110,6 +138,7 @@ result<draft> convert(cib::contents head, const corosync& beside, const argument
                      voters.front().text)});
   for (auto& w : imported.warnings) d.notes.push_back({false, "warning", w});
   if (d.cluster.nodes.empty()) return failure(fmt::format("{}: the CIB has no usable node", args.cib));
+  report_errors(args, d);
   std::ranges::move(more, std::back_inserter(d.notes));
   d.notes = merged(d.notes);
   return d;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "agents/fence/proof.hpp"
+#include "conf/check.hpp"
 #include "messages/types/time.hpp"
 #include "tools/pacemaker/import/corosync.hpp"
 
@@ -20,6 +21,8 @@ struct arguments {
   std::function<stamp()> clock; // time is handed in
   // Why a fence agent proves no death; empty: it does. None: known by its name alone.
   std::function<agents::fence::proof_ability(const std::string&)> no_proof;
+  service_lookup find_service = installed_service;
+  conf::more_checks check_here; // what `troupe check` adds to the rules of cluster.toml; may be empty
 };
 
 // The conversion itself. `args` only names the files. `more`: further notes for the result.

@@ -1,10 +1,12 @@
 #include "tools/pacemaker/import/corosync.hpp"
 
+#include "conf/saved_text.hpp"
 #include "conf/timers.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -17,6 +19,7 @@ namespace {
 constexpr std::uint16_t our_port = 5410;
 constexpr std::size_t max_section_depth = 16;
 constexpr std::size_t max_quoted = 80; // bytes of a line in an error
+constexpr std::int64_t max_milliseconds = 0xFFFF'FFFF; // Corosync has 32 bits
 
 std::string_view trimmed(std::string_view s) {
   constexpr std::string_view blank = " \t\r";
@@ -34,10 +37,13 @@ std::optional<std::int64_t> number(std::string_view s) {
 // One value; `path` is that of its section: "quorum.device.net". Others are Corosync's own affair.
 bool take(corosync& c, const std::string& path, std::string_view key, std::string_view value) {
   if (path == "totem" && key == "cluster_name") c.cluster_name = value;
-  if (path == "totem" && key == "token") {
+  if (path == "totem" && (key == "token" || key == "token_coefficient" || key == "consensus")) {
     auto ms = number(value);
-    if (!ms || *ms <= 0) return false;
-    c.token = std::chrono::milliseconds{*ms};
+    if (!ms || *ms < 0 || *ms > max_milliseconds) return false;
+    const duration time = std::chrono::milliseconds{*ms};
+    if (key == "token_coefficient") c.token_coefficient = time;
+    if (key == "token" && *ms > 0) c.token = time; // Corosync takes 0 as the default
+    if (key == "consensus" && *ms > 0) c.consensus = time;
   }
   if (path == "nodelist.node") {
     auto& n = c.nodes.back();
@@ -51,6 +57,12 @@ bool take(corosync& c, const std::string& path, std::string_view key, std::strin
   if (path == "quorum.device.heuristics" && key == "mode") c.heuristics = value != "off";
   if (path == "quorum" && key == "last_man_standing") c.last_man_standing = value == "1";
   if (path == "quorum" && key == "auto_tie_breaker") c.auto_tie_breaker = value == "1";
+  if (path == "quorum" && key == "votes" && value != "1") c.weighted = true;
+  if (path == "quorum" && key == "expected_votes") c.expected_votes = number(value);
+  if (path == "quorum" && (key == "allow_downscale" || key == "expected_votes_tracking") && value == "1")
+    c.tracks_votes = true;
+  if (path == "quorum.device" && key == "votes") c.device_votes = number(value);
+  if (path == "quorum.device.net" && key == "algorithm") c.device_has_lms = value == "lms";
   if (path == "quorum.device" && key == "model") c.device_model = value;
   if (path == "quorum.device.net" && key == "host") c.device_host = value;
   return true;
@@ -97,9 +109,52 @@ void add_witness(const corosync& c, draft& to) {
   to.cluster.nodes.push_back(std::move(w));
 }
 
+void add_tolerance(const corosync& c, draft& to) {
+  const auto silence = tolerated_silence(c, c.nodes.size());
+  to.cluster.tolerate = std::clamp(silence, conf::min_tolerate, conf::max_tolerate);
+  const bool fits = to.cluster.tolerate == silence;
+  to.notes.push_back({!fits, "token",
+                      fmt::format("totem.token and totem.consensus: Corosync tolerates a silence of {}{}",
+                                  conf::text_of(silence),
+                                  fits ? ", and so does `tolerate`; lower it for a faster failover"
+                                       : ", which is out of range; using " + conf::text_of(to.cluster.tolerate))});
+}
+
+// `voters`: how many of Corosync's nodes there are.
+void report_votes(const corosync& c, std::int64_t voters, bool all_can_be_fenced, draft& to) {
+  auto differs = [&](const char* what, const char* text) { to.notes.push_back({true, what, text}); };
+  const bool has_device = !c.device_model.empty();
+  const auto device_votes = has_device ? c.device_votes.value_or(c.device_has_lms ? voters - 1 : 1) : 0;
+  if (c.expected_votes.value_or(voters) != voters && c.expected_votes != voters + device_votes)
+    differs("expected_votes", "quorum.expected_votes: left out; quorum is a majority of the configured voters");
+  if (c.tracks_votes)
+    differs("allow_downscale", "quorum.allow_downscale, quorum.expected_votes_tracking: left out; votes are adjusted "
+                               "when nodes leave gracefully or are removed");
+  if (device_votes > 1)
+    differs("quorum device", "quorum.device: a witness has only one vote, so the last node cannot continue with it");
+  if (has_device || !all_can_be_fenced || voters % 2 != 0) return;
+  if (c.two_node && voters == 2) {
+    if (c.wait_for_all.value_or(true))
+      differs("wait_for_all", "quorum.two_node: after both nodes were off, the last survivor can start without its "
+                              "peer; Corosync waits for both");
+  } else if (!c.auto_tie_breaker) {
+    differs("even split", "quorum: half of the nodes can fence the other half and continue; under Corosync they have "
+                          "no quorum");
+  }
+}
+
 } // namespace
 
-result<corosync> read_corosync(std::string_view text) {
+duration tolerated_silence(const corosync& c, std::size_t listed_nodes) {
+  const auto above_two = static_cast<std::int64_t>(std::max<std::size_t>(listed_nodes, 2) - 2);
+  const duration token = c.token + c.token_coefficient * above_two;
+  return token + c.consensus.value_or(std::chrono::floor<std::chrono::milliseconds>(token + token / 5));
+}
+
+result<corosync> read_corosync(std::string_view saved) {
+  const auto normalized = conf::normalized_text(std::string(saved));
+  if (!normalized) return tl::unexpected(normalized.error());
+  std::string_view text = *normalized;
   corosync out;
   std::vector<std::string> open; // sections
   std::string path;
@@ -109,8 +164,6 @@ result<corosync> read_corosync(std::string_view text) {
   };
   std::size_t line = 0;
   bool recognized = false;
-  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  if (text.find('\0') != std::string_view::npos) return failure("the file is UTF-16 or binary. Save it as UTF-8");
   while (!text.empty()) {
     auto end = std::min(text.find_first_of("\r\n"), text.size());
     auto said = trimmed(text.substr(0, end));
@@ -151,13 +204,7 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
   };
   auto& cluster = to.cluster;
   if (cluster.name == "imported" && !c.cluster_name.empty()) cluster.name = usable_name(c.cluster_name);
-  if (c.token) {
-    cluster.tolerate = std::clamp<duration>(*c.token, conf::min_tolerate, conf::max_tolerate);
-    if (cluster.tolerate != *c.token)
-      note(true, "token",
-           fmt::format("totem.token: {} is out of range; using {}", conf::text_of(*c.token),
-                       conf::text_of(cluster.tolerate)));
-  }
+  add_tolerance(c, to);
   std::set<const corosync::node*> met;
   for (auto& n : cluster.nodes) {
     auto* entry = entry_of(n.name, c, from);
@@ -172,7 +219,9 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
           left_out.push_back(host);
     }
     if (known.empty()) {
-      note(false, "address", fmt::format("{}: no IP address in corosync.conf; replace the placeholder", n.name.text));
+      note(left_out.size() > 1, "address",
+           fmt::format("{}: no IP address in corosync.conf; replace the placeholder{}{}", n.name.text,
+                       left_out.empty() ? "" : " with ", fmt::join(left_out, " and ")));
       continue;
     }
     n.addresses = std::move(known);
@@ -198,7 +247,10 @@ void add_corosync(const corosync& c, const std::vector<cib::node>& from, draft& 
     note(cluster.devices.empty(), "auto_tie_breaker",
          "quorum.auto_tie_breaker: in an even split, the half that fences the other half continues");
   auto provable = [&](auto& n) { return n.light || config::can_be_proved_dead(cluster, n.name); };
-  if (c.two_node && c.device_model.empty() && !std::ranges::all_of(cluster.nodes, provable))
+  const bool all_can_be_fenced = std::ranges::all_of(cluster.nodes, provable);
+  const auto voters = std::ranges::count(cluster.nodes, false, &config::node::light);
+  report_votes(c, voters, all_can_be_fenced, to);
+  if (c.two_node && voters <= 2 && c.device_model.empty() && !all_can_be_fenced)
     note(true, "two_node",
          "quorum.two_node: only one node votes, so the other loses quorum if it fails; add power fencing or SBD for "
          "both nodes, or add a witness");

@@ -69,16 +69,16 @@ TEST_CASE("corosync.conf knows what a CIB does not") {
   auto d = two_nodes();
   add_corosync(*c, ids, d);
   CHECK(d.cluster.name == "shop");
-  CHECK(d.cluster.tolerate == 10s);
+  CHECK(d.cluster.tolerate == 22s);
   REQUIRE(d.cluster.nodes.size() == 3);
   CHECK(addresses(d.cluster.nodes[0]) == "10.0.0.1:5410 [fd00::1]:5410");
   CHECK(addresses(d.cluster.nodes[1]) == "192.0.2.1:5410"); // a name is no address
   CHECK(d.cluster.nodes[2].witness);
   CHECK(addresses(d.cluster.nodes[2]) == "10.0.0.9:5410");
-  REQUIRE(d.notes.size() == 2);
-  CHECK(d.notes[0].text == "n2: no IP address in corosync.conf; replace the placeholder");
-  CHECK(!d.notes[0].differs);
-  CHECK(d.notes[1].text.starts_with("10.0.0.9: the qdevice host becomes the witness"));
+  REQUIRE(d.notes.size() == 3);
+  CHECK(d.notes[1].text == "n2: no IP address in corosync.conf; replace the placeholder with n2.example.org");
+  CHECK(!d.notes[1].differs);
+  CHECK(d.notes[2].text.starts_with("10.0.0.9: the qdevice host becomes the witness"));
 
   SUBCASE("a name of the CIB's own stays, and what is said otherwise is noted") {
     auto other = two_nodes();
@@ -124,9 +124,16 @@ TEST_CASE("an address or a node that is not taken over is named") {
                          "node {\nname: n2\nring0_addr: 10.0.0.2\n}\nnode {\nname: n3\nring0_addr: 10.0.0.3\n}\n}\n");
   auto d = two_nodes();
   add_corosync(c.value(), {}, d);
-  REQUIRE(d.notes.size() == 2);
-  CHECK(d.notes[0].text.starts_with("n1: n1-back is left out"));
-  CHECK(d.notes[1].text.starts_with("n3: in corosync.conf but not in the CIB"));
+  REQUIRE(d.notes.size() == 3);
+  CHECK(d.notes[1].text.starts_with("n1: n1-back is left out"));
+  CHECK(d.notes[2].text.starts_with("n3: in corosync.conf but not in the CIB"));
+}
+
+TEST_CASE("two rings by host name are both named") {
+  auto d = two_nodes();
+  add_corosync(read_corosync("nodelist {\nnode {\nname: n1\nring0_addr: front\nring1_addr: back\n}\n}\n").value(), {}, d);
+  CHECK(d.notes.at(1).differs);
+  CHECK(d.notes.at(1).text.ends_with("with front and back"));
 }
 
 TEST_CASE("what is no corosync.conf is refused with its line") {

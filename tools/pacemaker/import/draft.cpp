@@ -18,12 +18,12 @@ namespace {
 
 // What the import understands, or what does not matter to us; anything else is told by name.
 constexpr std::string_view known_options =
-    " cluster-infrastructure cluster-name cluster-recheck-interval concurrent-fencing dc-version"
+    " cluster-infrastructure cluster-name cluster-recheck-interval concurrent-fencing dc-deadtime dc-version"
     " default-resource-stickiness default_resource_stickiness enable-startup-probes expected-quorum-votes"
     " fencing-action fencing-enabled fencing-timeout fencing-watchdog-timeout have-watchdog is-managed-default"
     " last-lrm-refresh maintenance-mode no-quorum-policy no_quorum_policy node-health-strategy placement-strategy"
     " node-health-base node-health-green node-health-red node-health-yellow"
-    " shutdown-lock-limit stop-removed-resources"
+    " shutdown-lock-limit start-failure-is-fatal stop-removed-resources"
     " shutdown-lock startup-fencing startup_fencing stonith-action stonith_action stonith-enabled stonith_enabled"
     " stonith-timeout stonith_timeout stop-all-resources stop-orphan-actions stop_orphan_actions"
     " stop-orphan-resources stop_orphan_resources symmetric-cluster symmetric_cluster stonith-watchdog-timeout ";
@@ -41,7 +41,7 @@ std::string usable_name(std::string_view name) {
 }
 
 conf::abilities all_abilities(const cib::contents& from) {
-  conf::abilities can{.standards = {"ocf", "systemd"}, .promotable = true, .notify = true, .many_on_a_node = true};
+  conf::abilities can{.standards = {"ocf", "systemd", "lsb"}, .promotable = true, .notify = true, .many_on_a_node = true};
   auto visit = [&](auto& self, const cib::resource& r) -> void {
     std::string standard{r.standard};
     bool listed = std::find(can.standards.begin(), can.standards.end(), standard) != can.standards.end();
@@ -53,17 +53,18 @@ conf::abilities all_abilities(const cib::contents& from) {
 }
 
 drafter::drafter(const cib::contents& from, const sched::input& in, const conf::abilities& can,
-                 const proof_judge& no_proof)
+                 const proof_judge& no_proof, const service_lookup& find_service)
   : from_(from)
   , in_(in)
   , can_(can)
-  , no_proof_(no_proof) {
+  , no_proof_(no_proof)
+  , find_service_(find_service) {
   for (auto r : ids_of(in.resources)) ids_.emplace(in.resources[r].name, r);
 }
 
 draft draft_of(const cib::contents& from, const sched::input& in, const conf::abilities& can,
-               const proof_judge& no_proof) {
-  return drafter{from, in, can, no_proof}.run();
+               const proof_judge& no_proof, const service_lookup& find_service) {
+  return drafter{from, in, can, no_proof, find_service}.run();
 }
 
 draft drafter::run() {

@@ -15,6 +15,7 @@
 #include "tools/pacemaker/cib/cib.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/read.hpp"
+#include "tools/pacemaker/import/services.hpp"
 
 #include <functional>
 #include <map>
@@ -40,6 +41,7 @@ struct draft {
   bool addresses_known = false; // not only stand-ins
   std::set<std::string> node_dependent{}; // ids of the resources whose parameters differ between nodes
   std::set<std::string> booth_tickets{};
+  bool has_default_timeouts = false; // the CIB gives no timeout for some operation
 };
 
 // Why a fence agent proves no death, one sentence; empty: it does.
@@ -49,7 +51,7 @@ agents::fence::proof_ability known_by_name(const std::string& agent); // without
 // `can`: what is written. What it excludes is left out and noted; a configuration that is whole in the end passes
 // validate() under it.
 draft draft_of(const cib::contents& from, const sched::input& in, const conf::abilities& can,
-               const proof_judge& no_proof = known_by_name);
+               const proof_judge& no_proof = known_by_name, const service_lookup& find_service = {});
 
 // What is said of several things is said once, with all their names: "a, b: no counterpart".
 std::vector<note> merged(const std::vector<note>& notes);
@@ -60,7 +62,8 @@ conf::abilities all_abilities(const cib::contents& from);
 // --- the work, in parts ---
 class drafter {
 public:
-  drafter(const cib::contents& from, const sched::input& in, const conf::abilities& can, const proof_judge& no_proof);
+  drafter(const cib::contents& from, const sched::input& in, const conf::abilities& can, const proof_judge& no_proof,
+          const service_lookup& find_service);
   draft run();
 
 private:
@@ -86,6 +89,7 @@ private:
   void resources();
   void top(const cib::resource& from);
   bool primitive(const cib::resource& from);
+  std::string standard_of(const cib::resource& from);
   void group(const cib::resource& from, std::optional<config::clone_options> clone);
   void clone(const cib::resource& from);
   void bundle(const cib::resource& from);
@@ -176,6 +180,7 @@ private:
   const sched::input& in_;
   const conf::abilities& can_;
   const proof_judge& no_proof_;
+  const service_lookup& find_service_; // empty: nothing is installed
   draft out_;
   std::map<std::string, sched::resource_id, std::less<>> ids_;
   std::map<std::string, std::string, std::less<>> name_of_; // id of what constraints may name -> our name

@@ -70,12 +70,18 @@ config::consequence drafter::on_fail(const cib::resource& from, cib::text operat
 }
 
 void drafter::operations(const cib::resource& from, config::resource& to) {
+  bool is_promotable_clone = false;
+  if (auto id = ids_.find(from.id); id != ids_.end())
+    for (auto r = id->second; r.valid(); r = in_.resources[r].parent)
+      is_promotable_clone = is_promotable_clone || in_.resources[r].promotable;
   for (auto [action, timeout] : {std::pair{config::action::start, &to.start_timeout},
                                  {config::action::stop, &to.stop_timeout},
                                  {config::action::promote, &to.promote_timeout},
                                  {config::action::demote, &to.demote_timeout}}) {
     settings_of said{from_, from, single(from, name_of(action)), in_.now};
     *timeout = said.timeout().value_or(conf::operation_timeout(to.agent));
+    const bool is_used = action == config::action::start || action == config::action::stop || is_promotable_clone;
+    if (is_used && !said.timeout()) out_.has_default_timeouts = true;
     if (auto then = on_fail(from, name_of(action), said["on-fail"]); then != config::consequence::usual)
       to.on_fail.emplace(action, then);
   }
@@ -138,7 +144,9 @@ void drafter::migration(const cib::resource& from, config::resource& to) {
 void drafter::borrowed_timeouts(const cib::resource& from, const config::resource& to) {
   auto own = [&](cib::text name) {
     auto op = single(from, name);
-    return op.attributes.empty() ? duration{} : settings_of{from_, from, op, in_.now}.timeout().value_or(duration{});
+    // Without any monitor, Pacemaker takes the timeout of a probe from op_defaults.
+    const bool has_own = !op.attributes.empty() || (name == "monitor" && to.monitors.empty());
+    return !has_own ? duration{} : settings_of{from_, from, op, in_.now}.timeout().value_or(duration{});
   };
   duration of_monitors = to.monitors.empty() ? 20s : duration{};
   for (auto& m : to.monitors) of_monitors = std::max(of_monitors, m.timeout);

@@ -84,17 +84,45 @@ config::parameters drafter::parameters(const cib::resource& from) {
   return known;
 }
 
+// With the wrong class, a probe does not find what Pacemaker has started, and the service runs twice.
+std::string drafter::standard_of(const cib::resource& from) {
+  if (from.standard != "service" && from.standard != "lsb") return std::string{from.standard};
+  const auto found = find_service_ ? find_service_(std::string{from.agent}) : service_kind::missing;
+  const auto text = [&](const char* format) { return fmt::format(fmt::runtime(format), from.id, from.agent); };
+  if (from.standard == "lsb") {
+    if (found == service_kind::redirected_script)
+      differs("init script", text("{0}: under Pacemaker, the init script {1} passes its actions to systemd, but Troupe "
+                                  "runs the script itself; use systemd:{1} to keep the unit"));
+    return "lsb";
+  }
+  switch (found) {
+  case service_kind::script:
+    remark("service", text("{0}: service:{1} converted to lsb:{1}, because this machine has that init script; check "
+                           "that all nodes have it"));
+    return "lsb";
+  case service_kind::unit:
+    remark("service", text("{0}: service:{1} converted to systemd:{1}, because this machine has that unit; check that "
+                           "no node has an init script of that name"));
+    break;
+  case service_kind::redirected_script:
+    differs("service", text("{0}: service:{1} converted to systemd:{1}; Pacemaker runs the init script, which on this "
+                            "machine passes its actions to systemd"));
+    break;
+  case service_kind::missing:
+    differs("service", text("{0}: service:{1} is not installed on this machine, so systemd:{1} is a guess; use lsb:{1} "
+                            "if the nodes have that init script, or the service can run twice"));
+    break;
+  }
+  return "systemd";
+}
+
 bool drafter::primitive(const cib::resource& from) {
   if (known(from.id).remote_connection) return connection(from), false;
   if (replaced_by_evacuation(from)) return false;
   auto name = name_for(from, names_);
   if (!name) return false;
   auto& r = known(from.id);
-  config::agent_ref agent{std::string{from.standard}, std::string{from.provider}, std::string{from.agent}};
-  if (agent.standard == "service") { // whatever the machine has of that name: where systemd runs, a unit
-    agent.standard = "systemd";
-    remark("service", fmt::format("{}: service:{} converted to systemd:{}", from.id, agent.type, agent.type));
-  }
+  config::agent_ref agent{standard_of(from), std::string{from.provider}, std::string{from.agent}};
   bool run = std::find(can_.standards.begin(), can_.standards.end(), agent.standard) != can_.standards.end();
   if (!run)
     return leave_out(from, "agent standard", fmt::format("agent class '{}' is not supported", agent.standard)),
@@ -142,8 +170,9 @@ void drafter::meta(const sched::resource& r, config::resource& to) {
   to.managed = r.managed && !r.maintenance;
   to.any_health = r.allows_unhealthy;
   to.critical = r.critical;
-  if (r.on_multiple != sched::multiple_active::stop_start && !is_in_clone(in_, r))
-    to.on_twice = r.on_multiple == sched::multiple_active::block       ? config::twice_policy::block
+  if (!is_in_clone(in_, r))
+    to.on_twice = r.on_multiple == sched::multiple_active::stop_start  ? config::twice_policy::restart
+                  : r.on_multiple == sched::multiple_active::block     ? config::twice_policy::block
                   : r.on_multiple == sched::multiple_active::stop_only ? config::twice_policy::stop
                                                                        : config::twice_policy::keep;
   if (r.maintenance) remark("maintenance", fmt::format("{}: maintenance=true converted to managed = false", r.name));

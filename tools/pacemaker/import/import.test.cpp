@@ -33,15 +33,18 @@ monitor = { interval = "10s", timeout = "30s", depth = 10 }
 stop = { timeout = "90s" }
 failure-threshold = 3
 failure-timeout = "10m"
+on-twice = "restart"
 
 [group.web]
 members = ["a", "b"]
 
 [resource.a]
 agent = "ocf:heartbeat:Dummy"
+on-twice = "restart"
 
 [resource.b]
 agent = "ocf:heartbeat:Dummy"
+on-twice = "restart"
 
 [resource.cache]
 agent = "ocf:heartbeat:Dummy"
@@ -190,7 +193,7 @@ TEST_CASE("a service is a unit; what agents say of a node's health, locations ma
   auto d = drafted(cib_with(R"(<primitive id="a" class="service" type="cron"/>)",
                             R"(<rsc_location id="l" rsc="a"><rule id="r" score="-INFINITY">
                                  <expression id="e" attribute="#health-azure" operation="defined"/></rule></rsc_location>)"));
-  CHECK(notes(d) == "note: service: a: service:cron converted to systemd:cron\n");
+  CHECK(notes(d).starts_with("differs: service: a: service:cron is not installed on this machine"));
   CHECK(conf::text_of(d.cluster.resources.at(0).agent) == "systemd:cron");
   CHECK(d.cluster.locations.at(0).where == "#health-azure");
 }

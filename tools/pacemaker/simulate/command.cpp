@@ -1,7 +1,7 @@
 #include "tools/pacemaker/simulate/command.hpp"
 
 #include "conf/cluster/cluster_file.hpp"
-#include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/system_hosts.hpp"
 #include "conf/toml/nearest.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
@@ -54,7 +54,7 @@ const conf::abilities everything{.standards = {"ocf", "lsb", "systemd", "service
                                  .many_on_a_node = true};
 
 result<imported> load_config(const arguments& args) {
-  auto text = conf::read_file(args.config, conf::max_file);
+  auto text = conf::read_text_file(args.config, conf::max_file);
   if (!text) return tl::unexpected(text.error());
   conf::diagnostics found;
   auto root = conf::parse(text->text, found);
