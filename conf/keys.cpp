@@ -1,6 +1,7 @@
 #include "conf/keys.hpp"
 
 #include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 #include "messages/types/assert.hpp"
 
 #include <sodium.h>
@@ -114,7 +115,7 @@ result<identity> parse_identity(std::string_view text) {
 }
 
 result<identity> read_identity(const std::string& path) {
-  auto file = read_file(path, max_key_file);
+  auto file = read_text_file(path, max_key_file);
   if (!file) return tl::unexpected(file.error());
   if (auto fault = keys_detail::permission_fault(file->status); !fault.empty()) return failure(path + ": " + fault);
   auto who = parse_identity(file->text);

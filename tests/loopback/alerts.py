@@ -130,5 +130,5 @@ def test_a_trial_says_who_cannot_be_told(cluster):
     apply(cluster, f'[alert.file]\nprogram = "{writer}"\nrecipients = ["{log}", "/nowhere/log"]\n')
     tried = node.troupe("alert", "test")
     assert tried.status == 1 and f"file to {log}: sent\n" in tried.out, tried
-    assert "/nowhere/log: exit status" in tried.out, tried
+    assert "/nowhere/log: exit code" in tried.out, tried
     assert "Test of alert file" in log.read_text()

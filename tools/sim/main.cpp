@@ -1,6 +1,6 @@
 // troupe-sim: whole clusters in virtual time, from a seed.
 #include "conf/check.hpp"
-#include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 #include "tools/sim/crowd/crowd.hpp"
 #include "tools/sim/crowd/meter.hpp"
 #include "tools/sim/known_failures.hpp"
@@ -84,7 +84,7 @@ result<world_options> world_for(const arguments& a) {
 
 result<world_options> with_cluster_of(const std::string& path, world_options options) {
   if (path.empty()) return options;
-  auto file = conf::read_file(path, conf::max_file);
+  auto file = conf::read_text_file(path, conf::max_file);
   if (!file) return failure(file.error().text + "\n");
   auto checked = conf::check_text(file->text, conf::file_kind::cluster);
   if (!checked.cluster) return failure(checked.found.text(path));

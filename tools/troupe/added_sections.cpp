@@ -1,7 +1,7 @@
 #include "tools/troupe/added_sections.hpp"
 
 #include "conf/cluster/cluster_writer.hpp"
-#include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 
 #include <algorithm>
 
@@ -50,7 +50,7 @@ int add_to(const change_options& o, const std::string& text, const console::conf
 } // namespace section_addition
 
 int add_sections(const change_options& o) {
-  const auto file = conf::read_file(o.file, conf::max_file);
+  const auto file = conf::read_text_file(o.file, conf::max_file);
   if (!file) return fail(o, because(refusal_kind::invalid_configuration), file.error().text);
   return with_configuration(o, std::nullopt, [&](const console::config_answer& read) {
     return section_addition::add_to(o, file->text, read);

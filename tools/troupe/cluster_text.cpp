@@ -3,8 +3,8 @@
 #include "conf/check.hpp"
 #include "conf/cluster/active_nodes.hpp"
 #include "conf/cluster/cluster_file.hpp"
-#include "conf/file.hpp"
 #include "conf/host_names.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/system_hosts.hpp"
 #include "conf/validate/known_findings.hpp"
 #include "messages/command/command_codec.hpp"
@@ -35,7 +35,7 @@ cluster_file read_text(const std::string& path, const std::string& text, const c
 }
 
 cluster_file read(const std::string& path, const conf::more_checks& more, const talk_options* daemon, const config::cluster* active_nodes) {
-  auto file = conf::read_file(path, conf::max_file);
+  auto file = conf::read_text_file(path, conf::max_file);
   if (file) return read_text(path, file->text, more, daemon, active_nodes);
   cluster_file out{path, {}, {}};
   out.found.error({}, {}, file.error().text, "check the path and its permissions");

@@ -15,4 +15,7 @@ inline constexpr std::size_t max_brief_output = std::size_t{1} << 20;
 // is dropped.
 result<std::string> run_briefly(const agents::command& what, duration at_most);
 
+// The same, but any exit status is a result, with the beginning of the standard error.
+result<agents::exited> run_to_exit(const agents::command& what, duration at_most);
+
 } // namespace troupe::cli

@@ -1,5 +1,7 @@
 #include "tools/troupe/terminal.hpp"
 
+#include "conf/saved_text.hpp"
+
 #include <cstdio>
 #include <cstdlib>
 #include <iostream>
@@ -30,13 +32,15 @@ std::string hidden_line(const std::string& question) {
     ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &hidden);
     std::fputs(question.c_str(), stderr);
   }
-  std::string line;
-  std::getline(std::cin, line);
+  auto line = conf::read_line(STDIN_FILENO);
   if (shows) {
     ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &before);
     std::fputs("\n", stderr);
   }
-  return line;
+  if (line.has_more) std::fputs("troupe: warning: the input has several lines. Only the first is used.\n", stderr);
+  if (line.text.find_last_of(" \t") + 1 == line.text.size() && !line.text.empty())
+    std::fputs("troupe: warning: the input ends with a space or a tab, which is kept.\n", stderr);
+  return std::move(line.text);
 }
 
 std::size_t lines_of_output() {

@@ -7,6 +7,7 @@
 #include "conf/file.hpp"
 #include "conf/keys.hpp"
 #include "conf/membership/local_files.hpp"
+#include "conf/saved_text.hpp"
 #include "transport/endpoint.hpp"
 
 #include <algorithm>
@@ -47,7 +48,7 @@ std::string own_sbd_disks() {
 } // namespace
 
 result<settings> read_settings(const std::string& path) {
-  auto file = conf::read_file(path, conf::max_file);
+  auto file = conf::read_text_file(path, conf::max_file);
   if (!file) return tl::unexpected(file.error());
   conf::diagnostics found;
   auto resolved = conf::parse_with_host_cache(*file, found);

@@ -1,7 +1,7 @@
 #include "tools/sim/storms/command.hpp"
 
 #include "conf/check.hpp"
-#include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 #include "tools/sim/storms/stand_in.hpp"
 #include "tools/sim/storms/storm.hpp"
 #include "tools/sim/storms/verdict.hpp"
@@ -17,7 +17,7 @@ namespace troupe::storms {
 namespace command_detail {
 
 result<config::cluster> cluster_of(const arguments& a) {
-  auto file = conf::read_file(a.file, conf::max_file);
+  auto file = conf::read_text_file(a.file, conf::max_file);
   if (!file) return failure(file.error().text + "\n");
   auto checked = conf::check_text(file->text, conf::file_kind::cluster);
   if (!checked.cluster) return failure(checked.found.text(a.file));

@@ -2,8 +2,8 @@
 #include "agents/fence/proof.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/text.hpp"
-#include "conf/file.hpp"
 #include "conf/node_file.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/troupe/catalog/installed_agents.hpp"
 #include "tools/troupe/cluster_text.hpp"
@@ -31,7 +31,7 @@ console::agent_folders folders_for(const options& o) {
   auto out = daemon_agent_folders({o.socket, std::min(o.wait, daemon_wait)});
   if (out.resource.empty()) {
     conf::diagnostics ignored;
-    auto file = conf::read_file("/etc/troupe/node.toml", conf::max_file);
+    auto file = conf::read_text_file("/etc/troupe/node.toml", conf::max_file);
     auto node = (file ? conf::parse_node_file(file->text, ignored) : std::nullopt).value_or(conf::node_file{});
     out = {node.resource_agents, node.fence_agents};
   }

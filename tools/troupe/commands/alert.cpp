@@ -46,8 +46,8 @@ std::vector<line> tell_all(const config::cluster& c, const options& o) {
         continue;
       }
       auto call = agents::alert::call_of(a, whom, agents::alert::trial(a, now), c.name, commands);
-      auto told = run_briefly(call, a.timeout + call.grace);
-      out.push_back({a.name.text, whom, told ? "" : told.error().text});
+      auto told = run_to_exit(call, a.timeout + call.grace);
+      out.push_back({a.name.text, whom, told ? agents::alert::result_of(a, *told).failure : told.error().text});
     }
   }
   return out;

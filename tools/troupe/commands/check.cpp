@@ -2,8 +2,8 @@
 #include "conf/check.hpp"
 
 #include "agents/ocf/cluster_commands.hpp"
-#include "conf/file.hpp"
 #include "conf/node_file.hpp"
+#include "conf/saved_text.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -83,7 +83,7 @@ void check_watchdog(const std::string& text, conf::diagnostics& found) {
 }
 
 int run(const options& o) {
-  auto file = conf::read_file(o.file, conf::max_file);
+  auto file = conf::read_text_file(o.file, conf::max_file);
   conf::checked answer;
   agent_check asked;
   conf::more_checks more = [&](const config::cluster& c) {

@@ -1,5 +1,5 @@
 // troupe edit: the configuration in your editor, then its plan, then a question.
-#include "conf/file.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/toml/tree.hpp"
 #include "tools/client/child_process.hpp"
 #include "tools/client/views/config_text.hpp"
@@ -74,7 +74,7 @@ std::string edited(const std::string& path) {
 std::optional<cluster_file> read_again(const file_options& o, const std::string& text) {
   for (;;) {
     if (auto why = edited(o.file); !why.empty()) return fail(why), std::nullopt;
-    if (auto now = conf::read_file(o.file, conf::max_file); now && now->text == text) return std::nullopt;
+    if (auto now = conf::read_text_file(o.file, conf::max_file); now && now->text == text) return std::nullopt;
     auto file = read_to_run(o);
     if (file.cluster || !on_terminal()) return file;
     if (!typed("The configuration has errors. Type e to edit it again: ", "e")) return file;

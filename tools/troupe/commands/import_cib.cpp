@@ -3,11 +3,21 @@
 #include "tools/pacemaker/import/command.hpp"
 #include "tools/pacemaker/simulate/command.hpp"
 #include "tools/troupe/agent_check.hpp"
+#include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 
 #include <memory>
 
 namespace troupe::cli {
+
+static std::vector<conf::finding> check_imported(const config::cluster& c) {
+  auto asked = check_agents(c, {});
+  for (auto& f : conf::findings_of(conf::find_conflicts(c, asked.traits))) asked.found.push_back(std::move(f));
+  conf::diagnostics of_size;
+  check_size(c, of_size);
+  for (const auto& each : of_size.sorted()) asked.found.push_back(each.found);
+  return asked.found;
+}
 
 void add_import_cib(CLI::App& troupe, work& chosen) {
   auto& sub =
@@ -20,6 +30,7 @@ void add_import_cib(CLI::App& troupe, work& chosen) {
               "addresses too.");
   auto a = std::make_shared<pacemaker::import_cib::arguments>();
   a->no_proof = no_proof_of;
+  a->check_here = check_imported;
   a->clock = [] { return env::posix_calendar().now(); };
   sub.add_option("FILE", a->cib, "The CIB: a file, or the output of cibadmin -Q")->required();
   sub.add_option("--corosync", a->corosync,

@@ -6,9 +6,9 @@
 #include "actors/env/posix_folder.hpp"
 #include "actors/env/posix_host.hpp"
 #include "actors/node/succession.hpp"
-#include "conf/file.hpp"
 #include "conf/keys.hpp"
 #include "conf/membership/local_files.hpp"
+#include "conf/saved_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -50,7 +50,7 @@ std::string user() {
 }
 
 result<here> read_node(const std::string& path) {
-  auto text = conf::read_file(path, conf::max_file);
+  auto text = conf::read_text_file(path, conf::max_file);
   if (!text) return tl::unexpected(text.error());
   conf::diagnostics found;
   auto resolved = conf::parse_with_host_cache(*text, found);

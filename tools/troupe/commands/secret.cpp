@@ -27,7 +27,7 @@ std::string fault_of(const std::string& value) {
                        conf::max_secret);
   return value.find('\0') == std::string::npos
              ? std::string()
-             : "the value contains a NUL character, which cannot be passed to an agent";
+             : "the value contains a NUL character, which cannot be passed to an agent. Save UTF-16 text as UTF-8";
 }
 
 // A failure keeps a resource from its node until somebody cleans up, whether the secret was its reason or not.

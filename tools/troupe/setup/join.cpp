@@ -2,8 +2,8 @@
 //
 // The key is written first, then the cluster adds the node, and only then node.toml is written and the daemon started.
 // The cluster recognizes the key, so the command can be repeated after any of these steps.
-#include "conf/file.hpp"
 #include "conf/membership/join_conflict.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/troupe/commands.hpp"
@@ -37,7 +37,7 @@ struct options : node_options {
 result<protocol::join_token> read_token(const options& o) {
   if (o.token == "-" || o.token_file == "-") return protocol::parse_token(hidden_line("Join token: "));
   if (o.token_file.empty()) return protocol::parse_token(o.token);
-  return conf::read_file(o.token_file, max_token_file).and_then([](const conf::file_content& file) {
+  return conf::read_text_file(o.token_file, max_token_file).and_then([](const conf::file_content& file) {
     return protocol::parse_token(file.text);
   });
 }

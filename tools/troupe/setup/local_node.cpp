@@ -3,6 +3,7 @@
 #include "actors/node/charter_files.hpp"
 #include "conf/membership/local_files.hpp"
 #include "conf/membership/node_text.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/troupe/setup/network.hpp"
@@ -90,7 +91,7 @@ result<std::string> missing_keys(const conf::table& present, conf::node_file wan
 }
 
 result<void> read_settings(local_node& node, const conf::node_file& wanted, const contact_list& contacts) {
-  auto file = is_missing(node.file) ? conf::file_content{} : conf::read_file(node.file, conf::max_file);
+  auto file = is_missing(node.file) ? conf::file_content{} : conf::read_text_file(node.file, conf::max_file);
   if (!file) return tl::unexpected(file.error());
   node.old_text = file->text;
   conf::diagnostics found;
