@@ -10,11 +10,11 @@
 //   resource-agents = ["/usr/lib/ocf/resource.d"]   # PROVIDER/TYPE below; the first folder that has it
 //   agent-commands = "/usr/libexec/troupe"          # crm_master and the like; none: beside the daemon's program
 //   fence-agents = ["/usr/sbin"]
-//   cgroup = "/sys/fs/cgroup/troupe"                # where resources live; none: troupe/NAME below where cgroup2 is mounted
-//   watchdog = "/dev/watchdog"                      # resets this machine when it is cut off; none: nothing does
-//   [seed.n2]                                       # whom to ask first
-//   addresses = ["10.0.0.2:5410"]
-//   key = "troupe-ed25519:..."
+//   cgroup = "/sys/fs/cgroup/troupe"                # where resources live; none: troupe/NAME below where cgroup2 is
+//   mounted watchdog = "/dev/watchdog"                      # resets this machine when it is cut off; none: nothing
+//   does [environment]                                   # for agents, checks and alert programs https_proxy =
+//   "http://proxy:3128" [seed.n2]                                       # whom to ask first addresses =
+//   ["10.0.0.2:5410"] key = "troupe-ed25519:..."
 //
 // Paths are absolute. Whether the files exist is seen when the daemon starts: a file is checked as text here.
 #pragma once
@@ -24,6 +24,7 @@
 #include "conf/toml/tree.hpp"
 #include "messages/config/config.hpp"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -55,6 +56,7 @@ struct node_file {
   std::string watchdog;    // empty: none
   std::vector<seed> seeds; // by name; may name this node itself
   std::string viewers;     // empty: not said
+  std::map<std::string, std::string> environment;
   bool operator==(const node_file&) const = default;
 };
 
