@@ -1,5 +1,9 @@
 #include "conf/agent_environment.hpp"
 
+#include "conf/file.hpp"
+#include "conf/password_patterns.hpp"
+#include "conf/toml/toml_text.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -30,6 +34,17 @@ bool has_only_absolute_entries(std::string_view path) {
   for (auto at = path.find(':'); at != std::string_view::npos; at = path.find(':', at + 1))
     if (!path.substr(at + 1).starts_with('/')) return false;
   return true;
+}
+
+// Also hides fractions and dates, which toml_text() cannot write. No key of node.toml takes one.
+void hide_variables(value& v, bool is_variable) {
+  if (auto* entries = std::get_if<table>(&v.content))
+    for (auto& each : *entries) hide_variables(each.held, is_variable || each.key == "environment");
+  else if (auto* items = std::get_if<list>(&v.content))
+    for (auto& each : *items) hide_variables(each, is_variable);
+  else if (is_variable || std::holds_alternative<double>(v.content) ||
+           std::holds_alternative<calendar_value>(v.content))
+    v.content = std::string(mask);
 }
 
 } // namespace agent_environment_detail
@@ -68,6 +83,42 @@ converter<std::map<std::string, std::string>> as_environment() {
     }
     return out;
   };
+}
+
+converter<std::uint32_t> as_umask() {
+  return [](const slot& s) -> std::optional<std::uint32_t> {
+    const auto* text = std::get_if<std::string>(&s.held.content);
+    if (text == nullptr || text->size() != 3 || text->find_first_not_of("01234567") != std::string::npos)
+      return s.wrong("is not a umask", "write three octal digits in quotes, for example \"027\"");
+    return static_cast<std::uint32_t>(std::stoul(*text, nullptr, 8));
+  };
+}
+
+std::optional<std::map<std::string, std::string>> environment_in(std::string_view node_text) {
+  diagnostics faults;
+  const auto root = parse(node_text, faults);
+  if (!root) return std::nullopt;
+  table_reader in(*root, {}, faults);
+  std::map<std::string, std::string> out;
+  in.read("environment", out, as_environment());
+  return faults.good() ? std::optional(out) : std::nullopt;
+}
+
+std::map<std::string, std::string> local_environment() {
+  const auto file = read_file(default_node_file, max_file);
+  return (file ? environment_in(file->text) : std::nullopt).value_or(std::map<std::string, std::string>{});
+}
+
+std::string without_environment_values(const std::string& node_text) {
+  if (node_text.find("environment") == std::string::npos) return node_text;
+  diagnostics faults;
+  auto root = parse(node_text, faults);
+  if (!root) return toml_comment("Left out: the file is not valid TOML, and [environment] may contain passwords.");
+  agent_environment_detail::hide_variables(*root, false);
+  std::string out;
+  for (const auto& each : std::get<table>(root->content))
+    out += toml_key(each.key) + " = " + toml_text(each.held) + "\n";
+  return out;
 }
 
 } // namespace troupe::conf

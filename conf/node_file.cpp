@@ -69,6 +69,7 @@ node_file read_node_tree(const value& root, diagnostics& out) {
   in.named("seed", max_seeds, [&](const std::string& name, const slot& s) { n.seeds.push_back(read_seed(name, s)); });
   in.read("viewers", n.viewers, as_text(config::max_user_name));
   in.read("environment", n.environment, as_environment());
+  in.read("agent-umask", n.agent_umask, as_umask());
   in.finish();
   std::sort(n.seeds.begin(), n.seeds.end(), [](const seed& a, const seed& b) { return a.name < b.name; });
 

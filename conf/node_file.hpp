@@ -10,6 +10,7 @@
 //   resource-agents = ["/usr/lib/ocf/resource.d"]   # PROVIDER/TYPE below; the first folder that has it
 //   agent-commands = "/usr/libexec/troupe"          # crm_master and the like; none: beside the daemon's program
 //   fence-agents = ["/usr/sbin"]
+//   agent-umask = "022"
 //   cgroup = "/sys/fs/cgroup/troupe"                # where resources live; none: troupe/NAME below where cgroup2 is
 //   mounted watchdog = "/dev/watchdog"                      # resets this machine when it is cut off; none: nothing
 //   does [environment]                                   # for agents, checks and alert programs https_proxy =
@@ -56,7 +57,8 @@ struct node_file {
   std::string watchdog;    // empty: none
   std::vector<seed> seeds; // by name; may name this node itself
   std::string viewers;     // empty: not said
-  std::map<std::string, std::string> environment;
+  std::map<std::string, std::string> environment{};
+  std::uint32_t agent_umask = 022;
   bool operator==(const node_file&) const = default;
 };
 

@@ -44,7 +44,7 @@ job job_of(std::uint64_t attempt, aim what = aim::off, const char* target = "n1"
 // Carries the work out by hand: what was asked for is text, in order.
 struct bench {
   explicit bench(instant first_check = instant{1h}, const char* self = "n2")
-    : work(ipmi(), {{"/a", "/b"}, "/bin"}, first_check, node_name{self}) {}
+    : work(ipmi(), {{"/a", "/b"}}, first_check, node_name{self}) {}
 
   void see(const device_work::outputs& all) {
     for (const auto& each : all) {
@@ -348,7 +348,7 @@ TEST_CASE("SBD is checked every minute, and what it does without is news") {
   bench b;
   auto d = ipmi();
   d.agent = "sbd";
-  b.work = device_work(d, {{"/a"}, "/bin"}, b.now);
+  b.work = device_work(d, {{"/a"}}, b.now);
   b.at_deadline();
   b.answer(describes("plug"));
   b.answer(exited{0, false, "", ""});

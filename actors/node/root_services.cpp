@@ -109,12 +109,14 @@ caf::actor spawn_alerts(root_actor* self) {
   const auto& here = state.options.resource_agents;
   return self->spawn<caf::monitored>(
       alerts::alerts, state.env, state.directory,
-      alerts::alerts_settings{state.options.name, state.ledger, state.replica, {here.commands, here.control}});
+      alerts::alerts_settings{
+          state.options.name, state.ledger, state.replica, {here.commands, here.control, here.variables}});
 }
 
 caf::actor spawn_tracking(root_actor* self) {
   auto& state = self->state;
-  tracking::tracking_settings s{state.options.name, state.ledger, state.options.resource_agents.path,
+  tracking::tracking_settings s{state.options.name, state.ledger,
+                                agents::base_environment(state.options.resource_agents.variables),
                                 planted(self, "ignore-tracks")};
   return self->spawn<caf::monitored>(tracking::tracking, state.env, state.directory, std::move(s));
 }

@@ -237,7 +237,7 @@ TEST_CASE("what was taken away and came back is probed again, though what runs o
 }
 
 TEST_CASE("an agent that is missing") {
-  bench b({{"/first", "/second"}, "/usr/lib/ocf", "/bin"});
+  bench b({{"/first", "/second"}, "/usr/lib/ocf"});
   SUBCASE("in the first folder: the next one") {
     b.act(12, action::start);
     b.turn();

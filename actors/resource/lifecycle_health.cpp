@@ -31,7 +31,8 @@ const config::health_check* lifecycle::health_check_after(const calling& c, cons
 void lifecycle::call_health_check(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
   c.scope.scope = fmt::format("check-{}.{}.{}", wanted_.session.value, series_, ++last_scope_);
-  c.call.call.environment.emplace("PATH", here_.where.path); // the call for a systemd unit has no environment
+  // The call for a systemd unit has no environment.
+  c.call.call.environment.merge(agents::base_environment(here_.where.variables));
   auto run =
       agents::health::program_for(c.health->check, {here_.self.text, c.health->address}, c.call.call.environment);
   if (!std::holds_alternative<monitor_job>(c.what))

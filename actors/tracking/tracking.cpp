@@ -42,7 +42,7 @@ std::string slice_of(const due_check& c) {
 // All runs use one scope. The runner refuses it while an earlier run cannot be killed, so those do not pile up.
 void run_check(tracking_actor* self, const due_check& c) {
   auto& state = self->state;
-  auto program = agents::health::program_for(c.check, {state.set.self.text, state.address}, {{"PATH", state.set.path}});
+  auto program = agents::health::program_for(c.check, {state.set.self.text, state.address}, state.set.variables);
   state.env->processes.run({slice_of(c), "check"}, std::move(program),
                            [here = caf::actor_cast<caf::actor_addr>(self), c](agents::outcome how) {
                              notify(here, check_exited{c, std::move(how)});

@@ -7,6 +7,7 @@
 #include "actors/tracking/result_reporter.hpp"
 #include "actors/tracking/tracker.hpp"
 #include "actors/watching/observed.hpp"
+#include "agents/environment.hpp"
 
 namespace troupe::tracking {
 
@@ -17,8 +18,8 @@ inline constexpr std::string_view check_slices = "track::";
 struct tracking_settings {
   node_name self;
   caf::actor ledger;
-  std::string path;            // PATH of a command
-  bool ignores_tracks = false; // a plant: every condition is reported to hold
+  agents::variable_map variables; // of a command
+  bool ignores_tracks = false;    // a plant: every condition is reported to hold
 };
 
 struct own_session {

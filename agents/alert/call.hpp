@@ -6,6 +6,7 @@
 #pragma once
 
 #include "agents/alert/event.hpp"
+#include "agents/environment.hpp"
 #include "agents/processes.hpp"
 #include "messages/config/config.hpp"
 
@@ -25,6 +26,7 @@ inline constexpr std::string_view slices = "fence::alert::";
 struct cluster_commands {
   std::string folder{};  // empty: there are none
   std::string control{}; // the socket that they find the daemon at
+  variable_map variables{}; // [environment] of node.toml
 };
 
 // `recipient`: one of the alert's; empty: it has none.

@@ -2,9 +2,12 @@
 
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <grp.h>
+#include <optional>
 #include <pwd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace troupe::agents::alert {
@@ -15,6 +18,7 @@ constexpr std::string_view option = "--run-as-user";
 // Keeps variables such as LD_LIBRARY_PATH without effect while the process is still root.
 constexpr std::string_view variable_prefix = "TROUPE_PASS_";
 constexpr int cannot_execute = 126;
+constexpr const char* viewers_group = "troupe";
 
 [[noreturn]] void give_up(const std::string& why) {
   std::fprintf(stderr, "%s\n", why.c_str());
@@ -36,10 +40,29 @@ std::vector<std::string> environment_of(const passwd& user) {
   return out;
 }
 
+// The group that lets a program with cluster commands open the control socket. Never another group that `viewers`
+// names, such as `wheel`: that one has rights outside Troupe.
+std::optional<gid_t> control_group() {
+  const char* control = std::getenv((std::string(variable_prefix) + "TROUPE_CONTROL").c_str());
+  struct stat file {};
+  if (control == nullptr || ::stat(control, &file) != 0) return std::nullopt;
+  const group* viewers = ::getgrnam(viewers_group);
+  if (viewers == nullptr || viewers->gr_gid != file.st_gid) return std::nullopt;
+  return file.st_gid;
+}
+
+bool add_group(std::optional<gid_t> added) {
+  if (!added) return true;
+  const int count = ::getgroups(0, nullptr);
+  if (count < 0) return false;
+  std::vector<gid_t> groups(static_cast<std::size_t>(count) + 1, *added);
+  return ::getgroups(count, groups.data()) == count && ::setgroups(groups.size(), groups.data()) == 0;
+}
+
 bool switch_to(const std::string& name, uid_t user, gid_t group) {
   if (::geteuid() == user && user != 0) return true;
-  return ::initgroups(name.c_str(), group) == 0 && ::setresgid(group, group, group) == 0 &&
-         ::setresuid(user, user, user) == 0;
+  return ::initgroups(name.c_str(), group) == 0 && add_group(control_group()) &&
+         ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0;
 }
 
 } // namespace run_as_detail

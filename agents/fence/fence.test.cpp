@@ -551,8 +551,8 @@ TEST_CASE("what switches no power proves no death, by what it says of itself, or
 }
 
 TEST_CASE("agents are looked for by name only") {
-  CHECK(candidates({{"/a", "/b"}, ""}, "fence_x") == std::vector<std::string>{"/a/fence_x", "/b/fence_x"});
-  CHECK(find({{"/nonexistent", "/none"}, ""}, "fence_x").error().text ==
+  CHECK(candidates({{"/a", "/b"}}, "fence_x") == std::vector<std::string>{"/a/fence_x", "/b/fence_x"});
+  CHECK(find({{"/nonexistent", "/none"}}, "fence_x").error().text ==
         "fence_x is not installed (looked for /nonexistent/fence_x, /none/fence_x)");
   for (const char* bad : {"", "sh", "fence_/../../bin/sh", "/usr/sbin/fence_x"}) CHECK_FALSE(find({}, bad));
 }

@@ -6,6 +6,7 @@
 // the project's library always does ("Status: OFF").
 #pragma once
 
+#include "agents/environment.hpp"
 #include "agents/metadata.hpp"
 #include "agents/processes.hpp"
 #include "conf/own_agent.hpp"
@@ -20,7 +21,7 @@ namespace troupe::agents::fence {
 
 struct installation {
   std::vector<std::string> folders{"/usr/sbin"}; // the first that has it
-  std::string path = "/usr/sbin:/usr/bin:/sbin:/bin";
+  variable_map variables{};                      // [environment] of node.toml
   std::string sbd_disks{}; // of this machine's own sbd daemon; empty: it has none
 };
 // The agent that belongs to us; its program lies beside ours, or in libexec/troupe (tools/fence_sbd).

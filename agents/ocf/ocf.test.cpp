@@ -108,7 +108,17 @@ TEST_CASE("the environment of a plain operation, to the letter") {
                                            {"OCF_RESOURCE_PROVIDER", "heartbeat"},
                                            {"OCF_RESOURCE_TYPE", "galera"},
                                            {"OCF_ROOT", "/usr/lib/ocf"},
-                                           {"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}});
+                                           {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}});
+}
+
+TEST_CASE("the node's variables reach the agent, and replace neither parameters nor the cluster commands") {
+  installation where;
+  where.commands = "/opt/commands";
+  where.variables = {{"https_proxy", "http://proxy:3128"}, {"OCF_RESKEY_user", "nobody"}, {"PATH", "/opt/db/bin"}};
+  auto env = environment(where, monitor_of_db());
+  CHECK(env.at("https_proxy") == "http://proxy:3128");
+  CHECK(env.at("OCF_RESKEY_user") == "root");
+  CHECK(env.at("PATH") == "/opt/commands:/opt/db/bin");
 }
 
 TEST_CASE("the commands of the cluster come first, and the daemon is found") {
@@ -116,7 +126,7 @@ TEST_CASE("the commands of the cluster come first, and the daemon is found") {
   where.commands = "/opt/commands";
   where.control = "/run/c.sock";
   auto env = environment(where, monitor_of_db());
-  CHECK(env.at("PATH") == "/opt/commands:/usr/sbin:/usr/bin:/sbin:/bin");
+  CHECK(env.at("PATH") == "/opt/commands:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
   CHECK(env.at("HA_SBIN_DIR") == "/opt/commands");
   CHECK(env.at("TROUPE_CONTROL") == "/run/c.sock");
 }
@@ -172,21 +182,21 @@ TEST_CASE("notices: lists on every operation but monitor, an empty one is one bl
 }
 
 TEST_CASE("agents are found by name in the folders, and only by name") {
-  installation none{{"/nonexistent"}, "/usr/lib/ocf", "/bin"};
+  installation none{{"/nonexistent"}, "/usr/lib/ocf"};
   CHECK(find(none, {"ocf", "heartbeat", "Dummy"}).error().text ==
         "ocf:heartbeat:Dummy is not installed (looked for /nonexistent/heartbeat/Dummy)");
-  CHECK(find({{""}, "", ""}, {"ocf", "etc", "passwd"}).error().text ==
+  CHECK(find({{""}, ""}, {"ocf", "etc", "passwd"}).error().text ==
         "ocf:etc:passwd is not installed (looked for /etc/passwd, which is not executable)");
   for (const char* bad : {"", "..", ".x", "../../../bin/sh"}) {
-    CHECK_FALSE(find({{"/"}, "", ""}, {"ocf", "bin", bad}));
-    CHECK_FALSE(find({{"/"}, "", ""}, {"ocf", bad, "sh"}));
+    CHECK_FALSE(find({{"/"}, ""}, {"ocf", "bin", bad}));
+    CHECK_FALSE(find({{"/"}, ""}, {"ocf", bad, "sh"}));
   }
-  CHECK(find({{"/nonexistent", ""}, "", ""}, {"ocf", "bin", "sh"}) == "/bin/sh");
-  CHECK(candidates({{"/a", "/b"}, "", ""}, {"ocf", "bin", "sh"}) == std::vector<std::string>{"/a/bin/sh", "/b/bin/sh"});
-  CHECK_FALSE(candidates({{"/a"}, "", ""}, {"ocf", "..", "sh"}));
+  CHECK(find({{"/nonexistent", ""}, ""}, {"ocf", "bin", "sh"}) == "/bin/sh");
+  CHECK(candidates({{"/a", "/b"}, ""}, {"ocf", "bin", "sh"}) == std::vector<std::string>{"/a/bin/sh", "/b/bin/sh"});
+  CHECK_FALSE(candidates({{"/a"}, ""}, {"ocf", "..", "sh"}));
   auto op = monitor_of_db();
   op.agent = {"ocf", "bin", "sh"};
-  auto made = call({{""}, "", ""}, op, 5s);
+  auto made = call({{""}, ""}, op, 5s);
   REQUIRE(made);
   CHECK(made->arguments == std::vector<std::string>{"/bin/sh", "monitor"});
   CHECK(made->timeout == 20s);

@@ -85,10 +85,7 @@ void set_agent(variables& out, const installation& where, const operation& op) {
   out["OCF_OUTPUT_FORMAT"] = "text";
   out["OCF_EXIT_REASON_PREFIX"] = exit_reason_prefix;
   out["OCF_RESKEY_crm_feature_set"] = feature_set;
-  out["LC_ALL"] = "C";
-  out["PATH"] = where.path;
   if (where.commands.empty()) return;
-  out["PATH"] = where.commands + ":" + where.path;
   out["HA_SBIN_DIR"] = where.commands; // where agents look for these commands, and only for them
   out["TROUPE_CONTROL"] = where.control;
 }
@@ -102,7 +99,7 @@ bool plain_name(const std::string& name) {
 using namespace operation_detail;
 
 std::map<std::string, std::string> environment(const installation& where, const operation& op) {
-  variables out;
+  auto out = base_environment(where.variables, where.commands);
   for (const auto& [name, value] : op.params) out["OCF_RESKEY_" + name] = value;
   set_agent(out, where, op);
   set_meta(out, "timeout", milliseconds(op.timeout));

@@ -2,6 +2,7 @@
 // variables as existing agents read them from Pacemaker 2.1).
 #pragma once
 
+#include "agents/environment.hpp"
 #include "agents/processes.hpp"
 #include "messages/config/config.hpp"
 #include "messages/types/result.hpp"
@@ -22,7 +23,7 @@ inline constexpr std::string_view exit_reason_prefix = "ocf-exit-reason:";
 struct installation {                                          // of agents on this node
   std::vector<std::string> folders{"/usr/lib/ocf/resource.d"}; // PROVIDER/TYPE below; the first that has it
   std::string root = "/usr/lib/ocf";                           // OCF_ROOT: agents find their shell functions there
-  std::string path = "/usr/sbin:/usr/bin:/sbin:/bin";          // PATH
+  variable_map variables{};                                    // [environment] of node.toml
   std::string commands{}; // folder of the commands by which agents speak to us (crm_master ...); empty: there are none
   std::string control{};  // the socket that these commands find us at
   std::string no_commands{}; // why there are none, for people

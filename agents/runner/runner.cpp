@@ -61,6 +61,7 @@ process_runner::process_runner(loop::event_loop& loop, const options& where)
   : process_runner(loop, where.folder, nullptr) {
   oom_score_ = where.oom_score;
   open_files_ = where.open_files;
+  umask_ = where.umask;
   auto grouped = where.cgroup_base.empty() ? failure(where.why_none) : make_cgroups(loop, where.cgroup_base);
   enclosure_ = grouped ? std::move(*grouped) : make_sessions(loop, files_, grouped.error().text);
   loop_.call([this] { find_leftovers(); });
@@ -149,7 +150,8 @@ tl::expected<process_runner::operation, not_started> process_runner::launch(cons
   auto environment = call.environment;
   environment.try_emplace("XDG_SESSION_CLASS", "none");
   auto born = spawn({call.arguments, environment, input->get(), files->output.get(), files->error_output.get(),
-                     files->record.get(), room->get(), oom_score_.empty() ? nullptr : oom_score_.c_str(), open_files_});
+                     files->record.get(), room->get(), oom_score_.empty() ? nullptr : oom_score_.c_str(), open_files_,
+                     umask_});
   if (!born) return tl::unexpected(std::move(born.error()));
   operation op;
   op.process = std::move(*born);

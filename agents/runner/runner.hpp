@@ -48,6 +48,7 @@ public:
     std::string why_none = "no cgroup is configured"; // where it is empty
     std::string oom_score{}; // for the oom_score_adj of children; empty: they have ours
     std::uint64_t open_files = 0; // their soft RLIMIT_NOFILE; 0: they have ours
+    std::uint32_t umask = 022;
   };
   process_runner(loop::event_loop& loop, const options& where);
   // With an enclosure of the caller's making, for tests.
@@ -144,6 +145,7 @@ private:
   std::unique_ptr<loop::timer> birth_;
   std::string oom_score_;
   std::uint64_t open_files_ = 0;
+  std::uint32_t umask_ = 022;
   scope_files files_;
   std::unique_ptr<enclosure> enclosure_;
   duration settle_;

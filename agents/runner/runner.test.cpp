@@ -37,6 +37,12 @@ TEST_CASE("a child gets what it was given and nothing else") {
         b.loop, process_runner::options{.folder = b.folder / "run", .cgroup_base = b.cgroup_base, .open_files = 77});
     CHECK(b.run(b.script("ulimit -Sn")).output == "77\n");
   }
+  SUBCASE("the configured umask") {
+    b.runner.reset();
+    b.runner = std::make_unique<process_runner>(
+        b.loop, process_runner::options{.folder = b.folder / "run", .cgroup_base = b.cgroup_base, .umask = 026});
+    CHECK(b.run(b.script("umask")).output == "0026\n");
+  }
   SUBCASE("arguments") {
     auto call = b.script("printf '[%s]' \"$@\"");
     call.arguments.insert(call.arguments.end(), {"start", "a b", ""});

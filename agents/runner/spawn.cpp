@@ -99,7 +99,7 @@ void close_all_but(int one, int other) {
 [[noreturn]] void become(const wanted& child) {
   auto& how = child.how;
   ::setsid();
-  ::umask(S_IWGRP | S_IWOTH);
+  ::umask(how.umask);
   bool ready = ::dup2(how.input, STDIN_FILENO) >= 0 && ::dup2(how.output, STDOUT_FILENO) >= 0 &&
                ::dup2(how.error_output, STDERR_FILENO) >= 0;
   close_all_but(how.record, child.report);

@@ -24,6 +24,7 @@ struct birth {
   int cgroup = -1; // a folder's descriptor; -1: stays in ours
   const char* oom_score = nullptr; // for its oom_score_adj; nullptr: has ours
   std::uint64_t open_files = 0;    // its soft RLIMIT_NOFILE; 0: has ours
+  std::uint32_t umask = 022;
 };
 
 struct child {
@@ -31,7 +32,7 @@ struct child {
   descriptor pidfd; // readable once it has ended
 };
 
-// The child leads a session of its own, in "/", with umask 022, default signals, and no other descriptor of ours.
+// The child leads a session of its own, in "/", with default signals, and no other descriptor of ours.
 tl::expected<child, not_started> spawn(const birth& how);
 
 // 0, or the error number with which this kernel refuses to make a child in that cgroup.

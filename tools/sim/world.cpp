@@ -129,6 +129,8 @@ world::world(world_options options)
     how.sizes = sizes;
     if (options_.drawn.has("raise-level")) how.founding_level = known_level - 1;
     how.plants = options_.plants;
+    if (options_.with_operators)
+      how.resource_agents.variables = how.fence_agents.variables = {{"SIM_NODE", how.name.text}};
     how.on_applied = [this, m](const node::applied_command& what) {
       write_down(what);
       if (what.after != nullptr) learn_addresses(*what.after);
@@ -139,6 +141,7 @@ world::world(world_options options)
     };
     machines_.push_back(
         std::make_unique<machine>(machine{{}, process_table{kernel_, m, grid_}, nullptr, how, {}, init_waits, {}, {}}));
+    machines_.back()->processes.requires_variables(how.resource_agents.variables);
     if (options_.given ? needs_watchdogs(*options_.given)
                        : options_.with_operators && (has_watchdogs(kernel_, options_.drawn) || adds_guarded_resource(options_.drawn)))
       machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, watchdog_driver_of(options_.drawn, m), [this, m] {

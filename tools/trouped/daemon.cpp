@@ -244,6 +244,7 @@ result<ending> run(settings what, env::posix_log& log) {
   if (claimed->no_cgroup) places = {scopes, {}, *claimed->no_cgroup};
   places.oom_score = ours.usual_score();
   places.open_files = ours.usual_files();
+  places.umask = what.agent_umask;
   world real(on, std::move(*disk), places, what, viewers(what.viewers, log)); // gone before the system
   // Leases are renewed on its thread, so it needs the priority of the event loop.
   real.addresses = agents::address::make_linux_host(

@@ -60,6 +60,7 @@ result<settings> read_settings(const std::string& path) {
   out.control = read->control;
   out.viewers = read->viewers;
   out.watchdog = read->watchdog;
+  out.agent_umask = read->agent_umask;
   auto identity = conf::read_identity(read->identity);
   if (!identity) return tl::unexpected(identity.error());
   auto host = env::read_host(read->machine_id);
@@ -70,6 +71,8 @@ result<settings> read_settings(const std::string& path) {
   out.node.resource_agents.folders = read->resource_agents;
   find_commands(read->agent_commands, out.node.resource_agents);
   out.node.resource_agents.control = read->control;
+  out.node.resource_agents.variables = read->environment;
+  out.node.fence_agents.variables = read->environment;
   out.node.fence_agents.folders = read->fence_agents;
   out.node.fence_agents.sbd_disks = own_sbd_disks();
   out.node.operations_at_once = 2 * std::size_t{std::thread::hardware_concurrency()};

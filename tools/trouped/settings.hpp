@@ -19,6 +19,7 @@ struct settings {
   std::string cgroup; // empty: cgroup2 is not mounted
   bool cgroup_was_named = false;
   std::string watchdog; // empty: none
+  std::uint32_t agent_umask = 0;
   std::string new_host_cache; // see conf::resolved_node_file
 };
 

@@ -1,10 +1,12 @@
 // What the simulated programs do: the other half of process_table.
 #include "tools/sim/machines/process_table.hpp"
 
+#include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <memory>
@@ -61,6 +63,8 @@ std::string_view file_of(std::string_view path) {
 
 program_run process_table::plan(const scope_name& scope, const command& call) {
   std::string_view path = call.arguments.empty() ? std::string_view{} : std::string_view{call.arguments[0]};
+  if (path.starts_with(ocf_root) || file_of(path).starts_with("fence_") || path == alert_program || path == check_program)
+    TROUPE_ASSERT(std::ranges::includes(call.environment, variables_), "a program lacks the variables of its node");
   if (file_of(path).starts_with("fence_")) return grid_.plan(call, machine_);
   if (sbd_ != nullptr && file_of(path) == sbd_agent) return sbd_->plan(call, machine_);
   if (path == alert_program) // in vain now and then: it is called again

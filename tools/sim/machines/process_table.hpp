@@ -12,6 +12,7 @@
 // `needs` runs on some machine.
 #pragma once
 
+#include "agents/environment.hpp"
 #include "agents/processes.hpp"
 #include "messages/config/config.hpp"
 #include "tools/sim/kernel.hpp"
@@ -60,6 +61,8 @@ public:
   void notes_go_to(note_taker taker) { note_ = std::move(taker); }
 
   void finds_services_by(std::function<bool(const std::string&)> runs) { runs_anywhere_ = std::move(runs); }
+  // [environment] of this machine. Every agent, check command and alert program must get it.
+  void requires_variables(agents::variable_map variables) { variables_ = std::move(variables); }
   void fences_by(sbd_disk& disk) { sbd_ = &disk; }
   // From now on migrate_to itself starts the service on its target, as libvirt does, over a network of its own. A call
   // that fails or is killed afterwards leaves the service there.
@@ -131,6 +134,7 @@ private:
   power_grid& grid_;
   random_source random_;
   note_taker note_;
+  agents::variable_map variables_;
   std::function<bool(const std::string&)> runs_anywhere_;
   sbd_disk* sbd_ = nullptr;
   std::function<process_table&(machine_index)> table_of_;

@@ -16,7 +16,8 @@ caf::actor sim_console::start(env::environment& env, const caf::actor& root, con
       {[](std::uint32_t) { return "alice"; }, [](const std::string&) { return ordinary_user; }},
       [] { return std::nullopt; },
       [] { return env::pacemaker_presence{}; },
-      options.resource_agents};
+      options.resource_agents,
+      options.fence_agents};
   settings.survives = std::make_shared<console::survival_check>(options.plants.contains("promise-without-fencing"));
   settings.change_plants = {options.plants.contains("accept-conflicts"), options.plants.contains("ignore-sharing"),
                             options.plants.contains("overwrite-changes"), options.plants.contains("restore-blindly")};

@@ -90,15 +90,13 @@ void add_limits(node_environment& out, variable_map shown) {
   }
 }
 
-// Nothing if the text is not TOML, or its [environment] is not valid.
-std::optional<variable_map> variables_in(const std::string& node_file) {
+// As it is written. Nothing if the file does not have the key.
+std::optional<std::string> umask_in(const std::string& node_file) {
   conf::diagnostics faults;
   const auto root = conf::parse(node_file, faults);
-  if (!root) return std::nullopt;
-  conf::table_reader in(*root, {}, faults);
-  variable_map out;
-  in.read("environment", out, conf::as_environment());
-  return faults.good() ? std::optional(out) : std::nullopt;
+  const auto* key = root ? conf::find(std::get<conf::table>(root->content), "agent-umask") : nullptr;
+  const auto* text = key == nullptr ? nullptr : std::get_if<std::string>(&key->held.content);
+  return text == nullptr ? std::nullopt : std::optional(*text);
 }
 
 std::string name_list(const variable_map& variables) {
@@ -118,6 +116,7 @@ pacemaker_variables=$(od -An -v -tx1 "/proc/$pacemaker_pid/environ") ||
   { echo "cannot read the environment of pacemaker.service. Check that it is running" >&2; exit 1; }
 echo
 echo "pacemaker-variables=$(echo "$pacemaker_variables" | tr -d ' \n')"
+sed -n 's/^Umask:[[:space:]]*0/pacemaker-umask=/p' "/proc/$pacemaker_pid/status"
 systemctl show pacemaker | grep '^Limit'
 systemctl show | grep '^DefaultLimit'
 )sh";
@@ -134,12 +133,13 @@ result<node_environment> parse_environment(const std::string& output) {
     return failure("the environment of pacemaker.service was not read completely. Run the command again");
   add_variables(out, assignments(*given, '\0'));
   add_limits(out, lines);
+  if (const auto mode = lines.find("pacemaker-umask"); mode != lines.end()) out.umask = mode->second;
   return out;
 }
 
 result<std::string> with_environment(const std::string& node_file, const node_environment& found) {
   using namespace environment_detail;
-  auto wanted = variables_in(node_file);
+  auto wanted = conf::environment_in(node_file);
   if (!wanted) return failure("node.toml is not valid. Run `troupe check /etc/troupe/node.toml`");
   variable_map added;
   std::string lines;
@@ -148,15 +148,18 @@ result<std::string> with_environment(const std::string& node_file, const node_en
     added.emplace(name, text);
     lines += name + " = " + conf::toml_text(conf::value{{}, text}) + "\n";
   }
-  if (lines.empty()) return node_file;
-  auto out = node_file + "\n";
+  auto out = node_file;
+  if (!found.umask.empty() && !umask_in(node_file)) // a top-level key must precede all tables
+    out = fmt::format("agent-umask = \"{}\"\n{}", found.umask, node_file);
+  if (lines.empty()) return out;
+  out += "\n";
   const auto header = ("\n" + out).find("\n[environment]");
   if (header == std::string::npos)
     out += "[environment]\n" + lines;
   else
     out.insert(out.find('\n', header) + 1, lines);
   // TOML has other ways to write the table, and these cannot be extended.
-  if (variables_in(out) != wanted)
+  if (conf::environment_in(out) != wanted)
     return failure("cannot add variables to `environment` in node.toml. Add them yourself: " + name_list(added));
   return out;
 }
@@ -191,7 +194,7 @@ environment_lines environment_report(const std::string& node, const std::string&
                                      const node_environment& found) {
   using namespace environment_detail;
   environment_lines out;
-  const auto present = variables_in(node_file).value_or(variable_map{});
+  const auto present = conf::environment_in(node_file).value_or(variable_map{});
   variable_map carried;
   for (const auto& [name, text] : found.variables) {
     if (const auto own = present.find(name); own == present.end() || own->second == text)
@@ -205,6 +208,12 @@ environment_lines environment_report(const std::string& node, const std::string&
     out.lost.push_back(fmt::format("Agents on {} will not get Pacemaker's variable {}: {}", node, name, why));
   if (!carried.empty())
     out.carried.push_back(fmt::format("Variables for [environment] in node.toml on {}: {}", node, name_list(carried)));
+  const auto own_umask = umask_in(node_file).value_or(found.umask);
+  if (!found.umask.empty() && own_umask != found.umask)
+    out.lost.push_back(fmt::format("Agents on {} will get the umask {} from node.toml. Under Pacemaker it is {}", node,
+                                   own_umask, found.umask));
+  else if (!found.umask.empty())
+    out.carried.push_back(fmt::format("agent-umask in node.toml on {}: {}", node, found.umask));
   std::string limits;
   for (const auto& [name, limit] : found.limits) limits += (limits.empty() ? "" : ", ") + name + "=" + limit;
   if (!limits.empty()) out.carried.push_back(fmt::format("Limits for trouped.service on {}: {}", node, limits));

@@ -1,4 +1,4 @@
-// Carries the variables and limits that pacemaker.service gives its agents over to Troupe. Runs no program.
+// Carries the variables, limits and umask that pacemaker.service gives its agents over to Troupe. Runs no program.
 //
 //   1. While Pacemaker runs, run environment_script() on the node, and keep its output in the node's record.
 //   2. Show environment_report() in the dry run. A failure of with_environment() is a blocker.
@@ -20,6 +20,7 @@ struct node_environment {
   agents::variable_map variables; // for [environment]; an agent starts with agents::base_environment(variables)
   std::map<std::string, std::string> limits;   // those that are not systemd's default: "LimitNOFILE" -> "4096:8192"
   std::map<std::string, std::string> left_out; // variables that node.toml does not accept, each with the reason
+  std::string umask;                           // for `agent-umask`: "026"; empty: unknown
   bool operator==(const node_environment&) const = default;
 };
 
@@ -28,7 +29,7 @@ std::string environment_script();
 // Ignores lines that the script did not print. Empty output, as recorded for a witness, is an empty environment.
 result<node_environment> parse_environment(const std::string& output);
 
-// `node_file` with the variables added. A variable that it already has keeps its value.
+// `node_file` with the variables and the umask added. What it already has keeps its value.
 result<std::string> with_environment(const std::string& node_file, const node_environment& found);
 
 // For sh, as root. Both can be repeated, and end with a line break.
