@@ -53,9 +53,10 @@ command program_call(const config::alert& a, const std::string& recipient, const
                      const cluster_commands& commands) {
   command out;
   out.arguments = {a.program};
-  out.environment = a.params;
-  out.environment.emplace("PATH",
-                          (commands.folder.empty() ? "" : commands.folder + ":") + "/usr/sbin:/usr/bin:/sbin:/bin");
+  out.environment = base_environment(commands.variables, commands.folder);
+  for (const auto& each : a.params)
+    if (each.first == "LANG" || each.first.starts_with("LC_")) out.environment.erase("LC_ALL"); // it overrides them
+  for (const auto& [name, value] : a.params) out.environment[name] = value;
   if (!commands.folder.empty()) out.environment["TROUPE_CONTROL"] = commands.control;
   for (const auto& [name, value] : told(a, recipient, e)) {
     out.environment["CRM_alert_" + name] = value;

@@ -26,6 +26,23 @@ event lost() {
   return {config::alert_event::node, log_index{42}, 1, noon, "n2", "n2 is lost", {{"desc", "lost"}, {"nodeid", "2"}}};
 }
 
+TEST_CASE("an alert program gets the node's variables, and a webhook does not") {
+  const cluster_commands here{"/opt/commands", "/run/c.sock", {{"https_proxy", "p"}, {"email_sender", "node"}}};
+  auto a = mail();
+  auto given = call_of(a, "", trial(a, noon), "shop", here).environment;
+  CHECK(given.at("https_proxy") == "p");
+  CHECK(given.at("email_sender") == "troupe@example.com");
+  CHECK(given.at("PATH") == "/opt/commands:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  CHECK(given.at("LC_ALL") == "C");
+  a.params["LANG"] = "de_DE.UTF-8";
+  CHECK_FALSE(call_of(a, "", trial(a, noon), "shop", here).environment.contains("LC_ALL"));
+  a.program.clear();
+  a.url = "https://chat.example.com/hook";
+  given = call_of(a, "", trial(a, noon), "shop", here).environment;
+  CHECK_FALSE(given.contains("https_proxy"));
+  CHECK_FALSE(given.contains("TROUPE_CONTROL"));
+}
+
 TEST_CASE("a program is told as Pacemaker tells it") {
   auto c = call_of(mail(), "boss@example.com", lost(), "shop");
   CHECK(c.arguments == std::vector<std::string>{"/opt/alert.sh"});

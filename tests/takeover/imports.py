@@ -80,6 +80,7 @@ def test_nothing_gains_privileges(tmp_path):
                          "--corosync", tmp_path / "conf")
     assert {name for name, node in config["node"].items() if node.get("restricted")} == {"remote", "guest", "witness"}
     assert config["alert"]["log"]["user"] == "hacluster"
+    assert config["access"] == {"attributes": ["hacluster"], "cleanup": ["hacluster"]}
 
 
 def test_clone_ids_are_kept():

@@ -7,6 +7,7 @@
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
 #include "agents/traits.hpp"
+#include "conf/agent_environment.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/storage_fencing.hpp"
@@ -97,6 +98,7 @@ std::optional<conf::finding> way_out(const conf::key_path& key, const std::strin
 
 described of(const config::agent_ref& agent, const console::agent_folders& folders) {
   auto where = resource_agents(folders);
+  where.variables = conf::local_environment();
   agents::ocf::operation op;
   op.agent = agent;
   op.resource = "check";
@@ -112,7 +114,9 @@ described of(const std::string& fence_agent, const console::agent_folders& folde
   call.program = *program;
   call.what = agents::fence::action::metadata;
   call.timeout = call.grace = metadata_time;
-  return ask(agents::fence::call(fence_agents(folders), call));
+  auto where = fence_agents(folders);
+  where.variables = conf::local_environment();
+  return ask(agents::fence::call(where, call));
 }
 
 // Each agent is asked once.

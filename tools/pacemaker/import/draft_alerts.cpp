@@ -68,6 +68,11 @@ void drafter::alerts() {
   for (auto& all = out_.cluster.alerts; all.size() > config::max_alerts; all.pop_back())
     differs("alert", fmt::format("alert {}: more than {} alerts; left out", all.back().name.text, config::max_alerts));
   std::ranges::sort(out_.cluster.alerts, {}, &config::alert::name);
+  if (out_.cluster.alerts.empty()) return;
+  // Pacemaker lets hacluster do everything. These two rights neither stop a resource nor fence a node by command.
+  for (auto right : {config::right::attributes, config::right::cleanup}) out_.cluster.access[right] = {"hacluster"};
+  remark("alert", "alert programs may query the cluster, set attributes and clean up failures. If they do more, add "
+                  "hacluster to other keys of [access]");
 }
 
 } // namespace troupe::pacemaker::import_cib

@@ -104,7 +104,11 @@ TEST_CASE("alerts are told by the same programs") {
       <alert id="old" path="/opt/old.sh">
         <meta_attributes id="n"><nvpair id="e" name="enabled" value="false"/></meta_attributes></alert></alerts>)");
   auto d = drafted(from);
-  CHECK(notes(d) == "note: alert: alert old: disabled; left out\n");
+  CHECK(notes(d) == "note: alert: alert old: disabled; left out\n"
+                    "note: alert: alert programs may query the cluster, set attributes and clean up failures. If they "
+                    "do more, add hacluster to other keys of [access]\n");
+  CHECK(d.cluster.access ==
+        config::access_rights{{config::right::cleanup, {"hacluster"}}, {config::right::attributes, {"hacluster"}}});
   REQUIRE(d.cluster.alerts.size() == 2);
   CHECK(d.cluster.alerts[0].program == "/opt/log.sh");
   CHECK(d.cluster.alerts[0].events.size() == 3);

@@ -136,7 +136,7 @@ TEST_CASE("a recipient with options of his own has an alert of his own") {
       <meta_attributes id="m">)" +
                                 option("timeout", "5s") + R"(</meta_attributes></recipient>
       <recipient id="s" value="me"/></alert></alerts>)"));
-  CHECK(notes(d) == "");
+  CHECK(d.notes.size() == 1); // about the rights of hacluster
   CHECK(d.cluster.alerts.at(0).recipients == std::vector<std::string>{"me"});
   CHECK(d.cluster.alerts.at(1).recipients == std::vector<std::string>{"boss"});
   CHECK(d.cluster.alerts.at(1).timeout == std::chrono::seconds{5});

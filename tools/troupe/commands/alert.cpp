@@ -2,6 +2,7 @@
 #include "actors/env/posix_basics.hpp"
 #include "agents/alert/call.hpp"
 #include "agents/ocf/cluster_commands.hpp"
+#include "conf/agent_environment.hpp"
 #include "conf/secrets.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -33,7 +34,8 @@ bool is_masked(const config::alert& a) {
 
 std::vector<line> tell_all(const config::cluster& c, const options& o) {
   std::vector<line> out;
-  agents::alert::cluster_commands commands{agents::ocf::commands_beside_us(), o.talk.socket};
+  agents::alert::cluster_commands commands{agents::ocf::commands_beside_us(), o.talk.socket,
+                                           conf::local_environment()};
   auto now = env::posix_calendar{}.now();
   for (const auto& a : c.alerts) {
     if (!o.name.empty() && a.name.text != o.name) continue;

@@ -1,4 +1,6 @@
 // troupe report: one archive of what somebody needs who is to help, without passwords.
+#include "agents/environment.hpp"
+#include "conf/agent_environment.hpp"
 #include "conf/file.hpp"
 #include "conf/secrets.hpp"
 #include "messages/promotion.hpp"
@@ -54,7 +56,6 @@ std::vector<part> parts_of(const std::string& self, const std::string& socket) {
       {"plan.txt", ours({"plan"})},
       {"timers.txt", ours({"timers"})},
       {"troupe-version.txt", {self, "--version"}},
-      {"node.toml", {"cat", "/etc/troupe/node.toml"}},
       {"journal.txt", {"journalctl", "--unit=trouped", "--lines=20000", "--no-pager", "--output=short-iso-precise"}},
       {"kernel.txt", {"uname", "--all"}},
       {"release.txt", {"cat", "/etc/os-release"}},
@@ -95,7 +96,7 @@ agents::command in_shell(std::vector<std::string> words, const std::string& scri
   c.arguments = {"/bin/sh", "-c", script, "sh"};
   c.arguments.insert(c.arguments.end(), words.begin(), words.end());
   const char* home = std::getenv("HOME"); // of ssh
-  c.environment = {{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
+  c.environment = {{"PATH", agents::default_path},
                    {"LC_ALL", "C.UTF-8"},
                    {"HOME", home == nullptr ? "/" : home}};
   return c;
@@ -168,6 +169,9 @@ std::string collect(const options& o, const fs::path& into, const conf::secrets&
     if (!ran) said += "\n" + ran.error().text;
     if (auto why = keep(at, said, known); !why.empty()) return why;
   }
+  auto node_file = conf::read_file(conf::default_node_file, conf::max_file);
+  auto settings = node_file ? conf::without_environment_values(node_file->text) : node_file.error().text;
+  if (auto why = keep(into / "node.toml", settings, known); !why.empty()) return why;
   if (auto why = keep(into / "failures.txt", outputs_of_failures(o), known); !why.empty()) return why;
   return keep(into / "nodes.txt", facts_of_all(o), known);
 }
@@ -210,8 +214,9 @@ int run(const options& o) {
   ::umask(0077);
   folder here(name);
   if (!here.is_there()) return fail(o, "cannot create a directory in " + fs::temp_directory_path().string());
-  if (auto why = collect(o, here.inner(), s == nullptr ? conf::secrets() : all_secrets(o)); !why.empty())
-    return fail(o, why);
+  auto known = s == nullptr ? conf::secrets() : all_secrets(o);
+  for (const auto& [variable, text] : conf::local_environment()) known.learn(variable, text);
+  if (auto why = collect(o, here.inner(), known); !why.empty()) return fail(o, why);
   if (o.ssh && s != nullptr) collect_others(o, *s, here.inner());
   auto to = o.output.empty() ? name + ".tar.gz" : o.output;
   bool piped = to == "-";
