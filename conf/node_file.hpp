@@ -11,11 +11,13 @@
 //   agent-commands = "/usr/libexec/troupe"          # crm_master and the like; none: beside the daemon's program
 //   fence-agents = ["/usr/sbin"]
 //   agent-umask = "022"
-//   cgroup = "/sys/fs/cgroup/troupe"                # where resources live; none: troupe/NAME below where cgroup2 is
-//   mounted watchdog = "/dev/watchdog"                      # resets this machine when it is cut off; none: nothing
-//   does [environment]                                   # for agents, checks and alert programs https_proxy =
-//   "http://proxy:3128" [seed.n2]                                       # whom to ask first addresses =
-//   ["10.0.0.2:5410"] key = "troupe-ed25519:..."
+//   cgroup = "/sys/fs/cgroup/troupe"                # where resources live; none: troupe/NAME below where cgroup2 is mounted
+//   watchdog = "/dev/watchdog"                      # resets this machine when it is cut off; none: nothing does
+//   [environment]                                   # for agents, checks and alert programs
+//   https_proxy = "http://proxy:3128"
+//   [seed.n2]                                       # whom to ask first
+//   addresses = ["10.0.0.2:5410"]
+//   key = "troupe-ed25519:..."
 //
 // Paths are absolute. Whether the files exist is seen when the daemon starts: a file is checked as text here.
 #pragma once

@@ -66,7 +66,8 @@ bool shuts_nodes_out(std::string_view agent, const metadata* described) {
 }
 
 proof_ability ability_of(std::string_view agent, const metadata* described) {
-  return {no_proof(agent, described), shuts_nodes_out(agent, described)};
+  return {no_proof(agent, described), shuts_nodes_out(agent, described),
+          described != nullptr && described->find("disable_timeout") != nullptr};
 }
 
 std::string no_proof(std::string_view agent, const metadata* described) {

@@ -26,6 +26,7 @@ bool shuts_nodes_out(std::string_view agent, const metadata* described);
 struct proof_ability { // both answers above
   std::string no_proof;
   bool shuts_nodes_out = false;
+  bool has_own_timeouts = false; // it has the parameter `disable_timeout`
 };
 proof_ability ability_of(std::string_view agent, const metadata* described);
 

@@ -145,11 +145,7 @@ result<command> call(const installation& where, const call_of& c) {
       return failure(fmt::format("the value of '{}' has more than one line, which fence agents do not accept", name));
     input += name + "=" + value + "\n";
   }
-  auto environment = base_environment(where.variables);
-  // Tells the library of fence-agents that the caller limits the time. Otherwise it gives up on a device that needs
-  // more than 3 s for a response.
-  environment.try_emplace("PCMK_service", "pacemaker-fenced");
-  return command{{c.program}, std::move(environment), std::move(input), c.timeout, c.grace};
+  return command{{c.program}, base_environment(where.variables), std::move(input), c.timeout, c.grace};
 }
 
 target_names target_names_of(const agents::metadata* described) {

@@ -82,7 +82,7 @@ DIFFERENCES = [
     (ALL, "HA_debug PCMK_debug", "0 and unset both turn debug messages off"),
     (ALL, "HA_cluster_type HA_quorum_type HA_mcp PCMK_cluster_type PCMK_quorum_type PCMK_mcp PCMK_watchdog PCMK_log*",
      "they describe Pacemaker and Corosync, and none of Debian's agents reads them"),
-    ((*AGENTS, "init-script", "alert"), "PCMK_service", "only fence agents read it"),
+    (ALL, "PCMK_service", "only fence agents read it, and the import gives them disable_timeout instead"),
     (ALL, "directory", "Pacemaker's directory for core files goes away with its package"),
     (ALL, "limit-CORE", "Pacemaker turns core files on; in our working directory they would fill the root file system"),
     (("fence-agent", "alert"), "OCF_OUTPUT_FORMAT", "Pacemaker's daemons leak it; only resource agents read it"),

@@ -1,4 +1,5 @@
 """What `troupe import-cib` keeps of a running cluster, and how it treats wrong input."""
+import shutil
 import subprocess
 import tomllib
 
@@ -121,3 +122,12 @@ def test_unusable_corosync_conf(tmp_path, text):
 def test_an_endless_cib():
     done = run("", file="/dev/zero")
     assert done.returncode == 1 and str(256 << 20) in done.stderr
+
+
+@pytest.mark.parametrize("given, expected", [({}, "true"), ({"disable_timeout": "false"}, "false")])
+def test_a_fence_agent_waits_as_under_pacemaker(given, expected):
+    if not shutil.which("fence_vmware_rest", path="/usr/sbin"):
+        pytest.skip("the package fence-agents is not installed")
+    params = {"ip": "192.0.2.1", "username": "fencer", "password": "example", "pcmk_host_list": "n1", **given}
+    device = primitive("vcenter", pairs("instance_attributes", params), 'class="stonith" type="fence_vmware_rest"')
+    assert imported(cib(device))[0]["fence"]["vcenter"]["params"]["disable_timeout"] == expected
