@@ -22,6 +22,10 @@ struct talk_options {
   bool settle = false; // after a change, wait for its result
   duration settle_timeout = std::chrono::minutes{10};
   bool read_only = false; // see console::call
+  // See tools/troupe/change_flags.hpp.
+  bool dry_run = false;
+  bool yes = false;
+  bool if_needed = false;
 };
 
 struct no_answer {

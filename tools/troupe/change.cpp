@@ -8,7 +8,6 @@
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/compat/reloadable.hpp"
 #include "tools/troupe/settling.hpp"
-#include "tools/troupe/terminal.hpp"
 #include "tools/troupe/unset_secrets.hpp"
 
 #include <fmt/format.h>
@@ -67,7 +66,7 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
                                         {"replaced", replaced},
                                         {"diagnostics", json_of(found)}};
     if (o.json)
-      print(applied ? report : with_cause(report, cause_of(told_of)));
+      print(with_changed(o, applied ? report : with_cause(report, cause_of(told_of)), applied));
     else
       change_detail::say_outcome(o, replaced, told_of, kept);
     if (applied) warn_of_unset_secrets(o, std::get<command::config_set>(request.what).configuration);
@@ -100,7 +99,7 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
   auto question = plan_question(o, next, o.basis);
   question.restored = o.restored;
   return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
-    if (p.changes.empty() && p.refused.empty()) {
+    if (p.changes.empty() && p.refused.empty() && !o.dry_run) {
       if (o.json || o.settle)
         return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
       std::printf("nothing changed: the configuration is identical to version %llu\n",
@@ -110,8 +109,8 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
     if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
     if (!p.refused.empty())
       return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
-    std::fflush(stdout);
-    if (on_terminal() && !o.yes && !typed("Type yes to apply the change: ", "yes")) return fail_unconfirmed(o);
+    if (o.dry_run) return end_dry_run(o, !p.changes.empty(), {{"applied", false}, {"diagnostics", json_of(found)}});
+    if (!confirmed(o)) return fail_unconfirmed(o);
     return give_configuration(o, replaces, std::move(next), o.note, found);
   });
 }
@@ -133,7 +132,7 @@ void add_message(CLI::App& sub, std::string& note) {
 
 void add_change_options(CLI::App& sub, change_options& o) {
   add_message(sub, o.note);
-  sub.add_flag("--yes", o.yes, "Do not ask for confirmation");
+  add_change_flags(sub, o);
   add_no_agents(sub, o);
   add_settle_options(sub, o);
   add_talk_options(sub, o);

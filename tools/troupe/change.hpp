@@ -2,6 +2,7 @@
 // it over, and what the last three ask before.
 #pragma once
 
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/cluster_text.hpp"
 
 #include <functional>
@@ -10,18 +11,17 @@ namespace troupe::cli {
 
 struct change_options : file_options {
   std::string note; // why
-  bool yes = false; // ask nothing
   // What the change was made from, if it depends only on the keys that it writes. Unset: on the whole version.
   std::optional<config::cluster> basis;
   command::restored_state restored; // is set together with the configuration
 };
 void add_message(CLI::App& sub, std::string& note);
-void add_change_options(CLI::App& sub, change_options& o); // with those of talking
+void add_change_options(CLI::App& sub, change_options& o); // with add_change_flags() and add_talk_options()
 
 // Gives it to the cluster and says what became of it.
 int give_configuration(const change_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
                        const conf::diagnostics& found);
-// The same after its plan was shown; a person is asked.
+// The same after its plan was shown; a person is asked. A dry run ends after the plan.
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found);
 // The same for a change of single keys or sections of `read`. It does not conflict with changes of others.
 int change_part(change_options o, const console::config_answer& read, config::cluster next,

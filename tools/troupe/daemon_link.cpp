@@ -4,6 +4,7 @@
 #include "messages/types/printable.hpp"
 #include "tools/client/conversation.hpp"
 #include "tools/client/views/refusal_text.hpp"
+#include "tools/troupe/time_options.hpp"
 
 #include <cerrno>
 #include <cstdio>
@@ -17,7 +18,7 @@ void add_talk_options(CLI::App& sub, talk_options& o) {
       ->type_name("SOCKET")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
-  sub.add_option("--wait", o.wait, "Seconds to wait for the daemon's response")->check(CLI::Range(1, 3600))->capture_default_str();
+  add_wait_option(sub, o.wait, "How long to wait for the daemon's response");
   sub.add_flag("--json", o.json, "Print the result as JSON");
 }
 

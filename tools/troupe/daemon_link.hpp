@@ -41,6 +41,14 @@ int follow(const talk_options& o, const console::watch& what,
 // A command for the log, and what became of it. `good`: what to print when it was applied.
 int give_order(const talk_options& o, command::body what, const std::string& good);
 
+// The same for several names. If the cluster would refuse one of the commands, none is sent.
+struct named_order {
+  std::string name; // as it was typed
+  command::body what;
+  std::string done; // what to print when it was applied
+};
+int give_orders(const talk_options& o, const std::vector<named_order>& orders);
+
 // One of the orders that go with another; why it was refused, or there was no answer; empty: it stands.
 std::string ordered(const talk_options& o, const console::request& r);
 

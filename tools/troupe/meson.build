@@ -16,6 +16,8 @@ programs += {'troupe': [
     'commands/attribute.cpp',
     'commands/attributes.cpp',
     'change.cpp',
+    'change_flags.cpp',
+    'time_options.cpp',
     'commands/check.cpp',
     'commands/cleanup.cpp',
     'unset_secrets.cpp',

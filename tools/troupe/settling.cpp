@@ -1,7 +1,5 @@
 #include "tools/troupe/settling.hpp"
 
-#include "conf/toml/units.hpp"
-
 #include <algorithm>
 
 namespace troupe::cli {
@@ -9,11 +7,6 @@ namespace troupe::cli {
 namespace settling_detail {
 
 using settle::result_kind, settle::verdict;
-
-result<duration> parse_time_limit(const std::string& text) {
-  const bool number = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
-  return conf::parse_duration(number ? text + "s" : text);
-}
 
 // The end of maintenance resets a failed instance to healthy until it is monitored again.
 verdict monitored_since(const talk_options& o, const console::holder_line& was, settle::clock_time changed) {
@@ -56,18 +49,6 @@ verdict wait_after_change(talk_options o, const console::settle_question& wanted
 
 } // namespace settling_detail
 
-CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, duration& value, const std::string& what) {
-  using settling_detail::parse_time_limit;
-  return sub
-      .add_option_function<std::string>(
-          name, [&value](const std::string& text) { value = *parse_time_limit(text); }, what)
-      ->type_name("TIME")
-      ->check([](const std::string& text) {
-        auto read = parse_time_limit(text);
-        return read ? std::string() : read.error().text;
-      });
-}
-
 void add_settle_options(CLI::App& sub, talk_options& o) {
   auto* flag = sub.add_flag("--settle", o.settle, "Return only when the result is reached");
   add_duration_option(sub, "--timeout", o.settle_timeout, "Limit for --settle (default: 10m)")->needs(flag);
@@ -80,7 +61,7 @@ settle::progress_callback progress_printer(const talk_options& o) {
 
 int with_wait(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait) {
   using namespace settling_detail;
-  if (!o.settle) return change();
+  if (!o.settle || o.dry_run) return change();
   nlohmann::ordered_json out;
   const int status = with_json_held(out, change);
   if (status != good || out.is_array()) { // a list: nothing was changed
@@ -109,7 +90,7 @@ int with_wait(const talk_options& o, const work& change, const std::function<set
 }
 
 int with_settle(const talk_options& o, settle::goal wanted, const work& change) {
-  if (!o.settle) return change();
+  if (!o.settle || o.dry_run) return change();
   wanted.before.reset();
   auto question = settle::question_for(wanted);
   question.with_baseline = true;

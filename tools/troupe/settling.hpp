@@ -3,11 +3,10 @@
 
 #include "tools/client/settle/wait.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/time_options.hpp"
 
 namespace troupe::cli {
 
-// "90s", "5m", or a number of seconds.
-CLI::Option* add_duration_option(CLI::App& sub, const std::string& name, duration& value, const std::string& what);
 void add_settle_options(CLI::App& sub, talk_options& o);
 
 // Runs `change`, which prints its own result. With --settle and after a success, waits for the goal. The result of the

@@ -1,0 +1,39 @@
+// What all commands that change something have in common (docs/SCRIPTING.md). tests/loopback/test_all_commands.py
+// checks each command for it.
+//
+//   --dry-run    Changes nothing and asks nothing. Shows the plan. Refusals and exit status are those of the real run.
+//   --yes        Asks nothing. Without a terminal, nothing is asked anyway.
+//   --if-needed  "Nothing to do" is a success: the thing to remove is absent, or the thing to add exists as requested.
+//   names        Several names are all checked before one is acted on.
+//   --json       A success has "changed". In a dry run that is false, and "dry_run" and "would_change" are added.
+//
+// give_order(), give_orders(), change_to(), change_part() and with_settle() follow these rules by themselves. ask()
+// refuses to send a request that changes something in a dry run.
+#pragma once
+
+#include "tools/troupe/daemon_link.hpp"
+
+namespace troupe::cli {
+
+// Declares --dry-run, --yes and --if-needed. add_change_options() includes them.
+void add_change_flags(CLI::App& sub, talk_options& o);
+
+// Whether confirmed() would ask.
+bool asks_for_confirmation(const talk_options& o);
+// Asks on a terminal, unless --yes or --dry-run was given. If it is false, return fail_unconfirmed(o).
+bool confirmed(const talk_options& o, const std::string& question = "Type yes to apply the change: ");
+
+// Adds "changed" to a result. `changes`: the command has changed something, or would in a real run.
+nlohmann::ordered_json with_changed(const talk_options& o, nlohmann::ordered_json result, bool changes);
+
+// These print the result, with --json as `fields`, and return the exit status.
+
+// Ends a dry run that was not refused. The caller has printed the plan.
+int end_dry_run(const talk_options& o, bool changes, nlohmann::ordered_json fields = {});
+// The requested state exists already, which is a success. `state` is a sentence such as "n1 is already in standby".
+int unchanged(const talk_options& o, const std::string& state, nlohmann::ordered_json fields = {});
+// The same with --if-needed. Without it, the command fails with `cause` and `why`.
+int nothing_to_do(const talk_options& o, const console::refusal_cause& cause, const std::string& why,
+                  const std::string& state, nlohmann::ordered_json fields = {});
+
+} // namespace troupe::cli
