@@ -106,6 +106,8 @@ struct fence { // answered with `ordered`: the attempt, or the proof
   std::optional<site_confirmation> site{};
   bool operator==(const fence&) const = default;
 };
+using change_request = std::variant<order, fence>;
+inline constexpr std::size_t max_tried_changes = 256;
 struct ask_why { // of a resource or a node
   std::string subject{};
   bool operator==(const ask_why&) const = default;
@@ -120,6 +122,10 @@ struct ask_plan { // what would be done; what if
   bool after_maintenance = false; // as if the maintenance of the whole cluster had ended
   command::restored_state restored{}; // with `configuration`
   std::optional<change_terms> terms{}; // with `configuration`; they replace `reloadable`
+  // A dry run: the daemon handles these as usual, but commits them to a copy of the state. It needs their rights and
+  // quorum, and ignores the fields above. Daemons up to level 9 ignore them, and leave plan_answer::tried empty.
+  std::vector<change_request> tried{};
+  bool only_outcomes = false; // with `tried`: no plan is made
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands
@@ -237,6 +243,7 @@ struct ordered { // it stands in the log, applied or refused
   outcome what{};
   std::vector<std::string> conflicts{}; // of a change with terms: what has changed since it was made
   std::optional<log_index> replaced{};  // the version that such a change was merged with
+  bool unchanged = false; // it was applied, and the state had all of it already. Daemons up to level 9 never say so
   bool operator==(const ordered&) const = default;
 };
 
@@ -640,6 +647,7 @@ struct plan_answer {
   std::vector<dead_address> dead_addresses{};
   bool fails_over_by_lease = false;      // no failover would need fencing
   std::vector<resource_name> unserved{}; // if `leaderless`: addresses whose lease could not be renewed
+  std::vector<ordered> tried{};          // one for each of ask_plan::tried
   bool operator==(const plan_answer&) const = default;
 };
 

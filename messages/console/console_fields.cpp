@@ -158,6 +158,7 @@ static void fields(wire_fields& w, fence& x) {
 static void fields(wire_fields& w, change_terms& x) {
   w.maybe("hasBasis", "basis", x.basis);
 }
+static void fields(wire_fields& w, change_request& x);
 static void fields(wire_fields& w, ask_plan& x) {
   w.maybe("hasConfiguration", "configuration", x.configuration);
   w("failing", x.failing, config::max_nodes);
@@ -166,6 +167,8 @@ static void fields(wire_fields& w, ask_plan& x) {
   w("afterMaintenance", x.after_maintenance);
   w("restored", x.restored);
   w("reloadable", x.reloadable, config::max_resources);
+  if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
+  w("onlyOutcomes", x.only_outcomes);
 }
 static void fields(wire_fields& w, ask_node& x) {
   w("node", x.node);
@@ -660,6 +663,11 @@ static void fields(wire_fields& w, running_line& x) {
   w("node", x.node);
   w("role", x.role);
 }
+static void fields(wire_fields& w, ordered& x) {
+  troupe::fields(w, x.what);
+  w("conflicts", x.conflicts, max_named_conflicts);
+  w("unchanged", x.unchanged);
+}
 static void fields(wire_fields& w, plan_answer& x) {
   w("version", x.version);
   w("refused", x.refused);
@@ -681,6 +689,7 @@ static void fields(wire_fields& w, plan_answer& x) {
   w("deadAddresses", x.dead_addresses);
   w("failsOverByLease", x.fails_over_by_lease);
   w("unserved", x.unserved);
+  if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);
@@ -828,6 +837,7 @@ static bool is(wire_fields& w, ordered& x) {
   if (!w.member("ordered", x.what)) return false;
   if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts, max_named_conflicts);
   w.maybe("hasReplaced", "replaced", x.replaced);
+  w("unchanged", x.unchanged);
   return true;
 }
 static bool is(wire_fields& w, event_list& x) {
@@ -903,6 +913,9 @@ static bool one_of(wire_fields& w, std::variant<Each...>& what) {
   return (is(w, what.template emplace<Each>()) || ...);
 }
 
+static void fields(wire_fields& w, change_request& x) {
+  if (!one_of(w, x)) throw malformed{"a dry run of a request that is neither an order nor a fence"};
+}
 void fields(wire_fields& w, request& x) {
   if (!one_of(w, x)) throw malformed{"a request of a newer command"};
 }

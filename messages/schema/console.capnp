@@ -97,6 +97,8 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
   failingSites @5 :List(Text);
   afterMaintenance @6 :Bool;
   restored @7 :Command.RestoredState;
+  tried @8 :List(Request); # each is an order or a fence
+  onlyOutcomes @9 :Bool;
 }
 
 struct Reseal {
@@ -526,6 +528,14 @@ struct Plan @0x8d62a493fb47ec01 {
   deadAddresses @19 :List(DeadAddress);
   failsOverByLease @20 :Bool;
   unserved @21 :List(Text);
+  tried @22 :List(TriedChange);
+}
+
+struct TriedChange {
+  index @0 :UInt64;
+  refused @1 :UInt8;
+  conflicts @2 :List(Text);
+  unchanged @3 :Bool;
 }
 
 struct Obstacle @0xd1f3a6c48be20759 {
@@ -696,4 +706,5 @@ struct Answer @0xb1836c0d5ebf7429 {
   conflicts @28 :List(Text);     # of ordered
   hasReplaced @29 :Bool;
   replaced @30 :UInt64;
+  unchanged @31 :Bool;           # of ordered
 }

@@ -16,7 +16,7 @@ namespace troupe::cluster {
 
 namespace ledger_parts {
 
-void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what) {
+void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what, bool unchanged) {
   auto& state = self->state;
   auto number = state.desk->answered(client, sequence);
   if (!number) return;
@@ -25,7 +25,7 @@ void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const 
     if (what.refused == refusal::none || what.refused == refusal::stale_if) state.secrets->recheck();
   }
   auto promise = state.waiting.extract(*number);
-  if (!promise.empty()) promise.mapped().deliver(told_outcome{what});
+  if (!promise.empty()) promise.mapped().deliver(told_outcome{what, unchanged});
 }
 
 void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded) {

@@ -7,6 +7,7 @@
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/cluster/ledger/log_history.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/rules/request_effect.hpp"
 #include "actors/cluster/rules/unreadable.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
@@ -139,6 +140,7 @@ struct command_run {
   std::optional<stamp> own_date{};          // a plant
   std::shared_ptr<const state> old_copy{};  // of the content; freeing a large one takes long too
   applied done{};
+  bool unchanged = false;
   std::optional<std::string> broken{}; // a bug of ours, before level 6, and so on every node; the state is as before
 };
 
@@ -161,7 +163,9 @@ static void run_kernel(state& content, const plants& planted, command_run& run) 
   if (run.own_date) c.from.at = *run.own_date;
   try {
     expand_change(content, c.what);
-    run.done = apply(content, content.index().next(), c);
+    auto effect = apply_request(content, c);
+    run.done = std::move(effect.done);
+    run.unchanged = effect.unchanged;
     if (!planted.none()) planted.after(content, c, run.done);
   } catch (const std::bad_alloc&) { // no fault of the command, and of this node alone: it reads its log anew
     throw;
@@ -198,7 +202,7 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   note_order(self, at, *read);
   if (auto client = read->from.client; client.value != 0) {
     state.to_log->applied(client, read->from.sequence);
-    answer(self, client, read->from.sequence, done.answer);
+    answer(self, client, read->from.sequence, done.answer, run.unchanged);
     of.told.push_back({client, read->from.sequence, done.answer});
   }
   if (state.set.on_applied)

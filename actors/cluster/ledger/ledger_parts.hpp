@@ -51,7 +51,7 @@ std::optional<stamp> due_of_content(ledger_actor* self);
 // the ledger waits (actors/threads/offload.hpp), so after this call a handler may only call go_on().
 void with_content(ledger_actor* self, bool is_long, std::function<void()> work, std::function<void()> then);
 void go_on(ledger_actor* self); // whatever came: deliver what is due, and set the alarm for the rest
-void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what);
+void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const outcome& what, bool unchanged);
 void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded); // a command, in pieces if it is large
 // We do not hear the leader, and a voter that does takes to it what we say.
 inline bool goes_by_relay(const ledger_state& s) {

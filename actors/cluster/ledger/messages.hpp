@@ -20,6 +20,7 @@ struct submit { // answered with told_outcome; an error when the desk is full
 inline constexpr caf::sec request_expired = caf::sec::request_timeout; // the error when a submit's patience ends
 struct told_outcome {
   outcome answer;
+  bool unchanged = false; // see request_effect.hpp
 };
 struct close_lane {
   std::string lane;

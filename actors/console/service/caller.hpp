@@ -22,6 +22,12 @@ struct caller_sent {
   byte_buffer data;
 };
 
+// The state that a dry run changes (dry_run.hpp).
+struct trial_state {
+  std::shared_ptr<cluster::state> copy{};
+  stamp now{}; // cluster time
+};
+
 struct caller_state {
   env::environment* env = nullptr;
   watching::directory_ptr directory;
@@ -41,6 +47,7 @@ struct caller_state {
   caf::actor live;         // speaks to this caller while it watches
   env::alarm alarm;
   std::vector<std::function<void(answer)>> continuations; // the last one gets the next answer instead of the caller
+  std::optional<trial_state> trial;                       // set during a dry run
 };
 using caller_actor = caf::stateful_actor<caller_state, watching::observed<caf::event_based_actor>>;
 

@@ -1,6 +1,7 @@
 #include "actors/console/service/caller_steps.hpp"
 
 #include "actors/consensus/messages.hpp"
+#include "actors/console/service/veil.hpp"
 
 namespace troupe::console::serving {
 
@@ -51,9 +52,19 @@ void look_for_leader(caller_actor* self) {
           ignore);
 }
 
+// To call such a request unchanged would confirm a guessed password.
+static bool sets_masked_value(const command::body& what) {
+  const auto* set = std::get_if<command::attributes>(&what);
+  return set != nullptr && std::ranges::any_of(set->items, [](const auto& item) {
+           return item.value && masked_attribute(item.name, *item.value) != *item.value;
+         });
+}
+
 void submit(caller_actor* self, command::body what, std::vector<log_index> causes) {
-  submit_then(self, std::move(what), std::move(causes),
-              [self](const outcome& became) { reply(self, ordered{became}); });
+  const bool may_know = self->state.may_all || !sets_masked_value(what);
+  submit_then(self, std::move(what), std::move(causes), [self, may_know](const committed& became) {
+    reply(self, ordered{.what = static_cast<const outcome&>(became), .unchanged = may_know && became.unchanged});
+  });
 }
 
 void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/console/service/caller.hpp"
+#include "actors/console/service/dry_run.hpp"
 #include "actors/console/service/operation_requests.hpp"
 #include "actors/node/node_main.hpp"
 
@@ -22,7 +23,11 @@ inline auto fail(caller_actor* self) {
   return [self](const caf::error& e) { reply(self, failed{cut(text_of(self, e), max_shown)}); };
 }
 
-// Calls use(outcome) with what became of it.
+struct committed : outcome {
+  bool unchanged = false; // see cluster::request_effect
+};
+
+// Calls use(committed) with what became of it.
 template <class Use>
 void submit_then(caller_actor* self, command::body what, std::vector<log_index> causes, Use use) {
   auto& state = self->state;
@@ -32,11 +37,12 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
   said.patience = state.until ? std::max(*state.until - env::now_of(self), duration{}) : longest_wait;
   // Users' rights are checked before the request is sent, so this refusal is the leader's.
   auto answered = [self, use](const cluster::told_outcome& told) {
-    if (told.answer.refused != refusal::not_allowed) return use(told.answer);
+    if (told.answer.refused != refusal::not_allowed) return use(committed{told.answer, told.unchanged});
     reply(self, failed{"permission denied: " + self->state.set.self.text +
                            " is a restricted node. Run this command on an unrestricted node.",
                        because(refusal_kind::permission_denied, {{"node", self->state.set.self.text}})});
   };
+  if (state.trial) return apply_to_copy(self, std::move(said), answered);
   self->request(state.set.root, caf::infinite, std::move(said)).then(answered, [self](const caf::error& e) {
     auto& s = self->state;
     auto why = text_of(self, e);
@@ -64,12 +70,16 @@ void with_cluster_parts(caller_actor* self, Use use) {
           fail(self));
 }
 
-// Calls use(state, parts) with a copy of the state.
+// Calls use(state, parts) with a copy of the state. In a dry run, it has the earlier commands of that run.
 template <class Use>
 void with_state(caller_actor* self, Use use) {
   with_cluster_parts(self, [self, use](const node::node_parts& parts) {
     self->request(parts.ledger, part_patience, cluster::ask_state{})
-        .then([use, parts](const cluster::state_is& s) { use(s.whole, parts); }, fail(self));
+        .then(
+            [self, use, parts](const cluster::state_is& s) {
+              use(self->state.trial ? cluster::state_ptr(self->state.trial->copy) : s.whole, parts);
+            },
+            fail(self));
   });
 }
 

@@ -52,6 +52,8 @@ void carry_out(caller_actor* self, const fence& asked) {
         self, self->state.set.self, parts,
         [self, asked, s, whom = parts.fencing, replica = parts.replica](const own_knowledge& known) {
           bool unled = known.unled;
+          if (unled && self->state.trial) // what follows would act without the log
+            return reply(self, failed{"no quorum, which a dry run needs", because(refusal_kind::no_quorum)});
           if (asked.vouched &&
               std::ranges::count(awaited(*s, known), asked.target) > 0) // nobody need wait for it, then
             return submit_then(

@@ -12,6 +12,7 @@ actor_sources += files(
     'changes.cpp',
     'console.cpp',
     'doorkeeper.cpp',
+    'dry_run.cpp',
     'fence_requests.cpp',
     'gathering.cpp',
     'host_warnings.cpp',

@@ -89,12 +89,15 @@ void carry_out(caller_actor* self, const ask_why& asked) {
 
 // Handlers are copied, so they share the question, which may contain two configurations.
 void carry_out(caller_actor* self, ask_plan& received) {
+  if (!received.tried.empty()) return answer_dry_run(self, std::move(received));
   const auto asked = std::make_shared<ask_plan>(std::move(received));
   const auto place = self->state.set.plans.take();
   if (!place) return refuse_query(self);
   with_state(self, [self, asked, place](const cluster::state_ptr&, const node::node_parts& parts) {
     gather_knowledge(self, self->state.set.self, parts, [self, asked, place, ledger = parts.ledger](auto known) {
-      auto plan = [self, asked, place, known](const cluster::state_is& s) {
+      auto plan = [self, asked, place, known](const cluster::state_is& present) {
+        auto s = present;
+        if (self->state.trial) s.whole = self->state.trial->copy;
         auto question = std::move(*asked);
         if (question.configuration && !self->state.may_all)
           question.configuration = conf::with_active_secrets(*question.configuration, s.whole->config().value);

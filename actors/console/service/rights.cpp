@@ -55,7 +55,12 @@ struct table {
   need operator()(const ask_actors&) const { return may_look{}; }
   need operator()(const ask_history&) const { return may_look{}; }
   need operator()(const ask_why&) const { return may_look{}; }
-  need operator()(const ask_plan&) const { return may_look{}; }
+  need operator()(const ask_plan& r) const {
+    if (r.tried.empty()) return may_look{};
+    const need first = std::visit(*this, r.tried.front());
+    const auto needs_the_same = [&](const change_request& each) { return std::visit(*this, each) == first; };
+    return std::ranges::all_of(r.tried, needs_the_same) ? first : need{root_only{}};
+  }
   need operator()(const ask_attribute&) const { return may_look{}; }
   need operator()(const ask_attributes&) const { return may_look{}; }
   need operator()(const ask_config&) const { return may_look{}; }
@@ -92,6 +97,9 @@ struct teller {
   }
   std::string operator()(const note_attribute& r) const {
     return fmt::format("attribute {} of {}", r.what.name, r.what.node.empty() ? "the cluster" : r.what.node.text);
+  }
+  std::string operator()(const ask_plan& r) const {
+    return r.tried.empty() ? "a query" : "dry run of " + std::visit(*this, r.tried.front());
   }
   std::string operator()(const ask_backup&) const { return "backup or restore"; }
   std::string operator()(const reseal& r) const { return "export of secret " + r.name; }

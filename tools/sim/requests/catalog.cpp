@@ -36,7 +36,14 @@ public:
   void operator()(console::ask_status& r) { r = {one_in(random_, 4), coin()}; }
   void operator()(console::ask_history& r) { r.last = 1 + static_cast<std::uint32_t>(random_.below(40)); }
   void operator()(console::ask_why& r) { r.subject = coin() ? node().text : resource().text; }
-  void operator()(console::ask_plan& r) { (coin() ? r.failing : r.standby) = {node()}; }
+  void operator()(console::ask_plan& r) {
+    (coin() ? r.failing : r.standby) = {node()};
+    if (r.standby.empty() || !coin()) return;
+    const command::attribute_item item{r.standby.front(), command::lifetime::forever, std::string(dry_run_attribute),
+                                       "set"};
+    const console::order set{command::attributes{{item}}};
+    r = {.tried = {set, set}};
+  }
   void operator()(console::ask_attribute& r) { r = {node(), command::lifetime::forever, "colour"}; }
   void operator()(console::ask_config& r) {
     if (coin()) r.version = log_.config_version();

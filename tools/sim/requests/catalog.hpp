@@ -23,6 +23,7 @@ concept daemon_command =
                 command::address_report>;
 
 inline constexpr std::string_view health_attribute = "#health-disk";
+inline constexpr std::string_view dry_run_attribute = "dry-run"; // only dry runs set it
 
 // A blank request of each type, with one order for each command of operators, kind of directive and kind of
 // operation.

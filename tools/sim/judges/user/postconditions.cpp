@@ -207,10 +207,15 @@ struct answer_check {
   bool operator()(const ask_why& r) const {
     return is<explanation>([&](const auto& a) { return a.subject == r.subject && !a.now.empty(); });
   }
+  // A drawn dry run sets a new attribute twice.
+  [[nodiscard]] static bool changes_only_once(const std::vector<ordered>& tried) {
+    return !tried.front().unchanged && tried.back().unchanged == (tried.front().what.refused == refusal::none);
+  }
   bool operator()(const ask_plan& r) const {
     auto is_gone = [&](const running_line& line) { return std::ranges::count(r.failing, line.node) != 0; };
     return is<plan_answer>([&](const auto& a) {
-      return past.configurations.contains(a.version) && std::ranges::none_of(a.after, is_gone);
+      return past.configurations.contains(a.version) && std::ranges::none_of(a.after, is_gone) &&
+             a.tried.size() == r.tried.size() && (a.tried.empty() || changes_only_once(a.tried));
     });
   }
   bool operator()(const ask_attribute& r) const { // a node reads its own write before the log has it
@@ -295,7 +300,10 @@ private:
     past_.lineage = after.constitution().lineage;
     past_.configurations.try_emplace(world_.log().config_version(), world_.config());
     if (const auto* set = std::get_if<command::attributes>(&what.what))
-      for (const auto& item : set->items) past_.values.emplace(item.node, item.name, item.value);
+      for (const auto& item : set->items) {
+        past_.values.emplace(item.node, item.name, item.value);
+        if (item.name == dry_run_attribute) report(at, "I17", "a dry run has changed the state");
+      }
     if (!what.from.by.user) return;
     past_.requests[newest()] = what.what;
     if (!std::visit(record_check{after}, static_cast<const command::any_body&>(what.what)))
