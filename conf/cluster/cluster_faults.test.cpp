@@ -182,7 +182,7 @@ TEST_CASE("values: ranges, units, choices") {
       {"times and numbers",
        with_rest("[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\nmonitor = { interval = \"20x\", timeout = \"0s\", "
                  "tolerate-failures = -1 }\npriority = 99999999999\nfailure-timeout = \"0s\"\n"),
-       "f:3:24: error: resource.a.monitor.interval: invalid duration; write a whole number and ms, s, m or h, such "
+       "f:3:24: error: resource.a.monitor.interval: invalid duration; write a whole number and ms, s, m, h or d, such "
        "as \"500ms\", \"10s\" or \"2m\"\n"
        "f:3:41: error: resource.a.monitor.timeout: 0s is out of range; use a duration from 100ms to 24h\n"
        "f:3:67: error: resource.a.monitor.tolerate-failures: -1 is out of range; use an integer from 0 to 1000\n"

@@ -59,4 +59,7 @@ agent_names agents_to_ask(const config::cluster& c, const config::cluster* activ
 // Whether any parameter is known to identify what this agent manages.
 bool has_identifying_parameters(const config::agent_ref& agent, const agent_traits& traits);
 
+// The parameter in which this OCF agent takes an IP address. Empty: none is known.
+std::string_view address_parameter(const config::agent_ref& agent);
+
 } // namespace troupe::conf

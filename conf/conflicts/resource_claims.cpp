@@ -307,4 +307,10 @@ bool has_identifying_parameters(const config::agent_ref& agent, const agent_trai
   return claims::of_resources::is_in_table(agent) || traits.unique.contains(agent);
 }
 
+std::string_view address_parameter(const config::agent_ref& agent) {
+  for (const auto& p : claims::of_resources::known_parameters)
+    if (p.agent == agent.type && p.is == claims::of_resources::form::address) return p.parameter;
+  return {};
+}
+
 } // namespace troupe::conf

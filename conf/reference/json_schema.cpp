@@ -28,7 +28,7 @@ json of_type(const value_type& type) {
   switch (type.is) {
   case form::boolean: return {{"type", "boolean"}};
   case form::integer: return {{"type", "integer"}, {"minimum", type.least}, {"maximum", type.most}};
-  case form::duration: return {{"type", "string"}, {"pattern", "^[0-9]+(ms|s|m|h)$"}};
+  case form::duration: return {{"type", "string"}, {"pattern", "^[0-9]+(ms|s|m|h|d)$"}};
   case form::word: return {{"type", "string"}, {"enum", type.words}};
   case form::array: return array_of(of_type(type.parts.at(0)), type.least, type.most);
   case form::map: return map_of(of_type(type.parts.at(0)), of_type(type.parts.at(1)), type.most);

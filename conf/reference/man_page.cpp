@@ -17,7 +17,7 @@ Unknown keys are errors. \fBtroupe schema\fR prints a JSON Schema for editors.
 .SH TYPES
 .TP
 .B duration
-A string with a whole number and ms, s, m or h, such as "10s".
+A string with a whole number and ms, s, m, h or d, such as "10s".
 .TP
 .B score
 An integer from \-1000000 to 1000000, "infinity" or "\-infinity".

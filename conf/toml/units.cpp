@@ -20,6 +20,14 @@ constexpr std::array<unit, 6> all{{{"h", std::chrono::hours{1}},
                                    {"us", std::chrono::microseconds{1}},
                                    {"ns", std::chrono::nanoseconds{1}}}};
 constexpr std::size_t writable = 4; // those that a file may use
+constexpr unit day{"d", std::chrono::hours{24}}; // never written, because released versions cannot read it
+
+const unit* readable_unit(std::string_view name) {
+  if (name == day.name) return &day;
+  for (std::size_t i = 0; i < writable; ++i)
+    if (all.at(i).name == name) return &all.at(i);
+  return nullptr;
+}
 
 bool is_word(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
@@ -51,9 +59,9 @@ result<duration> parse_duration(std::string_view text) {
   std::uint64_t count = 0;
   auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), count);
   auto name = text.substr(static_cast<std::size_t>(end - text.data()));
-  auto found = std::find_if(all.begin(), all.begin() + writable, [&](const unit& u) { return u.name == name; });
-  if (fault == std::errc::invalid_argument || found == all.begin() + writable)
-    return failure("write a whole number and ms, s, m or h, such as \"500ms\", \"10s\" or \"2m\"");
+  const auto* found = readable_unit(name);
+  if (fault == std::errc::invalid_argument || found == nullptr)
+    return failure("write a whole number and ms, s, m, h or d, such as \"500ms\", \"10s\" or \"2m\"");
   if (fault != std::errc{} || count > static_cast<std::uint64_t>(longest / found->size))
     return failure("use at most " + text_of(longest));
   return found->size * static_cast<duration::rep>(count);

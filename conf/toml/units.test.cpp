@@ -10,6 +10,7 @@ TEST_CASE("times: a whole number and its unit, and back in the largest one that 
   CHECK(parse_duration("500ms").value() == 500ms);
   CHECK(parse_duration("10s").value() == 10s);
   CHECK(parse_duration("2m").value() == 2min);
+  CHECK(text_of(parse_duration("2d").value()) == "48h");
   CHECK(parse_duration("168h").value() == longest);
   CHECK(parse_duration("0s").value() == 0s);
   for (const char* text : {"1h", "90m", "61s", "1500ms"}) CHECK(text_of(parse_duration(text).value()) == text);
@@ -18,7 +19,7 @@ TEST_CASE("times: a whole number and its unit, and back in the largest one that 
 }
 
 TEST_CASE("times: what is none") {
-  for (const char* text : {"", "s", "10", "10 s", " 10s", "-1s", "+1s", "1.5s", "10sec", "1d", "5us", "0x10s", "1s1s"})
+  for (const char* text : {"", "s", "10", "10 s", " 10s", "-1s", "+1s", "1.5s", "10sec", "1w", "8d", "5us", "0x10s", "1s1s"})
     CHECK_MESSAGE(!parse_duration(text), text);
   CHECK(parse_duration("169h").error().text == "use at most 168h");
   CHECK(parse_duration("18446744073709551615h").error().text == "use at most 168h");

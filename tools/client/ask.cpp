@@ -1,6 +1,7 @@
 #include "tools/client/ask.hpp"
 
 #include "messages/console/console_codec.hpp"
+#include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
 
@@ -77,9 +78,19 @@ private:
 
 no_answer unreachable_at(const std::string& socket, const std::string& why) {
   if (why == closed_to_you) return {unreachable, "cannot reach the daemon at " + socket + ": " + why};
+  const auto* if_new = ::access(socket.c_str(), F_OK) == 0
+                           ? ""
+                           : " On a new node, run `troupe setup` to create a cluster, or `troupe join` to join one.";
   return {unreachable, "cannot reach the daemon at " + socket + ": " + why +
                            ". Check that trouped is running (`systemctl status trouped`) and that --socket matches "
-                           "`control` in node.toml."};
+                           "`control` in node.toml." + if_new};
+}
+
+bool changes_something(const console::request& r) {
+  if (const auto* fence = std::get_if<console::fence>(&r)) return !fence->site || !fence->site->dry_run;
+  return std::holds_alternative<console::order>(r) || std::holds_alternative<console::init>(r) ||
+         std::holds_alternative<console::leave>(r) || std::holds_alternative<console::note_attribute>(r) ||
+         std::holds_alternative<console::debug_start>(r);
 }
 
 void say_waiting(const console::waiting& w) {
@@ -133,6 +144,7 @@ no_answer error_in(told heard) {
 }
 
 told ask(const talk_options& o, const console::request& r) {
+  TROUPE_ASSERT(!o.dry_run || !link_detail::changes_something(r), "a dry run sends no change");
   link_detail::connection c;
   if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
   auto bytes = console::encode(r, std::chrono::seconds{o.wait}, o.read_only);

@@ -4,46 +4,66 @@
 #include "conf/file.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace troupe::cli {
 
 namespace section_addition {
 
+// The place where the file has a section of the same name, or null.
+const conf::entry* repeated_in(const conf::value& root, const conf::section& s) {
+  const auto* given = s.listed ? nullptr : conf::find(std::get<conf::table>(root.content), s.kind);
+  if (given == nullptr || s.name.empty()) return given;
+  const auto* named = std::get_if<conf::table>(&given->held.content);
+  return named != nullptr ? conf::find(*named, s.name) : nullptr;
+}
+
 // The TOML parser would report a repeated section at a line of the active configuration, which the user cannot see.
-void refuse_repeats(const conf::value& root, const std::vector<conf::section>& active, conf::diagnostics& found) {
-  for (const auto& s : active) {
-    const auto* given = s.listed ? nullptr : conf::find(std::get<conf::table>(root.content), s.kind);
-    if (given != nullptr && !s.name.empty()) {
-      const auto* named = std::get_if<conf::table>(&given->held.content);
-      given = named != nullptr ? conf::find(*named, s.name) : nullptr;
-    }
-    if (given != nullptr)
-      found.error(given->at, s.name.empty() ? conf::key_path{s.kind} : conf::key_path{s.kind, s.name},
-                  "the active configuration has this section already", "rename or remove it, or use `troupe edit`");
-  }
+int refuse_repeats(const change_options& o, const conf::value& root, const std::vector<conf::section>& repeated) {
+  conf::diagnostics found;
+  for (const auto& s : repeated)
+    found.error(repeated_in(root, s)->at, s.name.empty() ? conf::key_path{s.kind} : conf::key_path{s.kind, s.name},
+                "the active configuration has this section already", "rename or remove it, or use `troupe edit`");
+  std::fputs(found.text(o.file).c_str(), stderr);
+  return refuse(o, {o.file, std::nullopt, std::move(found)});
+}
+
+// Keeps those that `next` changes.
+void drop_unchanged(std::vector<conf::section>& repeated, const config::cluster& next) {
+  std::set<std::string> texts;
+  for (const auto& s : conf::sections_of(next)) texts.insert(conf::toml_text(std::vector{s}));
+  std::erase_if(repeated, [&](const auto& s) { return texts.contains(conf::toml_text(std::vector{s})); });
 }
 
 template <class Constraint>
-void put_active_first(std::vector<Constraint>& all, const std::vector<Constraint>& active) {
-  std::rotate(all.begin(), all.end() - std::min(std::ssize(all), std::ssize(active)), all.end());
+void put_active_first(const change_options& o, std::vector<Constraint>& all, const std::vector<Constraint>& active) {
+  const auto kept = std::min(std::ssize(all), std::ssize(active));
+  std::rotate(all.begin(), all.end() - kept, all.end());
+  const auto exists = [&](const Constraint& added) { return std::ranges::count(active, added) > 0; };
+  if (o.if_needed) all.erase(std::remove_if(all.begin() + kept, all.end(), exists), all.end());
 }
 
 int add_to(const change_options& o, const std::string& text, const console::config_answer& read) {
   const auto& active = read.configuration;
-  const auto sections = conf::sections_of(active);
   conf::diagnostics found;
-  if (const auto root = conf::parse(text, found)) refuse_repeats(*root, sections, found);
-  if (!found.good()) {
+  const auto root = conf::parse(text, found);
+  if (!root || !found.good()) {
     std::fputs(found.text(o.file).c_str(), stderr);
     return refuse(o, {o.file, std::nullopt, std::move(found)});
   }
+  std::vector<conf::section> sections, repeated;
+  for (auto& s : conf::sections_of(active))
+    (repeated_in(*root, s) != nullptr ? repeated : sections).push_back(std::move(s));
+  if (!repeated.empty() && !o.if_needed) return refuse_repeats(o, *root, repeated);
   // The file comes first, so that diagnostics have its line numbers.
   auto whole = read_text_to_run(o, o.file, text + "\n" + conf::toml_text(sections));
   if (!whole.cluster) return refuse(o, whole);
-  put_active_first(whole.cluster->locations, active.locations);
-  put_active_first(whole.cluster->colocations, active.colocations);
-  put_active_first(whole.cluster->orders, active.orders);
-  put_active_first(whole.cluster->tickets, active.tickets);
+  drop_unchanged(repeated, *whole.cluster);
+  if (!repeated.empty()) return refuse_repeats(o, *root, repeated);
+  put_active_first(o, whole.cluster->locations, active.locations);
+  put_active_first(o, whole.cluster->colocations, active.colocations);
+  put_active_first(o, whole.cluster->orders, active.orders);
+  put_active_first(o, whole.cluster->tickets, active.tickets);
   return change_part(o, read, std::move(*whole.cluster), whole.found);
 }
 

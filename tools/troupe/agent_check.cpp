@@ -7,14 +7,18 @@
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
 #include "agents/traits.hpp"
+#include "conf/conflicts/conflicts.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/troupe/copied_resources.hpp"
 #include "tools/troupe/run_briefly.hpp"
 #include "tools/troupe/unit_check.hpp"
 
 #include <algorithm>
+#include <arpa/inet.h>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -221,6 +225,23 @@ std::vector<conf::finding> scan_agent(const config::cluster& c, const config::ag
   return found;
 }
 
+bool is_ip_address(const std::string& text) {
+  in6_addr room{};
+  return ::inet_pton(AF_INET, text.c_str(), &room) == 1 || ::inet_pton(AF_INET6, text.c_str(), &room) == 1;
+}
+
+// Metadata has no type for addresses. This only warns, so that a stored value does not block other changes.
+void check_address(const config::resource& r, std::vector<conf::finding>& found) {
+  const auto given = r.params.find(std::string(conf::address_parameter(r.agent)));
+  if (given == r.params.end() || is_ip_address(given->second) || !config::secret_in(given->second).empty()) return;
+  const auto& [name, value] = *given;
+  const bool has_prefix = is_ip_address(value.substr(0, value.find('/')));
+  found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "params", name},
+                   "'" + printable(value) + "' is not an IP address, so the resource cannot start",
+                   has_prefix ? "write only the address, and the prefix length in cidr_netmask"
+                              : "write an address such as 192.0.2.10 or 2001:db8::10"});
+}
+
 } // namespace agent_detail
 
 agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
@@ -231,6 +252,7 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
     auto name = conf::text_of(r.agent);
     if (r.agent.standard == "systemd") check_unit(r, all.out);
     if (r.agent.standard != "ocf" || r.agent.type.empty()) continue;
+    agent_detail::check_address(r, all.out.found);
     auto [scan, fresh] = scanned.try_emplace(r.agent);
     if (fresh) scan->second = agent_detail::scan_agent(c, r.agent, folders);
     for (auto found : scan->second) {

@@ -56,22 +56,25 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
   order.restored = o.restored;
   order.reloadable = reloadable_resources(o, order.configuration);
   const console::order request{std::move(order), console::change_terms{o.basis}};
-  return ask_for<console::ordered>(o, request, [&](const console::ordered& told_of) {
-    const auto& [index, refused] = told_of.what;
-    bool applied = refused == refusal::none;
-    const auto replaced = told_of.replaced ? told_of.replaced->value : replaces;
-    const nlohmann::ordered_json report{{"applied", applied},
-                                        {"outcome", std::string(name_of(refused))},
-                                        {"index", index.value},
-                                        {"replaced", replaced},
-                                        {"diagnostics", json_of(found)}};
-    if (o.json)
-      print(with_changed(o, applied ? report : with_cause(report, cause_of(told_of)), applied));
-    else
-      change_detail::say_outcome(o, replaced, told_of, kept);
-    if (applied) warn_of_unset_secrets(o, std::get<command::config_set>(request.what).configuration);
-    return applied || refused == refusal::nothing_changes ? good : bad;
-  });
+  const auto answer = o.dry_run ? try_changes(o, {request}, false).map([](const auto& p) { return p.tried.front(); })
+                                : answer_to<console::ordered>(o, request);
+  if (!answer) return fail(o, answer.error());
+  const auto refused = answer->what.refused;
+  const bool accepted = refused == refusal::none;
+  const bool succeeds = accepted || refused == refusal::nothing_changes;
+  const auto replaced = answer->replaced ? answer->replaced->value : replaces;
+  if (o.dry_run && succeeds) return end_dry_run(o, accepted, {{"applied", false}, {"diagnostics", json_of(found)}});
+  const nlohmann::ordered_json report{{"applied", accepted},
+                                      {"outcome", std::string(name_of(refused))},
+                                      {"index", answer->what.index.value},
+                                      {"replaced", replaced},
+                                      {"diagnostics", json_of(found)}};
+  if (o.json)
+    print(with_changed(o, accepted ? report : with_cause(report, cause_of(*answer)), accepted));
+  else
+    change_detail::say_outcome(o, replaced, *answer, kept);
+  if (accepted) warn_of_unset_secrets(o, std::get<command::config_set>(request.what).configuration);
+  return succeeds ? good : bad;
 }
 
 int give_configuration(const change_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
@@ -109,9 +112,14 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
     if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
     if (!p.refused.empty())
       return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
-    if (o.dry_run) return end_dry_run(o, !p.changes.empty(), {{"applied", false}, {"diagnostics", json_of(found)}});
     if (!confirmed(o)) return fail_unconfirmed(o);
-    return give_configuration(o, replaces, std::move(next), o.note, found);
+    const auto give = [&] { return give_configuration(o, replaces, std::move(next), o.note, found); };
+    if (!o.dry_run || !o.json) return give();
+    nlohmann::ordered_json result;
+    const int status = with_json_held(result, give);
+    result["plan"] = plan_json(p);
+    print(result);
+    return status;
   });
 }
 

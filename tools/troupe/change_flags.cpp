@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace troupe::cli {
 
 void add_change_flags(CLI::App& sub, talk_options& o) {
@@ -20,6 +22,39 @@ bool asks_for_confirmation(const talk_options& o) {
 bool confirmed(const talk_options& o, const std::string& question) {
   std::fflush(stdout);
   return !asks_for_confirmation(o) || typed(question, "yes");
+}
+
+bool confirmed_by_name(const talk_options& o, const std::string& question, const std::string& name) {
+  std::fflush(stdout);
+  return o.yes || o.dry_run || typed(question, name);
+}
+
+// To several commands, an empty name means everything. So it must not slip into a list.
+static std::vector<std::string> separate_names(const std::string& word, const std::vector<std::string>& arguments) {
+  std::vector<std::string> names;
+  std::size_t given = 0;
+  for (const auto& argument : arguments)
+    for (std::size_t at = 0, end = 0; at <= argument.size(); at = end + 1, ++given) {
+      end = std::min(argument.find(',', at), argument.size());
+      if (auto name = argument.substr(at, end - at); std::ranges::count(names, name) == 0) names.push_back(name);
+      if (names.size() > console::max_tried_changes)
+        throw CLI::ValidationError(word, fmt::format("give at most {} names", console::max_tried_changes));
+    }
+  if (given > 1 && std::ranges::count(names, std::string()) > 0) throw CLI::ValidationError(word, "a name is empty");
+  return names;
+}
+
+CLI::Option* add_names(CLI::App& sub, const std::string& word, std::vector<std::string>& names,
+                       const std::string& what) {
+  return sub.add_option_function<std::vector<std::string>>(
+      word, [word, &names](const std::vector<std::string>& given) { names = separate_names(word, given); }, what);
+}
+
+CLI::Option* add_name_list(CLI::App& sub, const std::string& word, std::vector<std::string>& names,
+                           const std::string& what) {
+  return sub.add_option_function<std::string>(
+      word, [word, &names](const std::string& given) { names = separate_names(word, {given}); },
+      what + "; separate several with commas");
 }
 
 nlohmann::ordered_json with_changed(const talk_options& o, nlohmann::ordered_json result, bool changes) {
@@ -51,6 +86,32 @@ int unchanged(const talk_options& o, const std::string& state, nlohmann::ordered
 int nothing_to_do(const talk_options& o, const console::refusal_cause& cause, const std::string& why,
                   const std::string& state, nlohmann::ordered_json fields) {
   return o.if_needed ? unchanged(o, state, std::move(fields)) : fail(o, cause, why);
+}
+
+int for_each_name(const talk_options& o, const std::vector<std::string>& names,
+                  const std::function<int(std::size_t)>& act) {
+  if (names.size() == 1) return act(0);
+  auto results = nlohmann::ordered_json::array();
+  nlohmann::ordered_json out;
+  bool changes = false;
+  int status = good;
+  for (std::size_t i = 0; i < names.size() && status == good; ++i) {
+    auto one = nlohmann::ordered_json::object();
+    status = with_json_held(one, [&] { return act(i); });
+    changes = changes || one.value("changed", false) || one.value("would_change", false);
+    if (status != good) {
+      out["error"] = one.value("error", one.value("outcome", std::string()));
+      for (const auto* field : {"kind", "subjects"})
+        if (one.contains(field)) out[field] = one[field];
+      const std::vector rest(names.begin() + static_cast<std::ptrdiff_t>(i) + 1, names.end());
+      if (!rest.empty()) fail(fmt::format("nothing was done for {}", fmt::join(rest, ", ")));
+    }
+    one["name"] = names[i];
+    results.push_back(std::move(one));
+  }
+  out["results"] = std::move(results);
+  if (o.json) print(with_changed(o, std::move(out), changes));
+  return status;
 }
 
 } // namespace troupe::cli

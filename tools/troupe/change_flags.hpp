@@ -1,4 +1,4 @@
-// What all commands that change something have in common (docs/SCRIPTING.md). tests/loopback/test_all_commands.py
+// What all commands that change something have in common (docs/SCRIPTING.md). tests/loopback/all_commands.py
 // checks each command for it.
 //
 //   --dry-run    Changes nothing and asks nothing. Shows the plan. Refusals and exit status are those of the real run.
@@ -22,6 +22,15 @@ void add_change_flags(CLI::App& sub, talk_options& o);
 bool asks_for_confirmation(const talk_options& o);
 // Asks on a terminal, unless --yes or --dry-run was given. If it is false, return fail_unconfirmed(o).
 bool confirmed(const talk_options& o, const std::string& question = "Type yes to apply the change: ");
+// For dangerous steps: `name` must be typed, or come on standard input, unless --yes or --dry-run was given.
+bool confirmed_by_name(const talk_options& o, const std::string& question, const std::string& name);
+
+// A positional argument for one or more names, which spaces or commas separate. Repeated names count once.
+CLI::Option* add_names(CLI::App& sub, const std::string& word, std::vector<std::string>& names,
+                       const std::string& what);
+// The same if another positional argument follows, so that only commas separate the names.
+CLI::Option* add_name_list(CLI::App& sub, const std::string& word, std::vector<std::string>& names,
+                           const std::string& what);
 
 // Adds "changed" to a result. `changes`: the command has changed something, or would in a real run.
 nlohmann::ordered_json with_changed(const talk_options& o, nlohmann::ordered_json result, bool changes);
@@ -35,5 +44,10 @@ int unchanged(const talk_options& o, const std::string& state, nlohmann::ordered
 // The same with --if-needed. Without it, the command fails with `cause` and `why`.
 int nothing_to_do(const talk_options& o, const console::refusal_cause& cause, const std::string& why,
                   const std::string& state, nlohmann::ordered_json fields = {});
+
+// Calls act(i) for each of the checked names, until one fails. With several names, --json prints one object that has
+// the result of each in "results".
+int for_each_name(const talk_options& o, const std::vector<std::string>& names,
+                  const std::function<int(std::size_t)>& act);
 
 } // namespace troupe::cli

@@ -20,6 +20,13 @@ namespace troupe::cli {
 
 namespace cluster_text_detail {
 
+// Lines and columns would refer to a text that the user has never seen.
+std::string text_without_positions(const conf::diagnostics& found) {
+  conf::diagnostics plain;
+  for (auto& d : found.sorted()) plain.add({}, std::move(d.found));
+  return plain.text("troupe");
+}
+
 // `daemon`: null if the text replaces no configuration.
 cluster_file read_text(const std::string& path, const std::string& text, const conf::more_checks& more,
                        const talk_options* daemon, const config::cluster* active_nodes = nullptr) {
@@ -30,7 +37,7 @@ cluster_file read_text(const std::string& path, const std::string& text, const c
   if (!checked.found.good()) checked.cluster.reset();
   out.cluster = std::move(checked.cluster);
   out.found = std::move(checked.found);
-  std::fputs(out.found.text(path).c_str(), stderr);
+  std::fputs((path == generated_text ? text_without_positions(out.found) : out.found.text(path)).c_str(), stderr);
   return out;
 }
 

@@ -53,7 +53,8 @@ void add_no_agents(CLI::App& sub, file_options& o);
 // learns of a wrong parameter before it is the cluster's. What is not installed here is named, no more: it need not
 // run here.
 cluster_file read_to_run(const file_options& o);
-// The same of a text that somebody's command has made; faults are placed in `name`.
+// The same of a text that somebody's command has made; faults are placed in `name`, unless that is `generated_text`.
+inline constexpr const char* generated_text = "the new configuration";
 cluster_file read_text_to_run(const file_options& o, const std::string& name, const std::string& text);
 
 } // namespace troupe::cli

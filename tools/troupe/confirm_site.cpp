@@ -1,9 +1,8 @@
 #include "tools/troupe/confirm_site.hpp"
 
 #include "tools/client/settle/poll.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/compat/site_step.hpp"
-#include "tools/troupe/daemon_link.hpp"
-#include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
 
@@ -125,7 +124,11 @@ int confirm_site_off(const talk_options& o, const console::node_status& shown, c
   confirmation all(o, {node_name{site}, log_index{}, reason, console::site_confirmation{nodes}},
                    is_up_to_level_9(shown));
   if (const auto error = all.objection()) return fail(o, *error);
-  if (!typed(question(c, site, nodes), site)) return fail_unconfirmed(o);
+  if (o.dry_run) {
+    if (!o.json) fmt::print("These nodes would be marked as fenced: {}\n", fmt::join(names_in(nodes), ", "));
+    return end_dry_run(o, true, {{"applied", false}, {"site", site}, {"nodes", names_in(nodes)}});
+  }
+  if (!confirmed_by_name(o, question(c, site, nodes), site)) return fail_unconfirmed(o);
   if (const auto error = all.run(std::chrono::seconds{o.wait} + tolerates_until_lost * c.limits.tolerate))
     return fail(o, error->cause,
                 fmt::format("site {} is not completely fenced (remaining: {}): {}", site,
@@ -137,7 +140,8 @@ int confirm_site_off(const talk_options& o, const console::node_status& shown, c
            {"outcome", outcome},
            {"index", all.index().value},
            {"site", site},
-           {"nodes", names_in(nodes)}});
+           {"nodes", names_in(nodes)},
+           {"changed", true}});
   else
     std::puts(outcome.c_str());
   return good;

@@ -60,30 +60,6 @@ int follow(const talk_options& o, const console::watch& what,
   return fail(o, ended, unreachable);
 }
 
-int give_order(const talk_options& o, command::body what, const std::string& done) {
-  return give_request(o, console::order{std::move(what)}, done);
-}
-
-int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,
-                const std::string& done) {
-  auto& [index, refused] = told_of.what;
-  bool applied = refused == refusal::none;
-  auto outcome = refusal_text(r, refused);
-  const nlohmann::ordered_json report{{"applied", applied}, {"outcome", outcome}, {"index", index.value}};
-  if (o.json)
-    print(applied ? report : with_cause(report, cause_of(r, refused)));
-  else if (applied)
-    std::printf("%s (history entry %llu)\n", done.c_str(), static_cast<unsigned long long>(index.value));
-  else
-    fail("refused: " + outcome + " (history entry " + std::to_string(index.value) + ")");
-  return applied ? good : bad;
-}
-
-int give_request(const talk_options& o, const console::request& r, const std::string& done) {
-  return ask_for<console::ordered>(o, r,
-                                   [&](const console::ordered& told_of) { return say_outcome(o, r, told_of, done); });
-}
-
 static nlohmann::ordered_json* held_json = nullptr;
 
 int with_json_held(nlohmann::ordered_json& held, const work& run) {

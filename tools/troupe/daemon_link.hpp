@@ -38,7 +38,8 @@ int ask_for(const talk_options& o, const console::request& r, Show show) {
 int follow(const talk_options& o, const console::watch& what,
            const std::function<std::optional<exit_status>(const console::answer&)>& show);
 
-// A command for the log, and what became of it. `good`: what to print when it was applied.
+// A command for the log, and what became of it. `good`: what to print when it was applied. This and the functions up
+// to say_outcome() are in orders.cpp, and follow change_flags.hpp.
 int give_order(const talk_options& o, command::body what, const std::string& good);
 
 // The same for several names. If the cluster would refuse one of the commands, none is sent.
@@ -48,14 +49,20 @@ struct named_order {
   std::string done; // what to print when it was applied
 };
 int give_orders(const talk_options& o, const std::vector<named_order>& orders);
+// Only the check of give_orders(). It prints nothing unless it fails.
+int check_orders(const talk_options& o, const std::vector<named_order>& orders);
 
-// One of the orders that go with another; why it was refused, or there was no answer; empty: it stands.
-std::string ordered(const talk_options& o, const console::request& r);
+// The daemon's dry run of these requests. The answer has an outcome for each.
+tl::expected<console::plan_answer, no_answer> try_changes(const talk_options& o,
+                                                          std::vector<console::change_request> changes, bool with_plan);
 
 // As give_order(), for a request that is answered with `ordered`.
 int give_request(const talk_options& o, const console::request& r, const std::string& good);
 int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,
                 const std::string& good);
+
+// One of the orders that go with another; why it was refused, or there was no answer; empty: it stands.
+std::string ordered(const talk_options& o, const console::request& r);
 
 void print(const nlohmann::ordered_json& value); // text that is not UTF-8 is replaced
 // While `run` runs, print() stores its value in `held`, so that the caller can add to it.

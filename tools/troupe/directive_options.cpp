@@ -5,7 +5,7 @@
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_findings.hpp"
-#include "tools/troupe/terminal.hpp"
+#include "tools/troupe/change_flags.hpp"
 
 #include <fmt/format.h>
 
@@ -39,18 +39,18 @@ std::string why_unsupported(const console::node_status& s, command::directive_ki
       name_of(kind), level_for(needed), s.cluster->level);
 }
 
-bool accepts_warning(const std::string& warning, bool yes) {
+bool accepts_warning(const talk_options& o, const std::string& warning) {
   if (warning.empty()) return true;
   fail("warning: " + warning);
-  return yes || !on_terminal() || typed("Type yes to continue: ", "yes");
+  return confirmed(o, "Type yes to continue: ");
 }
 
-std::string last_node_warning(const console::cluster_status& c, const std::string& subject) {
+std::string last_node_warning(const console::cluster_status& c, const std::vector<std::string>& subjects) {
   std::string last;
   for (const auto& m : c.members) {
     if (m.witness || !m.runs_in.empty() || m.here != console::presence::joined) continue;
     if (find_directive(c, command::directive_kind::standby, m.node.text) != nullptr) continue;
-    if (settle::is_named(m, subject))
+    if (std::ranges::any_of(subjects, [&](const auto& subject) { return settle::is_named(m, subject); }))
       last += (last.empty() ? "" : ", ") + m.node.text;
     else if (find_directive(c, command::directive_kind::maintenance, m.node.text) == nullptr)
       return {};

@@ -11,10 +11,10 @@ void add_reason_option(CLI::App& sub, std::string& note);
 std::string why_unsupported(const console::node_status& s, command::directive_kind kind);
 
 // Prints the warning, and asks on a terminal. False: the operator has declined.
-bool accepts_warning(const std::string& warning, bool yes);
+bool accepts_warning(const talk_options& o, const std::string& warning);
 
 // The warning for a standby that leaves no node for resources; empty: one is left.
-std::string last_node_warning(const console::cluster_status& c, const std::string& subject);
+std::string last_node_warning(const console::cluster_status& c, const std::vector<std::string>& subjects);
 
 // The one node on which the resource or group is active, or promoted.
 result<node_name> current_node(const console::cluster_status& c, const std::string& subject, bool promoted);

@@ -1,6 +1,7 @@
 // The `troupe` command. Everything it can do is listed in commands.hpp.
 #include "agents/alert/run_as.hpp"
 #include "conf/toml/nearest.hpp"
+#include "tools/troupe/command_words.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
@@ -26,12 +27,12 @@ static void add_commands(CLI::App& app, work& chosen) {
 }
 
 // CLI11 would only say that a command is required. Empty: the first argument is an option, or a command.
-static std::string unknown_command(const CLI::App& app, int argc, char** argv) {
-  if (argc < 2 || argv[1][0] == '-') return {};
+static std::string unknown_command(const CLI::App& app, const std::vector<std::string>& words) {
+  if (words.empty() || words[0].starts_with('-')) return {};
   std::vector<std::string> names;
   for (const auto* sub : app.get_subcommands({})) names.push_back(sub->get_name());
-  if (std::find(names.begin(), names.end(), argv[1]) != names.end()) return {};
-  return "unknown command '" + std::string(argv[1]) + "'; " + conf::suggestion(argv[1], names, "commands");
+  if (std::find(names.begin(), names.end(), words[0]) != names.end()) return {};
+  return "unknown command '" + words[0] + "'; " + conf::suggestion(words[0], names, "commands");
 }
 
 // Whoever asked for JSON gets it, though what he asked could not be parsed.
@@ -49,18 +50,20 @@ int main(int argc, char** argv) {
   CLI::App app("Manage a Troupe high-availability cluster", "troupe");
   app.set_version_flag("--version", "troupe " TROUPE_VERSION, "Print the version and exit");
   app.require_subcommand(1);
-  app.footer("Run `troupe COMMAND --help` for options and examples.\n"
+  app.footer("Run `troupe help COMMAND` for options and examples.\n"
              "To troubleshoot, start with `troupe status`, then `troupe why NAME`.\n\n"
              "Exit status: 0 success, 1 failure or problems found, 2 usage error,\n"
              "3 the daemon cannot be reached.");
   work chosen;
   add_commands(app, chosen);
-  if (auto fault = unknown_command(app, argc, argv); !fault.empty()) {
+  auto words = usual_spelling(troupe::manual::read(app), {argv + std::min(argc, 1), argv + argc});
+  if (auto fault = unknown_command(app, words); !fault.empty()) {
     fail(fault);
     return bad_usage(fault, argc, argv);
   }
   try {
-    app.parse(argc, argv);
+    std::ranges::reverse(words); // as CLI11 wants them
+    app.parse(words);
   } catch (const CLI::ParseError& e) {
     return app.exit(e) == 0 ? good : bad_usage(e.what(), argc, argv); // prints help, version or the fault
   }

@@ -17,6 +17,8 @@ programs += {'troupe': [
     'commands/attributes.cpp',
     'change.cpp',
     'change_flags.cpp',
+    'command_words.cpp',
+    'orders.cpp',
     'time_options.cpp',
     'commands/check.cpp',
     'commands/cleanup.cpp',

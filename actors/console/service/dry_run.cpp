@@ -28,7 +28,8 @@ void finish(caller_actor* self, const progress_ptr& run, answer last) {
 void try_next(caller_actor* self, const progress_ptr& run) {
   if (run->outcomes.size() == run->asked.tried.size()) {
     if (run->asked.only_outcomes)
-      return finish(self, run, plan_answer{.version = self->state.trial->copy->version_of(cluster::configuration_key{})});
+      return finish(self, run,
+                    plan_answer{.version = self->state.trial->copy->version_of(cluster::configuration_key{})});
     return carry_out_step(self, ask_plan{}, [self, run](answer plan) { finish(self, run, std::move(plan)); });
   }
   auto step = std::visit([](auto& one) { return request(std::move(one)); }, run->asked.tried[run->outcomes.size()]);
@@ -84,7 +85,9 @@ void apply_to_copy(caller_actor* self, node::operator_command said,
   const auto effect = std::make_shared<cluster::request_effect>();
   threads::offload(
       self, [copy, c, effect] { *effect = cluster::apply_request(*copy, *c); },
-      [effect, use = std::move(then)] { use({effect->done.answer, effect->unchanged}); });
+      [effect, use = std::move(then)] {
+        use({effect->done.answer, effect->unchanged});
+      });
 }
 
 } // namespace troupe::console::serving

@@ -1,15 +1,18 @@
 // troupe apply FILE: a new configuration, in the place of the one that its author has seen.
 //
-// A file that was cut off is a sound configuration without the rest, and one that was made from an old version undoes what
-// others have changed. So a person is shown what goes, and asked; and the version that `troupe config` wrote into the
-// file counts. A script that names no version replaces the present one, as it always did, with a warning.
+// A file that was cut off is a sound configuration without the rest, and one that was made from an old version undoes
+// what others have changed. So a person is shown what goes, and asked; if the version that `troupe config` wrote into
+// the file is no longer active, the whole plan is shown. A script that names no version replaces the present one, as it
+// always did, with a warning.
+#include "tools/client/views/forecast/danger_text.hpp"
+#include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/added_sections.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/forecast/danger_text.hpp"
-#include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/terminal.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::cli {
 
@@ -36,19 +39,27 @@ bool wanted(const options& o, const config::cluster& next) {
   if (losses && losses->empty()) return true;
   auto text = losses ? "this configuration removes or stops the following:\n" +
                        *losses : "cannot determine what this configuration removes or stops\n";
-  bool asks = on_terminal() && !o.yes;
-  if (losses || asks) std::fprintf(stderr, "troupe: %s", text.c_str());
-  return !asks || typed("Type yes to apply the change: ", "yes");
+  if (losses || asks_for_confirmation(o)) std::fprintf(stderr, "troupe: %s", text.c_str());
+  return confirmed(o);
 }
 
 int replace(const options& o, std::uint64_t present, cluster_file file) {
-  auto made_from = file.based_on;
-  bool other = !o.version && made_from && *made_from != present;
-  if (other && !on_terminal())
-    fail("warning: " + o.file + " is based on version " + std::to_string(*made_from) + ", but version " +
-         std::to_string(present) + " is active. Applying it undoes the later changes. Use --version " +
-         std::to_string(*made_from) + " to prevent this.");
-  auto version = o.version ? *o.version : other && on_terminal() ? *made_from : present;
+  const bool is_outdated = !o.version && file.based_on && *file.based_on != present;
+  if (is_outdated) {
+    const auto state =
+        fmt::format("{} is based on version {}, but version {} is active.", o.file, *file.based_on, present);
+    if (on_terminal() && (o.yes || o.json))
+      return fail(o, because(refusal_kind::conflict),
+                  fmt::format("refused: {} Add --version {} to replace it. To review the difference first, run the "
+                              "command without --yes and --json.",
+                              state, present));
+    fail(on_terminal()
+             ? "warning: " + state + " Check that the changes below undo nothing that you want to keep."
+             : fmt::format("warning: {} Applying it undoes the later changes. Use --version {} to prevent this.", state,
+                           *file.based_on));
+  }
+  const auto version = o.version.value_or(present);
+  if (o.dry_run || (is_outdated && on_terminal())) return change_to(o, version, std::move(*file.cluster), file.found);
   // One that is not the present one is refused: nothing is lost.
   if (version == present && !wanted(o, *file.cluster)) return fail_unconfirmed(o);
   return give_configuration(o, version, std::move(*file.cluster), o.note, file.found);
@@ -67,19 +78,18 @@ int run(const options& o) {
 } // namespace apply_detail
 
 void add_apply(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(
-      troupe, "apply", "Apply a cluster.toml as the new configuration",
-      "  troupe apply cluster.toml\n"
-      "  troupe apply cluster.toml --version 17\n"
-      "  troupe apply --add addresses.toml\n"
-      "  troupe apply cluster.toml -m 'second virtual IP for the shop'\n\n"
-      "Run this on any node. It lists what the change removes or stops, and asks for\n"
-      "confirmation on a terminal. For a dry run, use `troupe plan FILE`.\n\n"
-      "With --version, the change is refused if another version is active. On a\n"
-      "terminal, the default is the version that `troupe config` wrote into the file.\n"
-      "Otherwise the file replaces the active version, including any changes that\n"
-      "others have made.\n\n"
-      "Parameters are checked against the agents on this machine, as in `troupe check`.");
+  auto& sub = declare(troupe, "apply", "Apply a cluster.toml as the new configuration",
+                      "  troupe apply cluster.toml\n"
+                      "  troupe apply cluster.toml --version 17\n"
+                      "  troupe apply --add addresses.toml\n"
+                      "  troupe apply cluster.toml -m 'second virtual IP for the shop'\n\n"
+                      "Run this on any node. It lists what the change removes or stops, and asks for\n"
+                      "confirmation on a terminal. With --dry-run, it shows the whole plan.\n\n"
+                      "The file replaces the active version, including any changes that others have\n"
+                      "made. If it came from `troupe config` and another version is active by now, a\n"
+                      "terminal shows the difference and asks. With --version, the change is refused\n"
+                      "if another version is active.\n\n"
+                      "Parameters are checked against the agents on this machine, as in `troupe check`.");
   auto o = std::make_shared<apply_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
   sub.add_option("--version", o->version, "Apply only if this version is active")

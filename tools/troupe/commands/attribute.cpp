@@ -1,6 +1,7 @@
 // troupe attribute: what operators say of nodes, for locations and agents to go by.
 #include "actors/fencing/slowest_off.hpp"
 #include "conf/toml/units.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
@@ -10,15 +11,17 @@ namespace troupe::cli {
 namespace attribute_detail {
 
 struct options : talk_options {
-  std::string what, node, name, value;
+  std::vector<std::string> nodes;
+  std::string what, name, value;
   bool until_reboot = false;
 };
 
 int note(const options& o) {
   bool sets = o.what == "set";
+  const auto& first = o.nodes.front();
   if (sets && o.value.empty())
     return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}),
-                "set needs a value: troupe attribute set " + o.node + " " + o.name + " VALUE");
+                "set needs a value: troupe attribute set " + first + " " + o.name + " VALUE");
   if (!sets && !o.value.empty())
     return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}), "unset takes no value");
   if (sets && o.name == fencing::slowest_off_attribute) {
@@ -26,20 +29,19 @@ int note(const options& o) {
     if (!time || *time > fencing::max_slowest_off || o.until_reboot)
       return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}),
                   o.name + " must be a duration of at most " + conf::text_of(fencing::max_slowest_off) +
-                      ", with a unit and without --until-reboot. Example: troupe attribute set " + o.node + " " +
+                      ", with a unit and without --until-reboot. Example: troupe attribute set " + first + " " +
                       o.name + " 45s");
   }
-  command::attribute_item item{
-      node_name{o.node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};
-  if (sets) item.value = o.value;
-  // An order, as it is in the operator's name; what agents note is in that of their node.
-  console::request order = console::order{command::attributes{{std::move(item)}}};
-  return ask_for<console::ordered>(o, order, [&](const console::ordered& told_of) {
-    if (told_of.what.refused != refusal::none || o.json) return say_outcome(o, order, told_of, {});
-    auto now = sets ? "is " + o.value : std::string("is unset; the configured value applies, if there is one");
-    std::printf("%s of %s %s\n", o.name.c_str(), o.node.c_str(), now.c_str());
-    return int{good};
-  });
+  const auto now = sets ? " is " + o.value : std::string(" is unset; the configured value applies, if there is one");
+  // Orders, as they are in the operator's name; what agents note is in that of their node.
+  std::vector<named_order> orders;
+  for (const auto& node : o.nodes) {
+    command::attribute_item item{
+        node_name{node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};
+    if (sets) item.value = o.value;
+    orders.push_back({node, command::attributes{{std::move(item)}}, o.name + " of " + node + now});
+  }
+  return give_orders(o, orders);
 }
 
 } // namespace attribute_detail
@@ -52,10 +54,11 @@ void add_attribute(CLI::App& troupe, work& chosen) {
                       "`attributes` in [node.NAME]. Run `troupe attributes` to list all values.");
   auto o = std::make_shared<attribute_detail::options>();
   sub.add_option("SET_UNSET", o->what, "set or unset")->required()->check(CLI::IsMember({"set", "unset"}));
-  sub.add_option("NODE", o->node, "The node")->required();
+  add_name_list(sub, "NODE", o->nodes, "The node")->required();
   sub.add_option("NAME", o->name, "The attribute")->required();
   sub.add_option("VALUE", o->value, "The new value");
   sub.add_flag("--until-reboot", o->until_reboot, "Keep the value only until the node restarts or is lost");
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback(

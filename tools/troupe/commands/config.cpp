@@ -12,12 +12,13 @@ struct config_options : talk_options {
 
 void add_config(CLI::App& troupe, work& chosen) {
   auto& sub = declare(
-      troupe, "config", "Print the active configuration as a cluster.toml (backup)",
+      troupe, "config", "Print the active configuration as a cluster.toml",
       "  troupe config > cluster.toml\n"
       "  troupe config --json\n"
       "  troupe config --version 44\n"
       "Works on any node. The output starts with its version, and applying it changes nothing. Comments from the\n"
-      "applied file are not stored. The output includes passwords if you are root.");
+      "applied file are not stored. The output includes passwords if you are root. It lacks secrets, attributes\n"
+      "and requests such as standby; `troupe backup` saves those too.");
   auto o = std::make_shared<config_options>();
   sub.add_option("--version", o->version, "Print an earlier version; `troupe history --versions` lists them")
       ->type_name("VERSION");

@@ -111,7 +111,9 @@ void add_diff(CLI::App& troupe, work& chosen) {
               "them,\n"
               "below their section. The exit status is 0 if the configurations are the same, and 1 if they differ.");
   auto o = std::make_shared<diff_command::options>();
-  sub.add_option("WHAT", o->what, "Version numbers or files")->type_name("FILE")->expected(0, 2);
+  const auto add_side = [o](const std::string& side) { o->what.push_back(side); };
+  sub.add_option_function<std::string>("FIRST", add_side, "A version number or a file")->type_name("FILE");
+  sub.add_option_function<std::string>("SECOND", add_side, "The version or file to compare it with")->type_name("FILE");
   add_keep_nodes(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return diff_command::run(*o); }; });

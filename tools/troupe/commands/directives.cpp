@@ -1,15 +1,15 @@
 // Directives of operators, which stand beside the configuration until they are lifted or expire: standby, unstandby,
 // maintenance, start, stop, move, unmove, ban, unban. Each has an owner and a reason, and shows in `troupe status`.
 #include "actors/env/posix_basics.hpp"
-#include "conf/toml/units.hpp"
 #include "tools/client/views/claim_text.hpp"
-#include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/group_start.hpp"
-#include "tools/troupe/directive_options.hpp"
-#include "tools/troupe/commands/move_warnings.hpp"
-#include "tools/troupe/terminal.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
+#include "tools/troupe/change_flags.hpp"
+#include "tools/troupe/commands.hpp"
+#include "tools/troupe/commands/move_warnings.hpp"
+#include "tools/troupe/compat/group_start.hpp"
+#include "tools/troupe/directive_options.hpp"
+#include "tools/troupe/terminal.hpp"
 
 #include <algorithm>
 
@@ -20,36 +20,49 @@ namespace directive_detail {
 using command::directive_kind;
 
 struct options : talk_options {
-  command::directive what;
+  command::directive what; // without its subject
+  std::vector<std::string> subjects{""};
   std::string on_off;
-  std::string role;    // empty: as far as it goes
-  std::string expires; // a duration from now
-  bool yes = false;
+  std::string role;   // empty: as far as it goes
+  duration expires{}; // from now; 0: never
 };
 using options_ptr = std::shared_ptr<options>;
+using requests = std::vector<named_order>;
 
 // The options that all of these have, and what is done when this one was chosen.
 template <class Run>
 void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
   add_reason_option(sub, o->what.note);
   if (!o->what.lifted)
-    sub.add_option("--expires", o->expires, "Cancel automatically after this time, such as 30m or 2h")
-        ->check([](const std::string& text) {
-          auto read = conf::parse_duration(text);
-          if (!read) return read.error().text;
-          return *read > duration{} ? std::string() : std::string("must be greater than zero");
-        });
+    add_duration_option(sub, "--expires", o->expires, "Cancel automatically after this time, such as 30m or 1d",
+                        {.least = std::chrono::milliseconds{1}, .bare_seconds = false});
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen, run] {
     chosen = [o, run] {
-      if (!o->expires.empty()) {
-        auto after = std::chrono::ceil<std::chrono::milliseconds>(*conf::parse_duration(o->expires));
-        o->what.expires = env::posix_calendar{}.now() + after;
-      }
+      if (o->expires > duration{})
+        o->what.expires = env::posix_calendar{}.now() + std::chrono::ceil<std::chrono::milliseconds>(o->expires);
       return run(*o);
     };
   });
+}
+
+const command::directive& directive_in(const named_order& request) {
+  return std::get<command::directive>(request.what);
+}
+
+// One request for each subject. `complete` may change the directive, and returns the text of its success.
+template <class Complete>
+requests for_subjects(const options& given, Complete complete) {
+  requests all;
+  for (const auto& subject : given.subjects) {
+    auto d = given.what;
+    d.subject = subject;
+    auto done = complete(d);
+    all.push_back({subject, std::move(d), std::move(done)});
+  }
+  return all;
 }
 
 // It, or a member of the group.
@@ -68,12 +81,14 @@ std::optional<console::cluster_status> status_after(const options& given) {
 }
 
 // A lift does not end the claims of all origins, so the result names those that remain.
-int lift(const options& given, const std::string& recorded) {
-  const console::request order = console::order{given.what};
+int lift(const options& given, const named_order& request) {
+  const console::request order = console::order{request.what};
   return ask_for<console::ordered>(given, order, [&](const console::ordered& answer) {
     const auto now = status_after(given);
-    const auto remaining = now ? claims_after(*now, given.what) : std::vector<console::directive_line>{};
-    const auto say = [&] { return say_outcome(given, order, answer, remaining.empty() ? recorded : "One request cancelled"); };
+    const auto remaining = now ? claims_after(*now, directive_in(request)) : std::vector<console::directive_line>{};
+    const auto say = [&] {
+      return say_outcome(given, order, answer, remaining.empty() ? request.done : "One request cancelled");
+    };
     if (!given.json) {
       const auto status = say();
       for (const auto& claim : remaining) std::puts(remaining_claim_text(claim).c_str());
@@ -88,35 +103,66 @@ int lift(const options& given, const std::string& recorded) {
   });
 }
 
-int record(const options& given, const std::string& recorded) {
-  settle::goal wanted{.requests = {given.what}};
-  if (given.what.kind == directive_kind::maintenance && !given.what.lifted) wanted = {}; // a broken resource may stay so
-  else wanted.repairs_all = given.what.subject.empty();
+int lift_all(const options& given, const requests& all) {
+  if (all.size() > 1)
+    if (const int status = check_orders(given, all); status != good) return status;
+  return for_each_name(given, given.subjects, [&](std::size_t i) { return lift(given, all[i]); });
+}
+
+int record(const options& given, const requests& all) {
+  settle::goal wanted;
+  if (given.what.kind != directive_kind::maintenance || given.what.lifted) { // a broken resource may stay so
+    for (const auto& each : all) wanted.requests.push_back(directive_in(each));
+    wanted.repairs_all = all.front().name.empty();
+  }
   return with_settle(given, wanted, [&] {
-    return given.what.lifted ? lift(given, recorded) : give_order(given, given.what, recorded);
+    return given.what.lifted && !given.dry_run ? lift_all(given, all) : give_orders(given, all);
   });
 }
 
 // The cluster only records a request, so the result also says what remains to be done and what blocks it.
-int request(const options& given, const std::string& recorded) {
-  auto status = record(given, recorded);
-  if (status != good || given.json || given.settle) return status;
+int request(const options& given, const requests& all) {
+  auto status = record(given, all);
+  if (status != good || given.json || given.settle || given.dry_run) return status;
   const auto now = status_after(given);
-  std::puts(now ? progress_text(*now, given.what).c_str() : follow_progress);
+  if (!now) return std::puts(follow_progress), status;
+  for (const auto& each : all) std::puts(progress_text(*now, directive_in(each)).c_str());
   return status;
 }
 
-int start_as(options given, bool promoted) {
-  given.what.role = promoted ? config::role::promoted : config::role::started;
-  auto& name = given.what.subject;
-  if (given.what.lifted) return record(given, "Start or stop request for " + name + " cancelled");
-  return request(given, (promoted ? "Promotion of " : "Start of ") + name + " requested");
+// `promotes` is asked for each subject.
+template <class Promotes>
+requests starts(const options& given, Promotes promotes) {
+  return for_subjects(given, [&](command::directive& d) {
+    const bool promoted = promotes(d.subject);
+    d.role = promoted ? config::role::promoted : config::role::started;
+    if (d.lifted) return "Start or stop request for " + d.subject + " cancelled";
+    return (promoted ? "Promotion of " : "Start of ") + d.subject + " requested";
+  });
+}
+
+int start_in_highest_role(const options& given, const console::node_status& s) {
+  const auto all = starts(given, [&](const std::string& subject) { return is_promotable(s, subject); });
+  if (given.dry_run || !s.cluster || has(s.cluster->level, feature::directive_claims)) return request(given, all);
+  if (all.size() > 1)
+    if (const int status = check_orders(given, all); status != good) return status;
+  for (const auto& subject : given.subjects)
+    if (auto why = group_compat::lift_own_stops(given, s, subject); !why.empty()) return fail(given, why);
+  return request(given, all);
+}
+
+int start(const options& given) {
+  if (given.role.empty() && !given.what.lifted)
+    return ask_for<console::node_status>(given, console::ask_status{},
+                                         [&](const auto& s) { return start_in_highest_role(given, s); });
+  const auto all = starts(given, [&](const std::string&) { return given.role == "promoted"; });
+  return given.what.lifted ? record(given, all) : request(given, all);
 }
 
 bool confirms_standby(const options& given) {
   if (!on_terminal()) return true;
   auto s = settle::query<console::node_status>(given, console::ask_status{});
-  return !s || !s->cluster || accepts_warning(last_node_warning(*s->cluster, given.what.subject), given.yes);
+  return !s || !s->cluster || accepts_warning(given, last_node_warning(*s->cluster, given.subjects));
 }
 
 console::refusal_cause immovable(const console::cluster_status& c, const command::directive& d) {
@@ -124,27 +170,56 @@ console::refusal_cause immovable(const console::cluster_status& c, const command
   return because(known ? refusal_kind::cannot_move : refusal_kind::unknown_resource, {{"resource", d.subject}, {"node", d.to.text}});
 }
 
-int ban(options given, const console::node_status& s, bool names_node) {
-  auto& d = given.what;
-  if (auto why = why_unsupported(s, d.kind); !why.empty())
+int ban(const options& given, const console::node_status& s, bool names_node) {
+  if (auto why = why_unsupported(s, given.what.kind); !why.empty())
     return fail(given, because(s.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster), why);
-  if (names_node && d.node.empty()) return fail(given, "NODE must not be empty", usage);
-  if (d.lifted) return record(given, d.subject + " is no longer banned from " + (names_node ? d.node.text : "any node"));
-  bool promoted = d.role == config::role::promoted;
-  auto here = current_node(*s.cluster, d.subject, promoted);
-  if (!names_node && !here) return fail(given, immovable(*s.cluster, d), here.error().text);
-  if (!names_node) d.node = *here;
-  if (here && *here == d.node) {
-    auto after = nodes_after_ban(given, *s.cluster, d);
-    auto warning = "no other node can take over " + d.subject + (promoted ? ". It will be demoted." : ". It will stop.");
-    if (after && after->empty() && !accepts_warning(warning, given.yes)) return fail_unconfirmed(given);
+  if (names_node && given.what.node.empty()) return fail(given, "NODE must not be empty", usage);
+  if (given.what.lifted)
+    return record(given, for_subjects(given, [&](const command::directive& d) {
+                    return d.subject + " is no longer banned from " + (names_node ? d.node.text : "any node");
+                  }));
+  const bool promoted = given.what.role == config::role::promoted;
+  requests all;
+  for (const auto& subject : given.subjects) {
+    auto d = given.what;
+    d.subject = subject;
+    const auto here = current_node(*s.cluster, subject, promoted);
+    if (!names_node && !here) return fail(given, immovable(*s.cluster, d), here.error().text);
+    if (!names_node) d.node = *here;
+    if (here && *here == d.node) {
+      const auto after = nodes_after_ban(given, *s.cluster, d);
+      const auto warning =
+          "no other node can take over " + subject + (promoted ? ". It will be demoted." : ". It will stop.");
+      if (after && after->empty() && !accepts_warning(given, warning)) return fail_unconfirmed(given);
+    }
+    all.push_back(
+        {subject, d, "Ban of " + subject + (promoted ? " from promotion on " : " from ") + d.node.text + " requested"});
   }
-  return request(given, "Ban of " + d.subject + (promoted ? " from promotion on " : " from ") + d.node.text + " requested");
+  return request(given, all);
+}
+
+int move_all(const options& given, const console::node_status& s, bool names_node) {
+  requests all;
+  std::vector<command::directive> moves;
+  for (const auto& subject : given.subjects) {
+    auto d = given.what;
+    d.subject = subject;
+    if (!names_node && s.cluster) {
+      const auto best = best_other_node(given, *s.cluster, subject);
+      if (!best) return fail(given, immovable(*s.cluster, d), best.error().text);
+      d.to = *best;
+    }
+    if (const auto why = s.cluster ? nothing_to_move(*s.cluster, d) : std::string(); !why.empty())
+      return fail(given, immovable(*s.cluster, d), "refused: " + why);
+    all.push_back({subject, d, "Move of " + subject + " to " + d.to.text + " requested"});
+    moves.push_back(std::move(d));
+  }
+  return with_move_warnings(given, s, moves, [&] { return request(given, all); });
 }
 
 void finish_ban(CLI::App& sub, const options_ptr& o, work& chosen, const std::string& about_node) {
   o->what.kind = directive_kind::ban;
-  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  add_name_list(sub, "RESOURCE", o->subjects, "The resource or group")->required();
   auto* node = sub.add_option("NODE", o->what.node.text, about_node);
   finish(sub, o, chosen, [node](const options& given) {
     return ask_for<console::node_status>(given, console::ask_status{},
@@ -161,11 +236,10 @@ void add_standby(CLI::App& troupe, work& chosen) {
                       "elsewhere are stopped. With --settle, the command returns when the resources\n"
                       "have moved. For the last node, it asks for confirmation on a terminal.");
   auto o = std::make_shared<directive_detail::options>();
-  sub.add_option("NODE", o->what.subject, "The node, or a site")->required();
-  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  add_names(sub, "NODE", o->subjects, "The nodes or sites")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
     if (!directive_detail::confirms_standby(given)) return fail_unconfirmed(given);
-    return directive_detail::request(given, "Standby requested for " + given.what.subject);
+    return request(given, for_subjects(given, [](const auto& d) { return "Standby requested for " + d.subject; }));
   });
 }
 
@@ -178,9 +252,9 @@ void add_unstandby(CLI::App& troupe, work& chosen) {
       "its site, the command ends one and lists the others.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.lifted = true;
-  sub.add_option("NODE", o->what.subject, "The node, or a site")->required();
+  add_names(sub, "NODE", o->subjects, "The nodes or sites")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return record(given, given.what.subject + " is no longer in standby");
+    return record(given, for_subjects(given, [](const auto& d) { return d.subject + " is no longer in standby"; }));
   });
 }
 
@@ -196,11 +270,13 @@ void add_maintenance(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::maintenance;
   sub.add_option("ON_OFF", o->on_off, "on or off")->required()->check(CLI::IsMember({"on", "off"}));
-  sub.add_option("WHAT", o->what.subject, "A node, resource or group (default: the whole cluster)")->type_name("SUBJECT");
+  add_names(sub, "WHAT", o->subjects, "Nodes, resources or groups (default: the whole cluster)")->type_name("SUBJECT");
   directive_detail::finish(sub, o, chosen, [](auto given) {
     given.what.lifted = given.on_off == "off";
-    auto where = given.what.subject.empty() ? "the whole cluster" : given.what.subject;
-    return record(given, "Maintenance is " + given.on_off + " for " + where);
+    return record(given, for_subjects(given, [&](const auto& d) {
+                    return "Maintenance is " + given.on_off + " for " +
+                           (d.subject.empty() ? "the whole cluster" : d.subject);
+                  }));
   });
 }
 
@@ -213,63 +289,48 @@ void add_start(CLI::App& troupe, work& chosen) {
                       "the resource has started, unless you add --settle.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
-  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
   auto* role = sub.add_option("--role", o->role, "Target role (default for promotable resources: promoted)")
                    ->check(CLI::IsMember({"started", "promoted"}));
   sub.add_flag("--as-configured", o->what.lifted, "Cancel earlier start and stop requests")->excludes(role);
-  directive_detail::finish(sub, o, chosen, [](auto given) {
-    if (!given.role.empty() || given.what.lifted) return directive_detail::start_as(given, given.role == "promoted");
-    return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
-      if (auto why = group_compat::lift_own_stops(given, s, given.what.subject); !why.empty())
-        return fail(given, why);
-      return directive_detail::start_as(given, directive_detail::is_promotable(s, given.what.subject));
-    });
-  });
+  directive_detail::finish(sub, o, chosen, directive_detail::start);
 }
 
 void add_stop(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "stop", "Stop a resource or group",
-                      "  troupe stop db --reason 'schema change'\n\n"
+                      "  troupe stop db --reason 'schema change'\n"
+                      "  troupe stop app site --dry-run\n\n"
                       "The resource stays stopped until you run `troupe start`. The command returns\n"
                       "before the resource has stopped, unless you add --settle. To stop and start a\n"
                       "resource, use `troupe restart`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
-  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return directive_detail::request(given, "Stop of " + given.what.subject + " requested");
+    return request(given, for_subjects(given, [](const auto& d) { return "Stop of " + d.subject + " requested"; }));
   });
 }
 
 void add_move(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "move", "Move a resource or group to a node, and keep it there",
-              "  troupe move db n2 --reason 'new disk in n1'\n"
-              "  troupe move db n2 --expires 1h\n"
-              "  troupe move db --settle\n\n"
-              "The request stays active until it expires or you run `troupe unmove db`. If n2\n"
-              "fails, db fails over to another node, and moves back when n2 returns.\n\n"
-              "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
-              "moves by live migration. For a permanent node affinity, configure a\n"
-              "[[location]]. Add --settle to wait until the resource has moved.\n\n"
-              "The command only warns if n2 fails a check or has a lagging replica. For a\n"
-              "planned move that refuses in these cases, use `troupe switchover`.");
+  auto& sub = declare(troupe, "move", "Move a resource or group to a node, and keep it there",
+                      "  troupe move db n2 --reason 'new disk in n1'\n"
+                      "  troupe move db n2 --expires 1h\n"
+                      "  troupe move app,site n2\n"
+                      "  troupe move db --settle\n\n"
+                      "The request stays active until it expires or you run `troupe unmove db`. If n2\n"
+                      "fails, db fails over to another node, and moves back when n2 returns.\n\n"
+                      "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
+                      "moves by live migration. For a permanent node affinity, configure a\n"
+                      "[[location]]. Add --settle to wait until the resource has moved.\n\n"
+                      "The command only warns if n2 fails a check or has a lagging replica. For a\n"
+                      "planned move that refuses in these cases, use `troupe switchover`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
-  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  add_name_list(sub, "RESOURCE", o->subjects, "The resource or group")->required();
   auto* node = sub.add_option("NODE", o->what.to.text, "The destination (default: the best other node)");
-  directive_detail::finish(sub, o, chosen, [node](auto given) {
+  directive_detail::finish(sub, o, chosen, [node](const auto& given) {
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
-      if (node->count() == 0 && s.cluster) {
-        auto best = best_other_node(given, *s.cluster, given.what.subject);
-        if (!best) return fail(given, directive_detail::immovable(*s.cluster, given.what), best.error().text);
-        given.what.to = *best;
-      }
-      auto why = s.cluster ? nothing_to_move(*s.cluster, given.what) : std::string();
-      if (!why.empty()) return fail(given, directive_detail::immovable(*s.cluster, given.what), "refused: " + why);
-      return with_move_warnings(given, s, given.what, [&] {
-        return directive_detail::request(given, "Move of " + given.what.subject + " to " + given.what.to.text + " requested");
-      });
+      return directive_detail::move_all(given, s, node->count() > 0);
     });
   });
 }
@@ -283,9 +344,10 @@ void add_unmove(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   o->what.lifted = true;
-  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return record(given, "Move request for " + given.what.subject + " cancelled");
+    return record(given,
+                  for_subjects(given, [](const auto& d) { return "Move request for " + d.subject + " cancelled"; }));
   });
 }
 
@@ -296,8 +358,8 @@ void add_ban(CLI::App& troupe, work& chosen) {
                       "The resource does not run on that node, even if no other node is left, until the\n"
                       "ban expires or you run `troupe unban`. `troupe status` lists all bans.");
   auto o = std::make_shared<directive_detail::options>();
-  sub.add_flag_callback("--promoted", [o] { o->what.role = config::role::promoted; }, "Ban only the promoted role");
-  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  sub.add_flag_callback(
+      "--promoted", [o] { o->what.role = config::role::promoted; }, "Ban only the promoted role");
   directive_detail::finish_ban(sub, o, chosen, "The node (default: where it runs now)");
 }
 

@@ -71,13 +71,14 @@ std::string edited(const std::string& path) {
 }
 
 // Until it can be used, or somebody has enough; nullopt: it is still the same.
-std::optional<cluster_file> read_again(const file_options& o, const std::string& text) {
+result<std::optional<cluster_file>> read_again(const file_options& o, const std::string& text) {
   for (;;) {
-    if (auto why = edited(o.file); !why.empty()) return fail(why), std::nullopt;
-    if (auto now = conf::read_file(o.file, conf::max_file); now && now->text == text) return std::nullopt;
+    if (auto why = edited(o.file); !why.empty()) return failure(why);
+    if (auto now = conf::read_file(o.file, conf::max_file); now && now->text == text)
+      return std::optional<cluster_file>();
     auto file = read_to_run(o);
-    if (file.cluster || !on_terminal()) return file;
-    if (!typed("The configuration has errors. Type e to edit it again: ", "e")) return file;
+    if (file.cluster || !on_terminal()) return std::optional(std::move(file));
+    if (!typed("The configuration has errors. Type e to edit it again: ", "e")) return std::optional(std::move(file));
   }
 }
 
@@ -87,13 +88,17 @@ int run(change_options o) {
     private_file mine(text);
     if (!mine.why_not().empty()) return fail(o, mine.why_not());
     o.file = mine.path();
-    auto file = read_again(o, text);
-    if (!file) return fail(o, because(refusal_kind::nothing_changes), "nothing was changed");
+    auto read = read_again(o, text);
+    if (!read) return fail(o, because(refusal_kind::nothing_changes), read.error().text + "; nothing was changed");
+    auto& file = *read;
+    if (!file)
+      return nothing_to_do(o, because(refusal_kind::nothing_changes), "nothing was changed", "the file was not edited");
     auto status =
         file->cluster ? change_to(o, now.version.value, std::move(*file->cluster), file->found) : refuse(o, *file);
-    if (status == good) return status;
+    if (status == good && !o.dry_run) return status;
     mine.keep();
-    return fail("your changes are saved in " + mine.path());
+    fail("your changes are saved in " + mine.path());
+    return status == good ? status : int{bad};
   });
 }
 

@@ -1,5 +1,6 @@
 // troupe evacuation: lists evacuations, and records their progress.
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
@@ -38,16 +39,25 @@ int show(const options& o, const console::evacuation_list& list) {
   return good;
 }
 
+bool is_member(const options& o) {
+  const auto s = answer_to<console::node_status>(o, console::ask_status{});
+  return s && s->cluster && std::ranges::count(s->cluster->members, node_name{o.node}, &console::member_line::node) > 0;
+}
+
 int record(const options& o, const console::evacuation_list& list) {
   if (o.node.empty())
     return fail(o, because(refusal_kind::invalid_argument), "name the node: troupe evacuation " + o.verb + " NODE");
   auto found = std::ranges::find(list.items, node_name{o.node}, &command::evacuation::node);
-  if (found == list.items.end())
-    return fail(o, because(refusal_kind::wrong_state, {{"node", o.node}}),
-                o.node +
-                    " has no evacuation. One begins when a node with `evacuate = true` is powered off by fencing.");
+  if (found == list.items.end()) {
+    const auto cause = because(refusal_kind::wrong_state, {{"node", o.node}});
+    const auto state = o.node + " has no evacuation";
+    const auto why = state + ". One begins when a node with `evacuate = true` is powered off by fencing.";
+    return o.verb != "start" && is_member(o) ? nothing_to_do(o, cause, why, state) : fail(o, cause, why);
+  }
   command::evacuation next{found->node, o.fenced == 0 ? found->fenced : log_index{o.fenced}, verbs.at(o.verb),
                            console::cut(o.problem, command::max_note)};
+  if (o.if_needed && next == *found)
+    return unchanged(o, "the evacuation of " + o.node + " is " + state_name(next.state));
   return give_order(o, next, "Evacuation of " + o.node + " is " + state_name(next.state));
 }
 
@@ -73,6 +83,7 @@ void add_evacuation(CLI::App& troupe, work& chosen) {
   sub.add_option("--fenced", o->fenced, "Fail unless this history entry is the node's latest fencing")
       ->type_name("ENTRY");
   sub.add_option("--problem", o->problem, "Report why the evacuation cannot continue");
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback(

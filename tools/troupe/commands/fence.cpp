@@ -1,14 +1,15 @@
 // troupe fence: have a node switched off, or vouch for it that it is.
 #include "messages/level.hpp"
+#include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/sites.hpp"
+#include "tools/client/views/status/status_text.hpp"
+#include "tools/client/views/vouch_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/confirm_site.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/client/views/forecast/danger_text.hpp"
-#include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
-#include "tools/client/views/vouch_text.hpp"
 
 #include <algorithm>
 
@@ -23,8 +24,8 @@ struct options : talk_options {
 };
 
 // The operator's word is the one proof that nothing checks: he is shown what it does, and types the node's name.
-bool confirmed(const console::cluster_status& c, const console::member_line& m, log_index boot) {
-  return typed(vouch_text(c, m, boot), m.node.text);
+bool confirmed(const options& o, const console::cluster_status& c, const console::member_line& m, log_index boot) {
+  return confirmed_by_name(o, vouch_text(c, m, boot), m.node.text);
 }
 
 bool talks(const console::member_line& m) {
@@ -36,7 +37,7 @@ int vouch_for(const options& o, const console::cluster_status& c, const console:
     return fail(o, because(refusal_kind::node_online, {{"node", o.what.target.text}}), o.what.target.text +
                        " is online, so it cannot be confirmed off. Power it off, wait until `troupe status` no "
                        "longer shows it online, then confirm again.");
-  if (!confirmed(c, m, boot)) return fail_unconfirmed(o);
+  if (!confirmed(o, c, m, boot)) return fail_unconfirmed(o);
   auto proof = o.what;
   proof.vouched = boot;
   return give_request(o, proof, o.what.target.text + " is marked as fenced: you confirmed that it is off");
@@ -60,7 +61,7 @@ int vouch(const options& o) {
     if (found == members.end())
       return fail(o, because(refusal_kind::unknown_node, {{"node", o.what.target.text}}), "there is no node " + o.what.target.text + " in this cluster. Run `troupe status` to list the nodes.");
     if (s.replica.leader.empty()) { // half of the voters needs no more to go on
-      if (!confirmed(*s.cluster, *found, found->boot)) return fail_unconfirmed(o);
+      if (!confirmed(o, *s.cluster, *found, found->boot)) return fail_unconfirmed(o);
       auto word = o.what;
       word.vouched = found->boot;
       if (waits_at_boot) return give_request(o, word, s.node.text + " no longer waits for " + found->node.text);
@@ -78,14 +79,28 @@ int order(const options& o) {
   return give_request(o, o.what, "Fencing of " + o.what.target.text + " requested. Check `troupe status` for the result");
 }
 
+bool is_fenced(const options& o) {
+  const auto s = answer_to<console::node_status>(o, console::ask_status{});
+  if (!s || !s->cluster || s->unled) return false;
+  const auto& c = *s->cluster;
+  const auto is_target = [&](const auto& m) { return settle::is_named(m, o.what.target.text); };
+  const auto is_open = [&](const console::member_line& m) {
+    return is_target(m) && (m.here != console::presence::down || std::ranges::any_of(c.proofs, [&](const auto& p) {
+                              return p.node == m.node && p.left_over;
+                            }));
+  };
+  return std::ranges::any_of(c.members, is_target) && std::ranges::none_of(c.members, is_open);
+}
+
 int run(const options& o) {
   auto& node = o.what.target;
+  if (o.if_needed && !o.take_back && is_fenced(o)) return unchanged(o, node.text + " is already fenced");
   if (o.confirmed) return vouch(o);
   if (o.take_back)
     return give_order(
         o, command::directive{.kind = command::directive_kind::fence, .subject = node.text, .lifted = true},
         "Fencing request for " + node.text + " cancelled. If it already powered off the node, power will be restored");
-  if (!on_terminal()) return order(o);
+  if (!asks_for_confirmation(o)) return order(o);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     auto question = s.cluster ? shot_text(*s.cluster, node) : std::string();
     if (!question.empty() && !typed(question, node.text)) return fail_unconfirmed(o);
@@ -96,20 +111,19 @@ int run(const options& o) {
 } // namespace fence_detail
 
 void add_fence(CLI::App& troupe, work& chosen) {
-  auto& sub =
-      declare(troupe, "fence", "Fence a node (STONITH), or confirm that it is off",
-              "  troupe fence n1\n"
-              "  troupe fence n1 --confirmed-off --reason 'pulled both power cords'\n"
-              "  troupe fence berlin --confirmed-off --reason 'the site has no power'\n"
-              "  troupe fence n1 --take-back\n\n"
-              "Fencing powers off the node through its fence devices (such as a BMC), without\n"
-              "stopping its resources first. The request stays active until the node is fenced,\n"
-              "the node reboots, or you cancel it. On a terminal, fencing an online node asks\n"
-              "for confirmation.\n\n"
-              "Use --confirmed-off for an unclean node that no device can fence. Its resources\n"
-              "then start on other nodes. Make sure that the node is off first: a wrong\n"
-              "confirmation causes split brain and can corrupt data. You must type the node's\n"
-              "name on standard input. Name a site to confirm all its nodes at once.");
+  auto& sub = declare(troupe, "fence", "Fence a node (STONITH), or confirm that it is off",
+                      "  troupe fence n1\n"
+                      "  troupe fence n1 --confirmed-off --reason 'pulled both power cords'\n"
+                      "  troupe fence berlin --confirmed-off --reason 'the site has no power'\n"
+                      "  troupe fence n1 --take-back\n\n"
+                      "Fencing powers off the node through its fence devices (such as a BMC), without\n"
+                      "stopping its resources first. The request stays active until the node is fenced,\n"
+                      "the node reboots, or you cancel it. On a terminal, fencing an online node asks\n"
+                      "for confirmation.\n\n"
+                      "Use --confirmed-off for an unclean node that no device can fence. Its resources\n"
+                      "then start on other nodes. Make sure that the node is off first: a wrong\n"
+                      "confirmation causes split brain and can corrupt data. You must type the node's\n"
+                      "name on standard input, or add --yes. Name a site to confirm all its nodes.");
   auto o = std::make_shared<fence_detail::options>();
   sub.add_option("NODE", o->what.target.text, "The node, or a site with --confirmed-off")->required();
   auto* off = sub.add_flag("--confirmed-off", o->confirmed, "Confirm that the node is powered off");
@@ -122,6 +136,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
           });
   off->needs(reason);
   sub.add_flag("--take-back", o->take_back, "Cancel a fencing request")->excludes(off);
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {

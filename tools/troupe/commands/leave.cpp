@@ -1,6 +1,7 @@
 // troupe leave: drains this node and stops its daemon.
 #include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/leave_check.hpp"
 #include "tools/troupe/operations/client.hpp"
@@ -22,7 +23,7 @@ constexpr duration election_time = std::chrono::seconds{1}; // after this, a clu
 
 int announce(const options& o, const node_name& node, std::optional<log_index> operation = {},
              const std::vector<operations::explained_cause>& warnings = {}) {
-  nlohmann::ordered_json out{{"leaves", node.text}};
+  nlohmann::ordered_json out{{"leaves", node.text}, {"changed", true}};
   if (operation) {
     out["operation"] = operation->value;
     out["warnings"] = nlohmann::ordered_json::array();
@@ -65,6 +66,10 @@ int request_operation(const options& o, const console::node_status& s, std::opti
     auto why = operations::explained(what, {operations::causes::no_quorum});
     return fail_request(o, {{why.what, "refused: " + why.text}});
   }
+  if (o.dry_run) {
+    const auto accepted = accepted_preview(o, what);
+    return accepted ? show_preview(o, *accepted, {{"leaves", s.node.text}}) : fail_request(o, accepted.error());
+  }
   // The daemon may exit before it answers again. Only the operation itself can refuse.
   const auto preview = preview_operation(o, what);
   const auto warnings = preview ? preview->judged.warnings : std::vector<operations::explained_cause>{};
@@ -79,12 +84,20 @@ int request_operation(const options& o, const console::node_status& s, std::opti
   return announce(o, s.node, *id, warnings);
 }
 
+// Without the operation, the daemon moves its resources as for a standby.
+int show_drain(const options& o, const node_name& node) {
+  return ask_for<console::plan_answer>(o, console::ask_plan{.standby = {node}}, [&](const auto& plan) {
+    return show_preview(o, {.plan = plan}, {{"leaves", node.text}});
+  });
+}
+
 int request(const options& o, std::optional<log_index>& begun) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
     if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force)
       return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
+    if (o.dry_run) return show_drain(o, s.node);
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const auto&) { return announce(o, s.node); });
   });
 }
@@ -126,6 +139,7 @@ void add_leave(CLI::App& troupe, work& chosen) {
                       "to start elsewhere, the node stays. Start trouped again to rejoin the cluster.");
   auto o = std::make_shared<leave_detail::options>();
   sub.add_flag("--force", o->force, "Leave even if resources stop or quorum is lost");
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return leave_detail::run(*o); }; });

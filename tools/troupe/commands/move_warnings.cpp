@@ -46,13 +46,15 @@ void warn_of_dangers(const talk_options& o, const command::directive& move) {
 
 } // namespace move_warnings
 
-int with_move_warnings(const talk_options& o, const console::node_status& s, const command::directive& move,
-                       const work& request) {
-  if (has_operations(s) && !move.to.empty()) move_warnings::warn_of_dangers(o, move);
+int with_move_warnings(const talk_options& o, const console::node_status& s,
+                       const std::vector<command::directive>& moves, const work& request) {
+  for (const auto& move : moves)
+    if (has_operations(s) && !move.to.empty()) move_warnings::warn_of_dangers(o, move);
   const auto status = request();
-  if (status == good && !o.json && !move.expires)
-    fail("note: " + move.subject + " is pinned to " + move.to.text + " until you run `troupe unmove " + move.subject +
-         "`. `troupe switchover` moves it without a pin.");
+  for (const auto& move : moves)
+    if (status == good && !o.json && !o.dry_run && !move.expires)
+      fail("note: " + move.subject + " is pinned to " + move.to.text + " until you run `troupe unmove " + move.subject +
+           "`. `troupe switchover` moves it without a pin.");
   return status;
 }
 

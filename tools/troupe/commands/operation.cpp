@@ -1,5 +1,6 @@
 // troupe operation list | wait | cancel
 #include "tools/client/views/operation_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/settling.hpp"
@@ -29,8 +30,9 @@ int list(const options& o, const std::vector<operations::summary>& lines) {
 }
 
 int succeed(const options& o, const operations::summary& line, std::string_view what) {
+  const json result{{"operation", line.id.value}, {"result", state_name(line)}};
   if (o.json)
-    print({{"operation", line.id.value}, {"result", state_name(line)}});
+    print(o.action == "cancel" ? with_changed(o, result, true) : result);
   else
     fmt::print("Operation {} ({}) {}\n", line.id.value, line.title, what);
   return good;
@@ -42,8 +44,22 @@ int wait(const options& o) {
   return has_succeeded(ended->line) ? succeed(o, ended->line, "has succeeded") : fail_operation(o, ended->line);
 }
 
+int not_cancelled(const options& o, const operations::summary& line, const request_error& why) {
+  if (!o.if_needed || why.why.what.kind != operations::causes::already_ended) return fail_request(o, why);
+  return unchanged(o, fmt::format("operation {} has already ended", line.id.value), {{"operation", line.id.value}});
+}
+
+int try_cancel(const options& o, const operations::summary& line) {
+  const console::order request{command::operation_cancelled{line.id, line.kind}};
+  const auto trial = try_changes(o, {request}, false);
+  if (trial && trial->tried.front().what.refused == refusal::no_directive)
+    return not_cancelled(o, line, error_of({.kind = operations::causes::already_ended}));
+  return give_request(o, request, {});
+}
+
 int cancel(const options& o, const operations::summary& line) {
-  if (const auto sent = cancel_operation(o, line.id, line.kind); !sent) return fail_request(o, sent.error());
+  if (o.dry_run) return try_cancel(o, line);
+  if (const auto sent = cancel_operation(o, line.id, line.kind); !sent) return not_cancelled(o, line, sent.error());
   if (line.ended) return succeed(o, line, "is no longer reported by `troupe status`");
   const auto ended = await_operation(o, line.id, o.settle_timeout);
   if (!ended) return fail_request(o, ended.error());
@@ -80,6 +96,7 @@ void add_operation(CLI::App& troupe, work& chosen) {
   sub.add_option("ACTION", o->action, "list, wait or cancel")->check(CLI::IsMember({"list", "wait", "cancel"}));
   auto* id = sub.add_option("ID", o->id, "The operation, as `list` shows it")->check(CLI::PositiveNumber);
   add_duration_option(sub, "--timeout", o->settle_timeout, "How long to wait for the result (default: 10m)");
+  add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, id, &chosen] {
     chosen = [o, has_id = id->count() > 0] {

@@ -1,5 +1,6 @@
 // troupe raise-level: from now on commands mean what the present programs of all members take them for.
 #include "messages/level.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
@@ -7,6 +8,15 @@
 #include <fmt/format.h>
 
 namespace troupe::cli {
+
+static int raise_feature_level(const talk_options& o) {
+  if (o.if_needed)
+    if (const auto s = answer_to<console::node_status>(o, console::ask_status{});
+        s && s->cluster && s->cluster->level == known_level)
+      return unchanged(o, fmt::format("the feature level is already {}", known_level));
+  const auto done = fmt::format("Feature level raised to {}", known_level);
+  return with_settle(o, {}, [&] { return give_order(o, command::level_set{known_level}, done); });
+}
 
 void add_raise_level(CLI::App& troupe, work& chosen) {
   auto& sub =
@@ -16,14 +26,10 @@ void add_raise_level(CLI::App& troupe, work& chosen) {
               "this command when every node runs the new version. You cannot lower the level\n"
               "afterwards, and older versions of trouped can no longer join.");
   auto o = std::make_shared<talk_options>();
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] {
-    chosen = [o] {
-      auto done = fmt::format("Feature level raised to {}", known_level);
-      return with_settle(*o, {}, [&] { return give_order(*o, command::level_set{known_level}, done); });
-    };
-  });
+  sub.callback([o, &chosen] { chosen = [o] { return raise_feature_level(*o); }; });
 }
 
 } // namespace troupe::cli

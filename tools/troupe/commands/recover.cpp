@@ -10,9 +10,9 @@
 #include "conf/keys.hpp"
 #include "conf/membership/local_files.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
-#include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
 
@@ -174,7 +174,7 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
 
 // --- and what is made of it ---
 
-std::string question(const here& us, const node::estate& e, const std::vector<cluster::gone_node>& gone) {
+std::string consequences(const here& us, const node::estate& e, const std::vector<cluster::gone_node>& gone) {
   std::string out =
       fmt::format("{} will recover the cluster from the data of {}: log entry {} at {}. All later changes are lost.\n",
                   us.who.node.text, e.whose.node.text, e.state.index().value, date_text(e));
@@ -194,27 +194,28 @@ std::string question(const here& us, const node::estate& e, const std::vector<cl
                      "again.\n"
                      "Also wipe any node that was added after that log entry. Nodes that return with their old data "
                      "and have quorum\n"
-                     "among themselves form a second cluster {}, and the two clusters fence each other.\n"
-                     "Type the cluster's name to recover: ",
+                     "among themselves form a second cluster {}, and the two clusters fence each other.\n",
                      us.file.data, names, e.state.config().value.name);
 }
 
-int begin(const options& o, const here& us, env::posix_folder& to, node::estate e,
+int begin(const options& o, const here& us, env::posix_folder* to, node::estate e,
           const std::vector<cluster::gone_node>& gone) {
   auto name = e.state.config().value.name;
-  if (!typed(question(us, e, gone), name)) return fail_unconfirmed(o);
+  std::fputs(consequences(us, e, gone).c_str(), stderr);
+  if (!confirmed_by_name(o, "Type the cluster's name to recover: ", name)) return fail_unconfirmed(o);
   node::operator_word by{user(), {}, {}};
   by.at = env::posix_calendar{}.now();
   fill_random(by.fresh.bytes);
   bool reboot = node::must_reboot(e, us.who, gone, us.boot);
   auto made = node::begin_anew(std::move(e), us.who, gone, by);
   if (!made) return fail(o, made.error().text);
+  if (o.dry_run) return end_dry_run(o, true, {{"cluster", name}, {"reboot", reboot}});
   // The journal's name first: with that alone the node is what it was.
   for (const auto& request : {node::write_reservation(us.who.journal), node::write_genesis(*made)})
-    if (auto done = run_on(to, request); !done) return fail(o, done.error().text);
+    if (auto done = run_on(*to, request); !done) return fail(o, done.error().text);
   auto lineage = to_hex(made->lineage.bytes);
   if (o.json)
-    print({{"cluster", name}, {"lineage", lineage}, {"reboot", reboot}});
+    print({{"cluster", name}, {"lineage", lineage}, {"reboot", reboot}, {"changed", true}});
   else
     std::printf("Cluster %s recovered on this node (lineage %s). %s\n", name.c_str(), lineage.substr(0, 8).c_str(),
                 reboot ? "Reboot this machine, because it is marked as fenced." : "Start trouped.");
@@ -226,8 +227,9 @@ int run(const options& o) {
   if (!us) return fail(o, us.error().text);
   auto gone = gone_nodes(o);
   if (!gone) return fail(o, gone.error().text, usage);
-  if (!o.data.empty() && !std::filesystem::exists(us->file.data)) std::filesystem::create_directories(us->file.data);
-  auto own = open_folder(us->file.data);
+  const bool is_missing = !o.data.empty() && !std::filesystem::exists(us->file.data);
+  if (is_missing && !o.dry_run) std::filesystem::create_directories(us->file.data);
+  auto own = is_missing && o.dry_run ? std::unique_ptr<env::posix_folder>() : open_folder(us->file.data);
   if (!own) return fail(o, own.error().text);
   std::unique_ptr<env::posix_folder> copy;
   if (!o.data.empty()) {
@@ -239,14 +241,14 @@ int run(const options& o) {
   if (!e) return fail(o, (o.data.empty() ? us->file.data : o.data) + ": " + e.error().text);
   e->is_copy = copy != nullptr;
   std::string why_not;
-  if (copy)
+  if (copy && *own)
     if (auto had = read_estate(**own)) why_not = node::why_not_replace(*had, *e);
   if (why_not.empty()) why_not = node::why_not_recover(*e, us->who, *gone);
   if (gone->empty() || !why_not.empty()) {
     show(o, *us, *e, why_not);
     return why_not.empty() && !gone->empty() ? good : bad;
   }
-  return begin(o, *us, **own, std::move(*e), *gone);
+  return begin(o, *us, own->get(), std::move(*e), *gone);
 }
 
 } // namespace recover_detail
@@ -267,6 +269,7 @@ void add_recover(CLI::App& troupe, work& chosen) {
   sub.add_option("--gone", o->gone, "NODE=WHY: confirm that the node's data is wiped or permanently lost");
   sub.add_option("--config", o->config, "The node configuration file")->type_name("FILE")->capture_default_str();
   sub.add_option("--data", o->data, "Restore from this copy of a data directory")->type_name("DIR");
+  add_change_flags(sub, *o);
   sub.add_flag("--json", o->json, "Print the result as JSON");
   sub.callback([o, &chosen] { chosen = [o] { return recover_detail::run(*o); }; });
 }

@@ -1,6 +1,7 @@
 // troupe restart: the cluster carries the restart out (actors/operations/restart.cpp), and this command follows it.
 #include "tools/troupe/compat/restart.hpp"
 
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
@@ -15,11 +16,15 @@ using settle::result_kind;
 
 struct options : talk_options {
   command::directive what{.kind = command::directive_kind::restart};
+  std::vector<std::string> subjects;
   bool allow_outage = false;
 };
 
 nlohmann::ordered_json request_fields(log_index id, const std::optional<operations::explained_cause>& refused = {}) {
-  return {{"applied", !refused}, {"outcome", refused ? refused->text : "applied"}, {"index", id.value}};
+  return {{"applied", !refused},
+          {"outcome", refused ? refused->text : "applied"},
+          {"index", id.value},
+          {"changed", !refused}};
 }
 
 int await_result(const options& o, log_index id, const console::node_status& before) {
@@ -55,8 +60,16 @@ int await_result(const options& o, log_index id, const console::node_status& bef
   return good;
 }
 
+operations::restart operation_of(const options& o) {
+  return {o.what.subject, o.what.node, o.allow_outage};
+}
+
 int run_operation(const options& o, const console::node_status& before) {
-  const auto id = begin_operation(o, {operations::restart{o.what.subject, o.what.node, o.allow_outage}, o.what.note});
+  if (o.dry_run) {
+    const auto preview = accepted_preview(o, operation_of(o));
+    return preview ? show_preview(o, *preview, {{"applied", false}}) : fail_request(o, preview.error());
+  }
+  const auto id = begin_operation(o, {operation_of(o), o.what.note});
   if (!id) return fail_request(o, id.error());
   const auto checked =
       await_operation(o, *id, std::chrono::seconds{o.wait}, [](const operation_view& v) { return v.line.admitted; });
@@ -69,11 +82,34 @@ int run_operation(const options& o, const console::node_status& before) {
   return good;
 }
 
+// The cluster would refuse a restart while that of a related resource is in progress, so each is checked alone.
+int check_each(const std::vector<options>& all, const console::node_status& s) {
+  for (const auto& o : all) {
+    if (has_operations(s)) {
+      if (const auto preview = accepted_preview(o, operation_of(o)); !preview) return fail_request(o, preview.error());
+    } else if (const int status = check_orders(o, {{o.what.subject, o.what, {}}}); status != good) {
+      return status;
+    }
+  }
+  return good;
+}
+
 int run(const options& o, const console::node_status& s) {
   if (auto why = why_unsupported(s, o.what.kind); !why.empty())
     return fail(o, because(s.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster), why);
-  if (o.what.lifted) return give_order(o, o.what, "Restart of " + o.what.subject + " cancelled");
-  return has_operations(s) ? run_operation(o, s) : compat::restart_by_directive(o, o.what, s);
+  std::vector<options> all(o.subjects.size(), o);
+  std::vector<named_order> cancellations;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    all[i].what.subject = o.subjects[i];
+    all[i].settle = o.settle || i + 1 < all.size(); // one after the other
+    cancellations.push_back({o.subjects[i], all[i].what, "Restart of " + o.subjects[i] + " cancelled"});
+  }
+  if (o.what.lifted) return give_orders(o, cancellations);
+  if (all.size() > 1)
+    if (const int status = check_each(all, s); status != good) return status;
+  return for_each_name(o, o.subjects, [&](std::size_t i) {
+    return has_operations(s) ? run_operation(all[i], s) : compat::restart_by_directive(all[i], all[i].what, s);
+  });
 }
 
 } // namespace restart_command
@@ -89,7 +125,7 @@ void add_restart(CLI::App& troupe, work& chosen) {
                       "result. If it is interrupted, the cluster still completes the restart.");
   auto o = std::make_shared<restart_command::options>();
   o->settle = true;
-  sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required();
+  add_names(sub, "RESOURCE", o->subjects, "The resources or groups, which restart in this order")->required();
   auto* node = sub.add_option("--node", o->what.node.text, "Restart only the instance on this node")->type_name("NODE");
   node->check([](const std::string& text) { return text.empty() ? "must not be empty" : ""; });
   sub.add_flag("--cancel", o->what.lifted, "Restart no further instances")->excludes(node);
@@ -100,6 +136,7 @@ void add_restart(CLI::App& troupe, work& chosen) {
          "--no-settle", [o] { o->settle = false; }, "Return when the request is recorded")
       ->excludes(waits);
   add_duration_option(sub, "--timeout", o->settle_timeout, "Stop waiting after this time (default: 10m)");
+  add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

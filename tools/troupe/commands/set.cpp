@@ -18,7 +18,7 @@ int run(const options& o) {
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto text = conf::with_key(now.configuration, o.what);
     if (!text) return fail(o, because(refusal_kind::invalid_argument, {{"key", o.what.key}}), text.error().text);
-    auto file = read_text_to_run(o, "the new configuration", *text);
+    auto file = read_text_to_run(o, generated_text, *text);
     if (!file.cluster) return refuse(o, file);
     return change_part(o, now, std::move(*file.cluster), file.found);
   });

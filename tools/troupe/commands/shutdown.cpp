@@ -1,6 +1,7 @@
 // troupe shutdown --all: the whole cluster stops, in order.
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
@@ -11,7 +12,7 @@ namespace troupe::cli {
 namespace shutdown_detail {
 
 struct options : talk_options {
-  bool all = false, force = false;
+  bool all = false;
   std::string reason;
 };
 
@@ -20,10 +21,10 @@ int run(const options& o) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     auto text = shutdown_text(s);
     auto& name = s.cluster->name;
-    if (!o.force && !on_terminal())
+    if (!o.yes && !on_terminal())
       return fail(o, because(refusal_kind::not_confirmed),
-                  "refused: " + text + "Add --force to shut down without confirmation.");
-    if (!o.force && !typed(text + "Type the cluster's name to confirm: ", name)) return fail_unconfirmed(o);
+                  "refused: " + text + "Add --yes or --force to shut down without confirmation.");
+    if (!confirmed_by_name(o, text + "Type the cluster's name to confirm: ", name)) return fail_unconfirmed(o);
     return give_order(o, command::directive{.kind = command::directive_kind::shutdown, .note = o.reason},
                       "Shutdown of " + name +
                           " requested. All managed resources will stop, then trouped will exit on every node");
@@ -40,10 +41,12 @@ void add_shutdown(CLI::App& troupe, work& chosen) {
                       "this node, use `troupe leave`.");
   auto o = std::make_shared<shutdown_detail::options>();
   sub.add_flag("--all", o->all, "Shut down the whole cluster")->required();
-  sub.add_flag("--force", o->force, "Do not ask for confirmation");
+  sub.add_flag_callback(
+      "--force", [o] { o->yes = true; }, "The same as --yes");
   sub.add_option("--reason", o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
     return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {

@@ -1,5 +1,6 @@
 // troupe switchover: requests the operation, and shows its result.
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
@@ -16,7 +17,6 @@ using operations::switchover_progress;
 struct options : talk_options {
   operations::switchover what;
   std::string note;
-  bool dry_run = false;
 };
 
 std::int64_t milliseconds_of(duration d) {
@@ -65,7 +65,7 @@ int show_dry_run(const options& o) {
   if (judged.refusal) return fail_request(o, {{judged.refusal->what, "refused: " + judged.refusal->text}}, fields);
   fields["plan"] = plan_json(answer->plan);
   if (o.json)
-    print(fields);
+    print(with_changed(o, fields, true));
   else
     fmt::print("{} can switch over from {} to {}. Nothing was changed.\n\n{}", o.what.subject, p.route.from.text,
                p.route.to.text, plan_text(answer->plan));
@@ -98,15 +98,33 @@ int show_result(const options& o, const operation_view& ended) {
   fields["operation"] = ended.line.id.value;
   fields["result"] = operations::name_of(operations::ending::succeeded);
   if (o.json)
-    print(fields);
+    print(with_changed(o, fields, true));
   else
     fmt::print("{} switched over from {} to {}. {}\n", o.what.subject, p.route.from.text, p.route.to.text,
                downtime_text(p));
   return good;
 }
 
+// All of the resource or group runs on the target, and is promoted there if it is meant to be promoted.
+bool is_on_target(const options& o, const console::cluster_status& c) {
+  const auto is_meant = [&](const auto& line) { return settle::is_named(line, o.what.subject); };
+  const auto runs_on = [&](const console::service_line& line, const node_name& node) {
+    return std::ranges::any_of(c.holders, [&](const auto& h) {
+      return h.resource == line.resource && h.node == node && h.now == console::phase::running && !h.open &&
+             (line.wanted != config::role::promoted || h.role == config::role::promoted);
+    });
+  };
+  const auto is_done = [&](const auto& line) {
+    return !is_meant(line) || (runs_on(line, o.what.to) && !runs_on(line, o.what.from));
+  };
+  return std::ranges::any_of(c.services, is_meant) && std::ranges::all_of(c.services, is_done);
+}
+
 int run(const options& o, const console::node_status& s) {
   if (s.cluster && !has_operations(s)) return fail_request(o, error_of({operations::causes::level_too_low}));
+  if (o.if_needed && s.cluster && !s.unled && is_on_target(o, *s.cluster))
+    return unchanged(o, o.what.subject + " is already on " + o.what.to.text,
+                     {{"resource", o.what.subject}, {"to", o.what.to.text}});
   if (o.dry_run) return show_dry_run(o);
   const auto id = begin_operation(o, {o.what, o.note});
   if (!id) return fail_request(o, id.error());
@@ -141,9 +159,9 @@ void add_switchover(CLI::App& troupe, work& chosen) {
   sub.add_option("--from", o->what.from.text, "The source; needed if several instances are active")
       ->type_name("NODE")
       ->check(is_name);
-  sub.add_flag("--dry-run", o->dry_run, "Run the checks and show the plan, but change nothing");
   add_reason_option(sub, o->note);
   add_duration_option(sub, "--timeout", o->settle_timeout, "Stop waiting after this time (default: 10m)");
+  add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

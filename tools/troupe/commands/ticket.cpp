@@ -3,7 +3,9 @@
 
 #include "conf/toml/nearest.hpp"
 #include "tools/client/views/claim_text.hpp"
+#include "tools/client/views/refusal_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/ticket_policies.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -39,8 +41,9 @@ nlohmann::ordered_json result_json(const options& o, command::ticket_state state
   return {{"ticket", o.name}, {"is", name_of(state)}, {"fenced", texts_of(done.fenced)}, {"left_alone", done.frozen}};
 }
 
-int report(const options& o, command::ticket_state state, const operations::revocation_progress& done = {}) {
-  if (o.json) return print(result_json(o, state, done)), good;
+int report(const options& o, command::ticket_state state, bool changed,
+           const operations::revocation_progress& done = {}) {
+  if (o.json) return print(with_changed(o, result_json(o, state, done), changed)), good;
   fmt::print("ticket {} is {}\n", o.name, name_of(state));
   for (const auto& node : done.fenced) fmt::print("Fencing of {} requested\n", node.text);
   for (const auto& subject : done.frozen) fmt::print("{} is frozen: it keeps running in maintenance\n", subject);
@@ -50,7 +53,7 @@ int report(const options& o, command::ticket_state state, const operations::revo
 // On a terminal, the request names the nodes that the operator has seen. The cluster fences no others.
 or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
   operations::revoke_ticket request{.ticket = o.name, .may_fence_any = true};
-  if (!on_terminal()) return request;
+  if (!asks_for_confirmation(o)) return request;
   const auto preview = preview_operation(o, request);
   if (!preview) return tl::unexpected(preview.error());
   if (preview->judged.refusal) return tl::unexpected(request_error{*preview->judged.refusal});
@@ -64,8 +67,28 @@ or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
   return tl::unexpected(error_of({.kind = operations::causes::not_confirmed}));
 }
 
+bool is_revoked(const options& o) {
+  const auto found = answer_to<console::attribute_value>(
+      o, console::ask_attribute{{}, command::lifetime::forever, config::ticket_attribute(o.name)});
+  return found && found->value == name_of(command::ticket_state::revoked);
+}
+
+int try_revocation(const options& o) {
+  const auto preview = accepted_preview(o, operations::revoke_ticket{.ticket = o.name, .may_fence_any = true});
+  if (!preview) return fail_request(o, preview.error());
+  const auto& supposed = preview->judged.supposed;
+  const auto done =
+      supposed ? std::get<operations::revocation_progress>(supposed->step) : operations::revocation_progress{};
+  const auto fields = result_json(o, command::ticket_state::revoked, done);
+  if (done.fenced.empty() && is_revoked(o)) return end_dry_run(o, false, fields);
+  if (!o.json && !done.fenced.empty()) fmt::print("{} would be fenced.\n", fmt::join(texts_of(done.fenced), ", "));
+  return show_preview(o, *preview, fields);
+}
+
 // Returns when the fencing is requested. `troupe operation wait` waits for its result.
 int revoke(const options& o) {
+  if (o.dry_run) return try_revocation(o);
+  const bool was_revoked = is_revoked(o);
   const auto request = confirmed_revocation(o);
   if (!request) return fail_request(o, request.error());
   const auto view = begin_operation(o, {*request}).and_then([&](log_index id) { return read_operation(o, id); });
@@ -73,7 +96,7 @@ int revoke(const options& o) {
   if (view->line.ended == operations::ending::refused) return fail_operation(o, view->line);
   const auto& done = std::get<operations::revocation_progress>(view->full.step);
   const auto unfenced = operations::unfenced_holders(done);
-  if (!unfenced || !o.json) report(o, command::ticket_state::revoked, done);
+  if (!unfenced || !o.json) report(o, command::ticket_state::revoked, !was_revoked || !done.fenced.empty(), done);
   if (!unfenced) return good;
   return fail_request(o, {operations::explained(*request, *unfenced)},
                       result_json(o, command::ticket_state::revoked, done));
@@ -81,8 +104,11 @@ int revoke(const options& o) {
 
 // Another ticket or an operator may keep a frozen resource in maintenance.
 int grant_or_standby(const options& o, command::ticket_state state, const console::cluster_status& before) {
-  if (auto why = ordered(o, console::order{command::ticket_set{o.name, state}}); !why.empty()) return fail(o, why);
-  report(o, state);
+  const console::order request{command::ticket_set{o.name, state}};
+  const auto done = answer_to<console::ordered>(o, request);
+  if (!done) return fail(o, done.error().why);
+  if (done->what.refused != refusal::none) return fail(o, refusal_text(request, done->what.refused));
+  report(o, state, !done->unchanged);
   const command::directive_origin own{command::origin_kind::ticket, o.name};
   for (const auto& d : before.directives) {
     const auto claims = claims_in(d);
@@ -140,6 +166,7 @@ int run(const options& o) {
                     "this node is not in a cluster yet. Run `troupe init` to create one.");
       if (o.what == "revoke") return has_operations(s) ? revoke(o) : ticket_compat::revoke(o, needed, *s.cluster);
       const auto state = o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby;
+      if (o.dry_run) return give_order(o, command::ticket_set{o.name, state}, {});
       return has_operations(s) ? grant_or_standby(o, state, *s.cluster) : ticket_compat::thaw(o, state, *s.cluster);
     });
   });
@@ -161,6 +188,7 @@ void add_ticket(CLI::App& troupe, work& chosen) {
   sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
       ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));
   sub.add_option("NAME", o->name, "The ticket")->type_name("TICKET");
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return ticket_detail::run(*o); }); }; });

@@ -1,6 +1,7 @@
 #include "tools/troupe/compat/ticket_policies.hpp"
 
 #include "messages/command/released_notes.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -55,7 +56,7 @@ int note(const options& o, command::ticket_state state, const consequences& afte
     fenced.push_back(n.text);
   }
   if (o.json)
-    print({{"ticket", o.name}, {"is", is}, {"fenced", fenced}, {"left_alone", after.frozen}});
+    print({{"ticket", o.name}, {"is", is}, {"fenced", fenced}, {"left_alone", after.frozen}, {"changed", true}});
   else
     std::printf("ticket %s is %s\n", o.name.c_str(), std::string(is).c_str());
   for (const auto& n : fenced)
@@ -76,7 +77,11 @@ int revoke(const options& o, const std::vector<config::ticket>& needed, const co
   auto after = of_loss(needed, c);
   std::string nodes;
   for (const auto& n : after.fenced) nodes += (nodes.empty() ? "" : ", ") + n.text;
-  if (!nodes.empty() && on_terminal() &&
+  if (o.dry_run) {
+    if (!nodes.empty()) fail("warning: " + nodes + " would be fenced.");
+    return give_order(o, command::ticket_set{o.name, command::ticket_state::revoked}, {});
+  }
+  if (!nodes.empty() && asks_for_confirmation(o) &&
       !typed(fmt::format("{} will be fenced, because resources there depend on this ticket. Type the ticket's name "
                          "to confirm: ",
                          nodes),

@@ -2,7 +2,9 @@
 
 #include "actors/env/posix_basics.hpp"
 #include "messages/types/assert.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/operation_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
@@ -66,6 +68,20 @@ or_error<console::operation_preview> preview_operation(const talk_options& o, co
   };
   const auto v = settle::poll_until(longest_checks, complete, progress_printer(o));
   return v.reached() ? answer : failing({.kind = causes::no_answer, .detail = v.reason});
+}
+
+or_error<console::operation_preview> accepted_preview(const talk_options& o, const operations::request& what) {
+  auto preview = preview_operation(o, what);
+  if (!preview || !preview->judged.refusal) return preview;
+  const auto& why = *preview->judged.refusal;
+  return tl::unexpected(request_error{{why.what, "refused: " + why.text}});
+}
+
+int show_preview(const talk_options& o, const console::operation_preview& preview, nlohmann::ordered_json fields) {
+  for (const auto& warning : preview.judged.warnings) fail("warning: " + warning.text + ".");
+  if (!o.json) std::puts(plan_text(preview.plan).c_str());
+  fields["plan"] = plan_json(preview.plan);
+  return end_dry_run(o, true, std::move(fields));
 }
 
 or_error<log_index> begin_operation(const talk_options& o, const command::operation_requested& asked) {

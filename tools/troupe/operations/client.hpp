@@ -25,6 +25,11 @@ request_error error_of(const operations::cause& c); // of causes.hpp
 // A dry run. It waits for the checks on other nodes. A refusal is part of the answer.
 or_error<console::operation_preview> preview_operation(const talk_options& o, const operations::request& what);
 
+// The same for a command that only needs a yes or no. A refusal is the error.
+or_error<console::operation_preview> accepted_preview(const talk_options& o, const operations::request& what);
+// Prints the warnings and the plan, and ends a dry run. Returns the exit status.
+int show_preview(const talk_options& o, const console::operation_preview& preview, nlohmann::ordered_json fields = {});
+
 // Returns the id. If the cluster refuses the operation, that is its result.
 or_error<log_index> begin_operation(const talk_options& o, const command::operation_requested& asked);
 or_error<log_index> cancel_operation(const talk_options& o, log_index id, std::string_view kind);

@@ -1,6 +1,7 @@
 // troupe rolling: its options, and the choice between starting, resuming and cancelling an update.
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/shell_words.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/rolling.hpp"
 #include "tools/troupe/directive_options.hpp"
@@ -27,7 +28,7 @@ static const operations::summary* open_update(const console::cluster_status& c) 
 static int cancel_update(const options& o, const command::body& request, const node_name& node) {
   const int status = give_order(o, request, "Rolling update cancelled");
   const auto after = settle::quorate_status(o);
-  if (status != good || !after) return status;
+  if (status != good || o.dry_run || !after) return status;
   if (const auto* open = open_update(*after->cluster); open != nullptr && open->cancelling)
     announce(o, fmt::format("{0} stays reserved while the command may still run there or reboot it. Run `troupe "
                             "operation wait {1}`, or check {0} and repeat this command with --force.",
@@ -49,8 +50,8 @@ static int start_update(const options& o) {
     return cancel_update(o, command::operation_reported{open->id, {open->node, operations::rolling_event::released}},
                          open->node);
   const auto stored = stored_progress(*s->cluster);
-  if (!stored && (o.resume || o.cancel))
-    return fail(o, because(refusal_kind::no_directive), "there is no unfinished rolling update");
+  if (const auto* none = "there is no unfinished rolling update"; !stored && (o.resume || o.cancel))
+    return nothing_to_do(o, because(refusal_kind::no_directive), none, none);
   const command::directive lift{.kind = command::directive_kind::rolling, .lifted = true, .note = "cancelled"};
   if (o.cancel) return cancel_update(o, lift, stored->remaining.front());
   if (auto why = stored ? conflict(o, *s, *stored) : ""; !why.empty())
@@ -100,12 +101,11 @@ void add_rolling(CLI::App& troupe, work& chosen) {
   add_duration_option(sub, "--timeout", o->settle_timeout, "Limit for each step (default: 30m)");
   sub.add_flag("--allow-outage", o->allow_outage, "Continue even if resources stop or quorum is lost");
   sub.add_option("--ssh", o->ssh, "The ssh command, such as 'ssh -l admin'");
-  auto* dry = sub.add_flag("--dry-run", o->dry_run, "Check all nodes and ssh, and change nothing");
   auto* resume = sub.add_flag("--resume", o->resume, "Continue an update that has stopped")->excludes(nodes);
   sub.add_flag("--skip", o->skip, "Do not repeat the command on the current node")->needs(resume);
   sub.add_flag("--force", o->force, "Resume, or cancel and free the node, even if the first process may still run");
-  sub.add_flag("--cancel", o->cancel, "Abandon an unfinished update")->excludes(resume)->excludes(words)->excludes(dry);
-  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  sub.add_flag("--cancel", o->cancel, "Abandon an unfinished update")->excludes(resume)->excludes(words);
+  add_change_flags(sub, *o);
   add_reason_option(sub, o->reason);
   add_talk_options(sub, *o);
   sub.callback([o, pause, &chosen] {

@@ -15,7 +15,7 @@ struct options : talk_options {
   std::string reason;
   duration pause = std::chrono::seconds{10};
   bool expect_reboot = false, allow_outage = false;
-  bool dry_run = false, resume = false, skip = false, cancel = false, force = false, yes = false;
+  bool resume = false, skip = false, cancel = false, force = false;
 };
 
 inline verdict stop_because(std::string reason) {

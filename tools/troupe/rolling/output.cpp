@@ -1,8 +1,7 @@
 #include "tools/troupe/rolling/output.hpp"
 
 #include "tools/client/shell_words.hpp"
-#include "tools/troupe/daemon_link.hpp"
-#include "tools/troupe/terminal.hpp"
+#include "tools/troupe/change_flags.hpp"
 
 #include <fmt/format.h>
 
@@ -25,7 +24,7 @@ void announce_plan(const options& o, const node_list& nodes) {
 }
 
 bool is_confirmed(const options& o) {
-  return !on_terminal() || o.yes || typed("Type yes to start: ", "yes");
+  return confirmed(o, "Type yes to start: ");
 }
 
 nlohmann::ordered_json result_json(const options& o, result_kind kind, const node_list& done,
@@ -38,7 +37,9 @@ nlohmann::ordered_json result_json(const options& o, result_kind kind, const nod
 
 int conclude(const options& o, const verdict& v, const node_list& done, const node_list& remaining) {
   auto out = result_json(o, v.kind, done, remaining);
-  if (!v.reached()) {
+  if (v.reached()) {
+    out = with_changed(o, std::move(out), !done.empty() || !remaining.empty());
+  } else {
     out["error"] = v.reason;
     out = with_cause(std::move(out), because(v.kind == result_kind::unreachable ? refusal_kind::unreachable
                                                                                 : refusal_kind::not_settled));

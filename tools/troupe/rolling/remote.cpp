@@ -11,7 +11,10 @@ result<remote_shell> remote_shell::connect(const options& o, const node_name& no
   if (found == now->configuration.nodes.end()) return failure(node.text + " is no longer configured");
   std::vector<std::string> hosts;
   for (const auto& address : found->addresses) hosts.push_back(address.host);
-  const auto login = find_login(o.ssh, hosts);
+  auto login = find_login(o.ssh, hosts);
+  // The host key may be known only by the node's name. The name is not resolved, because it could be another machine's.
+  if (!login)
+    if (auto by_name = find_login(o.ssh + " -o HostKeyAlias=" + node.text, hosts)) login = std::move(by_name);
   if (!login && !is_local)
     return failure("cannot log in to " + node.text + " (" + login.error().text +
                    "). Set up ssh without a password, or add --exclude " + node.text + ".");

@@ -1,0 +1,137 @@
+// Sends requests that the daemon answers with `ordered`, or has it try them, and prints the outcome.
+#include "actors/console/health/status_rows.hpp"
+#include "messages/types/assert.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/refusal_text.hpp"
+#include "tools/troupe/change_flags.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+namespace order_outcomes {
+
+using json = nlohmann::ordered_json;
+using command::directive_kind;
+
+refusal unknown_subject(const console::cluster_status& c, const command::directive& d) {
+  const auto is_among = [](const auto& lines, const std::string& name) {
+    return std::ranges::any_of(lines, [&](const auto& line) { return console::is_named(line, name); });
+  };
+  if (d.kind == directive_kind::rolling) return refusal::none;
+  if (d.kind == directive_kind::standby || d.kind == directive_kind::fence)
+    return is_among(c.members, d.subject) ? refusal::none : refusal::unknown_node;
+  if (d.kind == directive_kind::maintenance && (d.subject.empty() || is_among(c.members, d.subject)))
+    return refusal::none;
+  if (!is_among(c.services, d.subject)) return refusal::unknown_resource;
+  return d.node.empty() || is_among(c.members, d.node.text) ? refusal::none : refusal::unknown_node;
+}
+
+// The refusal that makes the command fail. The kernel also finds nothing to cancel for a misspelled name, which
+// --if-needed must not turn into a success.
+refusal failure_of(const talk_options& o, const console::request& r, refusal refused) {
+  const auto* order = std::get_if<console::order>(&r);
+  const auto* d = order != nullptr ? std::get_if<command::directive>(&order->what) : nullptr;
+  if (!o.if_needed || refused != refusal::no_directive || d == nullptr) return refused;
+  const auto s = answer_to<console::node_status>(o, console::ask_status{});
+  return s && s->cluster ? unknown_subject(*s->cluster, *d) : refused;
+}
+
+bool has_changed(const console::ordered& outcome) {
+  return outcome.what.refused == refusal::none && !outcome.unchanged;
+}
+
+console::request as_request(const console::change_request& change) {
+  return std::visit([](const auto& one) { return console::request(one); }, change);
+}
+
+std::vector<console::change_request> requests_in(const std::vector<named_order>& orders) {
+  std::vector<console::change_request> out;
+  for (const auto& each : orders) out.emplace_back(console::order{each.what});
+  return out;
+}
+
+// The error is the first refusal.
+tl::expected<console::plan_answer, no_answer>
+accepted_trial(const talk_options& o, const std::vector<console::change_request>& changes, bool with_plan) {
+  auto plan = try_changes(o, changes, with_plan);
+  for (std::size_t i = 0; plan && i < changes.size(); ++i) {
+    const auto request = as_request(changes[i]);
+    if (const auto why = failure_of(o, request, plan->tried[i].what.refused); why != refusal::none)
+      return tl::unexpected(no_answer{bad, "refused: " + refusal_text(request, why), cause_of(request, why)});
+  }
+  return plan;
+}
+
+int show_dry_run(const talk_options& o, const std::vector<console::change_request>& changes) {
+  const auto plan = accepted_trial(o, changes, true);
+  if (!plan) return fail(o, plan.error());
+  if (!o.json) std::puts(plan_text(*plan).c_str());
+  return end_dry_run(o, std::ranges::any_of(plan->tried, has_changed),
+                     {{"applied", false}, {"plan", plan_json(*plan)}});
+}
+
+} // namespace order_outcomes
+
+tl::expected<console::plan_answer, no_answer>
+try_changes(const talk_options& o, std::vector<console::change_request> changes, bool with_plan) {
+  const auto count = changes.size();
+  auto plan =
+      answer_to<console::plan_answer>(o, console::ask_plan{.tried = std::move(changes), .only_outcomes = !with_plan});
+  if (!plan || plan->tried.size() == count) return plan;
+  return tl::unexpected(no_answer{bad,
+                                  "this node's trouped is too old for --dry-run and for several names. Upgrade it.",
+                                  because(refusal_kind::version_mismatch)});
+}
+
+int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,
+                const std::string& done) {
+  const auto index = told_of.what.index.value;
+  const bool applied = told_of.what.refused == refusal::none;
+  const auto failure = order_outcomes::failure_of(o, r, told_of.what.refused);
+  const auto outcome = refusal_text(r, failure != refusal::none ? failure : told_of.what.refused);
+  const auto report = with_changed(o, {{"applied", applied}, {"outcome", outcome}, {"index", index}},
+                                   order_outcomes::has_changed(told_of));
+  if (o.json)
+    print(failure == refusal::none ? report : with_cause(report, cause_of(r, failure)));
+  else if (applied)
+    fmt::print("{} (history entry {}){}\n", done, index, told_of.unchanged ? "; nothing has changed" : "");
+  else if (failure == refusal::none)
+    fmt::print("Nothing to do: {}\n", outcome);
+  else
+    fail(fmt::format("refused: {} (history entry {})", outcome, index));
+  return failure == refusal::none ? good : bad;
+}
+
+int give_request(const talk_options& o, const console::request& r, const std::string& done) {
+  if (!o.dry_run)
+    return ask_for<console::ordered>(o, r, [&](const auto& told_of) { return say_outcome(o, r, told_of, done); });
+  if (const auto* fence = std::get_if<console::fence>(&r)) return order_outcomes::show_dry_run(o, {*fence});
+  return order_outcomes::show_dry_run(o, {std::get<console::order>(r)});
+}
+
+int give_order(const talk_options& o, command::body what, const std::string& done) {
+  return give_request(o, console::order{std::move(what)}, done);
+}
+
+int check_orders(const talk_options& o, const std::vector<named_order>& orders) {
+  auto trial = order_outcomes::accepted_trial(o, order_outcomes::requests_in(orders), false);
+  if (trial) return good;
+  if (!trial.error().why.ends_with('.')) trial.error().why += '.';
+  trial.error().why += " Nothing was done.";
+  return fail(o, trial.error());
+}
+
+int give_orders(const talk_options& o, const std::vector<named_order>& orders) {
+  TROUPE_ASSERT(!orders.empty(), "a command has at least one request");
+  if (orders.size() == 1) return give_order(o, orders.front().what, orders.front().done);
+  if (o.dry_run) return order_outcomes::show_dry_run(o, order_outcomes::requests_in(orders));
+  if (const int status = check_orders(o, orders); status != good) return status;
+  std::vector<std::string> names;
+  for (const auto& each : orders) names.push_back(each.name);
+  return for_each_name(o, names, [&](std::size_t i) { return give_order(o, orders[i].what, orders[i].done); });
+}
+
+} // namespace troupe::cli
