@@ -175,6 +175,8 @@ TEST_CASE("requests come back as they were") {
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
   CHECK(to_hex(digest_of({bytes})) == "a8a43c086f451359c78a47e0e9dac7a5829d4c75ccc0d558594b6b96e520b5d4"); // programs of other versions read them
   all.emplace_back(leave{true});
+  all.emplace_back(
+      ask_plan{.tried = {order{command::directive{.subject = "n1"}}, fence{node_name{"n2"}}}, .only_outcomes = true});
   all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});
   for (auto& r : all) {
     auto read = decode_request(encode(r, 30s));

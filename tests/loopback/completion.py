@@ -15,7 +15,7 @@ CONFIG = ('[resource.db]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\npar
           '[[ticket]]\nname = "payments"\nresource = "shop"\n')
 NODES, RESOURCES, FILES = {"n1", "n2", "n3"}, {"db", "shop"}, {"a-file", "a-folder"}
 OFFERS = {  # behind `troupe`
-    "standby ": NODES, "standby n1 ": set(), "standby --reason why ": NODES, "standby --reason ": set(),
+    "standby ": NODES, "standby n1 ": NODES, "standby --reason why ": NODES, "standby --reason ": set(),
     "fence ": NODES, "attributes ": NODES, "attribute set ": NODES, "attribute set n1 ": set(),
     "start ": RESOURCES, "cleanup ": RESOURCES, "cleanup --node ": NODES, "move ": RESOURCES, "move db ": NODES,
     "why ": NODES | RESOURCES, "maintenance ": {"on", "off"}, "maintenance on ": NODES | RESOURCES,

@@ -2,6 +2,7 @@
 import os
 import pathlib
 import pty
+import re
 import signal
 import subprocess
 
@@ -63,10 +64,16 @@ def test_apply_at_a_terminal(c):
     before = n1.version()
     assert at_terminal(n1, "apply", c.config(tolerate="600ms"), types="yes\n")[0] == 0
     c.wait("n2 has it", lambda: n2.version() != before)
-    # A file that was made from an older version undoes nothing: its first line counts.
-    status, seen = at_terminal(n2, "apply", mine)
+    # A file that was made from an older version undoes nothing unseen.
+    status, seen = at_terminal(n2, "apply", mine, types="no\n")
     assert status == 1
-    assert f"version {before} is not the active version" in seen, seen
+    assert f"is based on version {before}, but " in seen and "600ms" in seen and "Type yes" in seen, seen
+    status, seen = at_terminal(n2, "apply", mine, "--yes")
+    assert status == 1 and f"Add --version {n2.version()} " in seen, seen
+    for tolerate in ("700ms", "800ms"):  # the same file can be edited and applied again
+        mine.write_text(re.sub(r'tolerate = ".*"', f'tolerate = "{tolerate}"', mine.read_text()))
+        assert at_terminal(n2, "apply", mine, types="yes\n")[0] == 0
+        assert f'tolerate = "{tolerate}"' in n2.troupe("config").out
     # A script goes on as it always did, and is warned.
     done = n2.troupe("apply", mine)
     assert done.status == 0

@@ -45,6 +45,12 @@ std::vector<std::pair<request, need>> one_of_each() {
           {ask_preview{operations::switchover{}}, right::move}};
 }
 
+TEST_CASE("a dry run needs the right of its requests") {
+  const order standby{command::directive{.subject = "n1"}};
+  CHECK(need_of(ask_plan{.tried = {standby, standby}}) == need{right::standby});
+  CHECK(need_of(ask_plan{.tried = {standby, fence{}}}) == need{root_only{}});
+}
+
 TEST_CASE("an operation is requested and cancelled with the right of its kind") {
   CHECK(need_of(order{command::operation_requested{operations::restart{}}}) == need{right::start});
   CHECK(need_of(order{command::operation_requested{operations::remove_node{}}}) == need{root_only{}});

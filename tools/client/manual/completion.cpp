@@ -145,7 +145,8 @@ std::string fish_completion(const program& of) {
   std::ostringstream out;
   const auto& name = of.itself.name;
   out << "# fish completion of " << name << "\ncomplete -c " << name << " -f\n";
-  // True where a value is typed for that place of that command; 0: anywhere in it. The options with values follow.
+  // True where a value is typed for that place of that command; 0: anywhere in it; 2+: from the second
+  // on. The options with values follow.
   out << "function __" << name << R"(_at -a chosen wanted
   set -l words (commandline -opc)
   test "$words[2]" = $chosen; or return 1
@@ -162,7 +163,10 @@ std::string fish_completion(const program& of) {
       set place (math $place + 1)
     end
   end
-  not $is_value; and test $place = $wanted
+  set -l first (string trim -r -c + $wanted)
+  not $is_value; and begin
+    test $place = $first; or test $wanted != $first -a $place -gt $first
+  end
 end
 )";
   auto value = [&](const option& o) {
@@ -173,19 +177,19 @@ end
   };
   for (const auto& c : of.commands) {
     out << "complete -c " << name << " -n __fish_use_subcommand -a " << c.name << " -d " << as_word(c.what) << "\n";
-    auto at = [&](int place) {
+    auto at = [&](const std::string& place) {
       return "complete -c " + name + " -n " +
-             as_word(joined({"__" + name + "_at", c.name, std::to_string(place), names_with_values(c)}, " "));
+             as_word(joined({"__" + name + "_at", c.name, place, names_with_values(c)}, " "));
     };
     for (const auto& o : c.options) {
-      out << at(0);
+      out << at("0");
       for (const auto& each : o.names)
         out << (each.starts_with("--") ? " -l " + each.substr(2) : " -s " + each.substr(1));
       out << (o.word.empty() ? "" : value(o)) << " -d " << as_word(o.what) << "\n";
     }
     int place = 0;
     for (const auto& o : c.places) {
-      auto here = at(o.repeated ? 0 : ++place);
+      auto here = at(std::to_string(++place) + (o.repeated ? "+" : ""));
       if (o.value == kind::file)
         out << here << " -F\n";
       else if (o.value != kind::nothing)

@@ -16,6 +16,16 @@ struct options : talk_options {
   bool until_reboot = false;
 };
 
+// The text of a success names no history entry.
+int give_quietly(const options& o, const named_order& order) {
+  const console::request request = console::order{order.what};
+  return ask_for<console::ordered>(o, request, [&](const console::ordered& told_of) {
+    if (told_of.what.refused != refusal::none) return say_outcome(o, request, told_of, {});
+    std::puts(order.done.c_str());
+    return int{good};
+  });
+}
+
 int note(const options& o) {
   bool sets = o.what == "set";
   const auto& first = o.nodes.front();
@@ -41,7 +51,10 @@ int note(const options& o) {
     if (sets) item.value = o.value;
     orders.push_back({node, command::attributes{{std::move(item)}}, o.name + " of " + node + now});
   }
-  return give_orders(o, orders);
+  if (o.json || o.dry_run) return give_orders(o, orders);
+  if (orders.size() > 1)
+    if (const int status = check_orders(o, orders); status != good) return status;
+  return for_each_name(o, o.nodes, [&](std::size_t i) { return give_quietly(o, orders[i]); });
 }
 
 } // namespace attribute_detail

@@ -68,9 +68,11 @@ or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
 }
 
 bool is_revoked(const options& o) {
-  const auto found = answer_to<console::attribute_value>(
-      o, console::ask_attribute{{}, command::lifetime::forever, config::ticket_attribute(o.name)});
-  return found && found->value == name_of(command::ticket_state::revoked);
+  const auto list = answer_to<console::attribute_list>(o, console::ask_attributes{.complete = true});
+  return list && std::ranges::any_of(list->items, [&](const command::attribute_item& a) {
+           return a.node.empty() && a.name == config::ticket_attribute(o.name) &&
+                  a.value == name_of(command::ticket_state::revoked);
+         });
 }
 
 int try_revocation(const options& o) {
