@@ -3,6 +3,7 @@ import pathlib
 import re
 
 PAGE = pathlib.Path(__file__).resolve().parents[1] / "docs/JSON.md"
+OF_ALL_CHANGES = {"changed", "dry_run", "would_change"}  # docs/SCRIPTING.md
 
 
 def fields_under(heading, page=PAGE):
@@ -11,4 +12,4 @@ def fields_under(heading, page=PAGE):
 
 
 def assert_documented(heading, value, page=PAGE):
-    assert set(value) == fields_under(heading, page), (heading, set(value) ^ fields_under(heading, page))
+    assert (set(value) ^ fields_under(heading, page)) - OF_ALL_CHANGES == set(), heading

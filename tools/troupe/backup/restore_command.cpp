@@ -16,6 +16,7 @@
 #include "tools/troupe/backup/changes_text.hpp"
 #include "tools/troupe/backup/live_state.hpp"
 #include "tools/troupe/cluster_text.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/reloadable.hpp"
 #include "tools/troupe/compat/restore_preview.hpp"
@@ -32,7 +33,7 @@ namespace troupe::backup::restoring {
 struct options : cli::talk_options {
   std::string file, passphrase_file, identity;
   merge_options merging;
-  bool yes = false, dry_run = false, no_secrets = false, allow_conflicts = false;
+  bool no_secrets = false, allow_conflicts = false;
 };
 
 using console::refusal_kind;
@@ -43,11 +44,6 @@ int refuse(const options& o, const console::refusal_cause& cause, const std::str
 
 int refuse(const options& o, refusal_kind kind, const std::string& why) {
   return refuse(o, console::because(kind), why);
-}
-
-bool confirmed(const options& o, const std::string& question) {
-  std::fflush(stdout);
-  return o.yes || !cli::on_terminal() || cli::typed(question, "yes");
 }
 
 result<secret_values> open_by_passphrase(const options& o, const contents& saved) {
@@ -105,10 +101,10 @@ std::string set_one_by_one(const options& o, const config::cluster& active, cons
   return {};
 }
 
-int finish(const options& o, nlohmann::ordered_json report, bool applied, const std::string& text) {
-  report["applied"] = applied;
+int finish(const options& o, nlohmann::ordered_json report, bool differs, const std::string& text) {
+  report["applied"] = differs && !o.dry_run;
   if (o.json)
-    cli::print(report);
+    cli::print(cli::with_changed(o, std::move(report), differs));
   else
     fmt::print("{}\n", text);
   return cli::good;
@@ -176,8 +172,9 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     auto report = changes_json(*merged, names);
     report["plan"] = cli::plan_json(plan);
     if (!o.json) fmt::print("{}{}\n", changes_text(*merged, names), cli::plan_text(plan));
-    if (o.dry_run) return finish(o, report, false, "Dry run: nothing was changed.");
-    if (!confirmed(o, "Type yes to restore the backup: "))
+    const bool differs = !plan.changes.empty() || !names.empty() || question.restored != command::restored_state{};
+    if (o.dry_run) return finish(o, report, differs, "Dry run: nothing was changed.");
+    if (!cli::confirmed(o, "Type yes to restore the backup: "))
       return refuse(o, refusal_kind::not_confirmed, "not confirmed");
     return cli::with_settle(o, {}, [&] {
       if (!is_preview_current(o, saved, live, o.merging, now))
@@ -200,7 +197,7 @@ int create_and_restore(const options& o, const contents& saved, const console::n
   if (o.dry_run)
     return refuse(o, refusal_kind::no_cluster,
                   "this node is not in a cluster, so there is no plan yet. Omit --dry-run to create the cluster");
-  if (!confirmed(o, "This node is not in a cluster. Type yes to create one from the nodes of the backup: "))
+  if (!cli::confirmed(o, "This node is not in a cluster. Type yes to create one from the nodes of the backup: "))
     return refuse(o, refusal_kind::not_confirmed, "not confirmed");
   const auto why = cli::ordered(o, console::init{empty_cluster(saved.configuration)});
   if (!why.empty())
@@ -270,8 +267,7 @@ void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
   sub.add_flag("--add-nodes", o->merging.add_nodes, "Add missing nodes with their saved keys");
   sub.add_flag("--other-cluster", o->merging.other_cluster, "Accept a backup with another cluster name");
   sub.add_flag("--allow-conflicts", o->allow_conflicts, "Mark shared plugs, addresses and disks as intended");
-  sub.add_flag("--dry-run", o->dry_run, "Only show the plan");
-  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return backup::restoring::run(*o); }; });

@@ -55,6 +55,7 @@ nlohmann::ordered_json result_json(const session& s) {
   const auto* manager = s.state.nodes.empty() ? nullptr : manager_of(s);
   json out{
       {"changed", s.changed}, {"dry_run", s.given.dry_run}, {"manager", manager != nullptr ? json(manager) : json()}};
+  if (s.given.dry_run) out["would_change"] = manager == nullptr || (manager == std::string("troupe")) == s.given.undo;
   for (const auto* list : {"nodes", "differences", "blockers", "actions"}) out[list] = json::array();
   for (const auto& n : s.state.nodes) out["nodes"].push_back(n.name);
   for (const auto& d : s.differences)
@@ -110,6 +111,7 @@ void add_takeover(CLI::App& troupe, work& chosen) {
   auto* undo = sub.add_flag("--undo", o->undo, "Hand the cluster back to Pacemaker");
   auto* dry_run = sub.add_flag("--dry-run", o->dry_run, "Only check the cluster and show the differences");
   sub.add_flag("--yes,-y", o->yes, "Do not ask for confirmation");
+  sub.add_flag("--if-needed", o->if_needed, "No effect: a repeated takeover succeeds anyway");
   sub.add_option("--output,-o", o->output, "Save the converted configuration in this new file")
       ->type_name("FILE")
       ->needs(dry_run)
@@ -121,6 +123,7 @@ void add_takeover(CLI::App& troupe, work& chosen) {
   sub.add_flag("--discard-changes", o->discard_changes, "Drop configuration changes made since the takeover")
       ->needs(undo);
   sub.add_option("--timeout", o->timeout, "Time limit for each step")
+      ->type_name("TIME")
       ->capture_default_str()
       ->check([](const std::string& text) {
         const auto limit = conf::parse_duration(text);
