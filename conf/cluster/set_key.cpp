@@ -140,10 +140,19 @@ struct editor {
 result<const section_spec*> settable_section(const std::string& kind) {
   const auto* spec = find_section(kind);
   if (spec != nullptr && spec->is != section_spec::form::listed) return spec;
-  if (spec != nullptr) return failure(spec->heading() + " sections have no names; change them with `troupe edit`");
+  if (spec != nullptr)
+    return failure(spec->heading() + " sections have no names; change them with `troupe constraint add " + kind +
+                   " --replace` or `troupe constraint remove " + kind + "`");
+  if (kind == "constraint") return failure("constraints have no names; change them with `troupe constraint`");
+  if (kind == "device") return failure("unknown section 'device'; did you mean 'fence'?");
   std::vector<std::string> known;
   for (const auto& each : key_table()) known.push_back(each.name);
   return failure("unknown section '" + kind + "'; " + suggestion(kind, known, "valid sections"));
+}
+
+std::string command_that_adds(const std::string& kind, const std::string& name) {
+  if (kind == "node") return "troupe join";
+  return "troupe " + (kind == "fence" ? "device" : kind) + " add " + name;
 }
 
 result<section*> section_in(std::vector<section>& all, const section_spec& spec, const std::string& name) {
@@ -154,8 +163,9 @@ result<section*> section_in(std::vector<section>& all, const section_spec& spec,
     names.push_back(s.name);
   }
   if (spec.is == section_spec::form::single) return &all.emplace_back(section{spec.name, {}, false, {}});
-  return failure("there is no " + spec.name + " '" + name + "'; " +
-                 (names.empty() ? "add it with `troupe edit`" : suggestion(name, names, "configured")));
+  const auto similar = names.empty() ? "" : suggestion(name, names, "configured");
+  return failure("there is no " + spec.name + " '" + name + "'; " + (similar.empty() ? "to" : similar + (similar.ends_with('?') ? " To" : ". To")) +
+                 " add it, run `" + command_that_adds(spec.name, name) + "`");
 }
 
 } // namespace set_detail

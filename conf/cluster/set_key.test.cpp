@@ -68,8 +68,14 @@ TEST_CASE("what cannot be set, and what to do") {
   CHECK(why("a = 1\nb") == "invalid key 'a = 1\nb'; write it like resource.site.params.port");
   CHECK(why("resource.site") ==
         "'resource.site' is a whole section; name a key in it, as in resource.site.params.port");
-  CHECK(why("resource.sit.params.port") == "there is no resource 'sit'; did you mean 'site'?");
-  CHECK(why("fence.power.params.port") == "there is no fence 'power'; add it with `troupe edit`");
+  CHECK(why("resource.sit.params.port") ==
+        "there is no resource 'sit'; did you mean 'site'? To add it, run `troupe resource add sit`");
+  CHECK(why("fence.power.params.port") == "there is no fence 'power'; to add it, run `troupe device add power`");
+  CHECK(why("group.g2.members") == "there is no group 'g2'; to add it, run `troupe group add g2`");
+  CHECK(why("alert.log.program") == "there is no alert 'log'; to add it, run `troupe alert add log`");
+  CHECK(why("location.site.score") ==
+        "[[location]] sections have no names; change them with `troupe constraint add location --replace` or "
+        "`troupe constraint remove location`");
   CHECK(why("resource.site.params.prt", std::nullopt) ==
         "'resource.site.params.prt' is not set; run `troupe config` to see the keys that are");
 }

@@ -1,8 +1,10 @@
 // troupe address add, list and remove: `troupe resource` for the agent troupe:address.
+#include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/resource_command.hpp"
 #include "tools/troupe/commands.hpp"
 
@@ -59,7 +61,9 @@ int add(const options& o) {
   if (o.interface) plain.arguments.push_back("interface=" + *o.interface);
   return resource_command::add(plain, [&](config::resource& r, config::cluster& c) {
     r.tracks = tracks;
-    if (o.prefer) c.locations.push_back({r.name.text, node_name{*o.prefer}, preference});
+    if (!o.prefer) return;
+    const config::location preferred{r.name.text, node_name{*o.prefer}, preference};
+    if (std::ranges::count(c.locations, preferred) == 0) c.locations.push_back(preferred);
   });
 }
 
@@ -67,6 +71,7 @@ int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the address to remove", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     for (const auto& name : o.names()) {
+      if (o.if_needed && !conf::resources_named(now.configuration, name)) continue;
       const auto is_named = [&](const config::resource& r) { return r.name.text == name && config::is_address(r); };
       if (std::ranges::none_of(now.configuration.resources, is_named))
         return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}),
@@ -166,7 +171,9 @@ void add_address(CLI::App& troupe, work& chosen) {
                       "address stays where it is. `add` and `remove` show the plan and, on a terminal,\n"
                       "ask for confirmation. `troupe rollback` undoes the change.");
   auto o = std::make_shared<impl::options>();
-  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "list", "remove"}));
+  auto guesses = catalog::resource_guesses();
+  guesses.emplace("show", "troupe resource show NAME");
+  catalog::declare_action(sub, o->action, {"add", "list", "remove"}, guesses);
   sub.add_option("RESOURCE", o->name, "The name of the address");
   sub.add_option("ARGUMENTS", o->arguments, "For add: IP[/PREFIX]. For remove: more names");
   sub.add_option("--interface", o->interface, "The interface (default: the one in the address's network)")

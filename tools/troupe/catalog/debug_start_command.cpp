@@ -5,8 +5,8 @@
 #include "messages/config/node_kinds.hpp"
 #include "tools/client/settle/poll.hpp"
 #include "tools/troupe/catalog/drill.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
 
 #include <fmt/format.h>
 
@@ -103,13 +103,15 @@ int show(const options& o, log_index action, const console::check_line& line) {
     return fail(o, fmt::format("the result of the start is unknown: {}. Run `troupe why {}`.", line.detail, name));
   bool started = line.result == check_result::passed;
   if (o.json) {
-    print({{"resource", name},
-           {"node", o.what.node.text},
-           {"index", action.value},
-           {"started", started},
-           {"exit_code", *line.exit_code},
-           {"reason", line.detail},
-           {"output", line.output}});
+    print(with_changed(o,
+                       {{"resource", name},
+                        {"node", o.what.node.text},
+                        {"index", action.value},
+                        {"started", started},
+                        {"exit_code", *line.exit_code},
+                        {"reason", line.detail},
+                        {"output", line.output}},
+                       true));
     return started ? good : bad;
   }
   fmt::print("{}{}", line.output.empty() ? "(no output)" : line.output, line.output.ends_with('\n') ? "" : "\n");
@@ -123,8 +125,24 @@ int show(const options& o, log_index action, const console::check_line& line) {
   return started ? good : bad;
 }
 
+nlohmann::ordered_json subject_json(const options& o) {
+  return {{"resource", o.what.resource.text}, {"node", o.what.node.text}};
+}
+
+bool runs_there(const options& o, const console::cluster_status& s) {
+  return std::ranges::any_of(s.holders, [&](const auto& h) {
+    return h.resource == o.what.resource && h.node == o.what.node && h.now == console::phase::running;
+  });
+}
+
 int start(const options& o, cluster_view view) {
   const auto& name = o.what.resource;
+  if (o.dry_run) {
+    if (!o.json)
+      fmt::print("{} would start on {}, unless a dependency or a constraint forbids it.\n", name.text,
+                 o.what.node.text);
+    return end_dry_run(o, true, subject_json(o));
+  }
   return ask_for<console::ordered>(o, o.what, [&](const console::ordered& action) {
     if (action.what.refused != refusal::none)
       return fail(o,
@@ -154,6 +172,8 @@ int run(options o) {
     if (o.what.node.empty()) o.what.node = view.self;
     if (auto error = invalid_request(o, view)) return fail(o, *error);
     wait_while(o, view, [&](const auto& s) { return is_busy(s, o.what.resource); });
+    if (o.if_needed && runs_there(o, view.status))
+      return unchanged(o, o.what.resource.text + " is already running on " + o.what.node.text, subject_json(o));
     if (auto why = known_instance(o, view.status); !why.empty())
       return fail(o,
                   because(refusal_kind::cannot_start, {{"resource", o.what.resource.text}, {"node", o.what.node.text}}),
@@ -184,6 +204,7 @@ void add_debug_start(CLI::App& troupe, work& chosen) {
   sub.add_option("RESOURCE", o->what.resource.text, "The resource")->required();
   sub.add_option("--node", o->what.node.text, "Where to start it (default: this node)")->type_name("NODE");
   sub.add_flag("--trace", o->what.trace, "Show each shell command of an OCF agent");
+  add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return catalog::debug_start_command::run(*o); }; });
 }

@@ -1,10 +1,12 @@
-// troupe device add, troupe device remove, troupe device test.
+// troupe device add, list, show, remove and test.
 #include "conf/cluster/defaults.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/troupe/agent_check.hpp"
+#include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/drill.hpp"
+#include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/catalog/section_change.hpp"
 #include "tools/troupe/commands.hpp"
 
@@ -53,7 +55,8 @@ int add(const options& o) {
   if (!d) return fail(o, d.error().text, usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto next = now.configuration;
-    if (all_configured(next, {o.name}))
+    const bool exists = std::erase_if(next.devices, [&](const auto& old) { return old.name == d->name; }) > 0;
+    if (exists && !o.if_needed)
       return fail(o, because(refusal_kind::already_exists, {{"device", o.name}}),
                   "fence device " + o.name + " already exists. Change it with `troupe set`, or choose another name.");
     auto folders = daemon_agent_folders(o);
@@ -68,20 +71,9 @@ int add(const options& o) {
     std::erase_if(cluster_keys, [](const auto& e) { return e.key == "fencing"; });
     if (next.fencing == config::fencing_policy::off && !o.json) std::puts("This also turns fencing on.");
     auto status = submit_addition(o, now, std::move(sections), "fence", folders);
-    if (status == good && !o.json) std::printf("Test the device with `troupe device test %s`.\n", o.name.c_str());
+    if (status == good && !exists && !o.json && !o.dry_run)
+      std::printf("Test the device with `troupe device test %s`.\n", o.name.c_str());
     return status;
-  });
-}
-
-int remove(const options& o) {
-  if (o.name.empty()) return fail(o, "name the fence device to remove", usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
-    auto names = o.names();
-    if (auto known = all_configured(now.configuration, names); !known)
-      return fail(o, because(refusal_kind::unknown_device, {{"device", o.name}}), known.error().text);
-    auto sections = conf::sections_of(now.configuration);
-    std::erase_if(sections, [&](const auto& s) { return s.kind == "fence" && std::ranges::count(names, s.name) > 0; });
-    return submit_removal(o, now, sections);
   });
 }
 
@@ -133,18 +125,22 @@ int test(const options& o) {
 }
 
 int run(const options& o) {
+  if (is_listing(o.action)) return list_sections(o, "fence", o.action, o.names());
   if (o.action == "test") return test(o);
-  return o.action == "add" ? add(o) : remove(o);
+  if (o.action == "add") return add(o);
+  return o.name.empty() ? fail(o, "name the fence device to remove", usage) : remove_sections(o, "fence");
 }
 
 } // namespace catalog::device_command
 
 void add_device(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "device", "Add, remove or test a fence (STONITH) device",
+  auto& sub = declare(troupe, "device", "Add, list, remove or test a fence (STONITH) device",
                       "  troupe device add bmc1 fence_ipmilan ip=192.0.2.101 username=admin \\\n"
                       "      --secret password=ipmi --target n1\n"
                       "  troupe device add pdu fence_apc_snmp ip=192.0.2.9 --set level=2 \\\n"
                       "      --target n1=3 --target n2=4\n"
+                      "  troupe device list\n"
+                      "  troupe device show pdu\n"
                       "  troupe device test pdu\n"
                       "  troupe device remove pdu\n\n"
                       "`add` and `remove` show the plan and, on a terminal, ask for confirmation.\n\n"
@@ -153,7 +149,8 @@ void add_device(CLI::App& troupe, work& chosen) {
                       "devices, and names the nodes that have none. A plug or BMC that two nodes share\n"
                       "fails. The exit status is 1 if a check fails or a node cannot be checked.");
   auto o = std::make_shared<catalog::device_command::options>();
-  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove", "test"}));
+  catalog::declare_action(sub, o->action, {"add", "list", "show", "remove", "test"},
+                          {{"fence", "troupe fence NODE"}, {"check", "troupe device test"}});
   sub.add_option("DEVICE", o->name, "The name of the fence device");
   sub.add_option("--target", o->targets, "A node that the device can fence, and its plug (default: the node name)")
       ->type_name("NODE[=PLUG]")

@@ -93,6 +93,17 @@ std::string short_name(const std::string& name) {
   return name.substr(name.rfind(':') + 1);
 }
 
+// A name that was cut short is a more likely mistake than a misspelling of another name.
+std::string closest_name(const std::string& written, const std::vector<std::string>& known) {
+  constexpr std::size_t least_prefix = 3;
+  std::string best;
+  for (const auto& name : known) {
+    const bool continues = name.starts_with(written) || name.starts_with("fence_" + written);
+    if (continues && (best.empty() || name.size() < best.size())) best = name;
+  }
+  return best.empty() || written.size() < least_prefix ? conf::nearest(written, known) : best;
+}
+
 std::string listed(const std::vector<installed_agent>& all) {
   std::string out;
   for (const auto& agent : all) out += (out.empty() ? "'" : " or '") + agent.name + "'";
@@ -162,7 +173,7 @@ result<installed_agent> find_agent(const std::string& name, const console::agent
   if (auto exact = std::ranges::find(all, name, &installed_agent::name); exact != all.end()) return *exact;
   std::vector<std::string> short_names;
   for (const auto& agent : all) short_names.push_back(short_name(agent.name));
-  auto closest = std::ranges::count(short_names, name) > 0 ? name : conf::nearest(short_name(name), short_names);
+  auto closest = std::ranges::count(short_names, name) > 0 ? name : closest_name(short_name(name), short_names);
   if (std::ranges::count(short_names, "fence_" + name) > 0 && closest != name) closest = "fence_" + name;
   std::erase_if(all, [&](const auto& agent) { return short_name(agent.name) != closest; });
   if (closest == name && all.size() == 1) return all.front();

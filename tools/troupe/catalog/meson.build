@@ -1,16 +1,25 @@
-# troupe agent, resource, address, device, drill and debug-start.
+# troupe agent, resource, group, constraint, address, device, alert, drill and debug-start.
 catalog_lib = static_library('catalog',
+    'actions.cpp',
     'address_command.cpp',
     'advice.cpp',
     'agent_command.cpp',
+    'alert_command.cpp',
     'check_client.cpp',
+    'constraint_command.cpp',
+    'constraints.cpp',
     'debug_start_command.cpp',
     'device_command.cpp',
     'drill.cpp',
     'drill_command.cpp',
+    'group_command.cpp',
     'installed_agents.cpp',
+    'key_arguments.cpp',
+    'listing.cpp',
     'resource_command.cpp',
     'section_change.cpp',
-  include_directories: root_inc, dependencies: [agents_dep, conf_dep, conf_secrets_dep, cli11_dep, json_dep, fmt_dep],
-  override_options: ['unity_size=20'])
+    'section_states.cpp',
+    'stored_secrets.cpp',
+  include_directories: root_inc, dependencies: [agents_dep, conf_dep, conf_secrets_dep, screens_dep, cli11_dep, json_dep, fmt_dep],
+  override_options: ['unity_size=24'])
 catalog_dep = declare_dependency(link_with: catalog_lib)

@@ -1,10 +1,13 @@
-// troupe resource add, troupe resource remove.
+// troupe resource add, list, show and remove.
 #include "tools/troupe/catalog/resource_command.hpp"
 
 #include "conf/cluster/defaults.hpp"
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/config/numbered.hpp"
+#include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/advice.hpp"
+#include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/commands.hpp"
 
 #include <fmt/format.h>
@@ -24,11 +27,12 @@ result<void> join_group(config::cluster& c, const options& o) {
   if ((o.clone || o.promotable) && !group->clone)
     return failure(
         fmt::format("group {0} is not cloned. Clone it first with `troupe set group.{0}.clone '{{}}'`.", o.group));
+  if (std::ranges::count(group->members, resource_name{o.name}) > 0) return {};
   resource_name neighbor{o.before.empty() ? o.after : o.before};
   auto at = std::ranges::find(group->members, neighbor);
   if (!neighbor.empty() && at == group->members.end())
     return failure("'" + neighbor.text + "' is not a member of group " + o.group +
-                   ". Run `troupe config` to see the members.");
+                   ". Run `troupe group list` to see the members.");
   group->members.insert(o.after.empty() ? at : at + 1, resource_name{o.name});
   return {};
 }
@@ -56,9 +60,11 @@ int add(const options& o, const amendment& amend) {
   if (!params) return fail(o, params.error().text, usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     auto next = now.configuration;
-    if (conf::resources_named(next, o.name))
+    if (conf::resources_named(next, o.name) && !(o.if_needed && has_section(next, "resource", o.name)))
       return fail(o, because(refusal_kind::already_exists, {{"resource", o.name}}),
                   "'" + o.name + "' already exists. Change it with `troupe set`, or choose another name.");
+    std::erase_if(next.resources, [&](const auto& old) { return config::written_name(old) == o.name; });
+    std::erase_if(next.groups, [&](const auto& g) { return g.name.text == o.name; }); // of a numbered clone
     auto folders = daemon_agent_folders(o);
     auto r = new_resource(o, folders);
     if (!r) return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.arguments.front()}}), r.error().text);
@@ -75,10 +81,15 @@ int add(const options& o, const amendment& amend) {
 int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the resource or group to remove", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
-    for (const auto& name : o.names())
-      if (auto known = conf::resources_named(now.configuration, name); !known)
+    std::vector<std::string> names;
+    for (const auto& name : o.names()) {
+      if (auto known = conf::resources_named(now.configuration, name))
+        names.push_back(name);
+      else if (!o.if_needed)
         return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}), known.error().text);
-    auto next = conf::without_resources(now.configuration, o.names());
+    }
+    if (names.empty()) return nothing_to_remove(o);
+    auto next = conf::without_resources(now.configuration, names);
     if (!next) return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}), next.error().text);
     std::vector<conf::finding> notes;
     for (const auto& item : next->cleanup)
@@ -86,7 +97,7 @@ int remove(const options& o) {
                        {item.section},
                        fmt::format("This also {} {} {}", item.removed ? "removes" : "changes", item.section, item.text),
                        "`troupe rollback` restores it"});
-    return submit_removal(o, now, conf::sections_of(next->rest), notes);
+    return submit_sections(o, now, conf::sections_of(next->rest), notes);
   });
 }
 
@@ -106,24 +117,36 @@ void declare_group_options(CLI::App& sub, options& o) {
       ->group(add_only);
 }
 
+int run(const options& o) {
+  if (is_listing(o.action)) return list_sections(o, "resource", o.action, o.names());
+  return o.action == "add" ? add(o) : remove(o);
+}
+
 } // namespace catalog::resource_command
 
 void add_resource(CLI::App& troupe, work& chosen) {
   namespace impl = catalog::resource_command;
   using catalog::add_only;
-  auto& sub = declare(troupe, "resource", "Add or remove a resource",
+  auto& sub = declare(troupe, "resource", "Add, list, show or remove a resource",
                       "  troupe resource add vip ocf:heartbeat:IPaddr2 ip=192.0.2.10 --group web\n"
                       "  troupe resource add site systemd:nginx --group web --set failure-threshold=3\n"
                       "  troupe resource add cache ocf:heartbeat:redis --promotable\n"
                       "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
+                      "  troupe resource list\n"
+                      "  troupe resource show site\n"
                       "  troupe resource remove site\n\n"
                       "`add` checks the parameters and takes monitors and timeouts from the agent's\n"
                       "metadata. `remove` also removes the resource's constraints, and the members of a\n"
                       "group. Both show the plan and, on a terminal, ask for confirmation.\n"
                       "`troupe rollback` undoes the change.");
   auto o = std::make_shared<impl::options>();
-  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"add", "remove"}));
-  sub.add_option("RESOURCE", o->name, "The name of the resource")->required();
+  auto guesses = catalog::resource_guesses();
+  guesses.insert({{"group", "troupe group add GROUP RESOURCE..."},
+                  {"ungroup", "troupe group remove GROUP"},
+                  {"clone", "troupe set resource.NAME.clone '{}'"},
+                  {"describe", "troupe agent describe AGENT"}});
+  catalog::declare_action(sub, o->action, {"add", "list", "show", "remove"}, guesses);
+  sub.add_option("RESOURCE", o->name, "The name of the resource");
   impl::declare_group_options(sub, *o);
   sub.add_flag("--clone", o->clone, "Run it, or its new group, on every node")->group(add_only);
   sub.add_flag("--promotable", o->promotable, "Run it as a clone with one promoted instance")->group(add_only);
@@ -135,7 +158,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
         auto interval = conf::parse_duration(text);
         return interval || text == "none" ? std::string() : interval.error().text;
       });
-  catalog::finish_declaration(sub, o, chosen, [o] { return o->action == "add" ? impl::add(*o) : impl::remove(*o); });
+  catalog::finish_declaration(sub, o, chosen, [o] { return impl::run(*o); });
 }
 
 } // namespace troupe::cli

@@ -1,4 +1,4 @@
-// The parts of `troupe resource` that `troupe address` uses.
+// The parts of `troupe resource` that `troupe address` and `troupe group` use.
 #pragma once
 
 #include "tools/troupe/catalog/section_change.hpp"
@@ -11,6 +11,9 @@ struct options : section_options {
 };
 
 void declare_group_options(CLI::App& sub, options& o);
+
+// Puts `o.name` into `o.group`, which is created if needed. A member keeps its position.
+result<void> join_group(config::cluster& c, const options& o);
 
 // Completes the new resource, and the configuration that does not contain it yet.
 using amendment = std::function<void(config::resource&, config::cluster&)>;

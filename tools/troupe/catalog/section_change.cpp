@@ -1,29 +1,23 @@
 #include "tools/troupe/catalog/section_change.hpp"
 
 #include "conf/check.hpp"
+#include "conf/cluster/rebase.hpp"
 #include "conf/cluster/set_key.hpp"
 #include "conf/secrets.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
-#include "messages/types/utf8.hpp"
 #include "tools/troupe/agent_check.hpp"
+#include "tools/troupe/catalog/key_arguments.hpp"
+#include "tools/troupe/catalog/listing.hpp"
+#include "tools/troupe/catalog/stored_secrets.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::cli::catalog {
 
 namespace {
-
-using assignment = std::pair<std::string, std::string>;
-
-result<assignment> split_assignment(const std::string& text, std::string_view form) {
-  if (!valid_utf8(text)) return failure(fmt::format("{} must be valid UTF-8", form));
-  auto at = text.find('=');
-  if (at == 0 || at == std::string::npos) return failure(fmt::format("invalid argument '{}'; write {}", text, form));
-  return assignment{text.substr(0, at), text.substr(at + 1)};
-}
 
 // A value is stored as it was typed, except for the secret reference of cluster.toml: { secret = "NAME" }.
 std::string parameter_value(const std::string& text) {
@@ -42,15 +36,6 @@ config::cluster only_section(config::cluster c, const std::string& kind, const s
   std::erase_if(c.devices, [&](const auto& d) { return kind != "fence" || d.name.text != name; });
   if (!c.resources.empty()) c.resources = {config::as_written(c.resources.front())};
   return c;
-}
-
-bool is_secret_set(const talk_options& o, const config::cluster& c, const std::string& secret) {
-  return std::ranges::any_of(c.nodes, [&](const config::node& n) {
-    auto heard = ask(
-        o, console::ask_attribute{n.name, command::lifetime::forever, std::string(config::secret_attribute) + secret});
-    const auto* found = std::get_if<console::attribute_value>(std::get_if<console::answer>(&heard));
-    return found == nullptr || found->value.has_value(); // the next request reports a daemon that does not answer
-  });
 }
 
 std::vector<conf::finding> check_section(const section_options& o, const config::cluster& whole,
@@ -83,6 +68,15 @@ cluster_file validated(const talk_options& o, const std::vector<conf::section>& 
   return {"the new configuration", std::move(checked.cluster), std::move(checked.found)};
 }
 
+int compare_with_active(const section_options& o, const config::cluster& active, const config::cluster& wanted,
+                        const std::string& kind) {
+  const auto keys = conf::changed_keys(active, wanted);
+  if (keys.empty()) return unchanged(o, o.name + " already exists");
+  return fail(o, because(refusal_kind::already_exists, subject_of(kind, o.name)),
+              fmt::format("{} already exists, and differs in {}. Change it with `troupe set`, or choose another name.",
+                          o.name, fmt::join(keys, ", ")));
+}
+
 } // namespace
 
 std::vector<std::string> section_options::names() const {
@@ -105,6 +99,10 @@ void declare_section_options(CLI::App& sub, const std::shared_ptr<section_option
       ->type_name("KEY=VALUE")
       ->allow_extra_args(false)
       ->group(add_only);
+  declare_change_options(sub, o, chosen, std::move(run));
+}
+
+void declare_change_options(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run) {
   add_change_options(sub, *o);
   sub.callback([&sub, &chosen, o, action = std::move(run)] {
     for (const auto* option : sub.get_options())
@@ -142,29 +140,57 @@ result<installed_agent> agent_to_add(const section_options& o, const console::ag
                                       : " is a fence agent. Use `troupe device add`."));
 }
 
-int submit_addition(const section_options& o, const console::config_answer& read, std::vector<conf::section> sections,
-                    const std::string& kind, const console::agent_folders& folders) {
+std::optional<no_answer> apply_keys(const section_options& o, std::vector<conf::section>& sections,
+                                    const std::string& kind) {
   for (const auto& text : o.keys) {
     auto given = split_assignment(text, "--set KEY=VALUE");
-    if (!given) return fail(o, given.error().text, usage);
+    if (!given) return no_answer{usage, given.error().text};
     auto done = conf::set_key(sections, {kind + "." + conf::toml_key(o.name) + "." + given->first, given->second});
-    if (!done) return fail(o, because(refusal_kind::invalid_argument, {{"key", given->first}}), done.error().text);
+    if (!done)
+      return no_answer{bad, done.error().text, because(refusal_kind::invalid_argument, {{"key", given->first}})};
   }
+  return std::nullopt;
+}
+
+int submit_addition(const section_options& o, const console::config_answer& read, std::vector<conf::section> sections,
+                    const std::string& kind, const console::agent_folders& folders) {
+  if (const auto why = apply_keys(o, sections, kind)) return fail(o, *why);
   auto file = validated(o, sections, [&](const config::cluster& c) { return check_section(o, c, kind, folders); });
   if (!file.cluster) return refuse(o, file);
+  if (has_section(read.configuration, kind, o.name))
+    return compare_with_active(o, read.configuration, *file.cluster, kind);
   for (const auto& s : conf::sections_of(conf::without_secrets(*file.cluster)))
     if (!o.json && s.kind == kind && s.name == o.name) fmt::print("{}\n", conf::toml_text(std::vector{s}));
   return change_part(o, read, std::move(*file.cluster), file.found);
 }
 
-int submit_removal(const change_options& o, const console::config_answer& read,
-                   const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes) {
+int submit_sections(const change_options& o, const console::config_answer& read,
+                    const std::vector<conf::section>& sections, const std::vector<conf::finding>& notes) {
   auto file = validated(o, sections, {});
   for (const auto& note : notes) {
     file.found.add({}, note);
     if (!o.json && file.cluster) fmt::print("{}.\n", note.what);
   }
   return file.cluster ? change_part(o, read, std::move(*file.cluster), file.found) : refuse(o, file);
+}
+
+int remove_sections(const section_options& o, const std::string& kind) {
+  return with_configuration(o, {}, [&](const console::config_answer& now) {
+    const auto names = o.names();
+    for (const auto& name : names)
+      if (!o.if_needed && !has_section(now.configuration, kind, name))
+        return fail(o, unknown_section(now.configuration, kind, name));
+    auto sections = conf::sections_of(now.configuration);
+    const auto is_named = [&](const conf::section& s) {
+      return s.kind == kind && std::ranges::count(names, s.name) > 0;
+    };
+    return std::erase_if(sections, is_named) > 0 ? submit_sections(o, now, sections) : nothing_to_remove(o);
+  });
+}
+
+int nothing_to_remove(const section_options& o) {
+  const auto names = o.names();
+  return unchanged(o, fmt::format("{} {} not configured", fmt::join(names, ", "), names.size() == 1 ? "is" : "are"));
 }
 
 } // namespace troupe::cli::catalog

@@ -3,8 +3,11 @@
 #include "conf/toml/units.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/trust.hpp"
+#include "tools/client/views/show.hpp"
+#include "tools/troupe/catalog/actions.hpp"
+#include "tools/troupe/catalog/stored_secrets.hpp"
+#include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
@@ -18,7 +21,8 @@ namespace troupe::cli {
 namespace secret_detail {
 
 struct options : talk_options {
-  std::string what, name;
+  std::string action;
+  std::vector<std::string> names;
 };
 
 std::string fault_of(const std::string& value) {
@@ -31,47 +35,129 @@ std::string fault_of(const std::string& value) {
 }
 
 // A failure keeps a resource from its node until somebody cleans up, whether the secret was its reason or not.
-void name_what_has_failed(const options& o, const config::cluster& c) {
+void name_what_has_failed(const options& o, const config::cluster& c, const std::string& secret) {
   auto heard = ask(o, console::ask_status{});
   const auto* answer = std::get_if<console::answer>(&heard);
   const auto* s = answer == nullptr ? nullptr : std::get_if<console::node_status>(answer);
   if (s == nullptr || !s->cluster) return;
   for (const auto& r : c.resources) {
-    bool needs = std::ranges::any_of(r.params, [&](const auto& p) { return config::secret_in(p.second) == o.name; });
+    bool needs = std::ranges::any_of(r.params, [&](const auto& p) { return config::secret_in(p.second) == secret; });
     if (needs && std::ranges::count(s->cluster->failures, r.name, &console::failure_line::resource) > 0)
       fmt::print(o.json ? stderr : stdout,
                  "{0} uses this secret and has failed. Run `troupe cleanup {0}` to retry now.\n", r.name.text);
   }
 }
 
-int run(const options& o) {
-  if (auto fault = conf::name_fault(o.name); !fault.empty())
-    return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}), "'" + o.name + "' is " + fault);
-  bool sets = o.what == "set";
+std::ptrdiff_t readers_of(const config::cluster& c, const std::string& secret) {
+  return std::ranges::count_if(c.nodes, [&](const auto& n) { return config::entitlement(c, n).includes(secret); });
+}
+
+// A stored value cannot be read back, so setting one is always a change.
+int set(const options& o) {
+  const auto& name = o.names.front();
   std::string value;
-  if (sets) {
-    value = hidden_line("Value of secret " + o.name + ": ");
+  if (!o.dry_run || !on_terminal()) {
+    value = hidden_line("Value of secret " + name + ": ");
     if (auto fault = fault_of(value); !fault.empty())
-      return fail(o, because(refusal_kind::invalid_argument, {{"name", o.name}}), fault);
+      return fail(o, because(refusal_kind::invalid_argument, {{"name", name}}), fault);
   }
-  return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) {
-    const auto& nodes = a.configuration.nodes;
-    auto readers = std::ranges::count_if(
-        nodes, [&](const auto& n) { return config::entitlement(a.configuration, n).includes(o.name); });
-    auto status =
-        give_order(o, copies_of_secret(a.configuration, o.name, sets ? &value : nullptr),
-                   fmt::format("Secret {} {} {} nodes", o.name, sets ? "encrypted for" : "removed from", readers));
-    if (sets && status == good) name_what_has_failed(o, a.configuration);
+  return with_configuration(o, {}, [&](const console::config_answer& a) {
+    const auto readers = readers_of(a.configuration, name);
+    if (o.dry_run) {
+      if (!o.json) fmt::print("Secret {} would be encrypted for {} nodes.\n", name, readers);
+      return end_dry_run(o, true);
+    }
+    const auto status = give_order(o, copies_of_secret(a.configuration, name, &value),
+                                   fmt::format("Secret {} encrypted for {} nodes", name, readers));
+    if (status == good) name_what_has_failed(o, a.configuration, name);
     return status;
+  });
+}
+
+std::string users_text(const catalog::secret_users& users) {
+  std::vector<std::string> out;
+  for (const auto& name : users.resources) out.push_back("resource " + name);
+  for (const auto& name : users.devices) out.push_back("fence device " + name);
+  return out.empty() ? "-" : fmt::format("{}", fmt::join(out, ", "));
+}
+
+// The daemon also refuses while a resource still runs with an earlier definition that uses the secret.
+int preview_removal(const options& o, const config::cluster& c, const std::set<std::string>& names) {
+  const auto used = catalog::secret_users_in(c);
+  for (const auto& name : names)
+    if (const auto found = used.find(name); found != used.end())
+      return fail(o, because(refusal_kind::in_use, {{"name", name}}),
+                  fmt::format("secret {} is used by {}. Remove it from their parameters first.", name,
+                              users_text(found->second)));
+  bool changes = false;
+  for (const auto& name : names) {
+    if (!catalog::is_secret_set(o, c, name)) continue;
+    changes = true;
+    if (!o.json) fmt::print("Secret {} would be removed.\n", name);
+  }
+  return end_dry_run(o, changes);
+}
+
+// All names are in one command, so the cluster removes all or none.
+int remove(const options& o, const config::cluster& c) {
+  std::set<std::string> names(o.names.begin(), o.names.end());
+  if (o.if_needed) std::erase_if(names, [&](const std::string& name) { return !catalog::is_secret_set(o, c, name); });
+  if (names.empty()) return unchanged(o, "no such secret is set");
+  if (o.dry_run) return preview_removal(o, c, names);
+  command::attributes all;
+  std::ptrdiff_t readers = 0;
+  for (const auto& name : names) {
+    const auto copies = copies_of_secret(c, name, nullptr);
+    all.items.insert(all.items.end(), copies.items.begin(), copies.items.end());
+    readers = std::max(readers, readers_of(c, name));
+  }
+  return give_order(
+      o, std::move(all),
+      fmt::format("Secret{} {} removed from {} nodes", names.size() == 1 ? "" : "s", fmt::join(names, ", "), readers));
+}
+
+int list(const options& o, const config::cluster& c) {
+  const auto found = catalog::list_secrets(o, c);
+  if (!found) return fail(o, found.error());
+  auto items = nlohmann::ordered_json::array();
+  std::vector<table_row> rows{{"NAME", "STATE", "USED BY"}};
+  for (const auto& s : found->secrets) {
+    items.push_back(
+        {{"name", s.name}, {"set", s.is_set}, {"resources", s.users.resources}, {"devices", s.users.devices}});
+    rows.push_back({s.name, s.is_set ? "set" : "NOT SET", users_text(s.users)});
+  }
+  if (o.json) {
+    print({{"secrets", items}, {"complete", found->complete}});
+    return good;
+  }
+  fmt::print("{}", items.empty() ? "No secret is set. Add one with `troupe secret set NAME`.\n" : table_of(rows));
+  if (!found->complete) std::puts("Unused secrets may be missing: the cluster has too many attributes to list.");
+  return good;
+}
+
+int run(const options& o) {
+  if (o.action == "list" && !o.names.empty()) return fail(o, "`list` takes no name", usage);
+  if (o.action == "set" && o.names.size() != 1)
+    return fail(o, "`set` takes one name, and reads the value from standard input", usage);
+  if (o.action == "remove" && o.names.empty()) return fail(o, "name the secret to remove", usage);
+  for (const auto& name : o.names)
+    if (auto fault = conf::name_fault(name); !fault.empty())
+      return fail(o, because(refusal_kind::invalid_argument, {{"name", name}}), "'" + name + "' is " + fault);
+  if (o.action == "list")
+    return with_configuration(o, {}, [&](const console::config_answer& a) { return list(o, a.configuration); });
+  return with_settle(o, {}, [&] {
+    if (o.action == "set") return set(o);
+    return with_configuration(o, {}, [&](const console::config_answer& a) { return remove(o, a.configuration); });
   });
 }
 
 } // namespace secret_detail
 
 void add_secret(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "secret", "Store or remove an encrypted password for agents",
+  auto& sub = declare(troupe, "secret", "Store, list or remove an encrypted password for agents",
                       "  troupe secret set ipmi\n"
                       "  pass show ipmi | troupe secret set ipmi\n"
+                      "  troupe secret list\n"
                       "  troupe secret remove ipmi\n\n"
                       "The command prompts for the value or reads one line from standard input. Refer\n"
                       "to it in cluster.toml as `password = { secret = \"ipmi\" }`. The value does not\n"
@@ -79,13 +165,18 @@ void add_secret(CLI::App& troupe, work& chosen) {
                       "The value is encrypted with the key of each node, except witnesses. A restricted\n"
                       "node gets only the secrets of resources that it may run. Nodes that are added\n"
                       "later get their secrets automatically.\n\n"
-                      "A secret cannot be removed while a resource or a fence device uses it.");
+                      "A secret cannot be removed while a resource or a fence device uses it.\n"
+                      "`list` shows the names and their users, never a value.");
   auto o = std::make_shared<secret_detail::options>();
-  sub.add_option("SET_REMOVE", o->what, "set or remove")->required()->check(CLI::IsMember({"set", "remove"}));
-  sub.add_option("NAME", o->name, "The name of the secret in the configuration")->type_name("SECRET")->required();
+  const std::string store = "troupe secret set NAME", names = "troupe secret list";
+  catalog::declare_action(
+      sub, o->action, {"set", "list", "remove"},
+      {{"add", store}, {"create", store}, {"update", store}, {"edit", store}, {"show", names}, {"get", names}});
+  sub.add_option("NAME", o->names, "The name of the secret. For remove: one or more")->type_name("SECRET");
+  add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return secret_detail::run(*o); }); }; });
+  sub.callback([o, &chosen] { chosen = [o] { return secret_detail::run(*o); }; });
 }
 
 } // namespace troupe::cli
