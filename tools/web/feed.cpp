@@ -1,5 +1,7 @@
 #include "tools/web/feed.hpp"
 
+#include "tools/client/views/definitions.hpp"
+
 #include <utility>
 
 namespace troupe::web {
@@ -35,7 +37,9 @@ void feed::add(const std::shared_ptr<viewer>& v) {
 bool feed::ask(const std::string& socket, log_index newest) {
   if (talk_.is_open()) return true;
   if (std::exchange(rests_, false)) return false; // it hung up a moment ago, and may again
-  if (std::holds_alternative<console::ask_why>(what_)) {
+  if (const auto* why = std::get_if<console::ask_why>(&what_)) {
+    if (needs_definition_)
+      return talk_.open(socket, console::ask_config{.resource = why->subject}, /*read_only=*/true).empty();
     if (newest.value == 0 || newest == explained_) return true;
     if (!talk_.open(socket, request_of(what_), /*read_only=*/true).empty()) return false;
     explained_ = newest;
@@ -63,12 +67,8 @@ void feed::read() {
 }
 
 void feed::hear(const console::answer& a) {
+  if (std::holds_alternative<console::ask_why>(what_)) return hear_explanation(a);
   known_.why_not.clear();
-  if (std::holds_alternative<console::ask_why>(what_)) {
-    known_.hear_why(a);
-    talk_.close();
-    return tell_if_new(event_text("why", why_json(known_)), now_);
-  }
   if (const auto& node = std::get<console::watch>(what_).node) {
     known_.hear(*node, a);
     return tell_if_new(event_text("facts", facts_json(known_, *node)), now_);
@@ -83,6 +83,20 @@ void feed::hear(const console::answer& a) {
   if (fresh.empty()) return;
   tell(event_text("events", events_json(fresh, false)));
   tell_if_new(event_text("failovers", failovers_json(known_.events)), failovers_);
+}
+
+// The page is updated once, when both the explanation and the definition have come.
+void feed::hear_explanation(const console::answer& a) {
+  talk_.close();
+  if (std::exchange(needs_definition_, false)) {
+    const auto* active = std::get_if<console::config_answer>(&a);
+    const auto& subject = std::get<console::ask_why>(what_).subject;
+    definition_ = active != nullptr ? conf::toml_text(cli::definitions_of(active->configuration, subject)) : "";
+  } else {
+    known_.hear_why(a);
+    needs_definition_ = std::holds_alternative<console::explanation>(a);
+  }
+  if (!needs_definition_) tell_if_new(event_text("why", why_json(known_, definition_)), now_);
 }
 
 void feed::tell(const std::string& event) {

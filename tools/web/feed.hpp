@@ -36,6 +36,7 @@ public:
 
 private:
   void hear(const console::answer& a);
+  void hear_explanation(const console::answer& a);
   void tell(const std::string& event);
   void tell_if_new(std::string event, std::string& last);
   [[nodiscard]] bool is_of_cluster() const;
@@ -46,6 +47,8 @@ private:
   std::vector<std::shared_ptr<viewer>> viewers_;
   std::string now_, failovers_; // events that were told last, and that who comes later is told first
   log_index explained_;
+  std::string definition_;        // of the explained subject
+  bool needs_definition_ = false; // an explanation has come, and the definition is asked for next
   bool rests_ = false;
 };
 

@@ -108,7 +108,7 @@ int main(int argc, char** argv) {
              "200 if the resource is ready in that role on this node, and otherwise 503.\n\n"
              "The page cannot change the cluster. There is no authentication: anyone who can\n"
              "reach the port sees the output of `troupe status`, `why` and `history`, and of\n"
-             "the agents.");
+             "the agents. That includes resources' parameters, with passwords masked.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {

@@ -109,7 +109,7 @@ nlohmann::ordered_json failovers_json(const std::deque<console::event>& events) 
   });
 }
 
-nlohmann::ordered_json why_json(const screens::known& k) {
+nlohmann::ordered_json why_json(const screens::known& k, const std::string& definition) {
   ordered_json out{{"why_not", k.why_not}};
   if (!k.why) return out;
   out["subject"] = k.why->subject;
@@ -117,6 +117,7 @@ nlohmann::ordered_json why_json(const screens::known& k) {
   out["waits"] = list_of(k.why->waits, [](const console::wait_line& w) { return w.what; });
   for (const auto& other : k.why->others) out["waits"].push_back(other);
   out["placement"] = k.why->placement;
+  out["definition"] = definition;
   out["chain"] = list_of(k.why->chain, one_event);
   return out;
 }

@@ -15,6 +15,9 @@ function why(known) {
 
 const history = (known) => known.why?.chain?.length > 0 && section("History", eventRows(known.why.chain));
 
+const definition = (known) => !known.why?.why_not && !!known.why?.definition &&
+  section("Definition", el("pre", {}, known.why.definition));
+
 function outputs(told) {
   return told?.outputs?.length > 0 && section("Agent output", told.outputs.map((output) =>
     el("details", { class: "output", "data-key": output.call, open: output.is !== "good" },
@@ -28,7 +31,8 @@ export function service(known, subject) {
     el("h1", {}, subject),
     rows.length > 0 ? el("table", { class: "services" }, el("tbody", {}, serviceRows(rows)))
       : el("p", { class: "bad" }, `${subject} is no longer configured.`),
-    why(known), outputs(known.facts.outputs), texts("Placement", known.why?.placement), history(known),
+    why(known), outputs(known.facts.outputs), definition(known),
+    texts("Placement", known.why?.placement), history(known),
   ];
 }
 
