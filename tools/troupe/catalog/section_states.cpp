@@ -11,9 +11,9 @@ namespace state_lookup {
 using state_map = std::map<std::string, section_state>;
 
 // A group or a numbered clone has the state of its worst member.
-void add_member(section_state& whole, const section_state& member, const std::string& name) {
+void add_member(section_state& whole, const section_state& member, const std::string& name, bool all_alike) {
   if (whole.details.empty() || member.is < whole.is) {
-    whole.text = member.is == health::good ? member.text : name + ": " + member.text;
+    whole.text = all_alike ? member.text : name + ": " + member.text;
     whole.is = member.is;
   }
   whole.nodes.insert(member.nodes.begin(), member.nodes.end());
@@ -27,8 +27,10 @@ state_map of_resources(const cli::cluster_view& view, const console::cluster_sta
   for (const auto& h : status.holders)
     if (const auto found = out.find(h.resource.text); found != out.end() && h.now == console::phase::running)
       found->second.nodes.insert(h.node.text);
+  std::map<std::string, std::set<std::string>> texts; // by group
+  for (const auto& row : view.services) texts[row.group].insert(row.state);
   for (const auto& row : view.services)
-    if (!row.group.empty()) add_member(out[row.group], out[row.name], row.name);
+    if (!row.group.empty()) add_member(out[row.group], out[row.name], row.name, texts[row.group].size() == 1);
   return out;
 }
 

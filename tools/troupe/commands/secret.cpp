@@ -111,6 +111,10 @@ int remove(const options& o, const config::cluster& c) {
     all.items.insert(all.items.end(), copies.items.begin(), copies.items.end());
     readers = std::max(readers, readers_of(c, name));
   }
+  if (names.size() > 1 && all.items.size() > command::max_attribute_items)
+    return fail(o, because(refusal_kind::too_large),
+                fmt::format("too many secrets for one command; name at most {}",
+                            std::max<std::size_t>(1, command::max_attribute_items / c.nodes.size())));
   return give_order(
       o, std::move(all),
       fmt::format("Secret{} {} removed from {} nodes", names.size() == 1 ? "" : "s", fmt::join(names, ", "), readers));
