@@ -117,6 +117,9 @@ def test_agents_are_described(agent, folder):
     executable(folder / "init", "#!/bin/sh\n# Short-Description: An old service\n")
     assert agent("describe", f"lsb:{folder}/init").json["summary"] == "An old service"
     assert "ocf:test:store" in agent("describe", "ocf:tset:store").json["error"]
+    for name in ("fence_ipmilan", "fence_ibmz"):
+        executable(folder / "fence" / name, SWITCH)
+    assert agent("describe", "fence_ipmi").json["error"].endswith("Did you mean 'fence_ipmilan'?")
     assert [agent("describe", *name).status for name in (["twin"], ["systemd:no-such-unit"], [])] == [1, 1, 2]
 
 

@@ -52,7 +52,8 @@ def test_no_read_only_channel_shows_a_password(c):
     succeeds(n1, "attribute", "set", "n1", "cookie", "MARK7")
     c.wait("the start has failed", lambda: n1.status()["cluster"]["failures"])
     for words in (["config"], ["diff"], ["plan"], ["status"], ["why", "db"], ["history", "--last", 1000],
-                  ["history", "--versions"], ["attributes"]):
+                  ["history", "--versions"], ["attributes"], ["resource", "show"], ["alert", "show"],
+                  ["secret", "list"]):
         answer = as_nobody(n1, *words, "--json")
         assert "error" not in answer.json and "MARK" not in answer.out, answer
     succeeds(n1, "report", "--output", c.folder / "report.tar.gz")

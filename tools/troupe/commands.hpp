@@ -25,6 +25,8 @@ void add_edit(CLI::App& troupe, work& chosen);
 void add_set(CLI::App& troupe, work& chosen);
 void add_agent(CLI::App& troupe, work& chosen);
 void add_resource(CLI::App& troupe, work& chosen);
+void add_group(CLI::App& troupe, work& chosen);
+void add_constraint(CLI::App& troupe, work& chosen);
 void add_address(CLI::App& troupe, work& chosen);
 void add_device(CLI::App& troupe, work& chosen);
 void add_drill(CLI::App& troupe, work& chosen);
@@ -82,7 +84,7 @@ inline std::vector<command_group> command_groups() {
       {"Manage resources", {add_start, add_stop, add_restart, add_switchover, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
       {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_node, add_shutdown, add_attribute, add_attributes}},
       {"Change the configuration",
-       {add_resource, add_address, add_device, add_agent,
+       {add_resource, add_group, add_constraint, add_address, add_device, add_agent,
         add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
       {"Set up, upgrade and restore", {add_setup, add_join, add_token, add_keygen, add_init, add_raise_level, add_backup, add_restore, add_recover}},
       {"Migrate from Pacemaker or Keepalived", {add_takeover, add_import_cib, add_simulate, add_import_keepalived}},

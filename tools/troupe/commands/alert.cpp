@@ -4,7 +4,7 @@
 #include "agents/ocf/cluster_commands.hpp"
 #include "conf/agent_environment.hpp"
 #include "conf/secrets.hpp"
-#include "tools/troupe/commands.hpp"
+#include "tools/troupe/catalog/alert_command.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/run_briefly.hpp"
 
@@ -17,7 +17,6 @@ namespace alert_detail {
 
 struct options {
   talk_options talk;
-  std::string action;
   std::string name; // empty: all
 };
 
@@ -73,24 +72,15 @@ int run(const options& o) {
     auto all = tell_all(a.configuration, o);
     if (!all.empty()) return show(o, all);
     return fail(o.talk, because(refusal_kind::unknown_name, {{"name", o.name}}),
-                o.name.empty() ? "no alert is configured: add [alert.NAME] to cluster.toml"
+                o.name.empty() ? "no alert is configured: add one with `troupe alert add`"
                                : "no alert '" + o.name + "' is configured");
   });
 }
 
 } // namespace alert_detail
 
-void add_alert(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "alert", "Send a test alert to every recipient (program or webhook)",
-                      "  troupe alert test\n"
-                      "  troupe alert test mail\n\n"
-                      "The test is sent from this node. Any voting node may have to send real alerts,\n"
-                      "so run the test on each of them. The exit status is 1 if a delivery fails.");
-  auto o = std::make_shared<alert_detail::options>();
-  add_talk_options(sub, o->talk);
-  sub.add_option("ACTION", o->action, "The action")->required()->check(CLI::IsMember({"test"}));
-  sub.add_option("ALERT", o->name, "Test only this alert");
-  sub.callback([o, &chosen] { chosen = [o] { return alert_detail::run(*o); }; });
+int test_alerts(const talk_options& talk, const std::string& name) {
+  return alert_detail::run({talk, name});
 }
 
 } // namespace troupe::cli
