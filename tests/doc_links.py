@@ -1,4 +1,4 @@
-"""Links into the manual lead to an existing file and heading, and the README lists every page."""
+"""Links into the manual lead to an existing file and heading, and an index lists every page."""
 import os
 import re
 
@@ -6,7 +6,9 @@ import pytest
 
 from project import SOURCE
 
-PAGES = [SOURCE / "README.md", *sorted((SOURCE / "docs").glob("*.md"))]
+README, DOCS = SOURCE / "README.md", SOURCE / "docs"
+PAGES = [README, *sorted(DOCS.rglob("*.md"))]
+LINK_IN_SOURCE = r"\b(?:(?!README)[A-Z_]{2,}|services/[a-z0-9-]+)\.md(?:#[\w-]+)?"
 SOURCE_DIRECTORIES = ("actors", "agents", "conf", "debian", "messages", "tests", "tools", "transport")
 
 
@@ -44,10 +46,15 @@ def test_links_in_alert_rules_examples_and_source():
     found = {(str(path.relative_to(SOURCE)), link)
              for directory in SOURCE_DIRECTORIES for path in (SOURCE / directory).rglob("*")
              if path.is_file() and path.suffix != ".pyc"
-             for link in re.findall(r"\b(?!README)[A-Z_]{2,}\.md(?:#[\w-]+)?", path.read_text(errors="replace"))}
+             for link in re.findall(LINK_IN_SOURCE, path.read_text(errors="replace"))}
     assert "conf/prometheus/troupe.rules.yml" in dict(found)
-    assert sorted((name, link) for name, link in found if not exists(link, PAGES[-1])) == []
+    assert sorted((name, link) for name, link in found if not exists(link, DOCS / "HACKING.md")) == []
 
 
 def test_readme_lists_every_page():
-    assert {f"docs/{page.name}" for page in PAGES[1:]} - set(links(PAGES[0])) == set()
+    assert {f"docs/{page.name}" for page in DOCS.glob("*.md")} - set(links(README)) == set()
+
+
+def test_the_index_lists_every_recipe():
+    recipes = {f"services/{page.name}" for page in DOCS.glob("services/*.md")}
+    assert recipes and recipes - set(links(DOCS / "SERVICES.md")) == set()

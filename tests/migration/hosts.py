@@ -5,7 +5,7 @@ import uuid
 from lab.cluster import Cluster, Node
 from services import machines, manual
 
-HEADING = "Virtual machines"  # in docs/SERVICES.md
+RECIPE = "virtual-machines"  # in docs/services
 AGENTS = pathlib.Path(__file__).with_name("resource.d")
 OWN = ("/etc/libvirt", "/var/cache", "/var/lib", "/var/log")
 # There is no systemd, udev, polkit or virtlogd on these machines.
@@ -33,7 +33,7 @@ def install(c: Cluster) -> None:
 def listen(node: Node, address: str) -> None:
     """From its next boot on."""
     machines.disk(node, "/etc/libvirt/libvirtd.conf").write_text(
-        f'{manual.blocks(HEADING)[1]}{LIBVIRTD}listen_addr = "{address}"\nhost_uuid = "{uuid.uuid4()}"\n')
+        f'{manual.blocks(RECIPE)[1]}{LIBVIRTD}listen_addr = "{address}"\nhost_uuid = "{uuid.uuid4()}"\n')
 
 
 def virsh(node: Node, *words: str) -> list[str] | None:

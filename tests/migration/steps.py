@@ -10,8 +10,8 @@ TICKS = 10      # so many show that a guest runs
 
 
 def resource(guest: Counter, more_params: str = "") -> str:
-    """As docs/SERVICES.md has it."""
-    text = manual.blocks(hosts.HEADING)[0].replace("resource.vm", f"resource.{guest.name}")
+    """As docs/services/virtual-machines.md has it."""
+    text = manual.blocks(hosts.RECIPE)[0].replace("resource.vm", f"resource.{guest.name}")
     return text.replace('vm.xml"', f'{guest.name}.xml"{more_params}')
 
 

@@ -6,7 +6,7 @@ from .mysql import Mysql
 
 
 class Galera(Mysql):
-    heading, resource = "MariaDB with Galera", "galera"
+    page, resource = "galera", "galera"
 
     def prepare(self, c: Any) -> None:
         options = 'wsrep_provider_options = "'

@@ -1,11 +1,11 @@
-"""What docs/SERVICES.md gives to copy is what is tried: the lab has no configurations beside it."""
+"""Reads configurations from the manual, so that the tests run what users copy."""
 import pathlib
 import re
 import textwrap
 
 from lab import network
 
-PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs/SERVICES.md"
+RECIPES = pathlib.Path(__file__).resolve().parents[2] / "docs/services"
 
 
 def page_blocks(page: pathlib.Path, heading: str) -> list[str]:
@@ -16,6 +16,7 @@ def page_blocks(page: pathlib.Path, heading: str) -> list[str]:
             for block in re.findall(r"^\n((?:    .*\n|\n(?=    ))+)", found[1], re.M)]
 
 
-def blocks(heading: str) -> list[str]:
-    """The blocks of a service recipe, with the addresses of the lab's network."""
-    return [block.replace("10.0.0.", network.Switch.PREFIX) for block in page_blocks(PAGE, heading)]
+def blocks(recipe: str) -> list[str]:
+    """The blocks of docs/services/RECIPE.md, with the addresses of the lab's network."""
+    return [block.replace("10.0.0.", network.Switch.PREFIX)
+            for block in page_blocks(RECIPES / f"{recipe}.md", "Set up")]

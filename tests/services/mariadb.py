@@ -12,7 +12,7 @@ POSITION = "INSERT INTO mysql.gtid_slave_pos VALUES (0, 1, {}, {});\n"
 
 
 class Mariadb(Mysql):
-    heading, resource = "MariaDB with replicas", "mariadb"
+    page, resource = "mariadb", "mariadb"
 
     def prepare(self, c: Any) -> None:
         self.install(c, self.files[1] + POSITION.format(9, 1))

@@ -11,7 +11,7 @@ INSTALLED = pathlib.Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")
 
 
 class Paf(Postgres):
-    heading, resource = "PostgreSQL with PAF", "pgsqlms"
+    page, resource = "postgresql-paf", "pgsqlms"
 
     def __init__(self) -> None:
         super().__init__()

@@ -31,7 +31,7 @@ class Postgres(Service):
         machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-D", str(first), "postgres",
                      text="CREATE USER client;\nCREATE TABLE written (number bigint PRIMARY KEY);\n"
                           "GRANT INSERT ON written TO client;\n")
-        (first / "pg_hba.conf").write_text(manual.blocks("PostgreSQL")[2])
+        (first / "pg_hba.conf").write_text(manual.blocks("postgresql")[2])
         (first / "postgresql.conf").write_text(self.files[0] + SMALL)
         for other in others:
             machines.say("cp", "-a", str(first), str(other))

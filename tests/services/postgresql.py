@@ -8,7 +8,7 @@ from .trial import wait
 
 
 class Postgresql(Postgres):
-    heading, resource = "PostgreSQL", "pgsql"
+    page, resource = "postgresql", "pgsql"
 
     def prepare(self, c: Any) -> None:
         self.install(c)

@@ -8,7 +8,7 @@ from .rabbit import Rabbit
 
 
 class Rabbitmq(Rabbit):
-    heading = "RabbitMQ"
+    page = "rabbitmq"
     queue = {"destination": "/queue/written", "x-queue-type": "quorum"}
 
     def is_whole(self, nodes: list[Any]) -> bool:

@@ -7,7 +7,7 @@ WIPED = "the agent begins with empty queues"
 
 
 class RabbitmqMirrored(Rabbit):
-    heading = "RabbitMQ with its own agent"
+    page = "rabbitmq-cluster"
     queue = {"destination": "/queue/written"}
     left_out = {"outage": WIPED, "behind": WIPED, "deposed": WIPED, "missing": WIPED, "rested": WIPED}
 

@@ -7,7 +7,7 @@ from .service import ADDRESS, Service
 
 
 class Redis(Service):
-    heading, resource, program = "Redis", "redis", "redis-server"
+    page, resource, program = "redis", "redis", "redis-server"
     needs = ["/usr/bin/redis-server"]
     folders = {"/var/lib/redis": "redis", "/etc/redis": "redis"}
 

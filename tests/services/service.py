@@ -11,7 +11,7 @@ ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
 
 
 class Service(abc.ABC):
-    heading: str                       # of its part of docs/SERVICES.md
+    page: str                          # its recipe in docs/services
     resource: str                      # its name there
     program: str                       # the processes that are killed, or hang
     needs: list[str]                   # files of its packages
@@ -20,7 +20,7 @@ class Service(abc.ABC):
     manager: Manager                   # once its machines are there
 
     def __init__(self) -> None:
-        self.resources, *self.files = manual.blocks(self.heading)
+        self.resources, *self.files = manual.blocks(self.page)
 
     def agents(self) -> list[str]:
         """Folders of agents that are not installed."""

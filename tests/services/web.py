@@ -2,22 +2,29 @@
 import socket
 from typing import Any
 
-from . import machines, writer
+from lab import systemd_machine
+
+from . import machines, systemd, writer
 from .service import ADDRESS, Service
 
 NOTHING_STORED = "nothing is stored"
+NO_SYSLOG = "[Service]\nBindReadOnlyPaths=\n"  # Debian's unit needs /dev/log, which the lab's machines lack
 
 
 class Web(Service):
-    heading, resource, program = "A virtual IP with HAProxy", "proxy", "haproxy"
-    needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl"]
+    page, resource, program = "haproxy", "proxy", "haproxy"
+    needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl", systemd_machine.SYSTEMD]
     folders = {"/etc/haproxy": "root", "/srv": "root"}
     left_out = dict.fromkeys(("behind", "deposed", "missing", "rested"), NOTHING_STORED)
 
     def prepare(self, c: Any) -> None:
+        proxy, stop, site = self.files
+        units = {**systemd_machine.units_of_this_computer(["haproxy.service"]),
+                 "haproxy.service.d/stop.conf": stop, "haproxy.service.d/lab.conf": NO_SYSLOG}
         for n in c:
-            machines.disk(n, "/etc/haproxy/haproxy.cfg").write_text(self.files[0])
-            machines.disk(n, "/srv/site.conf").write_text(self.files[1])
+            systemd.install(n, units)
+            machines.disk(n, "/etc/haproxy/haproxy.cfg").write_text(proxy)
+            machines.disk(n, "/srv/site.conf").write_text(site)
             machines.disk(n, "/srv/index.html").write_text("<html></html>\n")
 
     def write(self, number: int) -> bool:
