@@ -1,7 +1,6 @@
-"""conf/examples/control-plane.toml on lab machines. Only the node keys in it are replaced."""
+"""conf/examples/control-plane.toml on lab machines, which form their cluster as in docs/OPENSTACK.md."""
 import contextlib
 import pathlib
-import re
 import tempfile
 import tomllib
 from collections.abc import Callable, Iterator
@@ -10,6 +9,7 @@ from typing import Any
 from lab import network, power
 from lab.cluster import SOURCE
 from lab.waiting import wait_for
+from services import manual
 from storage import bmc, vm
 
 from . import image
@@ -48,20 +48,18 @@ class Cloud:
     def create(self) -> None:
         for booting in [node.boot(0) for node in self.nodes.values()]:
             booting.result()
-        keys = {name: node.troupe("keygen /etc/troupe/identity.key")["key"] for name, node in self.nodes.items()}
         for node in self.nodes.values():
             role = "controllers" if node in self.controllers else "compute nodes"
             node.script("".join(image.blocks(f"Set up the {role}")))
-            seeds = "".join(f'[seed.{n.name}]\naddresses = ["{n.address}:5410"]\nkey = "{keys[n.name]}"\n'
-                            for n in self.controllers if n is not node)
-            node.path("/etc/troupe/node.toml").write_text(
-                f'name = "{node.name}"\nlisten = ["{node.address}:5410"]\n{seeds}')
-            node.script("systemctl enable --now trouped")
-            self.wait("trouped responds", lambda: "node" in node.troupe("status"))
-        first, unused = self.controllers[0], iter(keys.values())
-        first.path("/root/cluster.toml").write_text(re.sub(r'troupe-ed25519:[^"]+', lambda _: next(unused), self.text))
+        setup, join, create_token, join_light, apply = image.blocks("Create the cluster")
+        first, *others = self.controllers
+        for nodes, invite, accept in ((others, setup, join), (self.computes, create_token, join_light)):
+            command = manual.join_command(accept, first.script(invite))
+            for node in nodes:
+                node.script(command)
+        first.path("/root/cluster.toml").write_text(self.text)
         first.path("/root/password").write_text(bmc.PASSWORD)
-        first.script("".join(image.blocks("Create the cluster")))
+        first.script(apply)
 
     def up(self) -> list[Node]:
         return [node for node in self.controllers if node.first]

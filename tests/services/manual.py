@@ -17,6 +17,13 @@ def page_blocks(page: pathlib.Path, heading: str) -> list[str]:
 
 
 def blocks(recipe: str) -> list[str]:
-    """The blocks of docs/services/RECIPE.md, with the addresses of the lab's network."""
+    """The blocks of a page in docs/services, with the addresses of the lab's network."""
     return [block.replace("10.0.0.", network.Switch.PREFIX)
             for block in page_blocks(RECIPES / f"{recipe}.md", "Set up")]
+
+
+def join_command(block: str, printed: str) -> str:
+    """A block with `troupe join TOKEN`, and the token that `setup` or `token create` has printed."""
+    token = re.search(r"troupe1_\S+", printed)
+    assert token, printed
+    return block.replace("TOKEN", token[0])

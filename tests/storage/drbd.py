@@ -18,7 +18,7 @@ from . import bmc, vm
 PAGE = SOURCE / "docs/DRBD.md"
 PACKAGES, DISABLE, RESOURCE, NFS_CONF, CREATE = manual.page_blocks(PAGE, "Prepare both nodes")
 FORMAT, = manual.page_blocks(PAGE, "Create the filesystem")
-FORM, MOUNT = manual.page_blocks(PAGE, "Form the cluster")
+SETUP, JOIN, APPLY, MOUNT = manual.page_blocks(PAGE, "Form the cluster")
 LATE = 20  # seconds by which the second node follows the first after a power cut
 # One open file for the whole test, so a failover that loses the client's state ends the writer.
 WRITER = """import itertools, os, time
@@ -59,25 +59,22 @@ class Pair:
                          for m in (*self.nodes, self.client))
 
     def set_up(self) -> None:
-        def prepare(node: vm.Machine) -> str:
+        def prepare(node: vm.Machine) -> None:
             self.wait(f"{node.name} has booted", lambda: node.ask("echo up"))
             node.run(CREATE)
-            return node.run("troupe keygen /etc/troupe/identity.key 2>/dev/null").strip()
 
         for machine in (*self.nodes, self.client):
             machine.boot()
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            keys = list(pool.map(prepare, self.nodes))
-        first = self.nodes[0]
+            list(pool.map(prepare, self.nodes))
+        first, second = self.nodes
         first.run(FORMAT)
-        for node, peer, key in zip(self.nodes, reversed(self.nodes), reversed(keys)):
-            node.write("/etc/troupe/node.toml", f'name = "{node.name}"\nlisten = ["{node.address}:5410"]\n'
-                       f'[seed.{peer.name}]\naddresses = ["{peer.address}:5410"]\nkey = "{key}"')
-            node.run("systemctl enable --now trouped; until troupe actors; do sleep 1; done; sync")
-        example = (SOURCE / "conf/examples/drbd-nfs.toml").read_text()
-        first.write("cluster.toml", re.sub(r'troupe-ed25519:[^"]+', lambda _: keys.pop(0), example))
+        second.run(manual.join_command(JOIN, first.run(SETUP)))
+        for node in self.nodes:
+            node.run("sync")
+        first.write("cluster.toml", (SOURCE / "conf/examples/drbd-nfs.toml").read_text())
         first.write("password", bmc.PASSWORD)
-        first.run(FORM)
+        first.run(APPLY)
         self.wait("the cluster is healthy", self.healthy, 10)
         self.client.write("writer.py", WRITER)
         self.client.run(f"{MOUNT}\nsetsid -f python3 writer.py >/dev/console 2>&1")
