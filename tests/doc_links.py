@@ -58,3 +58,10 @@ def test_readme_lists_every_page():
 def test_the_index_lists_every_recipe():
     recipes = {f"services/{page.name}" for page in DOCS.glob("services/*.md")}
     assert recipes and recipes - set(links(DOCS / "SERVICES.md")) == set()
+
+
+def test_figures_of_the_readme_are_those_of_the_linked_section():
+    sections = {heading.lower().replace(" ", "-"): text for heading, text in
+                re.findall(r"(?ms)^## (.*?)\n(.*?)(?=^## |\Z)", (DOCS / "FIGURES.md").read_text())}
+    figures = re.findall(r"\[(\d[^]]*)\]\(docs/FIGURES.md#([^)]+)\)", README.read_text())
+    assert figures and [figure for figure, anchor in figures if f" {figure} " not in sections[anchor]] == []
