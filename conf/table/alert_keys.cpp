@@ -16,10 +16,10 @@ section_spec alert_section() {
   row_list<alert> keys{
       key("program", &alert::program, path("/usr/local/bin/alert"),
           "Program to run for each event, with Pacemaker's `CRM_alert_*` variables. It runs as the daemon's user and "
-          "must exist on every voter. Set either `program` or `url`."),
+          "must exist on every node except light nodes. Set either `program` or `url`."),
       key("url", &alert::url, text(config::max_url, {"https://chat.example.com/hook"}),
           "Webhook that receives a POST with one JSON object. A redirect counts as a failure. Needs `curl` on every "
-          "voter.")
+          "node except light nodes.")
           .sensitive(),
       key("recipients", &alert::recipients,
           list_of(text(config::max_url, {"admin@example.com"}), 1, config::max_recipients),

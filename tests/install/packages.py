@@ -117,7 +117,7 @@ def test_the_links_of_the_installed_pages_lead_somewhere(folder):
     """Unpacked, as small systems tell dpkg to leave documents out."""
     for deb in DEBS:
         subprocess.run(["dpkg-deb", "--extract", deb, folder], check=True)
-    pages = list(pathlib.Path(folder).glob("usr/share/doc/troupe/*.md"))
+    pages = list(pathlib.Path(folder).glob("usr/share/doc/troupe/**/*.md"))
     dead = [(page.name, link) for page in pages for link in re.findall(r"\]\(([^)#:]+)[)#]", page.read_text())
             if not (page.parent / link).exists()]
     assert pages and not dead, dead
