@@ -1,21 +1,13 @@
 """What keeps two cluster managers apart, and what an operator's requests become on the other side."""
-import contextlib
 import json
 
 import pytest
 
 from lab.findings import select
 from takeover import shop
-from takeover.steps import blockers, managers, shop_cluster, takeover, troupe_status, undisturbed, wait
+from takeover.steps import blockers, managers, meanwhile, shop_cluster, takeover, troupe_status, undisturbed, wait
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
-
-
-@contextlib.contextmanager
-def meanwhile(node, begin, end):
-    node.must(begin)
-    yield
-    node.must(end)
 
 
 def test_refusals_change_nothing():

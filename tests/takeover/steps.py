@@ -27,6 +27,13 @@ def shop_cluster(*names, **options):
             raise
 
 
+@contextlib.contextmanager
+def meanwhile(node, begin, end):
+    node.must(begin)
+    yield
+    node.must(end)
+
+
 def wait(what, condition):
     return wait_for(what, condition, TIMEOUT, 1)
 

@@ -14,9 +14,10 @@ namespace cib_commands_detail {
 using command::directive_kind;
 
 // Values follow '=', because Pacemaker 2.1.5 reads a separate -INFINITY as options.
-std::string attribute_command(const command::attribute_item& item) {
+std::string attribute_command(const command::attribute_item& item, cib_kind kind = cib_kind::live) {
   const auto node = " --node=" + shell_quoted(item.node.text);
-  const std::string program = item.lasts == command::lifetime::reboot ? "attrd_updater" + node
+  const auto* transient = kind == cib_kind::live ? "attrd_updater" : "crm_attribute --type=status";
+  const std::string program = item.lasts == command::lifetime::reboot ? transient + node
                               : item.node.empty()                     ? "crm_attribute --type=crm_config"
                                                                       : "crm_attribute --type=nodes" + node;
   return program + " --name=" + shell_quoted(item.name) +
@@ -90,9 +91,9 @@ void add_resource_request(command_list& out, const cib_resource& r, const comman
 
 } // namespace cib_commands_detail
 
-command_list attribute_commands(const attribute_list& changes) {
+command_list attribute_commands(const attribute_list& changes, cib_kind kind) {
   command_list out;
-  for (const auto& item : changes) out.push_back(cib_commands_detail::attribute_command(item));
+  for (const auto& item : changes) out.push_back(cib_commands_detail::attribute_command(item, kind));
   return out;
 }
 

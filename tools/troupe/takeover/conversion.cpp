@@ -103,8 +103,6 @@ conversion convert(const conversion_input& from) {
   auto d = must(
       imports::convert(must(pacemaker::cib::parse(without_runtime_state(from.cib))), resolved_corosync(from), options));
   raise_stickiness(d);
-  if (!parse_xml(from.cib).select_nodes("/cib/status//nvpair[starts-with(@name, 'fail-count-')]").empty())
-    d.notes.push_back({true, "fail counts", "they are reset, so a resource may return to a node where it failed"});
   return {d.cluster, conf::toml_text(conf::sections_of(d.cluster, d.sections)), d.notes, blockers_of(d, from)};
 }
 

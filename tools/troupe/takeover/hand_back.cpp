@@ -7,6 +7,7 @@
 #include "messages/config/virtual_ip.hpp"
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/preflight.hpp"
 #include "tools/troupe/takeover/state_transfer.hpp"
 #include "tools/troupe/takeover/troupe_control.hpp"
 #include "tools/troupe/takeover/units.hpp"
@@ -45,12 +46,16 @@ void check_changes(session& s) {
                           "--discard-changes"});
 }
 
-// Pacemaker is restarted even if it runs, because its status may be out of date.
+// Pacemaker is restarted even if it runs, because its status may be out of date. It probes before it can be given
+// transient attributes, and some agents need theirs. So it probes twice. Turning the first probes off was rejected: if
+// the handback were interrupted and finished by hand, Pacemaker would start running resources a second time.
 void restart_pacemaker(session& s) {
   stop_pacemaker(s);
   copy_to_troupe(s);
   copy_to_stored_cibs(s);
   start_pacemaker(s);
+  copy_transient_attributes(s);
+  repeat_probes(s);
   copy_to_live_cib(s);
   s.step("Checking Pacemaker's plan");
   avoid_rebalancing(s);
@@ -87,15 +92,24 @@ void hand_back(session& s) {
   check_pacemaker_installed(s);
   if (s.state.reached >= takeover_stage::loaded && s.state.handback < handback_stage::releasing) check_changes(s);
   s.refuse_if_blocked();
+  if (s.state.reached == takeover_stage::complete && s.state.handback == handback_stage::none) check_handback(s);
+  s.refuse_if_blocked();
   if (!s.confirm(was_stopped
                      ? "The handback puts Troupe into maintenance, starts Pacemaker, and copies the attributes to it.\n"
                        "If Pacemaker would start, stop or move nothing, it takes control and Troupe is stopped.\n"
                        "The resources keep running, but there is no failover until the handback is complete."
                      : "Pacemaker is still running. The handback stops Troupe, and leaves Pacemaker in control."))
     return;
+  finish_handback(s);
+}
 
+void finish_handback(session& s) {
+  using namespace hand_back_detail;
+  const bool was_stopped = s.state.reached >= takeover_stage::paused;
   if (s.state.handback < handback_stage::released) {
     if (was_stopped) leave_troupe(s);
+    // The plan was accepted a moment ago, and there is no way back to Troupe.
+    s.allows_recovery = s.allows_recovery || was_stopped;
     advance(s, handback_stage::released);
     request_shutdown(s);
   }
@@ -106,6 +120,8 @@ void hand_back(session& s) {
     s.require_empty_plan("Pacemaker", pacemaker_plan());
     resume_pacemaker(s);
   }
+  s.state.reached = takeover_stage::preparing;
+  s.save();
   unclaim_nodes(s);
   archive_progress();
   s.recorded = false;

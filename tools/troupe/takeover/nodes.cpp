@@ -5,6 +5,7 @@
 #include "conf/toml/units.hpp"
 #include "messages/types/assert.hpp"
 #include "tools/troupe/takeover/cib_commands.hpp"
+#include "tools/troupe/takeover/environment.hpp"
 #include "tools/troupe/takeover/units.hpp"
 
 #include <fmt/format.h>
@@ -21,9 +22,9 @@ constexpr const char* boot_script = "echo $(cat /proc/sys/kernel/random/boot_id;
 // Prints one fact per line, then node.toml.
 constexpr const char* facts_script = R"sh(
 fail() { echo "$1" >&2; exit 1; }
-[ "$(id -u)" = 0 ] || fail "ssh does not log in as root. Change User in the ssh configuration"
 [ -d /run/systemd/system ] || fail "systemd is not running. Migrate with troupe import-cib"
-troupe takeover --help >/dev/null 2>&1 || fail "troupe is missing or too old. Install the same version on all nodes"
+troupe takeover --help 2>&1 | grep -q -e --node-check ||
+  fail "troupe is missing or too old. Install the same version on all nodes"
 [ "$(systemctl show --value --property=LoadState trouped)" = loaded ] ||
   fail "trouped.service is missing or masked. Install troupe-server"
 echo $(crm_node --name 2>/dev/null)
@@ -64,7 +65,17 @@ node_record inspect(session& s, const config::node& wanted, const host& on) {
   if (pacemaker_name != node.name)
     throw step_failure(fmt::format("{} is Pacemaker's node '{}', not {}. Correct the address with --config",
                                    on.login.destination, pacemaker_name, node.name));
+  node.environment = must(run_script(on, environment_script()));
   return node;
+}
+
+void describe_environment(session& s, const node_record& node) {
+  const auto found = must(parse_environment(node.environment));
+  if (const auto text = with_environment(node.node_file, found); !text)
+    throw step_failure(node.name + ": " + text.error().text);
+  const auto lines = environment_report(node.name, node.node_file, found);
+  for (const auto& text : lines.lost) s.add_difference({true, "environment", text});
+  for (const auto& text : lines.carried) s.add_difference({false, "environment", text});
 }
 
 void require_unused(const node_record& node) {
@@ -92,12 +103,14 @@ std::string node_file_text(const node_record& node, const config::node& own, con
     if (n.name != own.name && std::ranges::count(seeds, n.name, &conf::seed::name) == 0)
       text += fmt::format("\n[seed.{}]\naddresses = {}\nkey = \"{}\"\n", conf::toml_key(n.name.text), address_list(n),
                           conf::text_of(n.key));
-  return text;
+  return must(with_environment(text, must(parse_environment(node.environment))));
 }
 
-std::string write_node_file_script(const std::string& text) {
-  return "mkdir -p /etc/troupe\ncd /etc/troupe\nprintf %s " + shell_quoted(text) +
-         " >node.toml.new\nsync node.toml.new\nmv node.toml.new node.toml\n";
+// A variable may hold a password.
+std::string write_node_file_script(const std::string& text, bool has_variables) {
+  return fmt::format("mkdir -p /etc/troupe\ncd /etc/troupe\nrm -f node.toml.new\n"
+                     "(umask {}; printf %s {} >node.toml.new)\nsync node.toml.new\nmv node.toml.new node.toml\n",
+                     has_variables ? "077" : "022", shell_quoted(text));
 }
 
 public_key ensure_key(const node_record& node) {
@@ -145,6 +158,7 @@ void inspect_nodes(session& s, const config::cluster& target) {
       const auto node = inspect(s, wanted, must(on));
       if (s.recorded) continue; // the record has the node as it was before the takeover
       require_unused(node);
+      describe_environment(s, node);
       s.state.nodes.push_back(node);
     } catch (const step_failure& e) {
       s.blockers.push_back({on ? "node-not-ready" : "node-unreachable", name, e.what()});
@@ -181,20 +195,23 @@ void unclaim_nodes(const session& s) {
   for (const auto& node : s.state.nodes) change(node.machine(), fmt::format("rm -f {}", coordinator_file), s.timeout);
 }
 
+void use_configured_ports(const session& s, config::cluster& target) {
+  for (auto& own : target.nodes)
+    if (const auto listen = settings_of(nodes_detail::record_for(s, own)).listen; !listen.empty())
+      for (auto& address : own.addresses) address.port = listen.front().port;
+}
+
 void set_up_nodes(const session& s, config::cluster& target) {
   using namespace nodes_detail;
-  for (auto& own : target.nodes) {
-    const auto& node = record_for(s, own);
-    own.key = ensure_key(node);
-    if (const auto listen = settings_of(node).listen; !listen.empty() && s.given.file.empty())
-      for (auto& address : own.addresses) address.port = listen.front().port;
-  }
+  for (auto& own : target.nodes) own.key = ensure_key(record_for(s, own));
   for (const auto& own : target.nodes) {
     const auto& node = record_for(s, own);
     s.step("Starting trouped on " + node.name);
+    const auto found = must(parse_environment(node.environment));
+    const bool has_variables = !found.variables.empty() || !settings_of(node).environment.empty();
     // A daemon that is in no cluster yet has not read the new seeds.
     change(node.machine(),
-           write_node_file_script(node_file_text(node, own, target)) +
+           install_limits_script(found) + write_node_file_script(node_file_text(node, own, target), has_variables) +
                fmt::format("[ -e {}/genesis ] || systemctl stop trouped\nsystemctl --quiet enable --now trouped\n"
                            "sync . /etc/systemd/system/*.wants",
                            shell_quoted(settings_of(node).data)),
@@ -217,8 +234,9 @@ for file in "$data/genesis" "$data"/* /etc/troupe/node.toml; do
   if [ -e "$file" ] && [ "${file##*/}" != lost+found ]; then mv "$file" $old; fi
 done
 )sh";
-    if (!node.node_file.empty()) script += nodes_detail::write_node_file_script(node.node_file);
-    change(node.machine(), script, s.timeout);
+    if (!node.node_file.empty())
+      script += nodes_detail::write_node_file_script(node.node_file, !settings_of(node).environment.empty());
+    change(node.machine(), script + remove_limits_script(), s.timeout);
   }
 }
 

@@ -18,6 +18,8 @@ conf::node_file settings_of(const node_record& node); // from its earlier node.t
 void claim_nodes(const session& s);
 void unclaim_nodes(const session& s);
 
+// Gives each node in `target` the port of its existing node.toml.
+void use_configured_ports(const session& s, config::cluster& target);
 // Creates keys and node.toml, and starts trouped. Puts the keys into `target`.
 void set_up_nodes(const session& s, config::cluster& target);
 // Stops trouped, and moves its data and node.toml to the state directory. Keys stay.

@@ -3,27 +3,52 @@
 #include "tools/troupe/takeover/units.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace troupe::cli::takeover {
 
 namespace pacemaker_control_detail {
 
-constexpr std::size_t max_batch = 32'768; // bytes; a script must fit in a pipe
+constexpr std::size_t max_batch = 32'768;        // bytes; a script must fit in a pipe
+constexpr std::chrono::minutes copy_timeout{10}; // each attribute needs a command, which reads the whole CIB
+constexpr const char* status_script =            // --output-as exists since Pacemaker 2.0.3
+    "xml=$(crm_mon -1 -r --output-as=xml) || xml=$(crm_mon -r --as-xml)\nprintf %s \"$xml\"";
 constexpr const char* use_stored_cib = "export CIB_file=/var/lib/pacemaker/cib/cib.xml\n";
 constexpr const char* maintenance_on = "crm_attribute --type=crm_config --name=maintenance-mode --update=true";
 constexpr const char* maintenance_off = "crm_attribute --type=crm_config --name=maintenance-mode --delete";
 constexpr const char* set_stickiness = "crm_attribute --type=rsc_defaults --name=resource-stickiness --update=1";
 
-// `edits` change a copy of the CIB first.
-std::string transition_graph(const std::string& edits) {
-  return must(run_script({}, R"sh(work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cibadmin --query >"$work/cib.xml"
-(export CIB_file="$work/cib.xml"
-)sh" + edits + R"sh(
-) >&2
-crm_simulate --xml-file="$work/cib.xml" --run --save-graph="$work/graph.xml" >/dev/null
-cat "$work/graph.xml")sh"));
+// Runs `edits` on a copy of `cib`, and returns the output of `query`. An empty `cib` stands for the live one.
+std::string on_copy(const std::string& cib, const std::string& edits, const std::string& query) {
+  const auto source = cib.empty() ? "cibadmin --query" : "printf %s " + shell_quoted(cib);
+  return must(run_script({},
+                         "work=$(mktemp -d)\ntrap 'rm -rf \"$work\"' EXIT\n" + source +
+                             " >\"$work/cib.xml\"\nexport CIB_file=\"$work/cib.xml\"\n{ :\n" + edits +
+                             "\n} >/dev/null\n" + query,
+                         copy_timeout));
+}
+
+std::string transition_graph(const std::string& edits, const std::string& cib = {}) {
+  return on_copy(cib, edits, R"sh(crm_simulate --xml-file="$CIB_file" --run --save-graph="$work/graph.xml" >/dev/null
+cat "$work/graph.xml")sh");
+}
+
+// The plan with a default stickiness of 1, if that is shorter than `plan`.
+std::optional<std::vector<planned_action>> plan_with_stickiness(const std::string& cib,
+                                                                const std::vector<planned_action>& plan) {
+  if (plan.empty() || parse_xml(cib).select_node("//rsc_defaults//*[@name='resource-stickiness'][@value!='0']"))
+    return std::nullopt;
+  auto shorter = disruptive_actions(transition_graph(fmt::format("{}\n{}", maintenance_off, set_stickiness), cib));
+  return shorter.size() < plan.size() ? std::optional(std::move(shorter)) : std::nullopt;
+}
+
+// Each names one action of one transition.
+std::set<std::string> transition_keys(const std::string& cib) {
+  const auto document = parse_xml(cib);
+  std::set<std::string> out;
+  for (const auto& each : document.select_nodes("/cib/status//lrm_rsc_op/@transition-key"))
+    out.insert(each.attribute().value());
+  return out;
 }
 
 void run_all(const session& s, const host& on, const command_list& commands, const std::string& prefix = {}) {
@@ -44,9 +69,8 @@ std::string stored_cib(const node_record& node) {
   return must(run_script(node.machine(), std::string(pacemaker_control_detail::use_stored_cib) + "cat $CIB_file"));
 }
 
-std::string pacemaker_status() { // --output-as exists since Pacemaker 2.0.3
-  return must(run_script({}, R"sh(xml=$(crm_mon -1 -r --output-as=xml) || xml=$(crm_mon -r --as-xml)
-printf %s "$xml")sh"));
+std::string pacemaker_status() {
+  return must(run_script({}, pacemaker_control_detail::status_script));
 }
 
 bool is_pacemaker_idle() {
@@ -60,6 +84,30 @@ bool is_pacemaker_idle() {
 std::vector<planned_action> pacemaker_plan() {
   using namespace pacemaker_control_detail;
   return disruptive_actions(transition_graph(maintenance_off));
+}
+
+std::vector<planned_action> forecast_pacemaker_plan(const std::string& cib) {
+  using namespace pacemaker_control_detail;
+  const auto plan = disruptive_actions(transition_graph(maintenance_off, cib));
+  return plan_with_stickiness(cib, plan).value_or(plan);
+}
+
+std::string resource_exempt_from_maintenance() {
+  using namespace pacemaker_control_detail;
+  const auto status = parse_xml(on_copy({}, maintenance_on, status_script));
+  return status.select_node("/*/resources//resource[@managed='true'][@active='true']/@id").attribute().value();
+}
+
+std::string edited_cib(const std::string& cib, const command_list& commands) {
+  using namespace pacemaker_control_detail;
+  return on_copy(cib, fmt::format("{}\n{}", fmt::join(commands, "\n"), maintenance_on), "cat \"$CIB_file\"");
+}
+
+// The probes of a cloned group may need a second transition.
+std::string probed_cib(const std::string& cib) {
+  const std::string simulate = R"sh(crm_simulate --xml-file="$CIB_file" --simulate --save-output="$work/next.xml"
+mv "$work/next.xml" "$CIB_file")sh";
+  return edited_cib(cib, {pacemaker_control_detail::maintenance_on, simulate, simulate});
 }
 
 std::string node_with_active_pacemaker(const session& s) {
@@ -82,7 +130,8 @@ for unit in $units; do
 done
 for file in /etc/corosync/corosync.conf /var/lib/pacemaker/cib/cib.xml; do
   [ -s $file ] || { echo "$file is missing. Copy it from another node" >&2; exit 1; }
-done)sh";
+done
+corosync -t >/dev/null 2>&1 || { echo "Corosync rejects its configuration. See corosync -t" >&2; exit 1; })sh";
   for (const auto& node : s.pacemaker_nodes())
     if (const auto found = run_script(node.machine(), "units=" + shell_quoted(node.active_units) + script); !found)
       s.blockers.push_back({"pacemaker-missing", node.name, found.error().text});
@@ -97,10 +146,9 @@ void pause_pacemaker(const session& s) {
                  [&] { return is_in_maintenance(stored_cib(node), current_date()); });
   s.wait_until("Pacemaker is idle on all nodes", is_pacemaker_idle);
   change({}, "attrd_updater --refresh", s.timeout); // writes dampened attributes to the CIB
-  const auto status = parse_xml(pacemaker_status());
-  if (const auto managed = status.select_node("/*/resources//resource[@managed='true'][@active='true']/@id"))
-    throw step_failure(fmt::format("Pacemaker still manages {}. Delete its meta attributes is-managed and maintenance",
-                                   managed.attribute().value()));
+  if (const auto managed = resource_exempt_from_maintenance(); !managed.empty())
+    throw step_failure("Pacemaker still manages " + managed +
+                       ". Delete its meta attributes is-managed and maintenance");
 }
 
 void resume_pacemaker(const session& s) {
@@ -133,6 +181,17 @@ void start_pacemaker(const session& s) {
   s.wait_until("Pacemaker is idle on all nodes", is_pacemaker_idle);
 }
 
+void repeat_probes(const session& s) {
+  using namespace pacemaker_control_detail;
+  s.step("Repeating Pacemaker's probes with the transient attributes");
+  const auto earlier = transition_keys(live_cib());
+  change({}, "crm_resource --refresh", s.timeout);
+  s.wait_until("Pacemaker has discarded the first probes", [&] {
+    return std::ranges::none_of(transition_keys(live_cib()), [&](const auto& key) { return earlier.contains(key); });
+  });
+  s.wait_until("Pacemaker is idle on all nodes", is_pacemaker_idle);
+}
+
 void enable_pacemaker(const session& s) {
   s.step("Restoring Pacemaker's systemd settings");
   for (const auto& node : s.pacemaker_nodes()) {
@@ -156,11 +215,7 @@ void edit_live_cib(const session& s, command_list commands) {
 
 void avoid_rebalancing(session& s) {
   using namespace pacemaker_control_detail;
-  const auto planned = pacemaker_plan().size();
-  if (planned == 0 || parse_xml(live_cib()).select_node("//rsc_defaults//*[@name='resource-stickiness'][@value!='0']"))
-    return;
-  if (disruptive_actions(transition_graph(fmt::format("{}\n{}", maintenance_off, set_stickiness))).size() >= planned)
-    return;
+  if (!plan_with_stickiness(live_cib(), pacemaker_plan())) return;
   change({}, set_stickiness, s.timeout);
   s.add_difference(
       {true, "stickiness", "Pacemaker's default is now 1, so that no resource moves to balance the nodes"});

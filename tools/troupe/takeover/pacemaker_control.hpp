@@ -14,6 +14,15 @@ std::string pacemaker_status();                  // crm_mon's XML
 bool is_pacemaker_idle();
 // The actions that would follow the end of maintenance.
 std::vector<planned_action> pacemaker_plan();
+// The same for a CIB with a status, after avoid_rebalancing().
+std::vector<planned_action> forecast_pacemaker_plan(const std::string& cib);
+// A resource that would stay managed in maintenance mode; empty: none.
+std::string resource_exempt_from_maintenance();
+
+// These two work on a copy, and need no running Pacemaker. The result is in maintenance mode.
+std::string edited_cib(const std::string& cib, const command_list& commands);
+std::string probed_cib(const std::string& cib); // every resource is recorded as stopped
+
 // A node where Pacemaker runs outside maintenance mode; empty: none.
 std::string node_with_active_pacemaker(const session& s);
 
@@ -27,6 +36,8 @@ void resume_pacemaker(const session& s);
 // Also disables the units. Pacemaker must be in maintenance.
 void stop_pacemaker(const session& s);
 void start_pacemaker(const session& s);
+// Discards the results of the probes and the fail counts, and waits for new probes.
+void repeat_probes(const session& s);
 void enable_pacemaker(const session& s); // the units that were enabled before the takeover
 
 // For a stopped Pacemaker. Also sets maintenance mode.

@@ -15,8 +15,10 @@
 namespace troupe::cli::takeover {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(node_record, name, address, destination, witness, boot, active_units, enabled_units,
-                                   node_file)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(progress, reached, handback, keep_maintenance, nodes, configuration, cib, merged_cib)
+                                   node_file, environment)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(failure_ban, resource, node, promoted, expires)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(progress, reached, handback, keep_maintenance, nodes, configuration, cib, merged_cib,
+                                   bans)
 
 namespace progress_detail {
 
@@ -45,7 +47,11 @@ std::optional<progress> load_progress() {
   const auto path = progress_detail::record_path();
   if (::access(path.c_str(), F_OK) != 0 && errno == ENOENT) return std::nullopt;
   try {
-    return nlohmann::json::parse(must(conf::read_file(path, 2 * max_script_output)).text).get<progress>();
+    auto record = nlohmann::json::parse(must(conf::read_file(path, 2 * max_script_output)).text);
+    // Earlier versions did not write these fields.
+    record.emplace("bans", nlohmann::json::array());
+    for (auto& node : record.at("nodes")) node.emplace("environment", "");
+    return record.get<progress>();
   } catch (const nlohmann::json::exception&) { // its text may quote a password
     throw step_failure(path + " is damaged. Restore it from a backup");
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "agents/runner/descriptor.hpp"
+#include "tools/troupe/takeover/fail_counts.hpp"
 #include "tools/troupe/takeover/host.hpp"
 
 #include <optional>
@@ -14,7 +15,7 @@ inline constexpr const char* coordinator_file = "/var/lib/troupe-takeover/coordi
 
 // The numbers are stored.
 enum class takeover_stage {
-  preparing, // Pacemaker is untouched
+  preparing, // Pacemaker is in control
   pausing,   // Pacemaker may be in maintenance
   paused,    // it is in maintenance and may be stopped; its CIB is saved
   loaded,    // Troupe has the configuration and the runtime state
@@ -33,6 +34,7 @@ struct node_record {
   std::string boot;                        // changes with each reboot
   std::string active_units, enabled_units; // of Pacemaker and Corosync before the takeover, separated by spaces
   std::string node_file;                   // node.toml before the takeover; empty: there was none
+  std::string environment;                 // the output of environment_script()
   std::string ssh = default_ssh;           // --ssh of this run; not stored
 
   [[nodiscard]] host machine() const { return {name, {destination, ssh}}; }
@@ -43,9 +45,10 @@ struct progress {
   handback_stage handback{};
   bool keep_maintenance = false; // the operator had turned maintenance on
   std::vector<node_record> nodes;
-  std::string configuration; // cluster.toml
-  std::string cib;           // from `paused` on
-  std::string merged_cib;    // the base for the next merge of permanent attributes; empty before the first copy
+  std::string configuration;     // cluster.toml
+  std::string cib;               // from `paused` on
+  std::string merged_cib;        // the base for the next merge of permanent attributes; empty before the first copy
+  std::vector<failure_ban> bans; // in place of Pacemaker's fail counts
 };
 
 // Fails if another `troupe takeover` holds the lock.

@@ -15,7 +15,7 @@ void session::save() {
 
 std::vector<node_record> session::pacemaker_nodes() const {
   auto out = state.nodes;
-  std::erase_if(out, [](const auto& n) { return n.witness; });
+  std::erase_if(out, [this](const auto& n) { return n.witness || unreachable.contains(n.name); });
   return out;
 }
 
@@ -60,8 +60,9 @@ void session::require_empty_plan(const std::string& manager, std::vector<planned
   if (actions.empty()) return;
   std::string list;
   for (const auto& a : actions) list += "\n  " + action_text(a);
-  if (given.allow_actions) return say(manager + " will run these actions:" + list);
-  throw step_failure(fmt::format("{0} stays in maintenance, because it would run these actions:{1}\n"
+  const bool fences = std::ranges::count(actions, "fence", &planned_action::action) > 0;
+  if (given.allow_actions || (allows_recovery && !fences)) return say(manager + " will run these actions:" + list);
+  throw step_failure(fmt::format("{0} does not take control, because it would run these actions:{1}\n"
                                  "Fix the resources or {0}'s configuration, or accept the actions with --allow-actions",
                                  manager, list));
 }

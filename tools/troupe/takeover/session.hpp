@@ -13,6 +13,8 @@ struct options : file_options { // `file` is --config
   std::string output;
   std::string timeout = "5m";
   std::string ssh = default_ssh;
+  std::vector<std::string> skipped_checks;
+  std::string node_check; // see answer_node_check()
 };
 
 struct difference {
@@ -29,9 +31,11 @@ struct session {
   std::vector<difference> differences{};
   std::vector<blocker> blockers{};
   std::vector<planned_action> actions{};
+  bool allows_recovery = false;        // a plan may have any action but fencing
+  std::set<std::string> unreachable{}; // nodes that a return to Troupe does without
 
   void save();
-  [[nodiscard]] std::vector<node_record> pacemaker_nodes() const; // all but a witness
+  [[nodiscard]] std::vector<node_record> pacemaker_nodes() const; // without a witness, and without `unreachable`
   [[nodiscard]] const node_record& local_node() const;
 
   void say(const std::string& line) const; // with --json, on standard error
@@ -51,7 +55,8 @@ using settle::holds_within;
 stamp current_date();
 std::string action_text(const planned_action& a);
 
-void take_over(session& s); // take_over.cpp
-void hand_back(session& s); // hand_back.cpp
+void take_over(session& s);       // take_over.cpp
+void hand_back(session& s);       // hand_back.cpp
+void finish_handback(session& s); // the part after the checks and the confirmation
 
 } // namespace troupe::cli::takeover

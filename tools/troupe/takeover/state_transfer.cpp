@@ -45,8 +45,7 @@ runtime_state saved_transient_state(const session& s) {
 }
 
 // The others name a resource or node that Troupe does not have, and stay in the CIB.
-std::vector<resource_request> transferable_requests(const session& s, const pugi::xml_document& cib) {
-  const auto c = recorded_configuration(s);
+std::vector<resource_request> transferable_requests(const config::cluster& c, const pugi::xml_document& cib) {
   const auto has_name = [](const auto& all, const std::string& name) {
     return std::ranges::any_of(all, [&](const auto& each) { return each.name.text == name; });
   };
@@ -63,20 +62,61 @@ std::vector<resource_request> transferable_requests(const session& s, const pugi
 // Troupe's directives replace the requests that the takeover has copied.
 void delete_resource_requests(const session& s, const std::string& cib, command_list& commands) {
   const auto document = parse_xml(cib);
-  for (const auto& request : transferable_requests(s, document)) {
+  for (const auto& request : transferable_requests(recorded_configuration(s), document)) {
     const auto xml = fmt::format(R"(<{} id="{}"/>)", request.element.name(), request.element.attribute("id").value());
     commands.push_back("cibadmin --delete --xml-text=" + shell_quoted(xml));
   }
 }
 
+// After an unfinished takeover, Pacemaker gets its own fail counts back, in place of the bans that stood for them.
+runtime_state state_for_pacemaker(const session& s) {
+  auto wanted = troupe_runtime_state(s);
+  const bool complete = s.state.reached == takeover_stage::complete;
+  std::erase_if(wanted.directives, [&](const command::directive& d) {
+    const auto is_same = [&](const auto& ban) { return ban.resource == d.subject && ban.node == d.node.text; };
+    return !complete && d.kind == command::directive_kind::ban && std::ranges::any_of(s.state.bans, is_same);
+  });
+  std::ranges::copy(complete ? troupe_fail_counts(s) : fail_count_attributes(s.state.cib),
+                    std::back_inserter(wanted.attributes));
+  return wanted;
+}
+
+command_list request_changes(const session& s, const std::string& cib, const runtime_state& wanted) {
+  command_list commands;
+  if (s.state.reached >= takeover_stage::loaded) delete_resource_requests(s, cib, commands);
+  std::ranges::copy(request_commands(cib, runtime_state_of(cib, current_date()), wanted), std::back_inserter(commands));
+  return commands;
+}
+
+// Pacemaker stores no empty transient value, and rewrites control characters.
+void await_transient_attributes(const session& s, const attribute_list& wanted) {
+  s.wait_until("the CIB has the transient attributes", [&] {
+    const auto cib = live_cib();
+    auto present = attributes_in(cib, command::lifetime::reboot);
+    std::ranges::copy(fail_count_attributes(cib), std::back_inserter(present));
+    return std::ranges::all_of(wanted, [&](const auto& item) {
+      return item.lasts == command::lifetime::forever || item.value == "" || std::ranges::count(present, item) > 0 ||
+             std::ranges::any_of(item.value.value_or(""), [](unsigned char c) { return std::iscntrl(c) != 0; });
+    });
+  });
+}
+
 } // namespace transfer_detail
 
+std::vector<command::directive> resource_directives(const std::string& cib, const config::cluster& c) {
+  const auto document = parse_xml(cib);
+  std::vector<command::directive> out;
+  for (const auto& request : transfer_detail::transferable_requests(c, document))
+    if (const auto& end = request.directive.expires; !end || *end > current_date()) out.push_back(request.directive);
+  return out;
+}
+
 void copy_resource_requests(const session& s) {
-  const auto document = parse_xml(s.state.cib);
   runtime_state state;
-  for (const auto& request : transfer_detail::transferable_requests(s, document))
-    if (const auto& end = request.directive.expires; !end || *end > current_date())
-      state.directives.push_back(request.directive);
+  state.directives = resource_directives(s.state.cib, recorded_configuration(s));
+  for (const auto& ban : s.state.bans)
+    if (auto d = directive_for(ban); !d.expires || *d.expires > current_date())
+      state.directives.push_back(std::move(d));
   set_runtime_state(s, state);
 }
 
@@ -106,24 +146,34 @@ void copy_to_stored_cibs(session& s) {
   s.save();
 }
 
+void copy_transient_attributes(const session& s) {
+  const auto wanted = with_lifetime(troupe_runtime_state(s).attributes, command::lifetime::reboot);
+  edit_live_cib(s, attribute_commands(wanted));
+  transfer_detail::await_transient_attributes(s, wanted);
+}
+
 void copy_to_live_cib(const session& s) {
   using namespace transfer_detail;
   s.step("Copying attributes and operator requests to Pacemaker");
-  const auto wanted = troupe_runtime_state(s);
+  const auto wanted = state_for_pacemaker(s);
   const auto cib = live_cib();
   // All transient attributes are overwritten: the probes have set theirs without knowing the earlier values.
   auto commands =
       attribute_commands(changes_to_merge(attributes_in(s.state.merged_cib), wanted.attributes, attributes_in(cib)));
-  if (s.state.reached >= takeover_stage::loaded) delete_resource_requests(s, cib, commands);
-  for (const auto& each : request_commands(cib, runtime_state_of(cib, current_date()), wanted))
-    commands.push_back(each);
+  std::ranges::copy(request_changes(s, cib, wanted), std::back_inserter(commands));
   edit_live_cib(s, commands);
-  s.wait_until("the CIB has the transient attributes", [&] {
-    const auto present = attributes_in(live_cib(), command::lifetime::reboot);
-    return std::ranges::all_of(wanted.attributes, [&](const auto& item) {
-      return item.lasts == command::lifetime::forever || item.value == "" || std::ranges::count(present, item) > 0;
-    });
-  });
+  await_transient_attributes(s, wanted.attributes);
+}
+
+std::string cib_after_handback(const session& s) {
+  using namespace transfer_detail;
+  const auto wanted = state_for_pacemaker(s);
+  const auto cib = with_online_nodes(newest_stored_cib(s));
+  const auto stored = attributes_in(cib);
+  auto commands = attribute_commands(changes_to_merge(stored, wanted.attributes, stored), cib_kind::copy);
+  for (auto& each : commands) each += " 2>/dev/null || true";
+  std::ranges::copy(request_changes(s, cib, wanted), std::back_inserter(commands));
+  return edited_cib(cib, commands);
 }
 
 } // namespace troupe::cli::takeover

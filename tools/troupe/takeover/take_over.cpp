@@ -2,8 +2,7 @@
 //
 // At most one manager acts, whatever is interrupted or rebooted: Troupe gets no resources until Pacemaker's maintenance
 // mode is on every disk, and Troupe's own maintenance ends only after Pacemaker is stopped and disabled everywhere.
-// The empty cluster is formed first, so that a closed port or a broken installation shows while Pacemaker still
-// manages.
+// The checks and the empty cluster come first, so that a fault shows while Pacemaker still manages.
 #include "conf/file.hpp"
 #include "conf/host_names.hpp"
 #include "conf/system_hosts.hpp"
@@ -13,6 +12,7 @@
 #include "tools/troupe/takeover/guard.hpp"
 #include "tools/troupe/takeover/nodes.hpp"
 #include "tools/troupe/takeover/pacemaker_control.hpp"
+#include "tools/troupe/takeover/preflight.hpp"
 #include "tools/troupe/takeover/state_transfer.hpp"
 #include "tools/troupe/takeover/troupe_control.hpp"
 #include "tools/troupe/takeover/units.hpp"
@@ -86,8 +86,15 @@ bool prepare(session& s) {
   s.blockers = status_blockers(pacemaker_status(), target);
   if (s.blockers.empty()) check_idle(s);
   std::ranges::copy(converted.blockers, std::back_inserter(s.blockers));
+  if (const auto id = resource_exempt_from_maintenance(); !id.empty())
+    s.blockers.push_back(
+        {"resource-managed", id,
+         id + " would stay managed in maintenance. Delete its meta attributes is-managed and maintenance"});
   inspect_nodes(s, target);
   check_nodes(s, pacemaker_units);
+  s.refuse_if_blocked();
+  if (s.given.file.empty()) use_configured_ports(s, target);
+  check_takeover(s, target, *cib);
   s.refuse_if_blocked();
   if (!s.confirm(
           "The takeover starts Troupe, puts Pacemaker into maintenance, and stops and disables it on all nodes.\n"
@@ -99,6 +106,7 @@ bool prepare(session& s) {
   s.save();
   set_up_nodes(s, target);
   form_cluster(s, target);
+  pause_troupe(s);
   s.state.configuration = conf::toml_text(conf::sections_of(target));
   for (auto& node : s.state.nodes) node.boot = boot_of(node);
   s.state.reached = takeover_stage::pausing;
@@ -132,6 +140,7 @@ bool resume(session& s) {
   s.state.reached = std::min(s.state.reached, takeover_stage::loaded);
   s.save();
   await_troupe_nodes(s);
+  pause_troupe(s);
   return true;
 }
 
@@ -150,7 +159,6 @@ void take_over(session& s) {
   }
   if (!(s.state.reached < takeover_stage::paused ? prepare(s) : resume(s))) return;
 
-  pause_troupe(s);
   stop_pacemaker(s);
   copy_to_troupe(s);
   if (s.state.reached == takeover_stage::paused) {

@@ -16,6 +16,7 @@ namespace troupe::cli::takeover {
 namespace troupe_control_detail {
 
 constexpr std::size_t attributes_per_command = 32;
+constexpr std::int32_t ocf_generic_error = 1;
 
 talk_options local_daemon(const session& s) {
   talk_options out;
@@ -102,6 +103,32 @@ runtime_state troupe_runtime_state(const session& s) {
     if (line.origin.kind != command::origin_kind::ticket) out.directives.push_back(std::move(d));
   }
   return out;
+}
+
+attribute_list troupe_fail_counts(const session& s) {
+  auto failures = cluster_status(s).failures;
+  const auto nodes = s.pacemaker_nodes();
+  std::erase_if(failures,
+                [&](const auto& f) { return std::ranges::count(nodes, f.node.text, &node_record::name) == 0; });
+  return fail_count_attributes(failures);
+}
+
+std::optional<instance_map> troupe_instances(const session& s) {
+  if (!has_troupe_quorum(s)) return std::nullopt;
+  const auto status = cluster_status(s);
+  const auto is_unknown = [](const auto& m) { return m.here != console::presence::joined || m.not_probed > 0; };
+  if (status.left_out > 0 || std::ranges::any_of(status.members, is_unknown)) return std::nullopt;
+  instance_map out;
+  for (const auto& h : status.holders)
+    out[{h.resource.text, h.node.text}] = h.now == console::phase::running
+                                              ? running_instance(h.role == config::role::promoted)
+                                              : instance_state{command::finding::failed, ocf_generic_error};
+  return out;
+}
+
+bool has_troupe_quorum(const session& s) {
+  const auto status = answer_to<console::node_status>(local_daemon(s), console::ask_status{});
+  return status && status->cluster && status->session && !status->unled;
 }
 
 bool is_troupe_in_maintenance(const session& s) {

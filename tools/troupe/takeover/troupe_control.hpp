@@ -1,6 +1,7 @@
 // Queries and controls the Troupe cluster through this node's daemon. Every function can be repeated.
 #pragma once
 
+#include "tools/troupe/takeover/instances.hpp"
 #include "tools/troupe/takeover/session.hpp"
 
 namespace troupe::cli::takeover {
@@ -8,6 +9,10 @@ namespace troupe::cli::takeover {
 config::cluster recorded_configuration(const session& s);
 config::cluster troupe_configuration(const session& s);
 runtime_state troupe_runtime_state(const session& s);
+attribute_list troupe_fail_counts(const session& s); // as Pacemaker's attributes
+// Nothing unless the cluster has quorum, and all nodes are online and probed.
+std::optional<instance_map> troupe_instances(const session& s);
+bool has_troupe_quorum(const session& s);
 bool is_troupe_in_maintenance(const session& s);
 
 // Forms a cluster of the nodes alone, and waits until all are online.
