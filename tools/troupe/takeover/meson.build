@@ -27,4 +27,4 @@ takeover_lib = static_library('takeover',
     'troupe_control.cpp',
   include_directories: root_inc, dependencies: takeover_needs, override_options: ['unity_size=20'])
 takeover_dep = declare_dependency(link_with: takeover_lib, dependencies: takeover_needs)
-unit_tests += [['takeover', files('core.test.cpp', 'preflight.test.cpp'), [takeover_core_dep]]]
+unit_tests += [['takeover', files('core.test.cpp', 'environment.test.cpp', 'preflight.test.cpp'), [takeover_core_dep]]]

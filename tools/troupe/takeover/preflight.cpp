@@ -22,6 +22,7 @@ namespace preflight_detail {
 
 using address_map = std::map<std::string, std::vector<config::address>>;
 
+constexpr std::chrono::seconds settle_timeout{30};  // for probes and actions that are in progress
 constexpr std::uint16_t first_corosync_port = 5405; // each further link has the next one
 
 // Announces the check, or reports that the operator has turned it off.
@@ -184,9 +185,10 @@ void check_handback(session& s) {
   const auto recorded = recorded_configuration(s);
   check_fencing(s, recorded, s.state.cib);
 
-  auto instances = troupe_instances(s);
+  std::optional<instance_map> instances;
+  holds_within(settle_timeout, [&] { return (instances = troupe_instances(s)).has_value(); });
   if (!instances) // the handback starts the daemons, and is the way out if they do not work
-    return s.add_difference({false, "plan", "not checked, because Troupe does not know the state of all nodes"});
+    return s.add_difference({false, "plan", "not checked, because a node is offline or Troupe is busy"});
   if (!begin_check(s, "plan", "Forecasting Pacemaker's plan")) return;
   const auto cib = cib_after_handback(s);
   check_attributes(s, cib);

@@ -118,6 +118,7 @@ std::optional<instance_map> troupe_instances(const session& s) {
   const auto status = cluster_status(s);
   const auto is_unknown = [](const auto& m) { return m.here != console::presence::joined || m.not_probed > 0; };
   if (status.left_out > 0 || std::ranges::any_of(status.members, is_unknown)) return std::nullopt;
+  if (std::ranges::any_of(status.holders, [](const auto& h) { return h.open.has_value(); })) return std::nullopt;
   instance_map out;
   for (const auto& h : status.holders)
     out[{h.resource.text, h.node.text}] = h.now == console::phase::running

@@ -10,7 +10,7 @@ config::cluster recorded_configuration(const session& s);
 config::cluster troupe_configuration(const session& s);
 runtime_state troupe_runtime_state(const session& s);
 attribute_list troupe_fail_counts(const session& s); // as Pacemaker's attributes
-// Nothing unless the cluster has quorum, and all nodes are online and probed.
+// Nothing unless the cluster has quorum, all nodes are online and probed, and no action is running.
 std::optional<instance_map> troupe_instances(const session& s);
 bool has_troupe_quorum(const session& s);
 bool is_troupe_in_maintenance(const session& s);
