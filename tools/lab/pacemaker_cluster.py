@@ -23,7 +23,7 @@ from .waiting import wait_for
 
 ROOT = SOURCE / os.environ.get("TROUPE_PACEMAKER_ROOT", "build-other/pacemaker")
 PACKAGES = ("pacemaker", "pacemaker-cli-utils", "corosync", "resource-agents", "redis-server", "openssh-server",
-            "python3", "corosync-qdevice", "corosync-qnetd")
+            "python3", "corosync-qdevice", "corosync-qnetd", "sudo")
 TIMEOUT = 300  # seconds for anything that is awaited
 MASKED = ("redis-server.service", "apt-daily.timer", "apt-daily-upgrade.timer", "dpkg-db-backup.timer", "fstrim.timer",
           "e2scrub_all.timer", "e2scrub_reap.service", "logd.service", "console-getty.service")
