@@ -270,6 +270,63 @@ def test_a_node_is_replaced_and_keeps_its_device_and_locations(machines):
     assert after == before
 
 
+def test_a_dead_node_is_replaced_only_after_fencing_and_its_machine_stays_out(machines, folder):
+    n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")
+    ordinary = grow(n1, n2, n3)
+    n1.wait_for_voters("n1", "n2", "n3")
+    assert n1.troupe("secret", "set", "db", stdin="hunter22\n").status == 0
+    n1.extend('[fence.f]\nagent = "fence_absent"\ntargets = ["n3"]\n[[location]]\nresource = "db"\nnode = "n3"\n'
+              'score = 100\n[resource.db]\nagent = "ocf:test:note"\nparams = { password = { secret = "db" } }\n')
+    wait_for("db runs on n3", lambda: n1.running_on() == ["n3"])
+
+    def refused(node):
+        return n1.troupe("token", "create", "--replace", node, "--json").json["kind"]
+    assert (refused("n3"), refused("n9")) == ("node-online", "unknown-node")
+    n3.stop()
+    wait_for("n3 is lost", lambda: n1.cluster()["members"][2]["state"] == "lost")
+    assert refused("n3") == "wrong-state"
+    assert spare.refusal(n1.json("token", "create", "--node", "n3")["token"]) == "name-taken"
+    assert n1.troupe("fence", "n3", "--confirmed-off", "--reason", "killed", stdin="n3\n").status == 0
+    wait_for("db has failed over", lambda: n1.running_on() in (["n1"], ["n2"]))
+    assert spare.refusal(ordinary) == "name-taken"
+
+    made = n1.json("token", "create", "--replace", "n3")
+    assert made["fence_devices"] == ["f"] and made["join_command"].endswith(" --name n3")
+    key = spare.join(made["token"])["key"]
+    spare.wait_for_voters("n1", "n2", "n3")
+    (folder / "on-n3").unlink(missing_ok=True)
+    n1.json("move", "db", "n3", "--settle")
+    assert (folder / "on-n3").read_text() == "hunter22\n"
+    assert [n3.refusal(token) for token in (made["token"], ordinary)] == ["token-used", "name-taken"]
+    assert n1.nodes()["n3"]["key"] == key
+
+
+def test_dry_runs_change_nothing(machines):
+    n1, n2 = machines("n1", "n2")
+
+    def would_change(result):
+        assert (result["changed"], result["dry_run"]) == (False, True)
+        return result["would_change"]
+    before = n1.files(), n2.files()
+    assert would_change(n1.setup("--dry-run")) and n1.files() == before[0]
+    token = grow(n1)
+    assert would_change(n2.join(token, "--dry-run")) and n2.files() == before[1]
+    n2.join(token)
+    assert not would_change(n1.setup("--dry-run")) and not would_change(n2.join(token, "--dry-run"))
+    for command in (["token", "create"], ["token", "revoke", token], ["node", "remove", "n2"]):
+        assert would_change(n1.json(*command, "--dry-run"))
+    assert list(n1.nodes()) == ["n1", "n2"]
+    assert n1.troupe("token", "revoke", token, "0" * 10).status == 1
+    assert [t["state"] for t in n1.json("token", "list")["tokens"]] == ["valid"]
+    assert not n1.json("node", "remove", "n9", "--if-needed")["changed"]
+    second = n1.json("token", "create")["id"]
+    assert n1.json("token", "revoke", token, second, "0" * 10, "--if-needed")["changed"]
+    assert [t["state"] for t in n1.json("token", "list")["tokens"]] == ["revoked"] * 2
+
+    build = subprocess.check_output([TROUPED, "--version"], text=True).removeprefix("trouped ").strip()
+    assert [m["build"] for m in n1.troupe("status", "--verbose", "--json").json["cluster"]["members"]] == [build] * 2
+
+
 def test_an_offline_node_is_removed_and_replaced(machines):
     n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")
     token = grow(n1, n2, n3)

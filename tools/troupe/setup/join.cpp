@@ -12,6 +12,7 @@
 #include "tools/troupe/setup/node_files.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/queries.hpp"
+#include "tools/troupe/setup/replacement.hpp"
 #include "tools/troupe/takeover/guard.hpp"
 #include "tools/troupe/terminal.hpp"
 #include "transport/endpoint.hpp"
@@ -114,6 +115,19 @@ void wait_for_election(const local_node& node, const config::cluster& c) {
   });
 }
 
+// A new machine that has fence devices already has inherited them from the machine that it replaces.
+void print_fencing_advice(const config::cluster& c, const config::node& self, bool is_new_machine) {
+  const auto devices = devices_of(c, self.name);
+  if (devices.empty() && !self.witness && c.fencing != config::fencing_policy::off)
+    fmt::print(
+        "{} has no fence device yet, so its resources cannot fail over automatically. See `troupe device --help`.\n",
+        self.name.text);
+  if (!devices.empty() && is_new_machine)
+    fmt::print("Fence devices of {}: {}. If this machine has another BMC or plug, correct them now with `troupe set`.\n"
+               "Then run `troupe device test`.\n",
+               self.name.text, fmt::join(devices, ", "));
+}
+
 int report_online(const options& o, const local_node& node, bool changed) {
   auto active =
       wait_until_online(node).and_then([&](const console::node_status&) { return query_config(node.daemon); });
@@ -124,6 +138,7 @@ int report_online(const options& o, const local_node& node, bool changed) {
     return fail(o, "the running trouped has another node name than " + node.file + ". Fix the file.");
   if (auto conflict = conf::join_conflict(*self, wanted_node(o, node)); !conflict.empty())
     return fail(o, because(refusal_kind::conflict), conflict);
+  if (o.dry_run) return end_dry_run(o, changed, node_json(node, c.name, *self, changed));
   if (changed) wait_for_election(node, c);
   if (o.json) {
     print(node_json(node, c.name, *self, changed));
@@ -131,11 +146,7 @@ int report_online(const options& o, const local_node& node, bool changed) {
   }
   fmt::print("Node {} {} cluster {} and is online at {}.\n", self->name.text, changed ? "joined" : "is already in",
              c.name, conf::text_of(self->addresses.front()));
-  auto fences_it = [&](const config::fence_device& d) { return std::ranges::count(d.targets, self->name) > 0; };
-  if (!self->witness && c.fencing != config::fencing_policy::off && std::ranges::none_of(c.devices, fences_it))
-    fmt::print(
-        "{} has no fence device yet, so its resources cannot fail over automatically. See `troupe device --help`.\n",
-        self->name.text);
+  print_fencing_advice(c, *self, changed && !node.is_member());
   return good;
 }
 
@@ -149,6 +160,15 @@ int report_not_started(const options& o, const local_node& node, const public_ke
          : fmt::print("Node {} is configured. Start `trouped --config {}` to bring it online.\n", self.name.text,
                       node.file);
   return good;
+}
+
+// The cluster has no way to judge a token without using it, so only this machine is checked.
+int preview(const options& o, const local_node& node, const protocol::join_token& token) {
+  if (auto possible = check_can_join(o, node, token); !possible) return fail(o, possible.error().text);
+  if (!o.json)
+    fmt::print("This machine would ask {} to join as node {}. The cluster has not checked the token or the name.\n",
+               to_text(token.contacts.front().address), node.settings.name.text);
+  return end_dry_run(o, true, {{"node", node.settings.name.text}});
 }
 
 int enroll(const options& o, local_node& node, const protocol::join_token& token, bool same_cluster) {
@@ -190,7 +210,7 @@ int run(const options& o) {
                             "stop trouped and empty {}.",
                             node->cluster, node->settings.name.text, node->settings.data));
   if (node->is_member() && is_online(query_status(node->daemon))) return report_online(o, *node, false);
-  return enroll(o, *node, *token, same_cluster);
+  return o.dry_run ? preview(o, *node, *token) : enroll(o, *node, *token, same_cluster);
 }
 
 } // namespace setup::join_command
@@ -204,7 +224,7 @@ void add_join(CLI::App& troupe, work& chosen) {
                       "the key and node.toml, starts trouped, and waits until the node is online. It is\n"
                       "safe to run it again. Witnesses and light nodes join as restricted nodes.\n\n"
                       "To replace a node and keep its fence devices and locations, shut it down or\n"
-                      "fence it. Then use a new token from `troupe token create --node NAME`.\n\n"
+                      "fence it. Then use a new token from `troupe token create --replace NAME`.\n\n"
                       "Other users of this machine can see a token on the command line. Use `-` or\n"
                       "--token-file to avoid that.");
   auto o = std::make_shared<setup::join_command::options>();

@@ -11,6 +11,7 @@ setup_lib = static_library('setup',
     '../compat/node_removal.cpp',
     'node_files.cpp',
     'options.cpp',
+    'replacement.cpp',
     'setup.cpp',
     'token.cpp',
   include_directories: root_inc, dependencies: setup_needs, override_options: ['unity_size=20'])

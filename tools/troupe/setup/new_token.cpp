@@ -25,12 +25,21 @@ static std::vector<transport::enrollment::contact> contacts_of(const console::no
   return out;
 }
 
+result<void> check_can_create_token(const console::node_status& status, const config::cluster& c, duration lifetime) {
+  if (const auto* self = config::find_node(c, status.node); self == nullptr || self->restricted)
+    return failure(status.node.text + " may not create tokens. Run this command on an unrestricted node.");
+  if (lifetime > command::max_token_lifetime)
+    return failure("a token can be valid for at most " + conf::text_of(duration{command::max_token_lifetime}) +
+                   ". Use a shorter --ttl.");
+  return {};
+}
+
 result<new_token> create_token(const talk_options& o, const console::node_status& status,
                                const command::token_grant& grant, duration lifetime) {
   auto active = check_enrollment_level(status).and_then([&] { return query_config(o); });
   if (!active) return tl::unexpected(active.error());
-  if (const auto* self = config::find_node(active->configuration, status.node); self == nullptr || self->restricted)
-    return failure(status.node.text + " may not create tokens. Run this command on an unrestricted node.");
+  if (auto allowed = check_can_create_token(status, active->configuration, lifetime); !allowed)
+    return tl::unexpected(allowed.error());
   transport::enrollment::join_token token{
       {}, transport::enrollment::tag_of(status.cluster->lineage), contacts_of(status, active->configuration)};
   env::posix_entropy().fill(token.secret);
@@ -46,9 +55,11 @@ result<new_token> create_token(const talk_options& o, const console::node_status
   out.join_command = "troupe join " + out.text;
   if (grant.role != command::node_role::full) out.join_command += fmt::format(" --{}", name_of(grant.role));
   if (!grant.node.empty()) out.join_command += " --name " + grant.node.text;
+  const bool replaces = config::find_node(active->configuration, grant.node) != nullptr;
   out.instructions =
-      fmt::format("To add a node, run this on it as root:\n\n  {}\n\n"
+      fmt::format("To {}, run this on {} as root:\n\n  {}\n\n"
                   "Keep the token secret. It expires in {}. To revoke it, run `troupe token revoke {}`.\n",
+                  replaces ? "replace " + grant.node.text : "add a node", replaces ? "the new machine" : "it",
                   out.join_command, conf::text_of(lifetime), out.id.text);
   return out;
 }

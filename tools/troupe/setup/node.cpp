@@ -1,6 +1,5 @@
 // troupe node remove NODE
 #include "conf/membership/without_node.hpp"
-#include "conf/toml/nearest.hpp"
 #include "conf/validate/known_findings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
@@ -8,7 +7,7 @@
 #include "tools/troupe/compat/node_removal.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/setup/options.hpp"
-#include "tools/troupe/terminal.hpp"
+#include "tools/troupe/setup/replacement.hpp"
 
 #include <fmt/format.h>
 
@@ -24,10 +23,7 @@ request_error rejection(const options& o, const error& e) {
 }
 
 request_error unknown_node(const options& o, const config::cluster& c) {
-  std::vector<std::string> names;
-  for (const auto& n : c.nodes) names.push_back(n.name.text);
-  return {{{causes::unknown_node, o.node},
-           "unknown node '" + o.node.text + "'; " + conf::suggestion(o.node.text, names, "nodes")}};
+  return {{{causes::unknown_node, o.node}, unknown_node_text(c, o.node)}};
 }
 
 or_error<console::plan_answer> preview(const options& o, const console::node_status& status) {
@@ -44,6 +40,9 @@ or_error<std::string> consequences(const options& o, const config::cluster& pres
                                    const console::plan_answer& plan) {
   auto text = fmt::format("Node {} will be removed from cluster {}.\n", o.node.text, present.name);
   for (const auto& each : next.references) text += "Also removed: " + each + "\n";
+  if (!next.references.empty())
+    text +=
+        fmt::format("To keep these for a new machine, use `troupe token create --replace {}` instead.\n", o.node.text);
   for (const auto& f : conf::new_findings(present, next.configuration)) {
     const auto line = f.key.text() + ": " + f.what + "; " + f.fix;
     if (f.level == conf::severity::error)
@@ -83,14 +82,17 @@ int follow_removal(const options& o, log_index id, const console::cluster_status
 int remove_configured(const options& o, const console::node_status& status, const config::cluster& present) {
   const auto& before = *status.cluster;
   const auto next = conf::without_node(present, o.node);
-  if (const auto id = running_removal(o, before)) return follow_removal(o, *id, before, next);
-  if (config::find_node(present, o.node) == nullptr) return fail_request(o, unknown_node(o, present));
+  const nlohmann::ordered_json fields{{"node", o.node.text}, {"removed_references", next.references}};
+  if (const auto id = running_removal(o, before))
+    return o.dry_run ? end_dry_run(o, true, fields) : follow_removal(o, *id, before, next);
+  if (config::find_node(present, o.node) == nullptr)
+    return o.if_needed ? unchanged(o, o.node.text + " is not in the cluster", fields)
+                       : fail_request(o, unknown_node(o, present));
   const auto text = preview(o, status).and_then([&](const auto& plan) { return consequences(o, present, next, plan); });
   if (!text) return fail_request(o, text.error());
   fmt::print(o.json ? stderr : stdout, "{}", *text);
-  std::fflush(stdout);
-  if (on_terminal() && !o.yes && !typed("Type yes to apply the change: ", "yes"))
-    return fail_request(o, error_of({causes::not_confirmed}));
+  if (o.dry_run) return end_dry_run(o, true, fields);
+  if (!confirmed(o)) return fail_request(o, error_of({causes::not_confirmed}));
   if (!has_operations(status)) {
     const auto done = client_removal::remove(o);
     return done ? conclude(o, before, next) : fail_request(o, rejection(o, done.error()));
@@ -116,12 +118,15 @@ void add_node(CLI::App& troupe, work& chosen) {
                       "stops its daemon, and removes it from the configuration with its locations and\n"
                       "fence targets. It is refused if that would cost quorum or the last copy of a\n"
                       "resource. If the command is interrupted, run it again to follow the removal.\n"
-                      "A node that has failed must be fenced first. To add a node, see `troupe join`.");
+                      "A node that has failed must be fenced first. To add a node, see `troupe join`.\n\n"
+                      "To replace a machine, do not remove its node. To keep the node's fence devices\n"
+                      "and locations, use `troupe token create --replace NODE`.");
   auto o = std::make_shared<setup::removal_options>();
   sub.add_option("ACTION", o->action, "remove")->required()->check(CLI::IsMember({"remove"}));
   sub.add_option("NODE", o->node.text, "The node to remove")->required();
-  setup::add_time_option(sub, "--timeout", o->timeout, "How long the removal may take");
-  sub.add_flag("--yes", o->yes, "Do not ask for confirmation");
+  add_duration_option(sub, "--timeout", o->timeout, "How long the removal may take", {.least = std::chrono::seconds{1}})
+      ->default_str(conf::text_of(o->timeout));
+  add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

@@ -12,17 +12,10 @@ CLI::Option* add_name_option(CLI::App& sub, const std::string& flag, std::string
   });
 }
 
-CLI::Option* add_time_option(CLI::App& sub, const std::string& flag, duration& time, const std::string& help) {
-  auto store = [&time](const std::string& text) { time = conf::parse_duration(text).value(); };
-  auto fault_of = [](const std::string& text) -> std::string {
-    auto parsed = conf::parse_duration(text);
-    if (!parsed) return parsed.error().text;
-    return *parsed < std::chrono::seconds{1} ? "use at least 1s" : "";
-  };
-  return sub.add_option_function<std::string>(flag, store, help)
-      ->type_name("TIME")
-      ->check(fault_of)
-      ->default_str(conf::text_of(time));
+CLI::Option* add_ttl_option(CLI::App& sub, duration& lifetime) {
+  return add_duration_option(sub, "--ttl", lifetime, "How long the token is valid, at most 168h",
+                             {.least = std::chrono::seconds{1}, .bare_seconds = false})
+      ->default_str(conf::text_of(lifetime));
 }
 
 void add_node_options(CLI::App& sub, node_options& o) {
@@ -34,7 +27,8 @@ void add_node_options(CLI::App& sub, node_options& o) {
   sub.add_option("--directory", o.directory, "Keep all files here, and do not use systemd")
       ->type_name("DIR")
       ->check([](const std::string& text) { return std::string(text.empty() ? "the path is empty" : ""); });
-  sub.add_option("--wait", o.wait, "Seconds to wait for each step")->check(CLI::Range(1, 3600))->capture_default_str();
+  add_wait_option(sub, o.wait, "How long to wait for each step");
+  add_change_flags(sub, o);
   sub.add_flag("--json", o.json, "Print the result as JSON");
 }
 

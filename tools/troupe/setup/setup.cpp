@@ -48,12 +48,15 @@ result<void> form(const options& o, const local_node& node, const public_key& ke
   return done.map([](const console::formed&) {});
 }
 
+result<void> check_can_create(const options& o, const local_node& node) {
+  return check_is_new(o, node)
+      .and_then([] { return takeover::check_pacemaker_inactive(); })
+      .and_then([&] { return check_seeds_replaceable(node); })
+      .and_then([&] { return check_can_start(node); });
+}
+
 result<void> create_cluster(const options& o, local_node& node) {
-  auto lock = check_is_new(o, node)
-                  .and_then([] { return takeover::check_pacemaker_inactive(); })
-                  .and_then([&] { return check_seeds_replaceable(node); })
-                  .and_then([&] { return check_can_start(node); })
-                  .and_then([&] { return lock_node(node); });
+  auto lock = check_can_create(o, node).and_then([&] { return lock_node(node); });
   if (!lock) return tl::unexpected(lock.error());
   auto key = ensure_key(node);
   if (!key) return tl::unexpected(key.error());
@@ -88,6 +91,7 @@ int report(const options& o, const local_node& node, const console::node_status&
   auto text =
       fmt::format("Cluster {} {}. Node {} is online at {}.\n", c.name, node.is_member() ? "already exists" : "created",
                   self->name.text, conf::text_of(self->addresses.front()));
+  if (o.dry_run) return end_dry_run(o, changed, out);
   if (!o.no_token) {
     auto token = create_token(node.daemon, status, {}, o.lifetime);
     if (!token) return fail(o, "the cluster is running, but no token was created: " + token.error().text);
@@ -102,13 +106,26 @@ int report(const options& o, const local_node& node, const console::node_status&
   return good;
 }
 
+int preview(const options& o, const local_node& node) {
+  if (auto possible = node.is_member() ? check_can_start(node) : check_can_create(o, node); !possible)
+    return fail(o, possible.error().text);
+  const auto& name = node.settings.name.text;
+  if (!o.json && node.is_member())
+    fmt::print("trouped would be started as node {} of cluster {}.\n", name, node.cluster);
+  else if (!o.json)
+    fmt::print("Cluster {} would be created, with node {} at {}.\n",
+               o.cluster.empty() ? std::string(default_cluster_name) : o.cluster, name,
+               conf::text_of(node.addresses.at(0)));
+  return end_dry_run(o, true, {{"node", name}});
+}
+
 int run(const options& o) {
   auto node = inspect_node(o, {});
   if (!node) return fail(o, node.error().text);
   bool changed = !node->is_member() || !is_running(*node);
-  auto status = (node->is_member() ? resume_member(*node) : create_cluster(o, *node)).and_then([&] {
-    return wait_until_online(*node);
-  });
+  if (o.dry_run && changed) return preview(o, *node);
+  auto started = o.dry_run ? result<void>() : node->is_member() ? resume_member(*node) : create_cluster(o, *node);
+  auto status = started.and_then([&] { return wait_until_online(*node); });
   if (!status) return fail(o, status.error().text);
   auto active = query_config(node->daemon);
   return active ? report(o, *node, *status, active->configuration, changed) : fail(o, active.error().text);
@@ -125,7 +142,7 @@ void add_setup(CLI::App& troupe, work& chosen) {
                       "UDP and TCP. It is safe to run the command again.");
   auto o = std::make_shared<setup::setup_command::options>();
   setup::add_name_option(sub, "--cluster", o->cluster, "The cluster's name (default: troupe)");
-  auto* lifetime = setup::add_time_option(sub, "--ttl", o->lifetime, "How long the token is valid");
+  auto* lifetime = setup::add_ttl_option(sub, o->lifetime);
   sub.add_flag("--no-token", o->no_token, "Do not create a join token")->excludes(lifetime);
   sub.add_flag("--force", o->force, "Create a cluster although node.toml has seeds");
   setup::add_node_options(sub, *o);

@@ -4,6 +4,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/setup/new_token.hpp"
 #include "tools/troupe/setup/options.hpp"
+#include "tools/troupe/setup/replacement.hpp"
 
 #include <fmt/format.h>
 
@@ -14,23 +15,40 @@ namespace setup::token_command {
 using json = nlohmann::ordered_json;
 
 struct options : talk_options {
-  std::string id;
+  std::vector<std::string> ids;
   command::token_grant grant;
+  node_name replaced;
   duration lifetime = default_token_lifetime;
 };
 
-int create(const options& o, const console::node_status& status) {
-  auto token = create_token(o, status, o.grant, o.lifetime);
+int create_with(const options& o, const console::node_status& status, const config::cluster& c) {
+  auto grant = o.grant;
+  if (!o.replaced.empty()) {
+    auto replacing = replacement_grant(*status.cluster, c, o.replaced);
+    if (!replacing) return fail(o, replacing.error());
+    grant = *replacing;
+  }
+  const auto advice = o.replaced.empty() ? std::string() : replacement_advice(c, o.replaced);
+  json out{{"role", name_of(grant.role)}, {"expires_in_ms", o.lifetime / std::chrono::milliseconds{1}}};
+  if (!o.replaced.empty()) out["fence_devices"] = devices_of(c, o.replaced);
+  if (o.dry_run) {
+    if (auto allowed = check_can_create_token(status, c, o.lifetime); !allowed) return fail(o, allowed.error().text);
+    if (!o.json) fmt::print("A token would be created, valid for {}.\n{}", conf::text_of(o.lifetime), advice);
+    return end_dry_run(o, true, out);
+  }
+  auto token = create_token(o, status, grant, o.lifetime);
   if (!token) return fail(o, token.error().text);
+  out.update(json{{"id", token->id.text}, {"token", token->text}, {"join_command", token->join_command}});
   if (o.json)
-    print({{"id", token->id.text},
-           {"token", token->text},
-           {"join_command", token->join_command},
-           {"role", name_of(o.grant.role)},
-           {"expires_in_ms", o.lifetime / std::chrono::milliseconds{1}}});
+    print(with_changed(o, out, true));
   else
-    fmt::print("{}", token->instructions);
+    fmt::print("{}{}", advice.empty() ? advice : advice + "\n", token->instructions);
   return good;
+}
+
+int create(const options& o, const console::node_status& status) {
+  return ask_for<console::config_answer>(
+      o, console::ask_config{}, [&](const auto& active) { return create_with(o, status, active.configuration); });
 }
 
 json token_json(const console::token_line& t) {
@@ -81,24 +99,55 @@ std::optional<command::token_id> id_in(const std::string& text) {
   return is_id ? std::optional(command::token_id{text}) : std::nullopt;
 }
 
+int fail_unknown_token(const options& o) {
+  return fail(o, because(refusal_kind::unknown_token), "no such token. Run `troupe token list` to see the IDs.");
+}
+
+json revoked_json(const std::vector<command::token_id>& ids) {
+  auto texts = json::array();
+  for (const auto& id : ids) texts.push_back(id.text);
+  return {{"id", ids.front().text}, {"ids", texts}};
+}
+
+int send_revocations(const options& o, const std::vector<command::token_id>& ids) {
+  bool changed = false;
+  for (const auto& id : ids) {
+    const auto done = answer_to<console::ordered>(o, console::order{command::token_revoked{id}});
+    if (!done) return fail(o, done.error());
+    const auto refused = done->what.refused;
+    const bool is_unknown = refused == refusal::no_directive;
+    if (is_unknown && !o.if_needed) return fail_unknown_token(o);
+    if (!is_unknown && refused != refusal::none && refused != refusal::nothing_changes)
+      return fail(o, because(console::kind_of(refused)), "refused: " + std::string(plain_text(refused)));
+    changed = changed || refused == refusal::none;
+    if (o.json) continue;
+    if (is_unknown)
+      fmt::print("Nothing to do: there is no token {}.\n", id.text);
+    else
+      fmt::print("Token {} is revoked. Nodes that joined with it stay in the cluster.\n", id.text);
+  }
+  if (o.json) print(with_changed(o, revoked_json(ids), changed));
+  return good;
+}
+
 int revoke(const options& o, const console::node_status&) {
-  auto unknown = [&] {
-    return fail(o, because(refusal_kind::unknown_token), "no such token. Run `troupe token list` to see the IDs.");
-  };
-  auto id = id_in(o.id);
-  if (!id) return unknown();
-  return ask_for<console::ordered>(
-      o, console::order{command::token_revoked{*id}}, [&](const console::ordered& done) -> int {
-        auto refused = done.what.refused;
-        if (refused == refusal::no_directive) return unknown();
-        if (refused != refusal::none && refused != refusal::nothing_changes)
-          return fail(o, because(console::kind_of(refused)), "refused: " + std::string(plain_text(refused)));
-        if (o.json)
-          print({{"id", id->text}, {"changed", refused == refusal::none}});
-        else
-          fmt::print("Token {} is revoked. Nodes that joined with it stay in the cluster.\n", id->text);
-        return good;
-      });
+  std::vector<command::token_id> ids;
+  for (const auto& text : o.ids) {
+    const auto id = id_in(text);
+    if (!id) return fail_unknown_token(o);
+    ids.push_back(*id);
+  }
+  // This node's list may be behind the log, so it is never the reason to skip a revocation.
+  if (!o.dry_run && ids.size() == 1) return send_revocations(o, ids);
+  return ask_for<console::token_list>(o, console::ask_tokens{}, [&](const console::token_list& all) {
+    bool changes = false;
+    for (const auto& id : ids) {
+      const auto found = std::ranges::find(all.tokens, id, &console::token_line::id);
+      if (found == all.tokens.end() && !o.if_needed) return fail_unknown_token(o);
+      changes = changes || (found != all.tokens.end() && found->state != command::token_state::revoked);
+    }
+    return o.dry_run ? end_dry_run(o, changes, revoked_json(ids)) : send_revocations(o, ids);
+  });
 }
 
 int run(const options& o, int (*action)(const options&, const console::node_status&)) {
@@ -117,27 +166,34 @@ void add_token(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "token", "Create, list or revoke the tokens for `troupe join`",
                       "  troupe token create\n"
                       "  troupe token create --witness --node w1 --ttl 10m\n"
+                      "  troupe token create --replace n2\n"
                       "  troupe token list\n"
                       "  troupe token revoke 3f9a1c07be\n\n"
                       "A token is shown only once. Without --witness or --light, its holder can add a\n"
-                      "fully trusted node, which amounts to root access on all nodes.");
+                      "fully trusted node, which amounts to root access on all nodes.\n\n"
+                      "With --replace, a new machine takes the place of a node that has left or is\n"
+                      "fenced. It keeps the node's name, settings, locations and fence devices.");
   auto o = std::make_shared<token::options>();
   auto action = std::make_shared<std::string>();
   sub.add_option("ACTION", *action, "create, list or revoke")
       ->required()
       ->check(CLI::IsMember({"create", "list", "revoke"}));
-  sub.add_option("ID", o->id, "The token to revoke, or its ID");
-  setup::add_time_option(sub, "--ttl", o->lifetime, "How long the token is valid, at most 168h");
+  sub.add_option("ID", o->ids, "The tokens to revoke, or their IDs");
+  setup::add_ttl_option(sub, o->lifetime);
   setup::add_role_flags(sub, o->grant.role, "Allow only");
   setup::add_name_option(sub, "--node", o->grant.node.text,
                          "Allow only this node name; an offline node of that name is replaced");
   sub.add_option("--uses", o->grant.max_uses, "Allow only this many joins")
       ->check(CLI::Range(std::size_t{1}, config::max_nodes));
+  setup::add_name_option(sub, "--replace", o->replaced.text, "Let one new machine take the place of this node")
+      ->type_name("NODE")
+      ->excludes("--node", "--uses", "--witness", "--light");
+  add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, action, &sub, &chosen] {
-    if ((*action == "revoke") == o->id.empty())
-      throw CLI::ValidationError("`token " + *action + (o->id.empty() ? "` needs an ID" : "` takes no ID"));
-    for (const char* flag : {"--ttl", "--witness", "--light", "--node", "--uses"})
+    if ((*action == "revoke") == o->ids.empty())
+      throw CLI::ValidationError("`token " + *action + (o->ids.empty() ? "` needs an ID" : "` takes no ID"));
+    for (const char* flag : {"--ttl", "--witness", "--light", "--node", "--uses", "--replace"})
       if (*action != "create" && sub.count(flag) > 0) throw CLI::ValidationError(flag, "only for `token create`");
     auto* function = *action == "create" ? token::create : *action == "list" ? token::list : token::revoke;
     chosen = [o, function] { return token::run(*o, function); };
