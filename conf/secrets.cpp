@@ -129,6 +129,7 @@ static void for_each_sensitive(Cluster& c, Visit visit) {
       visit("resource", owner + " http", "", r.tracks[i].http);
       list("resource", owner, r.tracks[i].command);
     }
+    if (r.drill) list("resource", r.name.text + " drill", r.drill->command);
     if (!r.check) continue;
     visit("resource", r.name.text + " http", "", r.check->http);
     list("resource", r.name.text, r.check->command);

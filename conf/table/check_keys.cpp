@@ -28,4 +28,21 @@ row<config::resource> check_key() {
       .since(feature::health_checks);
 }
 
+row<config::resource> drill_key() {
+  using test = config::drill_test;
+  row_list<test> keys{
+      key("command", &test::command,
+          list_of(text(config::max_text, {"/usr/local/bin/test-config"}), 1, config::max_check_arguments),
+          "As `check.command`. It must work whether or not the resource runs on the node.")
+          .required(R"(["/usr/sbin/nginx", "-t"])")
+          .sensitive(),
+      key("timeout", &test::timeout, time_span(100ms, config::longest_drill_test), "Time limit of the test."),
+  };
+  return key_group("drill", &config::resource::drill,
+                   "A test that `troupe drill` and `troupe switchover` run on the nodes that could run the resource. A "
+                   "change restarts nothing.",
+                   keys)
+      .since(feature::drill_tests);
+}
+
 } // namespace troupe::conf::rows

@@ -272,6 +272,7 @@ section_spec resource_section() {
       monitor_key(),
       check_key(),
       track_key(),
+      drill_key(),
       operation_key(action::start, &resource::start_timeout, "Options of the start operation."),
       operation_key(action::stop, &resource::stop_timeout, "Options of the stop operation."),
       operation_key(action::promote, &resource::promote_timeout, "Options of the promote operation."),

@@ -14,6 +14,7 @@ section_spec resource_section();
 section_spec group_section();
 // check_keys.cpp
 row<config::resource> check_key();
+row<config::resource> drill_key();
 // track_keys.cpp
 row<config::resource> track_key();
 // constraint_keys.cpp

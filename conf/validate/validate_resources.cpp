@@ -125,6 +125,8 @@ void check_resources(subject& s) {
     check_migration(s, at, r);
     check_monitors(s, at, r);
     if (r.check && !config::is_address(r)) check_health_check(s, at / "check", r);
+    if (r.drill)
+      check_test_target(s, at / "drill", {.http = {}, .tcp = {}, .command = r.drill->command, .only_in = {}});
     check_proofs(s, at, r);
   }
 }

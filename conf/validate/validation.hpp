@@ -62,7 +62,7 @@ void check_restricted_nodes(subject& s);
 void check_capacity(subject& s);
 void check_resources(subject& s);
 void check_health_check(subject& s, const key_path& at, const config::resource& r);
-// The keys `http`, `tcp` and `command` of a check or a track.
+// The keys `http`, `tcp` and `command` of a check, a track or a drill test.
 void check_test_target(subject& s, const key_path& at, const config::health_check& check);
 void check_addresses(subject& s);
 void check_groups(subject& s);

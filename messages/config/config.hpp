@@ -183,6 +183,14 @@ struct track {
   bool operator==(const track&) const = default;
 };
 
+// A test of a node that `troupe drill` runs, such as `nginx -t` (level 10).
+inline constexpr std::chrono::seconds longest_drill_test{60};
+struct drill_test {
+  std::vector<std::string> command;
+  duration timeout = std::chrono::seconds{20};
+  bool operator==(const drill_test&) const = default;
+};
+
 struct resource {
   resource_name name;
   agent_ref agent;
@@ -213,6 +221,7 @@ struct resource {
   std::string clone_id{}; // see clone_id.hpp
   std::vector<std::string> shared{}; // parameters that are exempt from conf/conflicts (level 10)
   std::vector<track> tracks{};       // of an address (level 10)
+  std::optional<drill_test> drill{};
   bool operator==(const resource&) const = default;
 };
 

@@ -39,10 +39,11 @@ enum class check_kind : std::uint8_t {
   probe,
   start,
   interface, // of an address (level 10)
+  command,   // the resource's key `drill` (level 10)
 };
 inline const char* check_name(check_kind kind) {
-  constexpr std::array names{"node",   "agent", "validate-all", "unit",  "program",  "secret",
-                             "device", "plug",  "probe",        "start", "interface"};
+  constexpr std::array names{"node",   "agent", "validate-all", "unit",  "program",   "secret",
+                             "device", "plug",  "probe",        "start", "interface", "command"};
   return names.at(static_cast<std::size_t>(kind));
 }
 

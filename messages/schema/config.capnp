@@ -154,6 +154,11 @@ struct Track {
   rise @7 :UInt32 = 2 $min(1) $max(.maxFailures);
   weight @8 :Int32 $min(.minScore) $max(.maxScore);
 }
+struct DrillTest {
+  command @0 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);
+  timeout @1 :Int64 = 20000000000 $min(1);
+}
+
 struct Resource {
   name @0 :Text $min(1) $max(.maxName);
   agent @1 :Agent;
@@ -183,6 +188,7 @@ struct Resource {
   cloneId @28 :Text $max(.maxName);
   shared @29 :List(Text) $min(1) $max(.maxName) $maxItems(.maxParameters);
   tracks @30 :List(Track) $maxItems(16);
+  drill @31 :DrillTest;
 }
 
 struct Group {

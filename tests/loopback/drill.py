@@ -1,4 +1,5 @@
 """`troupe drill`, `troupe device test`, and the periodic check of plugs."""
+import json
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
@@ -44,6 +45,28 @@ def test_drill_finds_what_a_node_lacks(c):
     (agents_of(c["n2"]) / "validate-all.sh").write_text("exit 3")
     assert drill(c) == (0, {("n2", "db", "validate-all", "skipped")})
     assert {action for n in c for action in actions(agents_of(n))} == {"monitor", "meta-data", "validate-all"}
+
+
+def test_a_configured_command_tests_each_node(c):
+    form(c)
+    add(c, "db", "--secret", "login=db", "--stopped")
+    seal(c["n1"], "db", "planted-value")
+    ok(c, "start", "db", "--settle")
+    script = '[ ! -e "$0/hangs" ] || sleep 600; [ -e "$0/bad" ] || exit 0; yes $OCF_RESKEY_login | head -999; exit 1'
+    for n in c:
+        (c.folder / f"test-{n.name}").mkdir()
+    ok(c, "set", "resource.db.drill.command", json.dumps(["/bin/sh", "-c", script, f"{c.folder}/test-{{node}}"]))
+    assert drill(c) == (0, set())
+    (c.folder / "test-n2/bad").touch()
+    assert drill(c) == (1, {("n2", "db", "command", "failed")})
+    failed, = [x for x in c["n1"].troupe("drill", "--json").json["checks"] if x["result"] == "failed"]
+    assert failed["exit_code"] == 1 and "(secret)" in failed["output"]
+    assert len(failed["output"]) <= 1024 and "planted-value" not in failed["output"]
+    (c.folder / "test-n3/hangs").touch()
+    ok(c, "set", "resource.db.drill.timeout", "1s")
+    assert drill(c, "--node", "n3") == (1, {("n3", "db", "command", "failed")})
+    assert c["n1"].troupe("set", "resource.db.drill.command", '["nginx", "-t"]').status != 0
+    assert [action for n in c for action in actions(agents_of(n))].count("start") == 1
 
 
 def test_a_mount_on_another_node_is_no_failure(c):

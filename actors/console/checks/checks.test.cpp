@@ -87,6 +87,45 @@ TEST_CASE("a usage error of validate-all is a failure only if the agent is broke
   CHECK(drilled(cluster::test::three_nodes(), {2, 2}) == check_result::failed);
 }
 
+TEST_CASE("the drill command runs last, with the placeholders, the parameters and its own time limit") {
+  using namespace std::chrono_literals;
+  auto cluster = cluster::test::three_nodes();
+  cluster.resources[0].params = {{"port", "5432"}};
+  cluster.resources[0].drill = config::drill_test{{"/bin/verify", "{node}"}, 7s};
+  script c(cluster);
+  checks::resource_check check(c.s, checks::eligibility(c.s), {{}, n2}, db, console::check_task::resource);
+  for (int call = 0; call < 2; ++call) check.ended(agents::exited{0, false, {}, {}}); // meta-data and validate-all
+  const auto run = check.next();
+  REQUIRE(run);
+  CHECK(run->arguments == std::vector<std::string>{"/bin/verify", "n2"});
+  CHECK(run->environment.at("OCF_RESKEY_port") == "5432");
+  CHECK(run->timeout == 7s);
+  SUBCASE("it fails") {
+    check.ended(agents::exited{3, false, {}, "line 4: garbage\n"});
+    CHECK(check.lines().back().exit_code == 3);
+    CHECK(check.lines().back().output.find("line 4: garbage") != std::string::npos);
+  }
+  SUBCASE("it hangs") {
+    check.ended(agents::exited{0, true, {}, {}});
+  }
+  SUBCASE("it is missing") {
+    check.ended(agents::not_started{ENOENT, "No such file or directory"});
+  }
+  CHECK(check.lines().back().kind == console::check_kind::command);
+  CHECK(check.lines().back().result == check_result::failed);
+  CHECK_FALSE(check.next());
+}
+
+TEST_CASE("a virtual IP on another node may explain a failure of the drill command") {
+  auto cluster = cluster::test::three_nodes();
+  cluster.resources[0].drill = config::drill_test{{"/bin/verify"}};
+  CHECK(drilled(cluster, {0, 0, 0}) == check_result::passed);
+  CHECK(drilled(cluster, {0, 0, 1}) == check_result::failed);
+  cluster.colocations = {{"db", {}, "redis", config::role::promoted}};
+  cluster.resources[1].agent.type = "IPaddr2";
+  CHECK(drilled(cluster, {0, 0, 1}) == check_result::inconclusive);
+}
+
 TEST_CASE("the drill of an address inspects the host, and runs only the tests for its programs") {
   using agents::address::link_state;
   using results = std::vector<check_result>;

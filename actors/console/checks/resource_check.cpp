@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/resource/verdict.hpp"
+#include "agents/health/check.hpp"
 #include "agents/lsb/script.hpp"
 #include "agents/metadata.hpp"
 #include "agents/output_tail.hpp"
@@ -124,7 +125,11 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
   for (const auto& d : where.missing_dependencies(name, here.self))
     (provides_no_files(*where.definition(d.resource)) ? missing_address_ : missing_dependency_) = d.resource;
   lines_ = check_secrets(s, here.self, r->params);
+  const bool has_secrets = std::ranges::count(lines_, check_result::failed, &check_line::result) == 0;
   plan_drill(here, how);
+  // The command gets the agent's environment, so without a secret it would only repeat that failure.
+  if (const auto* self = config::find_node(s.config().value, here.self); self != nullptr && r->drill && has_secrets)
+    plan_command(here, how, *self);
 }
 
 void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how) {
@@ -143,6 +148,21 @@ void resource_check::plan_drill(const resource::agent_place& here, const resourc
     steps_.push_back({purpose::metadata, as_action(start, "meta-data")});
   }
   if (r.check && !r.check->command.empty()) plan_program(r.check->command.front());
+}
+
+void resource_check::plan_command(const resource::agent_place& here, const resource::blueprint& how,
+                                  const config::node& self) {
+  const auto& r = *how.definition;
+  if (r.drill->command.empty()) return;
+  config::health_check test;
+  test.command = r.drill->command;
+  test.timeout = std::min(r.drill->timeout, longest_check_call);
+  auto environment = resource::call_for(here, {r.name}, how, config::action::start).call.environment;
+  environment.merge(agents::base_environment(here.where.variables)); // the call for a systemd unit has none
+  const auto address = self.addresses.empty() ? std::string() : self.addresses.front().host;
+  auto call = plain_call(agents::health::program_for(test, {self.name.text, address}, environment), test.command[0]);
+  call.call.timeout = test.timeout;
+  steps_.push_back({purpose::command, std::move(call)});
 }
 
 void resource_check::plan_program(const std::string& path) {
@@ -180,6 +200,7 @@ void resource_check::ended(const agents::outcome& how) {
   case purpose::metadata:
   case purpose::script: return judge_agent(done, how);
   case purpose::validate: return judge_validation(done, how);
+  case purpose::command: return judge_command(done, how);
   case purpose::unit: return judge_unit(done, how);
   case purpose::probe: return judge_probe(done, how);
   case purpose::program:
@@ -221,6 +242,19 @@ void resource_check::judge_validation(const step& done, const agents::outcome& h
                                              : failure_line_of(check_kind::validate, done.what, how);
   // A configuration test may bind to a virtual IP, but no address explains missing software.
   if (!exits_with(how, code::installed)) line.missing_dependency = missing_address_;
+  add_dependent(std::move(line));
+}
+
+void resource_check::judge_command(const step& done, const agents::outcome& how) {
+  check_line line{check_kind::command, check_result::passed, done.what.agent};
+  if (!exits_with(how, code::success)) {
+    line = failure_line_of(check_kind::command, done.what, how);
+    // The exit codes of a command are not those of OCF.
+    if (line.exit_code) line.detail = fmt::format("exit code {}", *line.exit_code);
+    if (const auto* refused = std::get_if<agents::not_started>(&how)) line.detail = "cannot run: " + refused->reason;
+  }
+  // `nginx -t` binds to the virtual IP, but no address explains a missing program.
+  if (std::holds_alternative<agents::exited>(how)) line.missing_dependency = missing_address_;
   add_dependent(std::move(line));
 }
 

@@ -31,16 +31,18 @@ public:
   [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
 
 private:
-  enum class purpose : std::uint8_t { metadata, validate, script, unit, program, probe };
+  enum class purpose : std::uint8_t { metadata, validate, script, unit, program, command, probe };
   struct step {
     purpose is{};
     resource::agent_call what;
   };
 
   void plan_drill(const resource::agent_place& here, const resource::blueprint& how);
+  void plan_command(const resource::agent_place& here, const resource::blueprint& how, const config::node& self);
   void plan_program(const std::string& path);
   void judge_agent(const step& done, const agents::outcome& how);
   void judge_validation(const step& done, const agents::outcome& how);
+  void judge_command(const step& done, const agents::outcome& how);
   void judge_unit(const step& done, const agents::outcome& how);
   void judge_probe(const step& done, const agents::outcome& how);
   void add_dependent(check_line line);

@@ -74,6 +74,8 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
     kernel_.effects().add(effect::launch_failed);
     return {.launch_error = random_.below(2) == 0 ? ENOSPC : EAGAIN};
   }
+  if (path == drill_program && call.arguments.size() == 4)
+    return {.takes = std::chrono::milliseconds{20}, .status = call.arguments[2] == call.arguments[3] ? 1 : 0};
   if (is_health_check(path) && call.arguments.back().ends_with(tracked_port))
     return {.takes = std::chrono::milliseconds{20}, .answer = [this] { return passes_track() ? 0 : 1; }};
   if (is_health_check(path))

@@ -102,7 +102,21 @@ void console_users::send(const console::request& kind) {
   if (const auto* removal = user_detail::ordered_in<command::node_removal>(request))
     return nodes_.remove(where, removal->node);
   if (request == console::request{console::leave{true}}) return nodes_.leave(where);
-  at_.ask({where, std::move(request), one_in(random_, 8) ? ordinary_user : root_user}, {});
+  console_call call{where, std::move(request), one_in(random_, 8) ? ordinary_user : root_user};
+  const auto* question = std::get_if<console::ask_node>(&call.what);
+  constexpr int max_check_polls = 8;
+  if (question != nullptr && question->what == console::about::check) return poll_check(call, max_check_polls);
+  at_.ask(std::move(call), {});
+}
+
+// Like `troupe drill`, it repeats the question until the answer is complete.
+void console_users::poll_check(const console_call& call, int tries_left) {
+  at_.ask(call, [this, tries_left](const exchange& done) {
+    const auto* facts = std::get_if<console::node_facts>(&done.answer);
+    if (facts == nullptr || !facts->check_pending || tries_left == 1) return;
+    auto again = std::make_shared<console_call>(done.call); // a task has no room for a request
+    at_.k.after(500ms, at_.k.world(), [this, again, tries_left] { poll_check(*again, tries_left - 1); });
+  });
 }
 
 void console_users::make_typing_mistake() {

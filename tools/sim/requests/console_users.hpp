@@ -21,6 +21,7 @@ private:
   void ask_as_agent();
   void work();
   void send(const console::request& kind);
+  void poll_check(const console_call& call, int tries_left);
   void make_typing_mistake();
   void test_an_assurance();
   void test_a_request();

@@ -4,6 +4,7 @@
 #include "conf/cluster/set_key.hpp"
 #include "conf/table/key_table.hpp"
 #include "messages/config/virtual_ip.hpp"
+#include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 
 #include <fmt/format.h>
@@ -73,13 +74,13 @@ const std::vector<leaf>& all_leaves() {
   return all;
 }
 
-// Without the keys that allow a conflict, which draw_sharing() sets, and without `track`, which address_draws.cpp sets.
+// Without the keys that draw_sharing() and draw_drill_tests() set, and without `track`, which address_draws.cpp sets.
 const std::vector<leaf>& leaves() {
   static const auto drawn = [] {
     auto found = all_leaves();
     std::erase_if(found, [](const leaf& l) {
       return l.key->name == "shared" || l.key->name == "shared-plugs" ||
-             (l.table != nullptr && l.table->name == "track");
+             (l.table != nullptr && (l.table->name == "track" || l.table->name == "drill"));
     });
     return found;
   }();
@@ -91,6 +92,14 @@ void draw_sharing(config::cluster& c, random_source& random) {
   for (auto& r : c.resources)
     if (!r.numbered && !config::is_address(r) && !r.params.empty() && one_in(random, 8))
       r.shared = {r.params.begin()->first};
+}
+
+void draw_drill_tests(config::cluster& c, random_source& random) {
+  for (auto& r : c.resources) {
+    if (r.numbered || !one_in(random, 4)) continue;
+    const auto broken = one_in(random, 3) ? pick(random, c.nodes).name.text : "nowhere";
+    r.drill = config::drill_test{{std::string(drill_program), "test", "{node}", broken}, std::chrono::seconds{3}};
+  }
 }
 
 // As TOML. Numbers are small and times are short, so that they matter within one run.
@@ -149,6 +158,7 @@ void draw_keys(config::cluster& c, random_source& random) {
       key_draws::set_somewhere(c, l, random);
   }
   key_draws::draw_sharing(c, random);
+  key_draws::draw_drill_tests(c, random);
 }
 
 void draw_one_key(config::cluster& c, random_source& random) {

@@ -72,7 +72,8 @@ void add_drill(CLI::App& troupe, work& chosen) {
                       "  troupe drill db --node n3 --verbose\n\n"
                       "On every node that could run a resource, the command checks the agent, its\n"
                       "validate-all action, the systemd unit and the secrets. It also tests the fence\n"
-                      "devices. It starts, stops and powers off nothing.\n\n"
+                      "devices. It starts, stops and powers off nothing. To add your own test, such as\n"
+                      "`nginx -t`, set the resource's key drill.command.\n\n"
                       "The exit status is 1 if a check fails or a node cannot be checked. A failure is\n"
                       "only inconclusive if a dependency, such as a mount, is on another node.");
   auto o = std::make_shared<catalog::drill_command::options>();
