@@ -189,7 +189,7 @@ struct ask_preview { // a dry run; answered with operation_preview
   bool operator==(const ask_preview&) const = default;
 };
 // What only a node itself can tell. Whichever is asked takes the question there. Answered with node_facts.
-enum class about : std::uint8_t { actors, links, outputs, devices, decisions, check };
+enum class about : std::uint8_t { actors, links, outputs, devices, decisions, check, build };
 inline constexpr std::size_t max_subject = 512; // bytes
 struct ask_node {
   node_name node{}; // empty: every one that is heard; of decisions the one that is asked
@@ -309,6 +309,12 @@ struct device_line { // a fence device, as a node finds it
   std::string at{};                    // what it is doing now; empty: nothing
   bool operator==(const device_line&) const = default;
 };
+inline constexpr std::size_t max_build_name = 128; // bytes
+struct build_line {
+  node_name node{};
+  std::string build{}; // as `trouped --version` prints it after the program's name
+  bool operator==(const build_line&) const = default;
+};
 struct node_facts { // of what was asked; by node
   std::vector<node_name> silent{}; // did not answer in time, or are of an older version
   std::vector<actor_line> actors{};
@@ -319,6 +325,7 @@ struct node_facts { // of what was asked; by node
   std::uint64_t left_out = 0;
   std::vector<check_line> checks{};
   bool check_pending = false; // ask again
+  std::vector<build_line> builds{};
   bool operator==(const node_facts&) const = default;
 };
 

@@ -75,13 +75,13 @@ static void fields(wire_fields& w, command::token_grant& x) {
   w("maxUses", x.max_uses);
 }
 static console::about last_of(wire_fields&, console::about) {
-  return console::about::check;
+  return console::about::build;
 }
 static console::check_task last_of(wire_fields&, console::check_task) {
   return console::check_task::start_result;
 }
 static console::check_kind last_of(wire_fields&, console::check_kind) {
-  return console::check_kind::interface;
+  return console::check_kind::command;
 }
 static console::check_result last_of(wire_fields&, console::check_result) {
   return console::check_result::failed;
@@ -780,6 +780,10 @@ static void fields(wire_fields& w, check_line& x) {
   w.maybe("hasExitCode", "exitCode", x.exit_code);
   w.lines("output", x.output, max_check_output);
 }
+static void fields(wire_fields& w, build_line& x) {
+  w("node", x.node);
+  w("build", x.build, max_build_name);
+}
 static void fields(wire_fields& w, node_facts& x) {
   w("silent", x.silent, config::max_nodes);
   w("actors", x.actors);
@@ -790,6 +794,7 @@ static void fields(wire_fields& w, node_facts& x) {
   w("leftOut", x.left_out);
   w("checks", x.checks);
   w("checkPending", x.check_pending);
+  w("builds", x.builds, config::max_nodes);
 }
 
 // --- answers ---

@@ -639,6 +639,11 @@ struct CheckLine @0xe27b90c4d15a6f38 {
   output @8 :Text;
 }
 
+struct BuildLine {
+  node @0 :Text;
+  build @1 :Text;
+}
+
 struct NodeFacts @0xa70531a31345dc82 {
   silent @0 :List(Text);
   actors @1 :List(ActorLine);
@@ -649,6 +654,7 @@ struct NodeFacts @0xa70531a31345dc82 {
   leftOut @6 :UInt64;
   checks @7 :List(CheckLine);
   checkPending @8 :Bool;
+  builds @9 :List(BuildLine);
 }
 
 struct Version @0xdfe54da9fa58ef6f {

@@ -79,7 +79,7 @@ def test_help(folder):
         assert status == 0
         assert f"Examples:\n  troupe {command} " in out_of_command, out_of_command
         assert "--json" in out_of_command
-    assert re.fullmatch(r"troupe \d+\.\d+\.\d+\n", run("--version")[1])
+    assert re.fullmatch(r"troupe \d+\.\d+\.\d+ \(build [^ ]+(, modified)?\)\n", run("--version")[1])
 
 
 def test_check_good(folder):

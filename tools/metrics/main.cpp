@@ -5,6 +5,7 @@
 #include "tools/client/ask.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/metrics/metrics.hpp"
+#include "tools/version/build_name.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -114,7 +115,7 @@ int write_manual(const CLI::App& app) {
 
 int main(int argc, char** argv) {
   CLI::App app("Export the metrics of a Troupe cluster to Prometheus", "troupe-metrics");
-  app.set_version_flag("--version", "troupe-metrics " TROUPE_VERSION, "Print the version and exit");
+  app.set_version_flag("--version", std::string("troupe-metrics ") + troupe::build_name(), "Print the version and exit");
   std::string listen = "9664", socket = troupe::conf::node_file{}.control;
   bool once = false, manual = false;
   app.add_option("--listen", listen, "PORT (all IPv4 addresses), ADDRESS:PORT, or [::]:PORT for IPv6")

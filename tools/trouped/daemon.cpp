@@ -21,6 +21,7 @@
 #include "tools/trouped/precedence.hpp"
 #include "tools/trouped/readiness.hpp"
 #include "tools/trouped/stop_extension.hpp"
+#include "tools/version/build_name.hpp"
 #include "transport/loop/loop_control.hpp"
 #include "transport/loop/loop_network.hpp"
 #include "transport/loop/watch.hpp"
@@ -161,7 +162,8 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   auto talk = system.spawn(console::console, &environment, directory,
                            console::console_settings{&real.control, what.control, what.node.name, root, masters(),
                                                      {name_of_user, number_of_group}, data_space, pacemaker,
-                                                     what.node.resource_agents, what.node.fence_agents});
+                                                     what.node.resource_agents, what.node.fence_agents,
+                                                     build_name()});
   on_end_of(talk, end);
 
   // The first signal asks the node to leave, which takes as long as its services need; the second one ends it at once.

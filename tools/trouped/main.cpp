@@ -6,6 +6,7 @@
 #include "agents/alert/run_as.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/trouped/daemon.hpp"
+#include "tools/version/build_name.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -54,7 +55,7 @@ int main(int argc, char** argv) {
   using namespace troupe::daemon;
   CLI::App app("The Troupe cluster daemon",
                "trouped");
-  app.set_version_flag("--version", "trouped " TROUPE_VERSION, "Print the version and exit");
+  app.set_version_flag("--version", std::string("trouped ") + troupe::build_name(), "Print the version and exit");
   std::string file = "/etc/troupe/node.toml";
   bool verbose = false, manual = false;
   app.add_option("--config", file, "The node configuration file")->capture_default_str();

@@ -107,7 +107,8 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
   }
   state.checker = self->spawn(checks::checker, env, directory,
                               resource::agent_place{state.set.resource_agents, state.set.self}, state.set.root);
-  state.peers = state.set.peers = self->spawn(peers, directory, state.set.self, state.set.root, state.checker);
+  state.peers = state.set.peers =
+      self->spawn(peers, directory, state.set.self, state.set.root, state.checker, state.set.build);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
   state.set.changes = self->spawn(change_queue, directory);
   state.sponsor = self->spawn(join_sponsor, directory, state.set.self, state.set.root);

@@ -35,6 +35,7 @@ struct console_settings {
   env::pacemaker_reader pacemaker;
   agents::ocf::installation resource_agents{};
   agents::fence::installation fence_agents{};
+  std::string build{}; // of this program
   std::size_t status_rows = max_rows; // limits the services, holders, failures and waits of a status; at most max_rows
   checks::change_plants change_plants{};
   // By the console itself:

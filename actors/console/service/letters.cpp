@@ -52,6 +52,7 @@ void append(node_facts& to, node_facts more) {
   move_to(to.checks, more.checks, to.left_out);
   to.check_pending |= more.check_pending;
   move_to(to.devices, more.devices, to.left_out);
+  move_to(to.builds, more.builds, to.left_out);
 }
 
 node_facts fitting(node_facts f, std::size_t max) {

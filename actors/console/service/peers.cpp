@@ -157,6 +157,7 @@ void own(peers_actor* self, const ask_node& asked, const told& then) {
   const auto& parts = self->state.parts;
   switch (asked.what) {
   case about::actors: return then(own_actors(self, asked));
+  case about::build: return then({.builds = {{self->state.self, self->state.build}}});
   case about::check: return own_check(self, asked, then);
   case about::links: return own_links(self, then);
   case about::outputs: return parts.executor ? own_outputs(self, asked.subject, then) : then({});
@@ -178,6 +179,8 @@ void finish(peers_actor* self, std::uint64_t number) {
 void heard(peers_actor* self, std::uint64_t number, const node_name& from, node_facts facts) {
   auto found = self->state.open.find(number);
   if (found == self->state.open.end() || found->second.missing.erase(from) == 0) return;
+  std::erase_if(facts.builds, [&](const build_line& line) { return line.node != from; });
+  if (facts.builds.size() > 1) facts.builds.resize(1); // a restricted node must not overflow the common answer
   append(found->second.so_far, std::move(facts));
   if (found->second.missing.empty()) finish(self, number);
 }
@@ -255,13 +258,13 @@ void on_letter(peers_actor* self, const node_name& from, const letter& l) {
   }
 }
 
-// A restricted node may answer, and may ask about links. Other queries run agents or reveal their output.
+// A restricted node may answer, and may ask about links and builds. Other queries run agents or reveal their output.
 bool admit_restricted(peers_actor* self, const node_name& from, const letter& l) {
   if (l.what != letter::is::asks)
     return l.what == letter::is::tells || l.what == letter::is::there || l.what == letter::is::back;
   auto read = decode_request(l.content);
   auto* asked = read ? std::get_if<ask_node>(&read->what) : nullptr;
-  if (asked != nullptr && asked->what == about::links) return true;
+  if (asked != nullptr && (asked->what == about::links || asked->what == about::build)) return true;
   post(self, from, transport::route::stream,
        {letter::is::tells, l.number, encode(answer{node_facts{.silent = {self->state.self}}})});
   return false;
@@ -313,11 +316,12 @@ void on_time(peers_actor* self) {
 } // namespace peer_talk
 
 caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
-                    caf::actor checker) {
+                    caf::actor checker, std::string build) {
   self->publish(directory, "node/console/peers", "peers");
   auto& state = self->state;
   state.directory = directory;
   state.self = std::move(name);
+  state.build = cut(std::move(build), max_build_name);
   state.root = std::move(root);
   state.checker = std::move(checker);
   state.alarm.set(self, env::now_of(self));

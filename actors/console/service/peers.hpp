@@ -51,6 +51,7 @@ struct open_question {
 struct peers_state {
   watching::directory_ptr directory;
   node_name self;
+  std::string build;
   caf::actor root;
   caf::actor checker;
   node::node_parts parts; // as of the last question
@@ -66,6 +67,6 @@ using peers_actor = caf::stateful_actor<peers_state, watching::observed<caf::eve
 
 // Answers ask_node with node_facts; an error says which node there is not.
 caf::behavior peers(peers_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
-                    caf::actor checker);
+                    caf::actor checker, std::string build);
 
 } // namespace troupe::console

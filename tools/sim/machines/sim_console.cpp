@@ -21,6 +21,7 @@ caf::actor sim_console::start(env::environment& env, const caf::actor& root, con
   settings.survives = std::make_shared<console::survival_check>(options.plants.contains("promise-without-fencing"));
   settings.change_plants = {options.plants.contains("accept-conflicts"), options.plants.contains("ignore-sharing"),
                             options.plants.contains("overwrite-changes"), options.plants.contains("restore-blindly")};
+  settings.build = options.name.text;
   settings.status_rows = status_rows;
   return root->home_system().spawn(console::console, &env, options.directory, std::move(settings));
 }

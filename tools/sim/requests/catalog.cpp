@@ -50,7 +50,7 @@ public:
   }
   void operator()(console::ask_node& r) {
     r.node = node();
-    r.what = static_cast<console::about>(random_.below(static_cast<std::uint64_t>(console::about::check) + 1));
+    r.what = static_cast<console::about>(random_.below(static_cast<std::uint64_t>(console::about::build) + 1));
     if (r.what == console::about::outputs || r.what == console::about::check) r.subject = resource().text;
     if (r.what == console::about::check) r.check.run = random_.next();
   }

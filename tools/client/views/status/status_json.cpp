@@ -93,11 +93,12 @@ ordered_json time_or_null(const console::member_line& m, bool end) {
   return m.since && end == (m.here == console::presence::detached) ? ordered_json(text_of(*m.since)) : ordered_json();
 }
 
-ordered_json cluster_json(const console::cluster_status& c) {
+ordered_json cluster_json(const console::cluster_status& c, const node_builds& builds) {
   ordered_json out{{"name", c.name},         {"lineage", to_hex(c.lineage.bytes)}, {"level", c.level},
                    {"index", c.index.value}, {"version", c.configuration.value},   {"fencing", name_of(c.fencing)}};
   out["halted"] = or_null(!c.halted.empty(), c.halted);
   out["members"] = list_of(c.members, [&](auto& m) {
+    const auto build = builds.find(m.node.text);
     return ordered_json{{"node", m.node.text},
                         {"state", name_of(m.here)},
                         {"configured", m.configured},
@@ -113,7 +114,8 @@ ordered_json cluster_json(const console::cluster_status& c) {
                         {"restricted", m.restricted},
                         {"runs_in", m.runs_in.text},
                         {"rests", m.rests},
-                        {"given_up", m.given_up}};
+                        {"given_up", m.given_up},
+                        {"build", build == builds.end() ? ordered_json() : ordered_json(build->second)}};
   });
   out["voters"] = list_of(c.voters, [](auto& v) {
     return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}};
@@ -229,7 +231,7 @@ ordered_json quorum_json(const console::quorum_view& q) {
 
 } // namespace status_json_detail
 
-nlohmann::ordered_json status_json(const console::node_status& s, const selection& of) {
+nlohmann::ordered_json status_json(const console::node_status& s, const selection& of, const node_builds& builds) {
   using namespace status_json_detail;
   ordered_json out{{"node", s.node.text},
                    {"session", s.session ? ordered_json(s.session->value) : ordered_json()},
@@ -246,7 +248,7 @@ nlohmann::ordered_json status_json(const console::node_status& s, const selectio
                    {"chosen", s.replica.chosen.value},
                    {"newest_known", s.replica.newest_known.value},
                    {"snapshot", s.replica.snapshot.value}};
-  out["cluster"] = s.cluster ? cluster_json(only(of, *without_stale_reports(s).cluster)) : ordered_json();
+  out["cluster"] = s.cluster ? cluster_json(only(of, *without_stale_reports(s).cluster), builds) : ordered_json();
   out["links"] = list_of(s.links, [](auto& l) {
     return ordered_json{{"peer", l.peer.text}, {"datagrams", l.datagrams}, {"stream", l.stream}};
   });

@@ -56,14 +56,16 @@ std::string notices_text(const std::vector<problem>& all, const text_options& o)
 }
 
 std::string nodes_text(const std::vector<node_row>& nodes, const text_options& o) {
-  std::vector<table_row> rows{{"NODE", "STATE", "ROLE", "SESSION", "BOOT", ""}};
+  std::vector<table_row> rows{{"NODE", "STATE", "ROLE", "SESSION", "BOOT", "BUILD", ""}};
   std::vector<health> states{health::good};
   for (auto& n : nodes) {
-    rows.push_back({n.name, n.state, n.part, n.session, n.boot, n.more});
+    const auto build = o.builds.find(n.name);
+    rows.push_back(
+        {n.name, n.state, n.part, n.session, n.boot, build == o.builds.end() ? "unknown" : build->second, n.more});
     states.push_back(n.is);
   }
   if (!o.verbose)
-    for (auto& row : rows) row.erase(row.begin() + 3, row.begin() + 5);
+    for (auto& row : rows) row.erase(row.begin() + 3, row.begin() + 6);
   if (std::ranges::any_of(nodes, [](auto& n) { return !n.site.empty(); })) {
     rows[0].insert(rows[0].begin() + 1, "SITE");
     for (std::size_t i = 0; i < nodes.size(); ++i)

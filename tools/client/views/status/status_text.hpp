@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -14,13 +15,17 @@ namespace troupe::cli {
 // A line that warns of stale data.
 std::string unled_text(stamp as_of);
 
+using node_builds = std::map<std::string, std::string>; // by node name; a node that did not tell is missing
+
 struct text_options {
   selection only{};
   std::size_t lines = 0; // that it should fit into: services that are well are folded for it; 0: as many as it takes
   bool colours = false;
   bool verbose = false;
+  node_builds builds{};
 };
 std::string status_text(const console::node_status& s, const text_options& o = {});
-nlohmann::ordered_json status_json(const console::node_status& s, const selection& of = {});
+nlohmann::ordered_json status_json(const console::node_status& s, const selection& of = {},
+                                   const node_builds& builds = {});
 
 } // namespace troupe::cli

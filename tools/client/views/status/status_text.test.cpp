@@ -66,6 +66,16 @@ TEST_CASE("status: internals are shown only with --verbose") {
   }
 }
 
+TEST_CASE("status: the build of each node that has told it") {
+  const cli::node_builds builds{{"n1", "0.2.0 (build a)"}};
+  CHECK(shows(healthy(), "0.2.0 (build a)", {.verbose = true, .builds = builds}));
+  CHECK(shows(healthy(), "unknown", {.verbose = true, .builds = builds}));
+  CHECK_FALSE(shows(healthy(), "BUILD", {.builds = builds}));
+  auto members = cli::status_json(healthy(), {}, builds)["cluster"]["members"];
+  CHECK(members[0]["build"] == "0.2.0 (build a)");
+  CHECK(members[1]["build"].is_null());
+}
+
 TEST_CASE("status: states of a resource") {
   auto s = healthy();
   auto& c = *s.cluster;

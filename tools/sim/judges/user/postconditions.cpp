@@ -189,9 +189,32 @@ struct answer_check {
   bool operator()(const watch& r) const {
     return r.node ? is<node_facts>() : is<noted>() || is<event_list>() || (*this)(ask_status{});
   }
+  // The node may be behind, so the resource must have had the same test in every configuration.
+  [[nodiscard]] bool reports_drill_test(const ask_node& r, const node_facts& a) const {
+    const auto* defined = log.resource(r.subject);
+    const auto has_same_test = [&](const auto& version) {
+      const auto& all = version.second.resources;
+      const auto then = std::ranges::find(all, defined->name, &config::resource::name);
+      return then != all.end() && then->drill == defined->drill;
+    };
+    const bool was_checked = std::ranges::any_of(a.checks, [](const check_line& line) {
+      return line.kind == check_kind::agent && line.result == check_result::passed;
+    });
+    if (!was_checked || defined == nullptr || !defined->drill) return true;
+    if (!std::ranges::all_of(past.configurations, has_same_test)) return true;
+    const auto line = std::ranges::find(a.checks, check_kind::command, &check_line::kind);
+    if (line == a.checks.end()) return std::ranges::count(a.checks, check_kind::secret, &check_line::kind) > 0;
+    const bool is_broken = defined->drill->command.back() == r.node.text;
+    // Without an exit code, a fault has kept the program from running or from finishing.
+    return line->result == check_result::passed ? !is_broken : is_broken || line->exit_code != 1;
+  }
   bool operator()(const ask_node& r) const {
-    return is<node_facts>(
-        [&](const auto& a) { return std::ranges::count(a.paths, r.node, &path_line::from) == std::ssize(a.paths); });
+    return is<node_facts>([&](const auto& a) {
+      if (r.what == about::check) return reports_drill_test(r, a);
+      if (r.what == about::build && a.silent.empty()) // a simulated daemon's build is the name of its node
+        return a.builds == std::vector{build_line{r.node, r.node.text}};
+      return std::ranges::count(a.paths, r.node, &path_line::from) == std::ssize(a.paths);
+    });
   }
   bool operator()(const ask_actors&) const {
     return is<actor_list>(
