@@ -14,9 +14,11 @@ void say(detector_actor* self, env::log_level level, const std::string& text) {
   self->state.env->log.write(level, "detector", text);
 }
 
+// The node that declared a member faulty may also be among those that suspected it.
 std::string listed(const std::vector<node_name>& names) {
   std::string out;
-  for (auto& n : names) out += (out.empty() ? "" : ", ") + n.text;
+  for (auto n = names.begin(); n != names.end(); ++n)
+    if (std::find(names.begin(), n, *n) == n) out += (out.empty() ? "" : ", ") + n->text;
   return out;
 }
 

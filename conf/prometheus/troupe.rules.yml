@@ -35,7 +35,10 @@ groups:
         for: 0m
         labels: {severity: critical}
         annotations:
-          summary: "Data or services are at risk. Run `troupe status`."
+          summary: "Risk of data corruption: a resource is active on too many nodes. Run `troupe status` now."
+          description: >-
+            A resource runs or is promoted on more nodes than its configuration allows (split brain).
+            `troupe status` names the resource and the nodes. Make sure that the surplus instance stops, then check the data.
           runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
       - alert: TroupeNodeOffline
         expr: >-
@@ -102,14 +105,20 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "The cluster has had a problem for 30 minutes. Run `troupe status`."
+          summary: "The cluster has not been healthy for 30 minutes. Run `troupe status`."
+          description: >-
+            For 30 minutes, `troupe status` has listed a problem or an unfinished action, such as a failed resource, an offline node
+            or a broken fence device. Services may still run, but the next failover may fail. `troupe status` names the cause and the fix.
           runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#troubleshooting"
       - alert: TroupeNodeRests
         expr: >-
           max without (instance) (troupe_node_rests) > 0
         labels: {severity: warning}
         annotations:
-          summary: "Node {{ $labels.node }} was lost three times within an hour. Resources avoid it."
+          summary: "Node {{ $labels.node }} is flapping: it was lost three times within an hour. Resources avoid it."
+          description: >-
+            The node keeps its vote and its current resources, but is the last choice for others until an hour passes without a loss.
+            Check its power, network and load. Then run `troupe cleanup --node {{ $labels.node }}` to end the penalty.
           runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
       - alert: TroupeInMaintenance
         expr: >-

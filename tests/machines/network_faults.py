@@ -192,14 +192,23 @@ def test_cold_start_without_the_network_of_the_seeds(lab):
     c.wait("db runs again", lambda: c.run_log.running().get("db"))
 
 
+@pytest.mark.slow
 def test_nearly_full_data_disk(lab):
     c = lab(names=TWO_NODES)
     data = c["n2"].folder / "data"
     (c["n2"].folder / "boot.sh").write_text(f"mkdir -p {data}; mount -t tmpfs -o size=40m,mode=700 none {data}\n")
     form(c)
+    program, alerts = c.folder / "alert", c.folder / "alerts"
+    program.write_text(f"#!/bin/sh\necho $CRM_alert_event $CRM_alert_finding $CRM_alert_node >> {alerts}\n")
+    program.chmod(0o755)
+    alerts.touch()
+    changed = c.folder / "with-alert.toml"
+    changed.write_text(c["n1"].troupe("config").out + f'[alert.log]\nprogram = "{program}"\n')
+    assert c["n1"].troupe("apply", changed, "--no-agents").status == 0
     filler = c["n2"].machine.path(str(data / "FILLER"))
     filler.write_bytes(bytes(26 << 20))
     c.wait("n1 shows the warning", lambda: c["n1"].findings("disk-space-low", node="n2"))
+    c.wait("an alert is sent", lambda: "warning-raised disk-space-low n2\n" in alerts.read_text())
     filler.unlink()
     c.wait("the warning is cleared", lambda: not c["n1"].findings("disk-space-low"))
 

@@ -20,7 +20,9 @@ void add_findings(const console::node_status& s, collector& to) {
   std::map<severity, double> counts{{severity::danger, 0}, {severity::pending, 0}, {severity::remark, 0}};
   for (const auto& f : cli::findings(s)) ++counts[f.how];
   for (const auto& [how, count] : counts)
-    to.add("troupe_findings", "Number of findings in `troupe status`, by severity",
+    to.add("troupe_findings",
+           "Number of findings in `troupe status`. Severity danger: a resource is active on too many nodes; pending: "
+           "another problem, or an action in progress; remark: a notice",
            {{"severity", std::string(cli::name_of(how))}}, count);
 }
 
@@ -54,8 +56,9 @@ void add_fencing(const answers& of, const console::cluster_status& c, collector&
 void add_rests(const console::cluster_status& c, collector& to) {
   for (const auto& m : c.members)
     if (m.configured)
-      to.add("troupe_node_rests", "1 if resources avoid the node because it is flapping", {{"node", m.node.text}},
-             m.rests ? 1 : 0);
+      to.add("troupe_node_rests",
+             "1 if the node is flapping: it was lost three times within an hour, so resources avoid it for an hour",
+             {{"node", m.node.text}}, m.rests ? 1 : 0);
 }
 
 void add_directives(const console::cluster_status& c, collector& to) {
@@ -82,7 +85,10 @@ void add_own(const answers& of, collector& to) {
   const auto& s = *of.status;
   add_findings(s, to);
   add_links(s, to);
-  to.add("troupe_unled_seconds", "Time without a leader; 0 with quorum", {}, s.unled ? seconds(*s.unled) : 0);
+  to.add("troupe_unled_seconds",
+         "Seconds since this node lost quorum or its leader, during which it cannot start or recover resources; 0 with "
+         "quorum",
+         {}, s.unled ? seconds(*s.unled) : 0);
   if (!s.cluster) return;
   const auto& c = *s.cluster;
   to.add("troupe_info", "Cluster name, cluster level and node name; always 1",

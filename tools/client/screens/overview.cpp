@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 namespace troupe::screens {
 
@@ -65,7 +66,9 @@ void add_services(std::vector<row>& out, const std::vector<cli::service_row>& ro
 }
 
 line node_line(const cli::node_row& n, std::size_t names, std::size_t columns) {
-  auto count = fmt::format("{} resource{}", n.running, n.running == 1 ? "" : "s");
+  std::set<std::string> held; // also those that are starting, have failed, or may still run on an unclean node
+  for (const auto& h : n.holds) held.insert(h.service);
+  auto count = fmt::format("{} resource{}", held.size(), held.size() == 1 ? "" : "s");
   line l{{" ", look::plain},
          mark_of(n.is),
          {" " + fit(n.name, names) + "  ", look::plain},
@@ -155,6 +158,7 @@ std::vector<row> overview_rows(const place& p, const known& k, extent room) {
   rest.push_back({{{{"   " + v.summary, look::plain}}}, {}});
   add_text(rest, v.survives, room.columns, v.led ? look::plain : look::bad, 3);
   if (!v.last_failover.empty()) add_text(rest, v.last_failover, room.columns, look::faint, 2);
+  for (const auto& ban : v.bans) add_text(rest, ban, room.columns, look::plain, 1);
   for (const auto& each : v.problems)
     if (each.label == console::urgency::notice) rest.push_back(problem_row(each, room.columns, 1));
   if (!v.services.empty()) {

@@ -150,7 +150,7 @@ TEST_CASE("what is wrong comes first, with its way out") {
  NODES
  ● n1              online           voter, leader  2 resources
  ● n2              online           voter          0 resources
- ! n3              UNCLEAN          voter          0 resources   no answer for …
+ ! n3              UNCLEAN          voter          1 resource    no answer for …
    Quorum: yes (2 of 3 votes)    Fencing: DEGRADED
    Failover: not assured: db is not running as configured. See `troupe why db`.
 

@@ -87,6 +87,22 @@ held_row held_on(const console::holder_line& h) {
   return row;
 }
 
+// A ban has no effect that a row shows, until a failover has nowhere to go.
+std::vector<std::string> ban_lines(const cluster_status& c) {
+  constexpr std::size_t max_lines = 4;
+  std::vector<std::string> out;
+  for (const auto& d : c.directives)
+    if (d.kind == command::directive_kind::ban)
+      out.push_back(fmt::format("{} is banned from {}{}{}", d.subject,
+                                d.role == config::role::promoted ? "promotion on " : "", d.node.text,
+                                d.expires ? " until " + text_of(*d.expires) : ""));
+  if (const auto all = out.size(); all > max_lines) {
+    out.resize(max_lines - 1);
+    out.push_back(fmt::format("{} more bans. Run `troupe status` to list them", all - out.size()));
+  }
+  return out;
+}
+
 std::string part_of(const console::node_status& s, const console::member_line& m) {
   std::string part = m.witness ? "witness without a vote" : "non-voter";
   if (m.light) part = m.runs_in.empty() ? "light" : "guest in " + m.runs_in.text;
@@ -211,6 +227,7 @@ cluster_view view_of(const console::node_status& s) {
   v.summary = summary_text(s, judged.fencing);
   if (s.last_failover) v.last_failover = last_failover_text(*s.last_failover);
   v.survives = v.no_quorum ? "NO QUORUM: the data shown may be out of date" : failover_line(s);
+  v.bans = ban_lines(*s.cluster);
   v.services = service_rows(*current.cluster);
   v.nodes = node_rows(current);
   return v;

@@ -70,6 +70,7 @@ struct cluster_view {
   bool no_quorum = false;            // not set during a brief election
   std::string summary;               // of quorum and fencing
   std::string last_failover;         // one line; empty: none is known
+  std::vector<std::string> bans;     // one line each
   std::vector<problem> problems;     // the worst first
   std::vector<service_row> services; // members of a group together
   std::vector<node_row> nodes;

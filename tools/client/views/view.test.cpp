@@ -149,6 +149,20 @@ TEST_CASE("what somebody wants to see") {
   CHECK(cli::state_words().back() == "not-promoted");
 }
 
+TEST_CASE("the view lists the first bans and counts the others") {
+  auto s = hundred();
+  auto& all = s.cluster->directives;
+  all = {{.kind = command::directive_kind::standby, .subject = "n1"},
+         {.kind = command::directive_kind::ban, .subject = "r000", .node = node_name{"n2"}}};
+  CHECK(cli::view_of(s).bans == std::vector<std::string>{"r000 is banned from n2"});
+  all.back().role = config::role::promoted;
+  all.resize(7, console::directive_line{all.back()});
+  const auto bans = cli::view_of(s).bans;
+  REQUIRE(bans.size() == 4);
+  CHECK(bans.front() == "r000 is banned from promotion on n2");
+  CHECK(bans.back().starts_with("3 more bans"));
+}
+
 TEST_CASE("the view's one sentence, also where nobody leads or there is no cluster") {
   auto s = hundred();
   CHECK(cli::view_of(s).survives == "Failover: survives the loss of any one node");
