@@ -1,7 +1,7 @@
 # Troupe: a high-availability cluster resource manager.
 # One meson.build a room; each declares its libraries (NAME_dep) and adds its tests to `unit_tests`.
 project('troupe', 'cpp',
-  version: '0.1.0',
+  version: '0.2.0',
   license: 'Apache-2.0',
   meson_version: '>=1.0',
   default_options: [

@@ -8,6 +8,7 @@ foreach name, p : programs
   endif
   program = executable(name, p[0], dependencies: p[1], include_directories: root_inc,
     cpp_args: '-DTROUPE_VERSION="' + meson.project_version() + '"',
+    link_with: name in programs_with_build_name ? [build_name_lib] : [],
     install: true, install_dir: program_places[name],
     override_options: ['unity_size=80']) # CLI11 costs more than a program's own code: once
   built += {name: program}

@@ -144,6 +144,7 @@ enum class feature : std::uint32_t {
   configuration_patches = 10, // the log stores a configuration change as a difference
   plain_inventory_hash = 10, // the list of pending probes is hashed without being encoded
   addresses = 10, // the agent troupe:address, its lease, and the resource key `track`
+  drill_tests = 10, // resource key `drill`
 };
 
 constexpr std::uint32_t level_for(feature f) {

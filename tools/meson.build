@@ -1,4 +1,5 @@
 # One directory for each shipped program, and the libraries they share. bin/ links the programs into build/bin.
+subdir('version')
 subdir('pacemaker')
 subdir('keepalived')
 subdir('client')

@@ -4,6 +4,7 @@
 #include "tools/troupe/command_words.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/version/build_name.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -48,7 +49,7 @@ int main(int argc, char** argv) {
   troupe::agents::alert::run_as_user_if_requested(argc, argv);
   using namespace troupe::cli;
   CLI::App app("Manage a Troupe high-availability cluster", "troupe");
-  app.set_version_flag("--version", "troupe " TROUPE_VERSION, "Print the version and exit");
+  app.set_version_flag("--version", std::string("troupe ") + troupe::build_name(), "Print the version and exit");
   app.require_subcommand(1);
   app.footer("Run `troupe help COMMAND` for options and examples.\n"
              "To troubleshoot, start with `troupe status`, then `troupe why NAME`.\n\n"

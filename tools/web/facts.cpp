@@ -82,6 +82,7 @@ ordered_json told_of(const screens::known& k, const console::node_facts& told, c
   case about::links: return links_json(told.paths);
   case about::actors: return actors_json(k, told, asked);
   case about::outputs: return outputs_json(told.outputs);
+  case about::build:
   case about::check:
   case about::decisions: break; // no page asks for them (troupe trace)
   }
@@ -94,6 +95,7 @@ std::string_view name_of(about what) {
   case about::links: return "links";
   case about::actors: return "actors";
   case about::outputs: return "outputs";
+  case about::build: return "build";
   case about::check: return "check";
   case about::decisions: return "decisions";
   }

@@ -3,6 +3,7 @@
 #include "conf/node_file.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/client/manual/man_page.hpp"
+#include "tools/version/build_name.hpp"
 #include "tools/web/server.hpp"
 
 #include <CLI/CLI.hpp>
@@ -78,7 +79,7 @@ std::string address_fault(const std::string& text) {
 
 int main(int argc, char** argv) {
   CLI::App app("Serve a live, read-only web view of a Troupe cluster", "troupe-web");
-  app.set_version_flag("--version", "troupe-web " TROUPE_VERSION, "Print the version and exit");
+  app.set_version_flag("--version", std::string("troupe-web ") + troupe::build_name(), "Print the version and exit");
   troupe::web::listeners o;
   std::string socket = troupe::conf::node_file{}.control;
   bool manual = false;

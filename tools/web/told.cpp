@@ -73,6 +73,7 @@ nlohmann::ordered_json cluster_json(const screens::known& k) {
   ordered_json out{{"trouble", k.trouble}, {"name", v.name},         {"seen_by", v.seen_by}, {"leader", v.leader},
                    {"led", v.led},         {"survives", v.survives}, {"headline", of.text},  {"is", word_of(of.is)}};
   out["summary"] = v.summary;
+  out["bans"] = v.bans;
   out["findings"] = list_of(v.problems, [](const cli::problem& p) {
     return ordered_json{{"kind", entry_of(p.cause.kind).name},
                         {"label", cli::urgency_label(p.label)},

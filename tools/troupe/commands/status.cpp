@@ -19,9 +19,19 @@ struct options : talk_options {
   bool active_here = false;
 };
 
+// Only with --verbose, because every node is asked, and one that does not answer delays the output. Daemons up to level
+// 9 do not know the question. Their build is unknown, which is no error.
+node_builds builds_of(const options& o, const console::node_status& s) {
+  node_builds out;
+  if (!o.verbose || !s.cluster || is_up_to_level_9(s)) return out;
+  if (auto facts = answer_to<console::node_facts>(o, console::ask_node{.what = console::about::build}))
+    for (const auto& line : facts->builds) out[line.node.text] = line.build;
+  return out;
+}
+
 void show(const options& o, const console::node_status& s) {
   // For a screen of its own each fits into it; what scrolls past need not.
-  text_options how{o.only, o.all ? 0 : lines_of_output(), output_has_colours(), o.verbose};
+  text_options how{o.only, o.all ? 0 : lines_of_output(), output_has_colours(), o.verbose, builds_of(o, s)};
   std::fputs(status_text(s, how).c_str(), stdout);
 }
 
@@ -38,7 +48,7 @@ int once(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{.with_survival = true}, [&](const console::node_status& s) -> int {
     if (auto why = unknown_node(o, s); !why.empty()) return fail(o, because(refusal_kind::unknown_node, {{"node", o.only.node}}), why);
     if (o.json)
-      print(status_json(s, o.only));
+      print(status_json(s, o.only, builds_of(o, s)));
     else
       show(o, s);
     return is_healthy(s) ? good : bad;
@@ -68,7 +78,7 @@ void show_line(const nlohmann::ordered_json& value) {
 // Each status as it comes: on a terminal in the place of the last one, elsewhere below it; of JSON one a line.
 void show_next(const options& o, const console::node_status& s) {
   if (o.json)
-    show_line(status_json(s, o.only));
+    show_line(status_json(s, o.only, builds_of(o, s)));
   else if (lines_of_output() > 0)
     std::fputs(clear_screen, stdout), show(o, s);
   else
@@ -118,7 +128,7 @@ void add_status(CLI::App& troupe, work& chosen) {
       ->check(CLI::IsMember(state_words()));
   sub.add_option("--name", o->only.name, "Show only resources and groups that match (wildcards: * and ?)")->type_name("RESOURCE");
   sub.add_flag("--all", o->all, "List every resource");
-  sub.add_flag("-v,--verbose", o->verbose, "Also show problem kinds, all waits, sessions, boots and the lineage");
+  sub.add_flag("-v,--verbose", o->verbose, "Also show problem kinds, all waits, sessions, boots, builds and the lineage");
   sub.add_flag("--active-here", o->active_here, "Only list the resources that may be active on this node")->excludes("--follow");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {

@@ -10,7 +10,6 @@ struct removal_options : talk_options {
   std::string action;
   node_name node;
   duration timeout = std::chrono::minutes{10};
-  bool yes = false;
 };
 
 namespace client_removal {

@@ -54,6 +54,7 @@ export function overview(known, view, width) {
     el("div", { "data-key": "right" },
       cluster.nodes.length > 0 && section("Nodes", map(cluster, side),
         el("p", { class: "summary" }, cluster.summary), el("p", { class: "survives" }, prose(cluster.survives))),
+      cluster.bans.length > 0 && section("Bans", el("ul", { class: "texts" }, cluster.bans.map((ban) => el("li", {}, prose(ban))))),
       remarks.length > 0 && el("ul", { class: "texts faint" },
         remarks.map((remark) => el("li", {}, prose([`${remark.what}.`, ...remark.details].join(" "))))),
       !left && last,
