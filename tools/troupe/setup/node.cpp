@@ -3,6 +3,8 @@
 #include "conf/validate/known_findings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/troupe/catalog/actions.hpp"
+#include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/node_removal.hpp"
 #include "tools/troupe/operations/client.hpp"
@@ -112,9 +114,11 @@ int run(const options& o, const console::node_status& status) {
 } // namespace setup::node_command
 
 void add_node(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "node", "Remove a node from the cluster",
+  auto& sub = declare(troupe, "node", "List nodes, or remove one from the cluster",
+                      "  troupe node list\n"
+                      "  troupe node show n1\n"
                       "  troupe node remove n3\n\n"
-                      "Run this on another node. The command moves the node's resources and its vote,\n"
+                      "Run `remove` on another node. It moves the node's resources and its vote,\n"
                       "stops its daemon, and removes it from the configuration with its locations and\n"
                       "fence targets. It is refused if that would cost quorum or the last copy of a\n"
                       "resource. If the command is interrupted, run it again to follow the removal.\n"
@@ -122,14 +126,17 @@ void add_node(CLI::App& troupe, work& chosen) {
                       "To replace a machine, do not remove its node. To keep the node's fence devices\n"
                       "and locations, use `troupe token create --replace NODE`.");
   auto o = std::make_shared<setup::removal_options>();
-  sub.add_option("ACTION", o->action, "remove")->required()->check(CLI::IsMember({"remove"}));
-  sub.add_option("NODE", o->node.text, "The node to remove")->required();
+  catalog::declare_action(sub, o->action, {"list", "show", "remove"}, {{"add", "troupe join"}});
+  sub.add_option("NODE", o->node.text, "The node");
   add_duration_option(sub, "--timeout", o->timeout, "How long the removal may take", {.least = std::chrono::seconds{1}})
       ->default_str(conf::text_of(o->timeout));
   add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
+      const auto names = o->node.empty() ? std::vector<std::string>{} : std::vector{o->node.text};
+      if (catalog::is_listing(o->action)) return catalog::list_sections(*o, "node", o->action, names);
+      if (names.empty()) return fail(*o, "name the node to remove", usage);
       return ask_for<console::node_status>(*o, console::ask_status{}, [&](const console::node_status& status) {
         return setup::node_command::run(*o, status);
       });
