@@ -7,7 +7,7 @@ import pytest
 
 from lab.cluster import toml
 from lab.events import actions, events, indexes
-from nova_mock import NovaMock
+from nova_mock import TASK, NovaMock
 
 pytestmark = pytest.mark.skipif(not importlib.util.find_spec("openstack"), reason="needs python3-openstacksdk")
 
@@ -108,3 +108,52 @@ def test_operator_abandons_instances_that_cannot_be_evacuated(c, nova):
     c["n1"].order("evacuation", "abandon", "x1")
     c.wait("compute starts again", lambda: len(actions(c["n1"], "start", "compute")) == 2)
     assert events(c["n1"], "evacuation_ended", node="x1", result="cancelled")
+
+
+@pytest.mark.slow
+def test_a_restarted_worker_keeps_a_stopped_instance_stopped_and_rebuilds_it_once(c, nova):
+    def restart_worker():
+        c["n1"].order("restart", "evacuate")
+
+    nova.add("a", "SHUTOFF")
+    c["x1"].machine.crash()
+    c.wait("a is rebuilding", lambda: nova.requests == ["a"])
+    nova.claim("a")
+    nova.fail("a", "Kein Gerät")
+    restart_worker()
+    wait_for_problem(c, "instance a: Kein Gerät")
+    c.wait("a is retried", lambda: nova.requests == ["a", "a"])
+    nova.spawn("a")
+    nova.add("b")
+    restart_worker()
+    c.wait("the worker has seen both", lambda: "b" in nova.requests)
+    nova.finish("b")
+    nova.record_host("a")
+    c.wait("a is being stopped", lambda: nova.servers["a"][TASK] == "powering-off")
+    assert not events(c["n1"], "evacuation_ended")
+    nova.power_off("a")
+    c.wait("the evacuation ends", lambda: events(c["n1"], "evacuation_ended", node="x1", result="ok"))
+    assert nova.requests == ["a", "a", "b"]
+    assert not [a for a in c["n1"].troupe("attributes", "--json").json["attributes"] if "nova" in a["name"]]
+
+
+@pytest.mark.slow
+def test_drill_finds_an_unknown_host_and_its_evacuation_sends_an_alert(c, nova, folder):
+    def failed_checks():
+        checks = c["n1"].troupe("drill", "evacuate", "--node", "n1", "--no-devices", "--json").json["checks"]
+        return [each["detail"] for each in checks if each["result"] != "passed"]
+
+    log, program, path = folder / "alerts", folder / "alert", c.folder / "cluster.toml"
+    program.write_text(f'#!/bin/sh\necho "$CRM_alert_event $CRM_alert_finding $CRM_alert_node" >>{log}\n')
+    program.chmod(0o755)
+    log.touch()
+    path.write_text(f'{path.read_text()}[alert.file]\nprogram = {toml(program)}\n')
+    c["n1"].order("apply", path)
+    assert failed_checks() == []
+    nova.service["host"] = nova.host = "rack1-x1"
+    assert ["Nova has no compute host named x1" in detail for detail in failed_checks()] == [True]
+    c["x1"].machine.crash()
+    c.wait("the alert is sent", lambda: "problem-raised evacuation-failing x1" in log.read_text(), 120)
+    c["n1"].order("attribute", "set", "x1", "nova-host", "rack1-x1")
+    c.wait("the evacuation ends", lambda: events(c["n1"], "evacuation_ended", node="x1", result="ok"))
+    assert failed_checks() == []
