@@ -40,6 +40,29 @@ frontend neutron
   http-request return status 200 content-type application/json file /etc/haproxy/neutron.json
 END
 """
+# If this file exists, nova-compute removes it and freezes just before it records itself as an instance's new host.
+# That moment is too short to hit with a signal from outside.
+PAUSE_FILE = "/var/lib/nova/pause"
+PAUSING_DRIVER = f"""
+sed -i 's/fake.FakeDriver/pausing.FakeDriver/' /etc/nova/nova-compute.conf
+cat >/usr/lib/python3/dist-packages/nova/virt/pausing.py <<END
+import os
+import signal
+
+from nova.compute.resource_tracker import ResourceTracker
+from nova.virt.fake import FakeDriver
+
+
+def pause_and_finish(*args, finish=ResourceTracker.finish_evacuation):
+    if os.path.exists("{PAUSE_FILE}"):
+        os.remove("{PAUSE_FILE}")
+        os.kill(os.getpid(), signal.SIGSTOP)
+    return finish(*args)
+
+
+ResourceTracker.finish_evacuation = pause_and_finish
+END
+"""
 
 
 def blocks(heading: str) -> list[str]:
@@ -81,4 +104,4 @@ def add_layer(name: str, script: str, below: list[pathlib.Path], switch: network
 def layers(full: bool, switch: network.Switch) -> list[pathlib.Path]:
     core = add_layer("core", SMALL_CORE + "".join(blocks("Configure the core")), [PACKAGES], switch)
     script = SMALL_SERVICES + "".join(blocks("Configure the other services")) + FAKE_BACKENDS
-    return add_layer("services", script, core, switch) if full else core
+    return add_layer("pause", PAUSING_DRIVER, add_layer("services", script, core, switch), switch) if full else core

@@ -14,7 +14,7 @@ from services.writer import Writer
 
 from . import api
 from .cloud import Cloud, running
-from .evacuation import evacuate
+from .evacuation import PAUSE, evacuate, evacuate_with_pause, evacuate_without_room
 from .node import Node
 
 # Injects a fault, waits until the cluster has reacted, and returns the names of the nodes that it must have fenced.
@@ -84,7 +84,10 @@ FAULTS: dict[str, dict[str, Fault]] = {
     "standby": {"standby": standby},
     "outage": {f"outage, ctl1 {LATE} s late": outage},
 }
-FULL_FAULTS: dict[str, dict[str, Fault]] = {"evacuate": {"compute1 loses power": evacuate}, **FAULTS}
+FULL_FAULTS: dict[str, dict[str, Fault]] = {
+    "evacuate": {"compute1 loses power": evacuate, f"destination pauses {PAUSE} s": evacuate_with_pause,
+                 "no valid host at first": evacuate_without_room},
+    **FAULTS}
 
 
 def check_other_services(cloud: Cloud) -> None:
