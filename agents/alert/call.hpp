@@ -24,8 +24,8 @@ inline constexpr std::string_view slices = "fence::alert::";
 
 // Programs call them as agents do: Pacemaker's sample for mail asks crm_attribute for the cluster's name.
 struct cluster_commands {
-  std::string folder{};  // empty: there are none
-  std::string control{}; // the socket that they find the daemon at
+  std::string folder{};     // empty: there are none
+  std::string control{};    // the socket that they find the daemon at
   variable_map variables{}; // [environment] of node.toml
 };
 

@@ -164,8 +164,9 @@ result<section*> section_in(std::vector<section>& all, const section_spec& spec,
   }
   if (spec.is == section_spec::form::single) return &all.emplace_back(section{spec.name, {}, false, {}});
   const auto similar = names.empty() ? "" : suggestion(name, names, "configured");
-  return failure("there is no " + spec.name + " '" + name + "'; " + (similar.empty() ? "to" : similar + (similar.ends_with('?') ? " To" : ". To")) +
-                 " add it, run `" + command_that_adds(spec.name, name) + "`");
+  return failure("there is no " + spec.name + " '" + name + "'; " +
+                 (similar.empty() ? "to" : similar + (similar.ends_with('?') ? " To" : ". To")) + " add it, run `" +
+                 command_that_adds(spec.name, name) + "`");
 }
 
 } // namespace set_detail

@@ -83,7 +83,8 @@ no_answer unreachable_at(const std::string& socket, const std::string& why) {
                            : " On a new node, run `troupe setup` to create a cluster, or `troupe join` to join one.";
   return {unreachable, "cannot reach the daemon at " + socket + ": " + why +
                            ". Check that trouped is running (`systemctl status trouped`) and that --socket matches "
-                           "`control` in node.toml." + if_new};
+                           "`control` in node.toml." +
+                           if_new};
 }
 
 bool changes_something(const console::request& r) {

@@ -115,7 +115,8 @@ int write_manual(const CLI::App& app) {
 
 int main(int argc, char** argv) {
   CLI::App app("Export the metrics of a Troupe cluster to Prometheus", "troupe-metrics");
-  app.set_version_flag("--version", std::string("troupe-metrics ") + troupe::build_name(), "Print the version and exit");
+  app.set_version_flag("--version", std::string("troupe-metrics ") + troupe::build_name(),
+                       "Print the version and exit");
   std::string listen = "9664", socket = troupe::conf::node_file{}.control;
   bool once = false, manual = false;
   app.add_option("--listen", listen, "PORT (all IPv4 addresses), ADDRESS:PORT, or [::]:PORT for IPv6")

@@ -67,10 +67,11 @@ std::optional<join_reply> check_replacement(const cluster::state& s, const comma
   const auto& member = *s.find(cluster::member_key{existing.name});
   bool is_gone = cluster::is_away(member.value) && !cluster::holds_anything(s, existing.name);
   if (!is_gone || token.value.grant.node != existing.name || token.value.uses > 0 || token.version < member.version)
-    return join_reply{verdict::name_taken,
-                      fmt::format("the cluster already has a node named {0}, with another key. Choose a name with "
-                                  "--name. To replace {0}, {1}use a new token from `troupe token create --replace {0}`.",
-                                  existing.name.text, is_gone ? "" : "shut it down or fence it, then ")};
+    return join_reply{
+        verdict::name_taken,
+        fmt::format("the cluster already has a node named {0}, with another key. Choose a name with "
+                    "--name. To replace {0}, {1}use a new token from `troupe token create --replace {0}`.",
+                    existing.name.text, is_gone ? "" : "shut it down or fence it, then ")};
   auto same_place = added;
   same_place.addresses.clear();
   if (auto difference = conf::join_conflict(existing, same_place); !difference.empty())

@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::uint16_t our_port = 5410;
 constexpr std::size_t max_section_depth = 16;
-constexpr std::size_t max_quoted = 80; // bytes of a line in an error
+constexpr std::size_t max_quoted = 80;                 // bytes of a line in an error
 constexpr std::int64_t max_milliseconds = 0xFFFF'FFFF; // Corosync has 32 bits
 
 std::string_view trimmed(std::string_view s) {
@@ -113,11 +113,11 @@ void add_tolerance(const corosync& c, draft& to) {
   const auto silence = tolerated_silence(c, c.nodes.size());
   to.cluster.tolerate = std::clamp(silence, conf::min_tolerate, conf::max_tolerate);
   const bool fits = to.cluster.tolerate == silence;
-  to.notes.push_back({!fits, "token",
-                      fmt::format("totem.token and totem.consensus: Corosync tolerates a silence of {}{}",
-                                  conf::text_of(silence),
-                                  fits ? ", and so does `tolerate`; lower it for a faster failover"
-                                       : ", which is out of range; using " + conf::text_of(to.cluster.tolerate))});
+  to.notes.push_back(
+      {!fits, "token",
+       fmt::format("totem.token and totem.consensus: Corosync tolerates a silence of {}{}", conf::text_of(silence),
+                   fits ? ", and so does `tolerate`; lower it for a faster failover"
+                        : ", which is out of range; using " + conf::text_of(to.cluster.tolerate))});
 }
 
 // `voters`: how many of Corosync's nodes there are.

@@ -131,7 +131,8 @@ TEST_CASE("an address or a node that is not taken over is named") {
 
 TEST_CASE("two rings by host name are both named") {
   auto d = two_nodes();
-  add_corosync(read_corosync("nodelist {\nnode {\nname: n1\nring0_addr: front\nring1_addr: back\n}\n}\n").value(), {}, d);
+  add_corosync(read_corosync("nodelist {\nnode {\nname: n1\nring0_addr: front\nring1_addr: back\n}\n}\n").value(), {},
+               d);
   CHECK(d.notes.at(1).differs);
   CHECK(d.notes.at(1).text.ends_with("with front and back"));
 }

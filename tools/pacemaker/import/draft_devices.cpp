@@ -131,9 +131,10 @@ void drafter::device(const cib::resource& from) {
   // Such an agent recognizes Pacemaker by PCMK_service. For other callers it gives up on a device after a few seconds.
   if (ability.has_own_timeouts && !of_sbd && !d.params.contains("disable-timeout") &&
       d.params.emplace("disable_timeout", "true").second)
-    remark("fence timeout", fmt::format("{}: disable_timeout added, so that the agent waits for a slow device as it does "
-                                        "under Pacemaker",
-                                        from.id));
+    remark("fence timeout",
+           fmt::format("{}: disable_timeout added, so that the agent waits for a slow device as it does "
+                       "under Pacemaker",
+                       from.id));
   if (of_sbd) {
     remark("sbd", fmt::format("{}: on each node /etc/default/sbd needs SBD_PACEMAKER=no, SBD_SYNC_RESOURCE_STARTUP=no "
                               "and SBD_DELAY_START=yes, and trouped.service BindsTo=sbd.service",

@@ -33,8 +33,7 @@ bool is_masked(const config::alert& a) {
 
 std::vector<line> tell_all(const config::cluster& c, const options& o) {
   std::vector<line> out;
-  agents::alert::cluster_commands commands{agents::ocf::commands_beside_us(), o.talk.socket,
-                                           conf::local_environment()};
+  agents::alert::cluster_commands commands{agents::ocf::commands_beside_us(), o.talk.socket, conf::local_environment()};
   auto now = env::posix_calendar{}.now();
   for (const auto& a : c.alerts) {
     if (!o.name.empty() && a.name.text != o.name) continue;

@@ -96,9 +96,7 @@ agents::command in_shell(std::vector<std::string> words, const std::string& scri
   c.arguments = {"/bin/sh", "-c", script, "sh"};
   c.arguments.insert(c.arguments.end(), words.begin(), words.end());
   const char* home = std::getenv("HOME"); // of ssh
-  c.environment = {{"PATH", agents::default_path},
-                   {"LC_ALL", "C.UTF-8"},
-                   {"HOME", home == nullptr ? "/" : home}};
+  c.environment = {{"PATH", agents::default_path}, {"LC_ALL", "C.UTF-8"}, {"HOME", home == nullptr ? "/" : home}};
   return c;
 }
 
