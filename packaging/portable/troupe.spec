@@ -17,7 +17,8 @@ Requires: libc.so.6(GLIBC_%{troupe_glibc})(64bit), libgcc_s.so.1()(64bit)
 
 %description
 Troupe is a cluster resource manager, an alternative to Pacemaker and Corosync.
-This package contains the "troupe" command, the manual and the bundled libraries.
+This package contains the "troupe" command, the manual, the Ansible role and the
+bundled libraries.
 
 %package server
 Summary: High-availability cluster manager - daemon
@@ -65,10 +66,15 @@ else
   /usr/libexec/troupe/package-hook after-upgrade || :
 fi
 
+# At the end of the transaction, because it may also install the policy.
+%posttrans server
+/usr/libexec/troupe/package-hook add-selinux-module || :
+
 %preun server
 if [ "$1" = 0 ]; then
   /usr/libexec/troupe/package-hook before-removal || exit 1
   systemctl --quiet disable trouped.service troupe-metrics.service troupe-web.service || :
+  /usr/libexec/troupe/package-hook remove-selinux-module || :
 fi
 
 %postun server
