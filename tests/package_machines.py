@@ -13,6 +13,9 @@ from project import PACKAGES, SOURCE
 
 BASE = SOURCE / "build-other/machine-packages"
 INSTALLED = ("ansible-core", "gawk", "iputils-ping", "openssh-server", "resource-agents", "rpm", "sudo")
+DOWNLOADED = ("curl", "dnf", "firewalld", "nftables", "pacemaker", "pacemaker-cli-utils", "policycoreutils",
+              "redis-server", "selinux-policy-default", "ufw")
+APT = "DEBIAN_FRONTEND=noninteractive apt-get -qy"
 SYSTEM = ("Provides: /bin/sh, /usr/bin/pgrep, coreutils, findutils, gawk, grep, systemd, "
           "libc.so.6(GLIBC_2.34)(64bit), libgcc_s.so.1()(64bit)\n%description\n%files\n")
 SERVICE = '[resource.web]\nagent = "systemd:web"\n'
@@ -28,7 +31,7 @@ def fill_base():
              if "dbgsym" not in path.name]
     assert files, f"no packages in {PACKAGES}: run tools/package"
     stamp = BASE / "packages-ready"
-    identity = str(sorted((path.name, path.stat().st_mtime) for path in files))
+    identity = str(sorted((path.name, path.stat().st_mtime) for path in files)) + str(DOWNLOADED)
     if stamp.exists() and stamp.read_text() == identity:
         return
     for old in BASE.glob("root/troupe*"):
@@ -36,7 +39,7 @@ def fill_base():
     for path in files:
         shutil.copy(path, BASE / "root")
     debian_root.chroot(BASE, "rm -f /etc/apt/apt.conf.d/docker-clean\n"
-                       "apt-get -qy --download-only install /root/*.deb pacemaker pacemaker-cli-utils", network=True)
+                       f"apt-get -qy --download-only install /root/*.deb {' '.join(DOWNLOADED)}", network=True)
     stamp.write_text(identity)
 
 

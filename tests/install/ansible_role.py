@@ -4,12 +4,10 @@ n1 is the control node and gets the Debian packages. n2 gets the tarball. n3 joi
 """
 import json
 import re
-import shutil
 
 import pytest
 
 from package_machines import SERVICE, machines
-from project import SOURCE
 
 pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
 
@@ -34,7 +32,7 @@ class Ansible:
         self.hosts, self.output = {}, ""
         self.variables = {"troupe_config": CONFIG, "troupe_secrets": {"db": "HIDDEN-one"}, "ansible_pipelining": True,
                           "ansible_python_interpreter": "/usr/bin/python3"}
-        shutil.copytree(SOURCE / "packaging/ansible", self.control.path("/root/ansible"))
+        self.control.must("dpkg-deb --extract troupe_*.deb unpacked; mv unpacked/usr/share/troupe/ansible .")
         key = self.control.must("mkdir -p .ssh; ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519; cat .ssh/*.pub")
         for node in nodes:
             node.must(f"mkdir -p .ssh; echo '{key}' >.ssh/authorized_keys")

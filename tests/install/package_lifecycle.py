@@ -5,11 +5,10 @@ import re
 import pytest
 
 from lab.waiting import wait_for
-from package_machines import SERVICE, machines
+from package_machines import APT, SERVICE, machines
 
 pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
 
-APT = "DEBIAN_FRONTEND=noninteractive apt-get -qy"
 RPMS = "troupe troupe-server troupe-simulator troupe-pacemaker-commands"
 # The commands to install, upgrade and remove. `rpm --reinstall` runs the same scriptlets as an upgrade.
 STEPS = {

@@ -1,0 +1,164 @@
+"""The parts of the release check, and their steps."""
+import re
+import subprocess
+from collections.abc import Callable
+from pathlib import PurePath
+
+from .step import HOUR, MINUTE, Step
+from .subject import Tree
+
+# Exclusions, so that a new directory belongs to every subject until someone decides otherwise.
+PROGRAMS = ("*", "!docs/*", "!README.md", "!LICENSE", "!.*", "!tests/*", "!*.test.cpp", "!debian/*", "!packaging/*",
+            "!tools/release?check*", "!tools/test-*", "!tools/torture", "!tools/fuzz", "!tools/lint", "!tools/sweep",
+            "!tools/bench", "!tools/package", "!tools/other-release", "!tools/lab/*", "!pytest.ini",
+            "packaging/pacemaker_commands/*")
+LAB = (*PROGRAMS, "tools/lab/*", "tests/resource.d/*")
+NO_SIMULATOR = "!tools/sim/*"
+PYTEST = ("pytest.ini", "tests/conftest.py", "tests/suite_plugin.py")
+PACKAGING = ("debian/*", "packaging/*", "tools/package")
+ALL_PAGES = ("docs/*", "README.md")
+RECIPES = ("docs/SERVICES.md",)  # named by tests/services/manual.py, which also reads other pages
+
+SERVICES = ("web", "galera", "postgresql", "paf", "mariadb", "redis", "rabbitmq", "rabbitmq-mirrored", "examples")
+MIGRATIONS = ("move", "unreachable", "power", "group")
+OPENSTACK_FAULTS = ("power", "kill", "hang", "standby", "outage")
+STORAGE_STORIES = ("scsi", "gfs2", "drbd", "watchdog")
+FUZZ_SECONDS = 300
+TORTURE_SEEDS, TORTURE_MINUTES = (1, 2, 3, 4), 5
+# The sanitizers find nothing in these: they check text and scripts, or pytest does not collect them.
+NOT_SANITIZED = ("tests/doc_links.py", "tests/even_split_model.py", "tests/source_rules.py", "tests/suite_plugin*.py",
+                 "tests/release_check_test.py", "tests/install/tools_help.py", "tests/install/repository_tool.py",
+                 "tests/bench/*", "tests/migration/*", "tests/model/*", "tests/services/*", "tests/storage/*",
+                 "tests/wording.py")
+
+
+def build(name: str, command: str, *needs: Step) -> Step:
+    return Step(f"builds/{name}", tuple(command.split()), 4 * HOUR, needs=needs, counts_tests=False)
+
+
+TOOLS = build("tools", "tools/install-packages tools/dev/packages-tests tools/dev/packages-tests-optional "
+                       "tools/dev/packages-repository tools/dev/packages-release")
+BUILD = build("programs", "tools/build --programs", TOOLS)
+SANITIZED = build("sanitized", "tools/test sanitized --list", TOOLS)
+PACKAGES = build("packages", "tools/package --built build", BUILD)
+LEVEL_8 = build("084a5d7", "tools/build-release")
+LEVEL_9 = build("43a0489", "tools/build-release 43a0489")
+LEVEL_9_PACKAGES = build("43a0489-packages", "tools/build-release --packages 43a0489")
+TRIXIE = build("trixie", "tools/other-release trixie tools/build")
+TRIXIE_PACKAGES = build("trixie-packages", "tools/package --release trixie --built build", TRIXIE)
+
+
+def pytest(*arguments: str, variables: tuple[str, ...] = ()) -> tuple[str, ...]:
+    """An expected failure counts as a failure."""
+    return ("env", "MALLOC_PERTURB_=165", *variables, "pytest-3", "-q", "--runxfail", *arguments)
+
+
+def test_names(tree: Tree, file: str) -> list[str]:
+    return re.findall(r"^(?:def|class) ([Tt]est\w+)", tree.text(file), re.MULTILINE)
+
+
+def each_test(tree: Tree, part: str, pattern: str, needs: tuple[Step, ...],
+              subject: tuple[str, ...] = (), unread: tuple[str, ...] = ()) -> list[Step]:
+    """One step for each test function in the matching files."""
+    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}"), 90 * MINUTE,
+                 (*LAB, NO_SIMULATOR, *PYTEST, *subject, file), needs, unread=unread)
+            for file in sorted(tree.matching(pattern)) for name in test_names(tree, file)]
+
+
+def script(name: str, command: str, limit: int, *subject: str, unread: tuple[str, ...] = ()) -> Step:
+    words = tuple(command.split())
+    return Step(name, words, limit, (*LAB, NO_SIMULATOR, words[0], *subject), (BUILD,), unread=unread)
+
+
+def sanitizers(tree: Tree) -> list[Step]:
+    def step(name: str, selection: tuple[str, ...], subject: tuple[str, ...], needs: tuple[Step, ...] = ()) -> Step:
+        command = pytest("-n", "auto", "--timeout=5400", *selection, variables=("TROUPE_BUILD=build-sanitized",))
+        return Step(f"sanitizers/{name}", command, 4 * HOUR, (*LAB, *PYTEST, *subject), (SANITIZED, *needs))
+
+    steps = [step(f"unit/{top}", ("tests/unit.py", f"--name=[{top}/"),
+                  ("tests/unit.py", "tests/*.[ch]pp", "tests/*meson.build", "tests/fuzz/*", "!*.test.cpp",
+                   f"{top}/*.test.cpp"))
+             for top in sorted({file.partition("/")[0] for file in tree.matching("*.test.cpp")})]
+    for file in sorted(tree.matching("tests/*.py", "!tests/unit.py", *(f"!{each}" for each in NOT_SANITIZED))):
+        if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
+            needs = (LEVEL_8, LEVEL_9) if "upgrade" in file else ()
+            steps.append(step(file.removeprefix("tests/").removesuffix(".py"), (file,), (file,), needs))
+    return steps
+
+
+def fuzzers(tree: Tree) -> list[Step]:
+    names = subprocess.check_output([tree.root / "tools/fuzz", "--list"], text=True).split()
+    return [Step(f"fuzzers/{name}", ("tools/fuzz", name, "--seconds", str(FUZZ_SECONDS)), 3 * HOUR,  # with its build
+                 (*PROGRAMS, NO_SIMULATOR, "tools/fuzz", "tests/fuzz/*"), counts_tests=False) for name in names]
+
+
+def debian13(tree: Tree) -> list[Step]:
+    def inside(name: str, *command: str, subject: tuple[str, ...], counts_tests: bool = True) -> Step:
+        return Step(f"debian13/{name}", ("tools/other-release", "trixie", *command), HOUR,
+                    (*LAB, *PYTEST, "tools/other-release", *subject), (TRIXIE,), counts_tests)
+
+    cluster, first = "tests/machines/whole_cluster.py", "tests/install/first_cluster.py"
+    return [inside("demo", "tools/demo", subject=(), counts_tests=False),
+            inside("unit", "tools/test", "tests/unit.py", "--", "-m", "not slow",
+                   subject=("tests/unit.py", "*.[ch]pp", "tests/fuzz/*")),
+            inside("cluster", "tools/test", cluster, subject=(cluster,)),
+            Step("debian13/first_cluster",
+                 pytest("--manual", first, variables=("TROUPE_RELEASE=trixie", "TROUPE_PACKAGES=build-package-trixie")),
+                 90 * MINUTE, (*LAB, *PYTEST, *PACKAGING, "tools/other-release", first), (TOOLS, TRIXIE_PACKAGES))]
+
+
+def packages(tree: Tree) -> list[Step]:
+    on_this_machine = "tests/install/packages.py"  # its tests depend on each other, and one reads the installed pages
+    steps = [Step("packages/this_machine", pytest("--manual", on_this_machine), 30 * MINUTE,
+                  (*LAB, *PYTEST, *PACKAGING, *ALL_PAGES, on_this_machine), (PACKAGES,))]
+    for name in ("portable_contents", "package_lifecycle", "repositories", "firewall_and_selinux", "ansible_role",
+                 "first_cluster"):
+        steps += each_test(tree, "packages", f"tests/install/{name}.py", (PACKAGES,), PACKAGING, RECIPES)
+    return steps + each_test(tree, "packages", "tests/install/oldest_glibc.py", (PACKAGES,),
+                             (*PACKAGING, "tests/machines/whole_cluster.py"))
+
+
+def upgrade(tree: Tree) -> list[Step]:
+    return [*each_test(tree, "upgrade", "tests/install/rolling_upgrade.py", (BUILD, LEVEL_8)),
+            *each_test(tree, "upgrade", "tests/install/upgrade_*.py", (BUILD, LEVEL_9)),
+            *each_test(tree, "upgrade", "tests/install/apt_upgrade.py", (PACKAGES, LEVEL_9_PACKAGES), PACKAGING,
+                       RECIPES)]
+
+
+def takeover(tree: Tree) -> list[Step]:
+    return each_test(tree, "takeover", "tests/takeover/*.py", (BUILD,))
+
+
+def services(tree: Tree) -> list[Step]:
+    return [*(script(f"services/{name}", f"tools/test-services --alone {name}", HOUR, "tests/services/*")
+              for name in SERVICES),
+            *(script(f"services/migration/{name}", f"tools/test-migration {name}", 30 * MINUTE, "tests/migration/*")
+              for name in MIGRATIONS),
+            *each_test(tree, "services", "tests/agents/real_containers.py", (BUILD,))]
+
+
+def openstack(tree: Tree) -> list[Step]:
+    def fault(name: str, options: str = "") -> Step:
+        return script(f"openstack/{name}", f"tools/test-services openstack {name} {options}", 3 * HOUR,
+                      "tests/openstack_lab/*", unread=RECIPES)
+
+    monitor = "tests/machines/compute_nodes.py"
+    return [*map(fault, OPENSTACK_FAULTS), fault("evacuate", "--full"),
+            Step("openstack/masakari", pytest("--manual", "-m", "manual", monitor), 30 * MINUTE,
+                 (*LAB, NO_SIMULATOR, *PYTEST, monitor), (BUILD,))]
+
+
+def kernels(tree: Tree) -> list[Step]:
+    return [*(script(f"kernels/{story}", f"tools/test-storage {story}", HOUR, "tests/storage/*",
+                     unread=() if story == "drbd" else ("docs/DRBD.md",)) for story in STORAGE_STORIES),
+            script("kernels/addresses", "tools/test-addresses", HOUR)]
+
+
+def torture(tree: Tree) -> list[Step]:
+    return [script(f"torture/seed-{seed}", f"tools/torture --minutes {TORTURE_MINUTES} --seed {seed}", 30 * MINUTE)
+            for seed in TORTURE_SEEDS]
+
+
+PARTS: dict[str, Callable[[Tree], list[Step]]] = {
+    part.__name__: part
+    for part in (sanitizers, fuzzers, debian13, packages, upgrade, takeover, services, openstack, kernels, torture)}
