@@ -14,7 +14,7 @@ pytestmark = [
     pytest.mark.skipif(not LEVEL_9_PACKAGES.is_dir(), reason="run tools/build-release --packages 43a0489 first"),
 ]
 
-TROUPE = "troupe --socket /run/troupe/control.sock"
+TROUPE = "TROUPE_SOCKET=/run/troupe/control.sock troupe"
 VIP = "10.0.0.200"
 # Redis keeps nothing on disk here, so the counter would begin again after any restart or move.
 STORE = '[Service]\nExecStart=/usr/bin/redis-server --protected-mode no --save ""\n'

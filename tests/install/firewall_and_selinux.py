@@ -1,4 +1,6 @@
 """The firewall commands of the manual, and the SELinux module. Needs root and the results of tools/package."""
+import re
+
 import pytest
 
 from lab.waiting import wait_for
@@ -34,7 +36,7 @@ for name, kind in (("tcp", socket.SOCK_STREAM), ("udp", socket.SOCK_DGRAM)):
 """
 # Debian's policy lacks these types of Fedora's.
 STAND_INS = "".join(f"(type {name})\n(roletype object_r {name})\n"
-                    for name in ("cluster_t", "cluster_exec_t", "cluster_var_run_t"))
+                    for name in ("cluster_t", "cluster_exec_t", "cluster_var_lib_t", "cluster_var_run_t"))
 
 
 @pytest.mark.parametrize("firewall, install", [("firewalld", f"{APT} install ./troupe_*.deb ./troupe-server_*.deb"),
@@ -62,7 +64,7 @@ def test_the_selinux_module_labels_the_daemon(folder):
     """Only the policy's files are checked. The machine has no selinuxfs, so nothing reaches the kernel."""
     with machines(folder, 1) as (m,):
         def types(*paths):
-            return [line.split(":")[2] for line in m.must(f"matchpathcon -n {' '.join(paths)}").splitlines()]
+            return re.findall(r":(\w+_t):", m.must(f"matchpathcon -n {' '.join(paths)}"))
         assert not m.path("/sys/fs/selinux/load").exists()
         m.must(f"{APT} install policycoreutils selinux-policy-default")
         m.imitate_rpm_system()

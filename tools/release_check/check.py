@@ -62,5 +62,6 @@ class Check:
 def summary(part: str, results: list[Result]) -> str:
     counts = Counter(result.state for result in results)
     problems = [state for state in State if counts[state] and state is not State.PASSED]
-    return (f"{part:12}{(problems or [State.PASSED])[0].value.upper():10}{counts[State.PASSED]} of {len(results)} "
-            "steps passed" + "".join(f", {counts[state]} {state.value}" for state in problems))
+    overall = next(state for state in State if counts[state])
+    return (f"{part:12}{overall.value.upper():10}{counts[State.PASSED]} of {len(results)} steps passed"
+            + "".join(f", {counts[state]} {state.value}" for state in problems))

@@ -75,7 +75,7 @@ class Tree:
                 modules = [node.module or "", *(f"{node.module or ''}.{alias.name}" for alias in node.names)]
             else:
                 continue
-            for root in (*IMPORT_ROOTS, *Path(name).parents):
+            for root in (*map(Path, IMPORT_ROOTS), *Path(name).parents):
                 for module in modules:
                     path = Path(root, *module.split("."))
                     yield from (f"{path}.py", f"{path}/__init__.py")
