@@ -17,7 +17,7 @@ NO_SIMULATOR = "!tools/sim/*"
 PYTEST = ("pytest.ini", "tests/conftest.py", "tests/suite_plugin.py")
 PACKAGING = ("debian/*", "packaging/*", "tools/package")
 ALL_PAGES = ("docs/*", "README.md")
-RECIPES = ("docs/SERVICES.md",)  # named by tests/services/manual.py, which also reads other pages
+RECIPES = ("docs/services/*",)  # named by tests/services/manual.py, which also reads other pages
 
 SERVICES = ("web", "galera", "postgresql", "paf", "mariadb", "redis", "rabbitmq", "rabbitmq-mirrored", "examples")
 MIGRATIONS = ("move", "unreachable", "power", "group")
