@@ -83,3 +83,7 @@ def test_the_selinux_module_labels_the_daemon(folder):
         assert types("/usr/local/sbin/trouped") == ["cluster_exec_t"]
         assert "WARNING" not in m.must("troupe-*/install --remove")
         assert "troupe" not in m.must("semodule --list")
+
+        m.must("mkdir -p /var/lib/troupe; touch /var/lib/troupe/genesis")
+        assert "existing node" in m.must(TARBALL + " 2>&1")
+        assert "troupe" not in m.must("semodule --list")
