@@ -3,7 +3,7 @@ import pytest
 
 from lab.cluster import toml
 from lab.findings import problems, select
-from stalled_nodes import DataDisk
+from stalled_nodes import data_disk
 
 LOGIN_ERROR = "Unable to connect/login to fencing device"
 # Its health check passes, so only real attempts show the fault. Each of them takes a while to fail.
@@ -135,7 +135,7 @@ def test_a_stop_fails(make_lab):
 
 def test_a_disk_hangs(make_lab):
     c = make_lab()
-    disk = DataDisk(c["n3"])
+    disk = data_disk(c["n3"])
     form(c, resources(c))
     disk.freeze()
     for name in ("n1", "n3"):

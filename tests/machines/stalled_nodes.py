@@ -1,13 +1,13 @@
 """Nodes that answer but make no progress: a frozen data disk, blocked TCP, a one-way link."""
-import contextlib
 import os
 import shutil
-import signal
 import subprocess
 
 import pytest
 
 from lab.cluster import toml
+from lab.data_disk import DataDisk
+from lab.machine import Refused
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
 TWO, THREE = ("n1", "n2"), ("n1", "n2", "n3")
@@ -17,40 +17,11 @@ def run(*command, check=True):
     return subprocess.run([str(word) for word in command], check=check, capture_output=True)
 
 
-class DataDisk:
-    """A filesystem for one node's data directory. A freeze lasts until thaw() or until the node loses power."""
-
-    def __init__(self, node):
-        self.path, image = node.folder / "data", node.folder / "data.img"
-        self.path.mkdir(exist_ok=True)
-        if not shutil.which("mkfs.ext4"):
-            pytest.skip("needs mkfs.ext4")
-        run("mkfs.ext4", "-q", image, "128M")
-        if run("mount", "-o", "loop", image, self.path, check=False).returncode:
-            pytest.skip("needs loop devices")
-        node.cluster.undo.callback(run, "umount", "--lazy", self.path)
-        node.cluster.undo.callback(self.thaw)
-        self.frozen = False
-        crash = node.machine.crash
-
-        def crash_and_thaw(silently=True):  # a process that waits for a frozen filesystem cannot exit
-            if self.frozen and node.machine.on():
-                node.cable.cut()
-                with contextlib.suppress(ProcessLookupError):
-                    signal.pidfd_send_signal(node.machine.plug, signal.SIGKILL)
-                self.thaw()
-            crash(silently)
-        node.machine.crash = crash_and_thaw
-
-    def freeze(self):
-        assert self.path.is_mount()
-        run("fsfreeze", "--freeze", self.path)
-        self.frozen = True
-
-    def thaw(self):
-        if self.frozen:
-            self.frozen = False
-            run("fsfreeze", "--unfreeze", self.path)
+def data_disk(node):
+    try:
+        return DataDisk(node)
+    except Refused as why:
+        pytest.skip(str(why))
 
 
 def filter_input(node, rule):
@@ -86,7 +57,7 @@ def assert_db_untouched(c, before):
 
 def test_short_freeze_restarts_nothing(make_lab):
     c = make_lab(names=TWO)
-    disk = DataDisk(c["n2"])
+    disk = data_disk(c["n2"])
     before = form(c)
     disk.freeze()
     for n in c:
@@ -102,7 +73,7 @@ def test_short_freeze_restarts_nothing(make_lab):
 @pytest.mark.parametrize("names", [TWO, THREE], ids=["two", "three"])
 def test_node_with_hung_disk_is_fenced(make_lab, names):
     c = make_lab(names=names)
-    disk = DataDisk(c["n1"])
+    disk = data_disk(c["n1"])
     form(c)
     disk.freeze()
     wait_for_status(c["n2"], "disk-stalled", "n1")
@@ -152,7 +123,7 @@ def test_deaf_node_is_fenced(make_lab):
 @pytest.mark.parametrize("requested", [True, pytest.param(False, marks=pytest.mark.slow)], ids=["request", "automatic"])
 def test_rebooted_node_fences_its_stalled_peer(make_lab, requested):
     c = make_lab(names=TWO)
-    disk = DataDisk(c["n2"])
+    disk = data_disk(c["n2"])
     form(c)
     disk.freeze()
     wait_for_status(c["n2"], "disk-stalled", "n2")
@@ -204,7 +175,7 @@ def alert_log(c):
 @pytest.mark.slow
 def test_a_stall_sends_an_alert_before_the_node_is_fenced(make_lab):
     c = make_lab()
-    disk = DataDisk(c["n3"])
+    disk = data_disk(c["n3"])
     form(c)
     log = alert_log(c)
     disk.freeze()

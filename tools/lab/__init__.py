@@ -8,7 +8,7 @@ that a cable can be cut; otherwise all share loopback. What keeps machines apart
     machine.py   boot, crash, the daemon on it       init.py      process 1
     network.py   the switch and its cables           power.py     the power strip that fence_pid switches
     cluster.py   three of them: files, questions     run_log.py   did a service ever run twice?
-    sbd.py       disks that they share, and sbd      troubles.py  what happens to real clusters
+    sbd.py       disks that they share, and sbd      torture/     the parts of tools/torture
     watchdog.py  resets a machine that is not fed    guest.py     a machine with a kernel of its own
     reservations.py, sg_persist   a disk that takes keys, and shuts out who has none
 

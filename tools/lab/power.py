@@ -18,6 +18,7 @@ class PowerStrip:
         self.path, self.machines = str(path), machines
         self.acts = []        # (monotonic seconds, action, machine) of each off and on that was asked for
         self.broken = set()   # machines whose socket does not answer, for a test
+        self.delays = {}      # machine: seconds before each action on its socket
         self.door = socket.socket(socket.AF_UNIX)
         self.door.bind(self.path)
         os.chmod(self.path, 0o600)
@@ -48,6 +49,7 @@ class PowerStrip:
             return ON, "\n".join(f"{name}," for name in self.machines)
         if action == "monitor":
             return ON, ""
+        time.sleep(self.delays.get(plug, 0))
         machine = self.machines.get(plug)
         if machine is None or plug in self.broken:
             return FAILED, f"nothing is known of '{plug}'"
