@@ -321,6 +321,9 @@ private:
   [[nodiscard]] bool may_resolve_itself(const member_line& m) const {
     if (m.here == presence::lost)
       return !m.witness && !m.unprovable && std::ranges::count(c_.proofs, m.node, &proof_line::node) > 0;
+    // A node that is fenced on request stays online until its device has acted. failed_fencing() limits the retries.
+    if (const auto a = std::ranges::find(c_.attempts, m.node, &attempt_line::target); a != c_.attempts.end())
+      if (!a->failed || find_directive(c_, directive_kind::fence, m.node.text) != nullptr) return true;
     const bool boots = !m.runs_in.empty() && m.here != presence::joined &&
                        std::ranges::count(c_.holders, m.runs_in, &holder_line::resource) > 0;
     return boots || m.here == presence::suspected || (m.here == presence::never_seen && m.not_probed > 0);

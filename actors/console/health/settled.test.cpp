@@ -72,6 +72,21 @@ TEST_CASE("settle: an idle cluster has not necessarily done what was requested")
   }
 }
 
+TEST_CASE("settle: a slow fence device does not end the wait for the fencing of an online node") {
+  auto seen = running_db();
+  auto& c = *seen.status.cluster;
+  c.services[0].now = service_state::waits;
+  c.directives = {{command::directive_kind::fence, "n1"}};
+  const settle_question fenced{.requests = {{command::directive_kind::fence, "n1"}}};
+  REQUIRE(assess(fenced, seen).kind == settle_result::blocked);
+  c.attempts = {{.target = n1}};
+  CHECK(assess(fenced, seen).kind == settle_result::pending);
+  c.attempts = {{.target = n1, .failed = true, .failures = 1}};
+  CHECK(assess(fenced, seen).kind == settle_result::pending);
+  c.attempts[0].failures = 6;
+  CHECK(assess(fenced, seen).kind == settle_result::blocked);
+}
+
 TEST_CASE("settle: a resource counts although the lists of an answer have no room for it") {
   auto seen = running_db();
   auto& c = *seen.status.cluster;
