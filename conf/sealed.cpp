@@ -56,7 +56,7 @@ std::string seal(const public_key& node, const std::string& name, const std::str
 std::optional<std::string> open_sealed(const identity& node, const std::string& name, const std::string& sealed) {
   if (!is_sealed_for(node.public_key(), sealed)) return std::nullopt;
   auto text = sealed.substr(key_shown + 1);
-  std::vector<unsigned char> box(text.size());
+  std::vector<unsigned char> box(text.size() + 1); // libsodium takes no null pointer, even for an empty text
   std::size_t size = 0;
   const char* end = nullptr;
   if (sodium_base642bin(box.data(), box.size(), text.data(), text.size(), nullptr, &size, &end, variant) != 0 ||

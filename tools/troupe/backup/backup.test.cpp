@@ -1,6 +1,7 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/rebase.hpp"
 #include "conf/keys.hpp"
+#include "messages/types/digest.hpp"
 #include "tools/troupe/backup/merge.hpp"
 
 #include <doctest/doctest.h>
@@ -54,6 +55,16 @@ TEST_CASE("backup: another encoding, other line ends and surrounding blank lines
     saved[saved.size() / 2] ^= 1;
     CHECK_FALSE(parse_file(saved));
   }
+}
+
+TEST_CASE("backup: deep nesting is refused, and brackets in a text are no nesting") {
+  const auto body = R"({"directives": )" + std::string(200'000, '[') + std::string(200'000, ']') + ", \"salt\": 0}\n";
+  const auto read = parse_file("troupe-backup 1 " + to_hex(digest_of({view_of(body)})) + "\n" + body);
+  REQUIRE_FALSE(read);
+  CHECK(read.error().text.ends_with("nested too deeply"));
+  auto saved = sample();
+  saved.of_operators.directives[0].note = "\"" + std::string(100, '[') + "\\";
+  CHECK(parse_file(file_text(saved)).value() == saved);
 }
 
 TEST_CASE("restore: a newer stop stays unless the restore is exact; expired directives and tickets do not return") {

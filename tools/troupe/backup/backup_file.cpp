@@ -39,6 +39,21 @@ std::string header_for(std::string_view body) {
   return std::string(magic).append(version).append(to_hex(digest_of({view_of(body)})));
 }
 
+// The JSON library copies and prints by recursion, so deep nesting would overflow the stack.
+bool is_nested_too_deeply(std::string_view body) {
+  constexpr int max_depth = 16;
+  int depth = 0;
+  bool quoted = false;
+  for (std::size_t at = 0; at < body.size() && depth <= max_depth; ++at) {
+    const char c = body[at];
+    if (c == '"') quoted = !quoted;
+    if (quoted && c == '\\') ++at;
+    if (!quoted && (c == '[' || c == '{')) ++depth;
+    if (!quoted && (c == ']' || c == '}')) --depth;
+  }
+  return depth > max_depth;
+}
+
 stamp date_from(const json& milliseconds) {
   return stamp{stamp::duration{milliseconds.get<std::int64_t>()}};
 }
@@ -139,6 +154,7 @@ result<contents> parse_file(std::string_view text) {
     return failure("this backup has a newer format. Upgrade Troupe to read it");
   if (end == std::string_view::npos || text.substr(0, end) != header_for(std::string(text.substr(end + 1)) + "\n"))
     return failure("the checksum does not match: the file is truncated or was changed. Use another copy");
+  if (is_nested_too_deeply(text.substr(end + 1))) return failure("the backup is malformed: it is nested too deeply");
   try {
     return contents_from(json::parse(text.substr(end + 1)));
   } catch (const std::exception& e) {
