@@ -1,4 +1,5 @@
-#include "tests/fuzz/any_cib.hpp"
+// A CIB is refused with a message, or it can be scheduled and its import is a valid cluster.toml.
+#include "tests/fuzz/targets.hpp"
 
 #include "tools/pacemaker/transition/schedule.hpp"
 #include "conf/cluster/cluster_file.hpp"
@@ -39,16 +40,17 @@ void import(const pacemaker::cib::contents& from, const pacemaker::input& in) {
 
 } // namespace
 
-void any_cib(std::string_view text) {
+bool any_cib(std::string_view text) {
   auto whole = pacemaker::cib::parse(std::string{text});
   auto pieces = pacemaker::cib::reading::begin(std::string{text});
   if (whole) {
     auto imported = pacemaker::simulate::from_cib(*whole, now);
     import(*whole, imported.input);
   }
-  if (!pieces) return;
+  if (!pieces) return false;
   auto imported = pacemaker::simulate::from_cib(**pieces, now);
   if (imported) plan(std::move(imported->input));
+  return imported.has_value();
 }
 
 } // namespace troupe::fuzz

@@ -1,14 +1,23 @@
-# Fuzzers: each a function that takes any text (tested here on the inputs that were kept), and with -Dfuzz=true (clang) a
-# program of libFuzzer's; tools/fuzz builds and runs them.
-any_cib_lib = static_library('any_cib', 'any_cib.cpp', include_directories: root_inc,
-  dependencies: [import_cib_dep, simulate_parts_dep])
-any_cib_dep = declare_dependency(link_with: any_cib_lib, include_directories: root_inc,
-  dependencies: [import_cib_dep, simulate_parts_dep])
-if get_option('fuzz')
-  executable('fuzz-cib', 'fuzz_cib.cpp', dependencies: any_cib_dep, link_args: '-fsanitize=fuzzer',
-    include_directories: root_inc)
-  executable('fuzz-keepalived', 'fuzz_keepalived.cpp', dependencies: keepalived_dep, link_args: '-fsanitize=fuzzer',
-    include_directories: root_inc)
-endif
+# Each fuzzer is a function of targets.hpp, and with -Dfuzz=true (clang) also a program that tools/fuzz runs.
+# Each has its own library, so that its program needs only the code under test.
+fuzzers = {
+  'backup': [backup_core_dep, conf_sealed_dep],
+  'cib': [import_cib_dep],
+  'corosync': [import_cib_dep],
+  'join': [enrollment_dep],
+  'keepalived': [keepalived_dep],
+  'token': [enrollment_dep],
+}
+fuzzer_deps = []
+foreach fuzzer, needs : fuzzers
+  fuzzer_dep = declare_dependency(dependencies: needs, link_with: static_library('any_' + fuzzer,
+    'any_' + fuzzer + '.cpp', include_directories: root_inc, dependencies: needs))
+  fuzzer_deps += fuzzer_dep
+  if get_option('fuzz')
+    executable('fuzz-' + fuzzer,
+      configure_file(input: 'entry.cpp.in', output: 'entry_' + fuzzer + '.cpp', configuration: {'name': fuzzer}),
+      dependencies: fuzzer_dep, link_args: '-fsanitize=fuzzer', include_directories: root_inc)
+  endif
+endforeach
 
-unit_tests += [['pacemaker', files('kept_inputs.test.cpp'), [any_cib_dep]]]
+unit_tests += [['pacemaker', files('kept_inputs.test.cpp'), fuzzer_deps]]
