@@ -184,7 +184,8 @@ def test_subjects(tree, steps):
     def steps_that_depend_on(file):
         return {name for name, files in subjects.items() if file in files}
     assert steps_that_depend_on("docs/CONCEPTS.md") == {"packages/this_machine"}
-    assert steps_that_depend_on("docs/DRBD.md") == {"packages/this_machine", "kernels/drbd"}
+    assert steps_that_depend_on("docs/DRBD.md") == {"packages/this_machine", "kernels/drbd",
+                                                    "sanitizers/loopback/manual_examples"}
     assert "openstack/power" in steps_that_depend_on("docs/OPENSTACK.md")
     assert "upgrade/apt_upgrade/" in " ".join(steps_that_depend_on("tests/package_machines.py"))
     assert steps_that_depend_on("messages/level.hpp") == {each.name for each in steps}

@@ -125,7 +125,7 @@ def actions_of(command):
 
 
 def commands():
-    return re.findall(r"^  ([a-z][a-z-]+) ", help_of(), re.MULTILINE)
+    return re.findall(r"^  ([a-z][a-z-]+)\s", help_of(), re.MULTILINE)
 
 
 def name_of(line):

@@ -56,6 +56,17 @@ class Machine:
         assert self.files()["node.toml"] == before["node.toml"]
         return answer.json.get("reason")
 
+    @contextlib.contextmanager
+    def with_own_boot(self):
+        """Runs the daemon in a new PID namespace. Otherwise it would share its boot with a node that was fenced."""
+        daemon = subprocess.Popen(["unshare", "--pid", "--fork", "--kill-child", "--mount-proc", TROUPED, "--config",
+                                   self.home / "node.toml"], stderr=subprocess.DEVNULL)
+        try:
+            yield
+        finally:
+            daemon.kill()
+            daemon.wait()
+
     def files(self):
         return {p.name: p.read_bytes() for p in self.home.iterdir() if p.is_file() and p.suffix != ".log"}
 
@@ -270,6 +281,7 @@ def test_a_node_is_replaced_and_keeps_its_device_and_locations(machines):
     assert after == before
 
 
+@pytest.mark.skipif(os.geteuid() != 0, reason="a PID namespace needs root")
 def test_a_dead_node_is_replaced_only_after_fencing_and_its_machine_stays_out(machines, folder):
     n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")
     ordinary = grow(n1, n2, n3)
@@ -292,11 +304,13 @@ def test_a_dead_node_is_replaced_only_after_fencing_and_its_machine_stays_out(ma
 
     made = n1.json("token", "create", "--replace", "n3")
     assert made["fence_devices"] == ["f"] and made["join_command"].endswith(" --name n3")
-    key = spare.join(made["token"])["key"]
-    spare.wait_for_voters("n1", "n2", "n3")
-    (folder / "on-n3").unlink(missing_ok=True)
-    n1.json("move", "db", "n3", "--settle")
-    assert (folder / "on-n3").read_text() == "hunter22\n"
+    (folder / "on-n3").unlink()  # the new machine has a disk of its own
+    key = spare.join(made["token"], "--no-start")["key"]
+    with spare.with_own_boot():
+        n1.json("wait", "n3")
+        n1.json("move", "db", "n3", "--settle")
+        assert (folder / "on-n3").read_text() == "hunter22\n"
+        spare.wait_for_voters("n1", "n2", "n3")
     assert [n3.refusal(token) for token in (made["token"], ordinary)] == ["token-used", "name-taken"]
     assert n1.nodes()["n3"]["key"] == key
 

@@ -118,9 +118,10 @@ int list(const options& o, const request& r, const config::cluster& c) {
     return good;
   }
   for (const auto& each : shown) fmt::print("{}\n", constraint_arguments(each.written));
-  if (shown.empty())
-    std::puts(o.name.empty() ? "No constraint is configured. Add one with `troupe constraint add`."
-                             : "No constraint matches.");
+  if (shown.empty()) // scripts pass each line of the standard output to `add` or `remove`
+    fmt::print(stderr, "{}\n",
+               o.name.empty() ? "No constraint is configured. Add one with `troupe constraint add`."
+                              : "No constraint matches.");
   return good;
 }
 
