@@ -157,7 +157,9 @@ private:
   std::optional<value> merge_constraints(const key_path& at, const versions& v) {
     const auto basis = items_of(v.basis), wanted = items_of(v.wanted), active = items_of(v.active);
     const auto removed = missing_in(basis, wanted), added = missing_in(wanted, basis);
-    if (!added.empty() && !missing_in(removed, active).empty()) return conflict(at);
+    // The other change may have replaced what this one removes.
+    const bool either_adds = !added.empty() || !missing_in(active, basis).empty();
+    if (either_adds && !missing_in(removed, active).empty()) return conflict(at);
     auto out = missing_in(active, removed);
     for (auto& item : missing_in(added, missing_in(active, basis))) out.push_back(std::move(item));
     return out.empty() ? std::nullopt : std::optional(value{{}, std::move(out)});

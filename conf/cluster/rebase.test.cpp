@@ -79,6 +79,7 @@ TEST_CASE("rebase: a change whose basis has changed names the difference") {
   CHECK(conflicts(a, one, "[resource.a]\nagent = 'ocf:heartbeat:Delay'\n") == names{"resource.a"});
   CHECK(conflicts(a + b, a, a + b + prefers("b", 1)) == names{"location"});
   CHECK(conflicts(a + prefers("a", 1), a + prefers("a", 2), a + prefers("a", 3)) == names{"location"});
+  CHECK(conflicts(a + prefers("a", 1), a, a + prefers("a", 3)) == names{"location"});
   CHECK(conflicts(a + b + c + group("'a', 'b', 'c'"), a + b + c + group("'a', 'b'"), a + b + c + group("'a', 'c'")) ==
         names{"group.g.members"});
   const auto grown = a + b + group("'a', 'b'"), cloned = a + group("'a'") + "clone = {}\n";

@@ -65,6 +65,10 @@ def test_a_configured_command_tests_each_node(c):
     (c.folder / "test-n3/hangs").touch()
     ok(c, "set", "resource.db.drill.timeout", "1s")
     assert drill(c, "--node", "n3") == (1, {("n3", "db", "command", "failed")})
+    ok(c, "set", "resource.db.drill.command", json.dumps(["/bin/sh", "-c", 'echo "$@"; exit 1', "sh", "--password",
+                                                         "planted-argument"]))
+    shown = c["n1"].troupe("drill", "--node", "n1").out
+    assert "--password" in shown and "planted-argument" not in shown
     assert c["n1"].troupe("set", "resource.db.drill.command", '["nginx", "-t"]').status != 0
     assert [action for n in c for action in actions(agents_of(n))].count("start") == 1
 

@@ -1,4 +1,5 @@
 """`troupe constraint`, `group` and `alert`, and `list` and `show` of all sections. The tests share one cluster."""
+import concurrent.futures
 import shlex
 
 import pytest
@@ -107,6 +108,50 @@ def test_existing_resources_are_grouped(c):
     do(c, "constraint remove g --all")
     assert [changed(c, "group remove g --if-needed") for _ in range(2)] == [True, False]
     assert members() is None and set(configured(c)["resource"]) == {"a", "b", "c", "db"}
+
+
+@pytest.mark.parametrize("restrict, lift", [("constraint add ticket billing g", "constraint remove g --all"),
+                                            ("stop g", "start g --as-configured"), ("ban g n1", "unban g")])
+def test_a_member_does_not_silently_escape_its_group(c, restrict, lift):
+    do(c, "group add g a b c")
+    do(c, restrict)
+    assert refusal(c, "group detach g a") == refusal(c, "group remove g") == (1, "in-use")
+    assert changed(c, "group detach g a --force")
+    do(c, lift)
+    assert changed(c, "group detach g b")
+
+
+def test_a_group_does_not_silently_change_its_new_members(c):
+    do(c, "group add g a --clone")
+    assert refusal(c, "group add g b") == (1, "invalid-argument")
+    assert changed(c, "group add g b --clone")
+    do(c, "maintenance on g")
+    do(c, "group remove g")
+    assert refusal(c, "group add g c") == (1, "in-use")
+    do(c, "maintenance off g")
+
+
+def test_names_may_be_separated_by_commas(c):
+    do(c, "group add g a,b")
+    assert [len(do(c, line + " --json").json[key]) for line, key in
+            (("resource show a,b", "resources"), ("node show n1 n2", "nodes"))] == [2, 2]
+    assert changed(c, "resource remove a,c --if-needed") and set(configured(c)["resource"]) == {"b", "db"}
+    assert refusal(c, "node remove n2,n3 --if-needed")[0] == refusal(c, "resource remove a/c --if-needed")[0] == 2
+    assert refusal(c, "constraint remove locaton --all --if-needed")[0] == 2
+
+
+def test_another_spelling_is_the_same_constraint(c):
+    for one, other in (("location a where='site==b' score=5", "location a where='site == b' score=5"),
+                       ("order a b or=c,db", "order a b or=db,c")):
+        assert changed(c, "constraint add " + one) and not changed(c, f"constraint add {other} --if-needed")
+        assert changed(c, "constraint remove " + other)
+
+
+def test_the_same_addition_on_all_nodes_at_once(c):
+    line = "alert add log program=/bin/true --if-needed --json".split()
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        answers = list(pool.map(lambda name: c[name].troupe(*line), ("n1", "n2", "n3")))
+    assert sorted((each.status, each.json.get("changed")) for each in answers) == [(0, False), (0, False), (0, True)]
 
 
 def test_an_alert_is_added_and_removed(c):

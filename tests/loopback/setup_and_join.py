@@ -281,6 +281,7 @@ def test_a_node_is_replaced_and_keeps_its_device_and_locations(machines):
     assert after == before
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(os.geteuid() != 0, reason="a PID namespace needs root")
 def test_a_dead_node_is_replaced_only_after_fencing_and_its_machine_stays_out(machines, folder):
     n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")

@@ -1,5 +1,6 @@
 #include "tools/troupe/change.hpp"
 
+#include "conf/cluster/rebase.hpp"
 #include "messages/command/command_pieces.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/text.hpp"
@@ -46,6 +47,19 @@ void say_outcome(const talk_options& o, std::uint64_t version, const console::or
   }
 }
 
+// Whether a simultaneous change has done the same as this one, for example the same script on another node.
+bool was_done_meanwhile(const change_options& o, const config::cluster& wanted) {
+  const auto active = answer_to<console::config_answer>(o, console::ask_config{});
+  if (!active || !o.basis) return false;
+  const auto missing = conf::changed_keys(active->configuration, wanted);
+  const auto contains = [](const std::string& outer, const std::string& key) {
+    return key == outer || key.starts_with(outer + ".") || key.starts_with(outer + "[");
+  };
+  return std::ranges::none_of(conf::changed_keys(*o.basis, wanted), [&](const std::string& own) {
+    return std::ranges::any_of(missing, [&](const auto& key) { return contains(own, key) || contains(key, own); });
+  });
+}
+
 } // namespace change_detail
 
 static int submit_configuration(const change_options& o, std::uint64_t replaces, config::cluster next,
@@ -60,6 +74,9 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
                                 : answer_to<console::ordered>(o, request);
   if (!answer) return fail(o, answer.error());
   const auto refused = answer->what.refused;
+  if (refused == refusal::stale_config && o.if_needed &&
+      change_detail::was_done_meanwhile(o, std::get<command::config_set>(request.what).configuration))
+    return unchanged(o, "another command has just made the same change", {{"applied", false}});
   const bool accepted = refused == refusal::none;
   const bool succeeds = accepted || refused == refusal::nothing_changes;
   const auto replaced = answer->replaced ? answer->replaced->value : replaces;

@@ -154,6 +154,9 @@ void resource_check::plan_command(const resource::agent_place& here, const resou
                                   const config::node& self) {
   const auto& r = *how.definition;
   if (r.drill->command.empty()) return;
+  config::cluster alone;
+  alone.resources.push_back(r);
+  passwords_.learn(alone);
   config::health_check test;
   test.command = r.drill->command;
   test.timeout = std::min(r.drill->timeout, longest_check_call);
@@ -253,6 +256,7 @@ void resource_check::judge_command(const step& done, const agents::outcome& how)
     if (line.exit_code) line.detail = fmt::format("exit code {}", *line.exit_code);
     if (const auto* refused = std::get_if<agents::not_started>(&how)) line.detail = "cannot run: " + refused->reason;
   }
+  line.output = passwords_.masked(line.output);
   // `nginx -t` binds to the virtual IP, but no address explains a missing program.
   if (std::holds_alternative<agents::exited>(how)) line.missing_dependency = missing_address_;
   add_dependent(std::move(line));

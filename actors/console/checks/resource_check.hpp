@@ -5,6 +5,7 @@
 #include "actors/console/checks/address_check.hpp"
 #include "actors/console/checks/eligibility.hpp"
 #include "actors/resource/calls.hpp"
+#include "conf/secrets.hpp"
 #include "messages/console/checks.hpp"
 
 #include <deque>
@@ -52,6 +53,7 @@ private:
   std::vector<check_line> lines_;
   resource_name missing_dependency_, missing_address_;
   std::string unit_;
+  conf::secrets passwords_; // in the arguments of the drill command
   bool advertises_validation_ = false;
 };
 

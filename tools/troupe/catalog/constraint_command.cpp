@@ -66,6 +66,10 @@ std::vector<conf::section> sections_without(const config::cluster& c, const std:
   return out;
 }
 
+bool is_known(const config::cluster& c, const std::string& name) {
+  return conf::resources_named(c, name) || config::find_node(c, node_name{name}) != nullptr;
+}
+
 int add(const options& o, const request& r, const console::config_answer& now) {
   conf::diagnostics found;
   const auto wanted = read_constraint(*r.kind, r.keys, found);
@@ -76,7 +80,7 @@ int add(const options& o, const request& r, const console::config_answer& now) {
   }
   const auto text = constraint_arguments(wanted.written);
   const auto old = constraints_if(now.configuration, [&](const auto& c) { return relates_the_same(c, wanted); });
-  if (old.size() == 1 && constraint_arguments(old.front().written) == text) {
+  if (old.size() == 1 && is_equivalent(old.front(), wanted)) {
     const auto state = "`" + text + "` already exists";
     return o.replace ? unchanged(o, state) : nothing_to_do(o, because(refusal_kind::already_exists), state, state);
   }
@@ -97,6 +101,9 @@ int remove(const options& o, const request& r, const console::config_answer& now
     std::erase_if(removed, [&](const constraint& c) { return !relates_the_same(c, wanted); });
   }
   if (!removed.empty()) return submit_sections(o, now, sections_without(now.configuration, removed));
+  for (const auto& name : r.names)
+    if (const auto kind = conf::nearest(name, constraint_kinds()); !kind.empty() && !is_known(now.configuration, name))
+      return fail(o, "unknown name '" + name + "'; did you mean '" + kind + "'?", usage);
   const std::string state = "no constraint matches";
   return nothing_to_do(o, because(refusal_kind::unknown_name),
                        similar.empty()
@@ -112,6 +119,11 @@ int list(const options& o, const request& r, const config::cluster& c) {
       return fail(o, because(refusal_kind::unknown_name, {{"name", name}}),
                   kind.empty() ? known.error().text : "unknown name '" + name + "'; did you mean '" + kind + "'?");
     }
+  for (const auto& g : c.groups)
+    if (std::ranges::any_of(g.members, [&](const auto& member) { return r.names.contains(member.text); }) &&
+        !r.names.contains(g.name.text) && !selected(c, {.names = {g.name.text}}).empty())
+      fail(
+          fmt::format("note: the constraints of group {0} also apply. Run `troupe constraint list {0}`.", g.name.text));
   const auto shown = selected(c, r);
   if (o.json) {
     print({{"constraints", constraints_json(shown)}});

@@ -29,6 +29,23 @@ std::string text_at(const conf::table& keys, std::string_view key) {
   return found != nullptr ? argument_text(found->held) : std::string();
 }
 
+// Equal for other spellings of a condition, and for another order of alternatives.
+std::string canonical_text_at(const conf::table& keys, std::string_view key) {
+  const auto* found = conf::find(keys, key);
+  if (found == nullptr) return {};
+  if (const auto* items = std::get_if<conf::list>(&found->held.content)) {
+    std::set<std::string> sorted;
+    for (const auto& item : *items) sorted.insert(argument_text(item));
+    std::string out;
+    for (const auto& item : sorted) out += item + ",";
+    return out;
+  }
+  auto text = argument_text(found->held);
+  if (key != "where") return text;
+  const auto condition = config::read_condition(text);
+  return condition ? config::text_of(*condition) : text;
+}
+
 // The names in "db", { promoted = "db" } or ["db", "web"].
 bool contains_name(const conf::value& v, const std::set<std::string>& names) {
   const auto inside = [&](const conf::value& part) { return contains_name(part, names); };
@@ -130,19 +147,28 @@ constraint read_constraint(const conf::section_spec& kind, const conf::table& ke
 
 bool relates_the_same(const constraint& a, const constraint& b) {
   const auto is_equal = [&](std::string_view key) {
-    return constraint_syntax::text_at(a.all, key) == constraint_syntax::text_at(b.all, key);
+    return constraint_syntax::canonical_text_at(a.all, key) == constraint_syntax::canonical_text_at(b.all, key);
   };
   return a.written.kind == b.written.kind &&
          std::ranges::all_of(constraint_syntax::main_keys(a.written.kind), is_equal) && is_equal("where") &&
          is_equal("or");
 }
 
+bool is_equivalent(const constraint& a, const constraint& b) {
+  return a.written.kind == b.written.kind && a.all.size() == b.all.size() &&
+         std::ranges::all_of(a.all, [&](const conf::entry& e) {
+           return constraint_syntax::canonical_text_at(a.all, e.key) ==
+                  constraint_syntax::canonical_text_at(b.all, e.key);
+         });
+}
+
 bool has_keys(const constraint& c, const conf::table& keys) {
   return std::ranges::all_of(keys, [&](const conf::entry& wanted) {
     const auto* found = conf::find(c.all, wanted.key);
     const auto text = argument_text(wanted.held);
-    return found != nullptr &&
-           (argument_text(found->held) == text || constraint_syntax::contains_name(found->held, {text}));
+    return found != nullptr && (constraint_syntax::canonical_text_at(c.all, wanted.key) ==
+                                    constraint_syntax::canonical_text_at(keys, wanted.key) ||
+                                constraint_syntax::contains_name(found->held, {text}));
   });
 }
 

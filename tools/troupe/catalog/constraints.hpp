@@ -33,6 +33,7 @@ bool identifies_constraint(const conf::section_spec& kind, const conf::table& ke
 constraint read_constraint(const conf::section_spec& kind, const conf::table& keys, conf::diagnostics& found);
 
 bool relates_the_same(const constraint& a, const constraint& b);
+bool is_equivalent(const constraint& a, const constraint& b); // all keys, in any spelling
 // Whether it has all of these values. A name alone matches each role and action of that resource.
 bool has_keys(const constraint& c, const conf::table& keys);
 bool names_resource(const constraint& c, const std::set<std::string>& resources_and_groups);

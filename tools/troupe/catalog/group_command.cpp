@@ -13,8 +13,10 @@ namespace troupe::cli {
 
 namespace catalog::group_command {
 
-using options = resource_command::options; // `name` is the group
-using verdict = std::optional<no_answer>;  // why the request is refused
+struct options : resource_command::options { // `name` is the group
+  bool force = false;
+};
+using verdict = std::optional<no_answer>; // why the request is refused
 
 verdict refused(refusal_kind kind, const std::string& name, std::string why) {
   return no_answer{bad, std::move(why), because(kind, {{"resource", name}})};
@@ -29,6 +31,49 @@ config::group* group_named(config::cluster& c, const std::string& name) {
   return found == c.groups.end() || found->numbered ? nullptr : &*found;
 }
 
+// The requests that name the group, including those that remain from a removed group of that name.
+tl::expected<std::vector<console::directive_line>, no_answer> requests_for(const options& o, const std::string& group) {
+  const auto status = answer_to<console::node_status>(o, console::ask_status{});
+  if (!status) return tl::unexpected(status.error());
+  auto all = status->cluster ? status->cluster->directives : std::vector<console::directive_line>{};
+  std::erase_if(all, [&](const console::directive_line& d) { return d.subject != group; });
+  return all;
+}
+
+verdict check_new_group(const options& o) {
+  const auto requests = requests_for(o, o.name);
+  if (!requests) return requests.error();
+  if (std::ranges::count(*requests, command::directive_kind::maintenance, &console::directive_line::kind) == 0)
+    return std::nullopt;
+  return refused(refusal_kind::in_use, o.name,
+                 fmt::format("{0} is in maintenance, which would apply to the new group. Run `troupe maintenance off "
+                             "{0}`, or choose another name.",
+                             o.name));
+}
+
+// A member that leaves its group could start although the group must not run, or where it must not run. The cluster
+// passes only maintenance on to it.
+verdict check_departure(const options& o, const config::cluster& c, const std::string& group) {
+  if (o.force) return std::nullopt;
+  const auto would_lose = [&](const std::string& what) {
+    return refused(
+        refusal_kind::in_use, group,
+        fmt::format("{} applies to group {}, and would not apply to a member that leaves it. Give the member "
+                    "its own if it needs one, then add --force.",
+                    what, group));
+  };
+  for (const auto& each : constraints_of(c))
+    if (names_resource(each, {group})) return would_lose("the constraint `" + constraint_arguments(each.written) + "`");
+  const auto requests = requests_for(o, group);
+  if (!requests) return requests.error();
+  for (const auto& d : *requests) {
+    if (d.kind == command::directive_kind::ban) return would_lose("a ban from " + d.node.text);
+    if (d.kind == command::directive_kind::target_role && d.role == config::role::stopped)
+      return would_lose("a stop request");
+  }
+  return std::nullopt;
+}
+
 verdict check_new_member(const config::cluster& c, const options& o, const std::string& name) {
   if (const auto known = conf::resources_named(c, name); !known)
     return refused(refusal_kind::unknown_resource, name, known.error().text);
@@ -38,6 +83,10 @@ verdict check_new_member(const config::cluster& c, const options& o, const std::
     if (g.name.text == name || (g.numbered && has_member(g, name)))
       return refused(refusal_kind::invalid_argument, name,
                      name + " is a group or a numbered clone, and cannot be a member of a group.");
+    if (g.name.text == o.name && g.clone && !has_member(g, name) && !o.clone)
+      return refused(refusal_kind::invalid_argument, name,
+                     fmt::format("group {} is cloned, so {} would run on several nodes. Add --clone to confirm that.",
+                                 o.name, name));
     if (g.name.text != o.name && has_member(g, name))
       return refused(
           refusal_kind::invalid_argument, name,
@@ -65,7 +114,9 @@ verdict add_members(config::cluster& c, const options& o) {
 
 int add(const options& o, const console::config_answer& now) {
   auto next = now.configuration;
+  const bool is_new = group_named(next, o.name) == nullptr;
   if (const auto why = add_members(next, o)) return fail(o, *why);
+  if (const auto why = is_new ? check_new_group(o) : std::nullopt) return fail(o, *why);
   auto sections = conf::sections_of(next);
   if (const auto why = apply_keys(o, sections, "group")) return fail(o, *why);
   return submit_sections(o, now, sections);
@@ -93,7 +144,9 @@ int remove(const options& o, const console::config_answer& now) {
           fmt::format("{0} is a resource. To take it out of its group, run `troupe group detach GROUP {0}`.", name));
     if (group_named(next, name) == nullptr && !o.if_needed)
       return fail(o, unknown_section(now.configuration, "group", name));
+    if (group_named(next, name) == nullptr) continue;
     if (const auto why = dissolve(next, name)) return fail(o, *why);
+    if (const auto why = check_departure(o, next, name)) return fail(o, *why);
   }
   if (next.groups.size() == now.configuration.groups.size()) return nothing_to_remove(o);
   return submit_sections(o, now, conf::sections_of(next));
@@ -111,15 +164,17 @@ int detach(const options& o, const console::config_answer& now) {
   const auto is_named = [&](const resource_name& member) { return std::ranges::count(o.arguments, member.text) > 0; };
   if (std::erase_if(g->members, is_named) == 0) return unchanged(o, state);
   if (const auto why = g->members.empty() ? dissolve(next, o.name) : std::nullopt) return fail(o, *why);
+  if (const auto why = check_departure(o, next, o.name)) return fail(o, *why);
   return submit_sections(o, now, conf::sections_of(next));
 }
 
-int run(const options& o) {
+int run(options o) {
+  o.arguments = split_at_commas(o.arguments);
   if (is_listing(o.action)) return list_sections(o, "group", o.action, o.names());
   if (o.action == "remove" && o.name.empty()) return fail(o, "name the group to remove", usage);
   if (o.action != "remove" && o.arguments.empty())
     return fail(o, "write `troupe group " + o.action + " GROUP RESOURCE...`", usage);
-  if (const auto why = conf::name_fault(o.name); !why.empty())
+  if (const auto why = conf::name_fault(o.name); !why.empty() && o.action != "remove")
     return fail(o, "invalid name '" + o.name + "': " + why, usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     if (o.action == "add") return add(o, now);
@@ -156,7 +211,9 @@ void add_group(CLI::App& troupe, work& chosen) {
       ->type_name("RESOURCE")
       ->excludes(before)
       ->group(add_only);
-  sub.add_flag("--clone", o->clone, "Run the new group on every node")->group(add_only);
+  sub.add_flag("--clone", o->clone, "Run the group, and so its new members, on every node")->group(add_only);
+  sub.add_flag("--force", o->force,
+               "Let members leave although they lose the group's constraints, bans or stop request");
   catalog::declare_section_options(sub, o, chosen, [o] { return impl::run(*o); });
 }
 

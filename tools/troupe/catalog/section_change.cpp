@@ -79,10 +79,20 @@ int compare_with_active(const section_options& o, const config::cluster& active,
 
 } // namespace
 
+std::vector<std::string> split_at_commas(const std::vector<std::string>& arguments) {
+  std::vector<std::string> out;
+  for (const auto& argument : arguments)
+    for (std::size_t at = 0, end = 0; at <= argument.size(); at = end + 1) {
+      end = std::min(argument.find(',', at), argument.size());
+      out.push_back(argument.substr(at, end - at));
+    }
+  return out;
+}
+
 std::vector<std::string> section_options::names() const {
   auto out = arguments;
   if (!name.empty()) out.insert(out.begin(), name);
-  return out;
+  return split_at_commas(out);
 }
 
 void finish_declaration(CLI::App& sub, const std::shared_ptr<section_options>& o, work& chosen, work run) {
@@ -190,6 +200,9 @@ int remove_sections(const section_options& o, const std::string& kind) {
 
 int nothing_to_remove(const section_options& o) {
   const auto names = o.names();
+  for (const auto& name : names)
+    if (const auto why = conf::name_fault(name); !why.empty())
+      return fail(o, "invalid name '" + name + "': " + why, usage);
   return unchanged(o, fmt::format("{} {} not configured", fmt::join(names, ", "), names.size() == 1 ? "is" : "are"));
 }
 

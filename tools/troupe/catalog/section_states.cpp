@@ -24,8 +24,14 @@ void add_member(section_state& whole, const section_state& member, const std::st
 state_map of_resources(const cli::cluster_view& view, const console::cluster_status& status) {
   state_map out;
   for (const auto& row : view.services) out[row.name] = {row.state, row.is, row.runs_on};
+  const auto is_online = [&](const node_name& node) {
+    const auto member = std::ranges::find(status.members, node, &console::member_line::node);
+    return member != status.members.end() &&
+           (member->here == console::presence::joined || member->here == console::presence::detached);
+  };
   for (const auto& h : status.holders)
-    if (const auto found = out.find(h.resource.text); found != out.end() && h.now == console::phase::running)
+    if (const auto found = out.find(h.resource.text);
+        found != out.end() && h.now == console::phase::running && is_online(h.node))
       found->second.nodes.insert(h.node.text);
   std::map<std::string, std::set<std::string>> texts; // by group
   for (const auto& row : view.services) texts[row.group].insert(row.state);

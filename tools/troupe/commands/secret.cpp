@@ -146,7 +146,8 @@ int run(const options& o) {
   if (o.action == "remove" && o.names.empty()) return fail(o, "name the secret to remove", usage);
   for (const auto& name : o.names)
     if (auto fault = conf::name_fault(name); !fault.empty())
-      return fail(o, because(refusal_kind::invalid_argument, {{"name", name}}), "'" + name + "' is " + fault);
+      return fail(o, because(refusal_kind::invalid_argument, {{"name", name}}),
+                  "invalid name '" + name + "': " + fault);
   if (o.action == "list")
     return with_configuration(o, {}, [&](const console::config_answer& a) { return list(o, a.configuration); });
   return with_settle(o, {}, [&] {
@@ -176,7 +177,7 @@ void add_secret(CLI::App& troupe, work& chosen) {
   catalog::declare_action(
       sub, o->action, {"set", "list", "remove"},
       {{"add", store}, {"create", store}, {"update", store}, {"edit", store}, {"show", names}, {"get", names}});
-  sub.add_option("NAME", o->names, "The name of the secret. For remove: one or more")->type_name("SECRET");
+  add_names(sub, "NAME", o->names, "The name of the secret. For remove: one or more")->type_name("SECRET");
   add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);

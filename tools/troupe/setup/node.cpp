@@ -127,16 +127,17 @@ void add_node(CLI::App& troupe, work& chosen) {
                       "and locations, use `troupe token create --replace NODE`.");
   auto o = std::make_shared<setup::removal_options>();
   catalog::declare_action(sub, o->action, {"list", "show", "remove"}, {{"add", "troupe join"}});
-  sub.add_option("NODE", o->node.text, "The node");
+  auto given = std::make_shared<std::vector<std::string>>();
+  add_names(sub, "NODE", *given, "The node. For list and show: one or more");
   add_duration_option(sub, "--timeout", o->timeout, "How long the removal may take", {.least = std::chrono::seconds{1}})
       ->default_str(conf::text_of(o->timeout));
   add_change_flags(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] {
-    chosen = [o] {
-      const auto names = o->node.empty() ? std::vector<std::string>{} : std::vector{o->node.text};
-      if (catalog::is_listing(o->action)) return catalog::list_sections(*o, "node", o->action, names);
-      if (names.empty()) return fail(*o, "name the node to remove", usage);
+  sub.callback([o, given, &chosen] {
+    chosen = [o, given] {
+      if (catalog::is_listing(o->action)) return catalog::list_sections(*o, "node", o->action, *given);
+      if (given->size() != 1 || given->front().empty()) return fail(*o, "name one node to remove", usage);
+      o->node.text = given->front();
       return ask_for<console::node_status>(*o, console::ask_status{}, [&](const console::node_status& status) {
         return setup::node_command::run(*o, status);
       });
