@@ -69,14 +69,15 @@ std::optional<check_failure> failure_in(const config::health_check& check, const
     return check_failure{false, transient, cause("cannot run " + program + ": " + refused->reason)};
   }
   const auto& end = std::get<exited>(how);
-  if (end.status == 0 && !end.timed_out) return std::nullopt;
-  // curl also fails if the connection breaks after the status, as it does with many scripts behind inetd.
+  // The status decides. With many scripts behind inetd, curl fails because the connection breaks after the status, or
+  // succeeds because it ends before the headers do.
   const int status = check.http.empty() ? 0 : final_status(end.output);
-  if (status != 0 && status < 400 && !end.timed_out) return std::nullopt;
+  if (!end.timed_out && (status == 0 ? end.status == 0 : status < 400)) return std::nullopt;
   auto output = check.http.empty() ? end.error_output + end.output : end.error_output; // headers may have cookies
   auto detail = end.timed_out ? "no response" : output.substr(0, output.find('\n'));
   if (end.timed_out && status != 0) detail = "status " + std::to_string(status) + ", but the response did not end";
-  if (detail.empty()) detail = "exit code " + std::to_string(end.status);
+  if (detail.empty())
+    detail = status != 0 ? "status " + std::to_string(status) : "exit code " + std::to_string(end.status);
   return check_failure{end.timed_out, true, cause(detail), output};
 }
 

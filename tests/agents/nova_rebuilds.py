@@ -34,6 +34,17 @@ def test_a_late_host_record_causes_no_second_request(w, restart):
     assert (w.nova.requests, w.cluster.values) == (["a"], {})
 
 
+def test_the_owners_rebuild_on_the_fenced_host_is_not_awaited(w):
+    w.nova.add("a")
+    w.nova.servers["a"][TASK] = "rebuild_spawning"
+    w.run(10)
+    assert w.nova.requests == []
+    w.run(60)
+    assert w.nova.requests == ["a"]
+    w.nova.finish("a")
+    assert w.run().finished
+
+
 def test_a_reset_of_the_state_does_not_end_a_rebuild(w):
     w.nova.add("a")
     w.run()

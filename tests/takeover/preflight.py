@@ -80,6 +80,24 @@ def test_a_service_must_be_of_one_kind_on_all_nodes():
         assert [n.path("/run/old").exists() for n in c] == [True, False]
 
 
+def test_an_init_script_that_starts_a_unit_stops_for_good():
+    with shop_cluster("n1", "n2") as c:
+        n1, n2 = c
+        (c.shared / "old").write_text("#!/bin/sh\n. /lib/lsb/init-functions\n")
+        (c.shared / "old.service").write_text("[Service]\nExecStart=sleep infinity\nRestart=always\n")
+        for node in c:
+            node.must("install /lab/old /etc/init.d && cp /lab/old.service /etc/systemd/system && "
+                      "systemctl daemon-reload")
+        create(c, "resources", '<primitive id="old" class="lsb" type="old"/>')
+        create(c, "constraints", '<rsc_location id="old-on-n1" rsc="old" node="n1" score="100"/>')
+        n1.must("troupe takeover --dry-run --skip-check ports --output lsb.toml && "
+                "sed -i s/systemd:old/lsb:old/ lsb.toml")
+        assert ("probe-mismatch", "old") in blockers(n1, "--yes --config lsb.toml")
+        takeover(n1, "--yes")
+        n1.must("troupe move old n2 --settle")
+        assert [n.run("systemctl is-active old").returncode == 0 for n in c] == [False, True]
+
+
 def test_fail_counts_and_transient_attributes_keep_resources_in_place():
     with shop_cluster("n1", "n2") as c:
         n1, n2 = c
@@ -105,6 +123,12 @@ def test_fail_counts_and_transient_attributes_keep_resources_in_place():
             assert "cli-ban" not in n1.must("cibadmin -Q")
             takeover(n1, "--yes")
         assert [(d["kind"], d["subject"]) for d in troupe_status(n1)["cluster"]["directives"]] == [("ban", "db")]
+
+        with undisturbed(c):
+            takeover(n1, "--undo --yes")
+            assert "cli-ban" not in n1.must("cibadmin -Q")
+            assert n1.must("crm_failcount --query --quiet -r db -N n1") == "1"
+            takeover(n1, "--yes")
 
         n1.must("troupe unban db n1 --settle")
         fail_on_n1()

@@ -104,6 +104,13 @@ TEST_CASE("import: a service is an init script if there is one, and otherwise a 
   CHECK(result_now() == "systemd:app, differs");
   put("/etc/init.d/app", "#!/bin/sh\n# without /lib/lsb/init-functions\n");
   CHECK(result_now() == "lsb:app");
+  put("/etc/init.d/app", "#!/bin/sh\n. /etc/init.d/app\n");
+  CHECK(result_now() == "lsb:app");
+  put("/etc/init.d/app", "#!/bin/sh\n[ -r /opt/common ] && . \"/opt/common\"\n");
+  put("/opt/common", ". /lib/lsb/init-functions\n");
+  CHECK(result_now() == "systemd:app, differs");
+  const auto of_class_lsb = converted(cib_with(R"(<primitive id="a" class="lsb" type="app"/>)"), {}, given);
+  CHECK(conf::text_of(of_class_lsb.cluster.resources.at(0).agent) == "systemd:app");
   std::filesystem::remove_all(root);
 }
 

@@ -90,10 +90,11 @@ std::string drafter::standard_of(const cib::resource& from) {
   const auto found = find_service_ ? find_service_(std::string{from.agent}) : service_kind::missing;
   const auto text = [&](const char* format) { return fmt::format(fmt::runtime(format), from.id, from.agent); };
   if (from.standard == "lsb") {
-    if (found == service_kind::redirected_script)
-      differs("init script", text("{0}: under Pacemaker, the init script {1} passes its actions to systemd, but Troupe "
-                                  "runs the script itself; use systemd:{1} to keep the unit"));
-    return "lsb";
+    if (found != service_kind::redirected_script) return "lsb";
+    // Troupe would run the script itself, and the unit that Pacemaker has started would stay active after a stop.
+    differs("init script", text("{0}: lsb:{1} converted to systemd:{1}, because on this machine the init script passes "
+                                "its actions to systemd"));
+    return "systemd";
   }
   switch (found) {
   case service_kind::script:

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 namespace troupe::cli::takeover {
@@ -84,6 +85,14 @@ attribute_list fail_count_attributes(const std::vector<console::failure_line>& f
     add(time_prefix, std::to_string(unix_time(f.last)));
   }
   return out;
+}
+
+bool is_attribute_of(const command::attribute_item& item, const failure_ban& ban) {
+  using namespace fail_counts_detail;
+  return item.node.text == ban.node && std::ranges::any_of(std::array{count_prefix, time_prefix}, [&](auto prefix) {
+           const auto name = std::string(prefix) + ban.resource;
+           return item.name == name || item.name.starts_with(name + "#");
+         });
 }
 
 std::vector<failure_ban> failure_bans(const attribute_list& fail_counts, const config::cluster& target, stamp now) {

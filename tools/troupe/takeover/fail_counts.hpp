@@ -23,6 +23,9 @@ attribute_list fail_count_attributes(const std::string& cib);
 // The same attributes for Troupe's failures.
 attribute_list fail_count_attributes(const std::vector<console::failure_line>& failures);
 
+// Whether this is one of the attributes for which the ban stands.
+bool is_attribute_of(const command::attribute_item& item, const failure_ban& ban);
+
 // The bans that have the effect of Pacemaker's fail counts.
 std::vector<failure_ban> failure_bans(const attribute_list& fail_counts, const config::cluster& target, stamp now);
 

@@ -91,6 +91,25 @@ fi)sh";
   }
 }
 
+// Troupe runs an init script itself. If systemd started the service, it would restart what the script has stopped. The
+// conversion cannot recognize every script that passes its actions to systemd, so this asks systemd.
+void check_init_scripts(session& s, const config::cluster& target, const instance_map& instances) {
+  for (const auto& r : target.resources) {
+    if (r.agent.standard != "lsb" || r.agent.type.starts_with('/')) continue;
+    for (const auto& node : s.pacemaker_nodes()) {
+      const auto instance = instances.find({r.name.text, node.name});
+      if (instance == instances.end() || instance->second.found == command::finding::not_held) continue;
+      const auto script = "systemctl is-active -- " + shell_quoted(r.agent.type + ".service") + " || true";
+      if (first_line(must(run_script(node.machine(), script))) != "active") continue;
+      s.blockers.push_back({"probe-mismatch", r.name.text,
+                            fmt::format("{0} runs as the unit {1}.service on {2}, which systemd could restart after "
+                                        "Troupe has stopped lsb:{1}. Use the agent systemd:{1}, with --config",
+                                        r.name.text, r.agent.type, node.name)});
+      break;
+    }
+  }
+}
+
 void describe_fail_counts(session& s, const attribute_list& fail_counts) {
   for (const auto& ban : s.state.bans)
     s.add_difference({true, "fail counts",
@@ -165,6 +184,7 @@ void check_takeover(session& s, const config::cluster& target, const std::string
     std::ranges::copy(probe_blockers(input.instances, probed), std::back_inserter(s.blockers));
     for (const auto& [key, state] : probed) input.instances[key] = state;
     if (s.given.file.empty()) check_service_class(s, cib);
+    check_init_scripts(s, target, input.instances);
   }
 
   const auto fail_counts = fail_count_attributes(cib);

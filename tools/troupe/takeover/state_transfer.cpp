@@ -68,16 +68,24 @@ void delete_resource_requests(const session& s, const std::string& cib, command_
   }
 }
 
-// After an unfinished takeover, Pacemaker gets its own fail counts back, in place of the bans that stood for them.
+// Pacemaker gets its own fail counts back, in place of the bans that stood for them. After a complete takeover, that
+// applies only to the bans that remain.
 runtime_state state_for_pacemaker(const session& s) {
   auto wanted = troupe_runtime_state(s);
+  std::vector<failure_ban> remaining;
+  for (const auto& ban : s.state.bans) {
+    const auto is_same = [own = directive_for(ban)](const command::directive& d) {
+      return d.kind == own.kind && d.subject == own.subject && d.node == own.node && d.role == own.role;
+    };
+    if (std::erase_if(wanted.directives, is_same) > 0) remaining.push_back(ban);
+  }
   const bool complete = s.state.reached == takeover_stage::complete;
-  std::erase_if(wanted.directives, [&](const command::directive& d) {
-    const auto is_same = [&](const auto& ban) { return ban.resource == d.subject && ban.node == d.node.text; };
-    return !complete && d.kind == command::directive_kind::ban && std::ranges::any_of(s.state.bans, is_same);
-  });
-  std::ranges::copy(complete ? troupe_fail_counts(s) : fail_count_attributes(s.state.cib),
-                    std::back_inserter(wanted.attributes));
+  const auto is_of_a_ban = [&](const command::attribute_item& item) {
+    return std::ranges::any_of(remaining, [&](const failure_ban& ban) { return is_attribute_of(item, ban); });
+  };
+  for (const auto& item : fail_count_attributes(s.state.cib))
+    if (!complete || is_of_a_ban(item)) wanted.attributes.push_back(item);
+  if (complete) std::ranges::remove_copy_if(troupe_fail_counts(s), std::back_inserter(wanted.attributes), is_of_a_ban);
   return wanted;
 }
 

@@ -12,6 +12,7 @@ from troupe_api import Cluster
 
 FIRST_PAUSE, LONGEST_PAUSE = 5.0, 300.0  # seconds between two requests for one instance
 REQUEST_LIFETIME = 120.0  # seconds after which a request that left no trace in Nova counts as lost
+RECORD_DELAY = 15.0  # seconds that Nova may need to create the migration record of someone else's evacuation
 CLEAN_ROUNDS = 2  # Nova lists no instances, and reports no error, while the database of their cell is down
 
 
@@ -82,7 +83,7 @@ class Evacuation:
         busy, due = [], []
         for instance in sorted(left, key=lambda each: (was_stopped(each), each.server["id"])):
             attempts = self.attempts[instance.server["id"]]
-            if is_rebuilding(instance) or (request_is_open(instance) and attempts.waited() < REQUEST_LIFETIME):
+            if self.may_be_in_progress(instance):
                 if attempts.waited() <= self.rebuild_timeout:
                     busy.append(instance)
                 continue
@@ -97,6 +98,14 @@ class Evacuation:
             if free_slots > 0 and not (scheduling and was_stopped(instance)) and self.request(log, instance):
                 free_slots -= 1
                 scheduling = scheduling or not was_stopped(instance)
+
+    def may_be_in_progress(self, instance: Instance) -> bool:
+        attempts = self.attempts[instance.server["id"]]
+        if is_rebuilding(instance):
+            # A rebuild that the owner began on the fenced host has no migration record, and never ends.
+            is_owners = instance.request is None and not open_records(instance.records)
+            return not is_owners or attempts.waited() < RECORD_DELAY
+        return request_is_open(instance) and attempts.waited() < REQUEST_LIFETIME
 
     def request(self, log: RequestLog, instance: Instance) -> bool:
         """Returns whether a rebuild may have begun."""
