@@ -15,9 +15,14 @@ FORMS = {"crlf": lambda text: text.replace("\n", "\r\n").encode(), "bom": lambda
          "no newline": lambda text: text.rstrip().encode(), "extra newline": lambda text: text.encode() + b"\n"}
 
 
-@contextlib.contextmanager
 def resetting_server(status):
-    """Yields its URL. It resets each connection after the headers, as a script behind inetd can."""
+    """It resets each connection after the headers, as a script behind inetd can."""
+    return raw_server(f"HTTP/1.1 {status} Text\r\nConnection: close\r\n\r\n", reset=True)
+
+
+@contextlib.contextmanager
+def raw_server(reply, reset):
+    """Yields its URL."""
     def serve():
         with contextlib.suppress(OSError):
             while True:
@@ -25,9 +30,9 @@ def resetting_server(status):
                     request = b""
                     while not request.endswith(b"}" if request.startswith(b"POST") else b"\r\n\r\n"):
                         request += connection.recv(65536) or b"}\r\n\r\n"
-                    connection.sendall(f"HTTP/1.1 {status} Text\r\nConnection: close\r\n\r\n".encode())
-                    connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
-
+                    connection.sendall(reply.encode())
+                    if reset:
+                        connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
     with socket.create_server(("127.0.0.1", 0)) as listener:
         threading.Thread(target=serve, daemon=True).start()
         yield f"http://127.0.0.1:{listener.getsockname()[1]}/"
@@ -56,6 +61,16 @@ def test_the_http_status_decides(loopback):
         c.wait("api runs", lambda: [h["phase"] for h in c["n1"].status()["cluster"]["holders"]] == ["running"])
         results = c["n1"].troupe("alert", "test", "--json").json
     assert [each["why"].partition(":")[0] for each in results] == ["", "HTTP status 401", "HTTP status 503"]
+
+
+def test_an_error_status_without_the_end_of_the_headers_fails_the_check(loopback):
+    c = loopback
+    c.form()
+    with raw_server("HTTP/1.1 503 Service Unavailable\n", reset=False) as url:
+        apply(c, '[resource.api]\nagent = "ocf:heartbeat:Dummy"\nstart.timeout = "1s"\n'
+                 f'params.state = "{c.folder}/api"\ncheck.http = "{url}"\n[[location]]\nresource = "api"\n'
+                 'where = "node != n1"\nscore = "-infinity"\nlook = false\n')
+        c.wait("the check has failed", lambda: "failed: status 503" in c["n1"].troupe("why", "api").out)
 
 
 def test_secrets_passphrases_and_backups_in_every_form(loopback):

@@ -156,6 +156,26 @@ def test_a_failed_step_returns_control():
         assert [n.run("systemctl is-active pacemaker").returncode != 0 for n in c] == [True, True]
 
 
+def test_the_peer_dies_during_a_handback():
+    with shop_cluster("n1", "n2") as c:
+        n1, n2 = c
+        (c.shared / "only").write_text("#!/bin/sh\nexec /usr/lib/ocf/resource.d/heartbeat/Dummy $1\n")
+        n1.must("install -D /lab/only /usr/lib/ocf/resource.d/local/only")  # a missing agent is no reason to refuse
+        create(c, "resources", '<primitive id="only" class="ocf" provider="local" type="only"/>')
+        takeover(n1, "--yes")
+        assert [f["kind"] for f in troupe_status(n1)["findings"] if f["kind"].startswith("pacemaker")] == []
+        n1.must("troupe switchover job --to n2 --if-needed")
+
+        def crash_n2(line):
+            if "Waiting for Pacemaker's probes" in line and n2.on():
+                n2.crash()
+            return False
+        with pytest.raises(AssertionError, match="Control was returned to Troupe"):
+            interrupt(n1, "--undo --timeout 30s", crash_n2)
+        wait("job runs on n1", lambda: [h["node"] for h in troupe_status(n1)["cluster"]["holders"]
+                                        if h["resource"] == "job" and h["phase"] == "running"] == ["n1"])
+
+
 def test_a_login_with_sudo_that_prints_text():
     with shop_cluster("n1", "n2") as c:
         n1, n2 = c

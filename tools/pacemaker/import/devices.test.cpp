@@ -178,6 +178,8 @@ TEST_CASE("a device's times, tries and actions") {
   d = device({{"pcmk_reboot_timeout", "900"}, {"pcmk_off_retries", "5"}, {"pcmk_reboot_action", "off"}},
              option("stonith-timeout", "60s"));
   CHECK((d.timeout == 900s && d.retries == 4 && !d.reboot));
+  CHECK(device({{"pcmk_off_timeout", "4s"}, {"pcmk_monitor_timeout", "30s"}}).timeout == 30s);
+  CHECK(device({{"pcmk_status_timeout", "30s"}}).timeout == 60s);
   CHECK_FALSE(device({{"action", "off"}}).reboot);
   CHECK_FALSE(device({}, option("fencing-action", "off")).reboot);
   auto lost = drafted(cib_with(fence("p", "fence_apc", {{"pcmk_delay_base", "5s"}, {"pcmk_off_action", "reboot"}})));

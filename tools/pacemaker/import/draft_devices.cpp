@@ -162,7 +162,7 @@ void drafter::device(const cib::resource& from) {
 void drafter::device_parameters(const cib::resource& from, const config::parameters& given, config::fence_device& d) {
   auto option = [&](cib::text name) { return cib::evaluate_one(from_.options, name, at(in_.now)); };
   auto time_in = [](std::string_view text) { return cib::to_interval_ms(text).value_or(0); };
-  std::int64_t longest = 0, tries = 0;
+  std::int64_t longest = 0, longest_query = 0, tries = 0;
   for (auto& [name, value] : given) {
     auto lost = [&, &name = name, &value = value] {
       remark("pcmk_ parameter", without_counterpart(from.id, name, value));
@@ -180,6 +180,8 @@ void drafter::device_parameters(const cib::resource& from, const config::paramet
                 fmt::format("{}: {}={}: Pacemaker did not power off the node, but Troupe does", from.id, name, value));
     } else if (name == "pcmk_off_timeout" || (name == "pcmk_reboot_timeout" && !in_.settings.fence_off)) {
       longest = std::max(longest, time_in(value));
+    } else if (name == "pcmk_monitor_timeout" || name == "pcmk_status_timeout") {
+      longest_query = std::max(longest_query, time_in(value));
     } else if ((of_reboot || of_off) && name.ends_with("_retries")) {
       tries = std::max(tries, cib::to_number(value).value_or(0));
     } else if (name == "pcmk_off_action" && value != "off") {
@@ -192,6 +194,9 @@ void drafter::device_parameters(const cib::resource& from, const config::paramet
   }
   for (auto name : {"fencing-timeout", "stonith-timeout", "stonith_timeout"})
     if (auto said = option(name); said && longest == 0) longest = time_in(*said);
+  // One limit applies to all calls of a device.
+  if (longest > 0 || longest_query > conf::fence_timeout(conf::fence_budget) / 1ms)
+    longest = std::max(longest, longest_query);
   auto timeout = within(longest, 100ms, longest_time).value_or(conf::fence_timeout(conf::fence_budget));
   if (longest > longest_time / 1ms)
     remark("fencing timeout", fmt::format("{}: timeout {}ms changed to {}", from.id, longest, conf::text_of(timeout)));

@@ -103,7 +103,9 @@ instance_map probe_resources(const agent_settings& here, const config::cluster& 
       how.copies = may;
     const auto probe = resource::probe_of(place, {r.name}, how);
     const auto ended = agent_tests_detail::run_probe(here, probe);
-    const auto verdict = resource::of_probe(ended);
+    auto verdict = resource::of_probe(ended);
+    // As in the daemon: an agent that is missing has started nothing here.
+    if (!probe.unit && resource::missing(ended)) verdict.found = command::finding::not_held;
     auto& result = out[{r.name.text, here.node}] = {verdict.found, verdict.exit_code};
     if (verdict.found == command::finding::failed)
       result.error = resource::of_action(ended, probe.agent, probe.call.timeout).note;

@@ -66,7 +66,17 @@ variable_map assignments(const std::string& text, char separator) {
   return out;
 }
 
-void add_variables(node_environment& out, const variable_map& given) {
+// systemd does not expand $PATH. That entry, like any other relative one, has found nothing under Pacemaker either.
+std::string absolute_entries(const std::string& path) {
+  std::string out;
+  std::istringstream entries(path);
+  for (std::string each; std::getline(entries, each, ':');)
+    if (each.starts_with('/')) out += (out.empty() ? "" : ":") + each;
+  return out;
+}
+
+void add_variables(node_environment& out, variable_map given) {
+  if (const auto path = given.find("PATH"); path != given.end()) path->second = absolute_entries(path->second);
   for (const auto& [name, text] : given) {
     if (!is_for_agents(name, text)) continue;
     if (const auto fault = conf::check_variable(name, text))

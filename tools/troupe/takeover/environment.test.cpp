@@ -34,6 +34,8 @@ TEST_CASE("takeover: the operator's variables are carried over, and those of the
         sentences{"Agents on n1 will not get Pacemaker's variable HA_SBIN_DIR: Troupe sets this variable itself",
                   "Agents on n1 will not get Pacemaker's variable OLD: the value is not UTF-8"});
   CHECK(parse_environment(script_output({"PATH=/opt/bin:/bin"}))->variables == variable_map{{"PATH", "/opt/bin:/bin"}});
+  CHECK(parse_environment(script_output({"PATH=/opt/bin::.:/bin:$PATH"}))->variables ==
+        variable_map{{"PATH", "/opt/bin:/bin"}});
 }
 
 TEST_CASE("takeover: limits that differ from systemd's defaults are carried over") {

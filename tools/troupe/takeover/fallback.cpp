@@ -11,11 +11,33 @@ namespace troupe::cli::takeover {
 
 namespace fallback_detail {
 
+constexpr std::chrono::seconds outage_patience{20}; // the step may have failed for a short outage of ssh or the network
+
 std::set<std::string> unreachable_nodes(const session& s) {
   std::set<std::string> out;
-  for (const auto& node : s.state.nodes)
-    if (!run_script(node.machine(), "true")) out.insert(node.name);
+  holds_within(outage_patience, [&] {
+    out.clear();
+    for (const auto& node : s.state.nodes)
+      if (!run_script(node.machine(), "true")) out.insert(node.name);
+    return out.empty();
+  });
   return out;
+}
+
+// Half of the voters gain quorum only by fencing the others. They would have done so by now, but for the maintenance
+// that the handback has turned on.
+void regain_quorum(const session& s) {
+  if (!s.state.keep_maintenance && !holds_within(outage_patience, [&] { return has_troupe_quorum(s); }))
+    for (const auto& node : s.unreachable) request_fencing(s, node);
+  try {
+    s.wait_until("Troupe has quorum", [&] { return has_troupe_quorum(s); });
+  } catch (const step_failure&) {
+    if (s.unreachable.empty()) throw;
+    throw step_failure(fmt::format("Troupe has no quorum without {}. If that node stays off, run `troupe fence NODE "
+                                   "--confirmed-off --reason TEXT` and `troupe maintenance off` to recover the "
+                                   "resources now",
+                                   fmt::join(s.unreachable, ", ")));
+  }
 }
 
 void return_to_pacemaker(session& s) {
@@ -43,7 +65,7 @@ void return_to_troupe(session& s) {
   if (const auto node = node_with_active_pacemaker(s); !node.empty())
     throw step_failure("Pacemaker's maintenance was ended on " + node + ", so two managers would be active");
   stop_pacemaker(s);
-  s.wait_until("Troupe has quorum", [&] { return has_troupe_quorum(s); });
+  regain_quorum(s);
   copy_to_troupe(s);
   if (!s.state.keep_maintenance) resume_troupe(s);
   s.state.handback = handback_stage::none;

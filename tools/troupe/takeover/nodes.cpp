@@ -1,6 +1,7 @@
 #include "tools/troupe/takeover/nodes.hpp"
 
 #include "conf/keys.hpp"
+#include "conf/saved_text.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/types/assert.hpp"
@@ -53,7 +54,7 @@ node_record inspect(session& s, const config::node& wanted, const host& on) {
   node.active_units = next_line(facts);
   node.enabled_units = next_line(facts);
   std::istringstream daemons(next_line(facts));
-  node.node_file = next_line(facts, '\0');
+  node.node_file = must(conf::normalized_text(next_line(facts, '\0')));
   if (node.witness) return node;
   for (std::string daemon; daemons >> daemon;)
     s.blockers.push_back({"needs-corosync", node.name,

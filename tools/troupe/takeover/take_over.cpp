@@ -174,6 +174,7 @@ void take_over(session& s) {
   if (!s.state.keep_maintenance) resume_troupe(s);
   s.state.reached = takeover_stage::complete;
   s.save();
+  await_end_of_warnings(s);
   s.say(s.state.keep_maintenance
             ? "The takeover is complete. The cluster is still in maintenance: run `troupe maintenance off` to end it."
             : "The takeover is complete. Check the cluster with `troupe status` and `troupe drill`.");

@@ -162,6 +162,26 @@ void pause_troupe(const session& s) {
   s.wait_until("Troupe is idle on all nodes", [&] { return is_troupe_in_maintenance(s) && is_settled(s); });
 }
 
+void request_fencing(const session& s, const std::string& node) {
+  s.step("Fencing " + node + ", which cannot be reached");
+  const auto answer =
+      answer_to<console::ordered>(troupe_control_detail::local_daemon(s), console::fence{node_name{node}});
+  if (!answer) s.say(answer.error().why);
+}
+
+void await_end_of_warnings(const session& s) {
+  constexpr std::chrono::seconds limit{30}; // the daemons look for Pacemaker every 10 s
+  const auto warns = [](const std::vector<console::finding>& all) {
+    return std::ranges::any_of(all, [](const console::finding& f) {
+      return f.kind == console::finding_kind::pacemaker_running || f.kind == console::finding_kind::pacemaker_enabled;
+    });
+  };
+  holds_within(limit, [&] {
+    const auto status = answer_to<console::node_status>(troupe_control_detail::local_daemon(s), console::ask_status{});
+    return !status || !status->cluster || !(warns(status->findings) || warns(status->cluster->findings));
+  });
+}
+
 void resume_troupe(const session& s) {
   s.step("Ending Troupe's maintenance");
   submit(s, command::directive{.kind = command::directive_kind::maintenance, .lifted = true});

@@ -13,6 +13,9 @@ attribute_list troupe_fail_counts(const session& s); // as Pacemaker's attribute
 // Nothing unless the cluster has quorum, all nodes are online and probed, and no action is running.
 std::optional<instance_map> troupe_instances(const session& s);
 bool has_troupe_quorum(const session& s);
+void request_fencing(const session& s, const std::string& node); // does not wait for the result
+// Waits briefly until `troupe status` no longer warns of the Pacemaker that has just been stopped.
+void await_end_of_warnings(const session& s);
 bool is_troupe_in_maintenance(const session& s);
 
 // Forms a cluster of the nodes alone, and waits until all are online.
