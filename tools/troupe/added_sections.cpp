@@ -2,6 +2,7 @@
 
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/saved_text.hpp"
+#include "tools/troupe/catalog/constraints.hpp"
 
 #include <algorithm>
 #include <set>
@@ -35,12 +36,29 @@ void drop_unchanged(std::vector<conf::section>& repeated, const config::cluster&
   std::erase_if(repeated, [&](const auto& s) { return texts.contains(conf::toml_text(std::vector{s})); });
 }
 
+// Validation refuses a repeated constraint, so the active one is left out where the file has the same.
+void drop_repeated_constraints(std::vector<conf::section>& sections, const conf::value& root) {
+  std::vector<catalog::constraint> given;
+  conf::diagnostics ignored; // the validation of the whole text reports them
+  for (const auto& entry : std::get<conf::table>(root.content)) {
+    const auto* kind = catalog::constraint_kind(entry.key);
+    const auto* items = std::get_if<conf::list>(&entry.held.content);
+    if (kind == nullptr || items == nullptr) continue;
+    for (const auto& item : *items)
+      if (const auto* keys = std::get_if<conf::table>(&item.content))
+        given.push_back(catalog::read_constraint(*kind, *keys, ignored));
+  }
+  std::erase_if(sections, [&](const conf::section& s) {
+    return s.listed && std::ranges::any_of(given, [&](const catalog::constraint& c) {
+             return catalog::constraint_arguments(c.written) == catalog::constraint_arguments(s);
+           });
+  });
+}
+
 template <class Constraint>
-void put_active_first(const change_options& o, std::vector<Constraint>& all, const std::vector<Constraint>& active) {
-  const auto kept = std::min(std::ssize(all), std::ssize(active));
-  std::rotate(all.begin(), all.end() - kept, all.end());
-  const auto exists = [&](const Constraint& added) { return std::ranges::count(active, added) > 0; };
-  if (o.if_needed) all.erase(std::remove_if(all.begin() + kept, all.end(), exists), all.end());
+void put_active_first(std::vector<Constraint>& all, const std::vector<Constraint>& active) {
+  std::erase_if(all, [&](const Constraint& each) { return std::ranges::count(active, each) > 0; });
+  all.insert(all.begin(), active.begin(), active.end());
 }
 
 int add_to(const change_options& o, const std::string& text, const console::config_answer& read) {
@@ -55,15 +73,16 @@ int add_to(const change_options& o, const std::string& text, const console::conf
   for (auto& s : conf::sections_of(active))
     (repeated_in(*root, s) != nullptr ? repeated : sections).push_back(std::move(s));
   if (!repeated.empty() && !o.if_needed) return refuse_repeats(o, *root, repeated);
+  if (o.if_needed) drop_repeated_constraints(sections, *root);
   // The file comes first, so that diagnostics have its line numbers.
   auto whole = read_text_to_run(o, o.file, text + "\n" + conf::toml_text(sections));
   if (!whole.cluster) return refuse(o, whole);
   drop_unchanged(repeated, *whole.cluster);
   if (!repeated.empty()) return refuse_repeats(o, *root, repeated);
-  put_active_first(o, whole.cluster->locations, active.locations);
-  put_active_first(o, whole.cluster->colocations, active.colocations);
-  put_active_first(o, whole.cluster->orders, active.orders);
-  put_active_first(o, whole.cluster->tickets, active.tickets);
+  put_active_first(whole.cluster->locations, active.locations);
+  put_active_first(whole.cluster->colocations, active.colocations);
+  put_active_first(whole.cluster->orders, active.orders);
+  put_active_first(whole.cluster->tickets, active.tickets);
   return change_part(o, read, std::move(*whole.cluster), whole.found);
 }
 

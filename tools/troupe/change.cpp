@@ -49,8 +49,9 @@ void say_outcome(const talk_options& o, std::uint64_t version, const console::or
 
 // Whether a simultaneous change has done the same as this one, for example the same script on another node.
 bool was_done_meanwhile(const change_options& o, const config::cluster& wanted) {
+  if (!o.if_needed || !o.basis) return false;
   const auto active = answer_to<console::config_answer>(o, console::ask_config{});
-  if (!active || !o.basis) return false;
+  if (!active) return false;
   const auto missing = conf::changed_keys(active->configuration, wanted);
   const auto contains = [](const std::string& outer, const std::string& key) {
     return key == outer || key.starts_with(outer + ".") || key.starts_with(outer + "[");
@@ -58,6 +59,10 @@ bool was_done_meanwhile(const change_options& o, const config::cluster& wanted) 
   return std::ranges::none_of(conf::changed_keys(*o.basis, wanted), [&](const std::string& own) {
     return std::ranges::any_of(missing, [&](const auto& key) { return contains(own, key) || contains(key, own); });
   });
+}
+
+int report_done_meanwhile(const change_options& o) {
+  return unchanged(o, "another command has just made the same change", {{"applied", false}});
 }
 
 } // namespace change_detail
@@ -74,9 +79,9 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
                                 : answer_to<console::ordered>(o, request);
   if (!answer) return fail(o, answer.error());
   const auto refused = answer->what.refused;
-  if (refused == refusal::stale_config && o.if_needed &&
+  if (refused == refusal::stale_config &&
       change_detail::was_done_meanwhile(o, std::get<command::config_set>(request.what).configuration))
-    return unchanged(o, "another command has just made the same change", {{"applied", false}});
+    return change_detail::report_done_meanwhile(o);
   const bool accepted = refused == refusal::none;
   const bool succeeds = accepted || refused == refusal::nothing_changes;
   const auto replaced = answer->replaced ? answer->replaced->value : replaces;
@@ -118,26 +123,29 @@ int change_part(change_options o, const console::config_answer& read, config::cl
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found) {
   auto question = plan_question(o, next, o.basis);
   question.restored = o.restored;
-  return ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& p) -> int {
-    if (p.changes.empty() && p.refused.empty() && !o.dry_run) {
-      if (o.json || o.settle)
-        return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
-      std::printf("nothing changed: the configuration is identical to version %llu\n",
-                  static_cast<unsigned long long>(replaces));
-      return good;
-    }
-    if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
-    if (!p.refused.empty())
-      return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
-    if (!confirmed(o)) return fail_unconfirmed(o);
-    const auto give = [&] { return give_configuration(o, replaces, std::move(next), o.note, found); };
-    if (!o.dry_run || !o.json) return give();
-    nlohmann::ordered_json result;
-    const int status = with_json_held(result, give);
-    result["plan"] = plan_json(p);
-    print(result);
-    return status;
-  });
+  const auto planned = answer_to<console::plan_answer>(o, question);
+  if (!planned && planned.error().cause.is(refusal_kind::conflict) && change_detail::was_done_meanwhile(o, next))
+    return change_detail::report_done_meanwhile(o);
+  if (!planned) return fail(o, planned.error());
+  const auto& p = *planned;
+  if (p.changes.empty() && p.refused.empty() && !o.dry_run) {
+    if (o.json || o.settle)
+      return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
+    std::printf("nothing changed: the configuration is identical to version %llu\n",
+                static_cast<unsigned long long>(replaces));
+    return good;
+  }
+  if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
+  if (!p.refused.empty())
+    return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
+  if (!confirmed(o)) return fail_unconfirmed(o);
+  const auto give = [&] { return give_configuration(o, replaces, std::move(next), o.note, found); };
+  if (!o.dry_run || !o.json) return give();
+  nlohmann::ordered_json result;
+  const int status = with_json_held(result, give);
+  result["plan"] = plan_json(p);
+  print(result);
+  return status;
 }
 
 int with_configuration(const talk_options& o, std::optional<std::uint64_t> version,
