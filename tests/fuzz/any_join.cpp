@@ -13,6 +13,7 @@ namespace join_detail {
 
 using namespace transport;
 using namespace transport::enrollment;
+using transport::refusal; // not troupe::refusal
 
 constexpr std::size_t request_header =
     preamble_size + sizeof(public_key) + sizeof(fingerprint) + sizeof(request::nonce) + sizeof(transport::cookie);
