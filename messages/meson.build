@@ -76,7 +76,8 @@ consensus_codec_dep = declare_dependency(link_with: consensus_codec_lib, include
   dependencies: [consensus_values_dep, capnp_guard_dep])
 
 # The conversation over the control socket.
-console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/console_fields.cpp',
+console_codec_lib = static_library('console_codec', 'console/console.cpp', 'console/console_codec.cpp', 'console/answer_fields.cpp',
+  'console/request_fields.cpp', 'console/status_fields.cpp',
     'console/bound_fields.cpp',
     'console/refusal_cause.cpp',
     'findings/catalog.cpp',

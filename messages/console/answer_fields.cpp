@@ -1,0 +1,322 @@
+// The daemon's answers other than the status, field by field, as schema/console.capnp names them.
+#include "messages/console/shared_fields.hpp"
+
+namespace troupe::console {
+
+// --- why, plan, config ---
+
+static void fields(wire_fields& w, event& x) {
+  w("index", x.index);
+  w("at", x.at);
+  w("node", x.node);
+  w("user", x.user);
+  w("why", x.why);
+  w("what", x.what);
+  w("refused", x.refused);
+  w("causes", x.causes, max_event_causes);
+  typed_fields(w, x);
+}
+static void fields(wire_fields& w, score_line& x) {
+  w("rule", x.rule);
+  w("value", x.value);
+}
+static void fields(wire_fields& w, node_score& x) {
+  w("node", x.node);
+  w("use", x.use, config::max_name);
+  w("out", x.out);
+  w("total", x.total);
+  w("failedStarts", x.failed_starts);
+  w("chosen", x.chosen);
+  w("parts", x.parts, max_score_parts);
+}
+static void fields(wire_fields& w, explanation& x) {
+  w("subject", x.subject, config::max_name);
+  w("now", x.now);
+  w("chain", x.chain, max_chain);
+  if (w.reads()) complete_received(x.chain);
+  w("forgotten", x.forgotten);
+  w("longer", x.longer);
+  w("placement", x.placement);
+  w("nodes", x.nodes, config::max_nodes);
+  w("waits", x.waits);
+  w("others", x.others);
+  w.maybe("unled", "asOf", x.unled);
+  w("outputs", x.outputs);
+}
+static void fields(wire_fields& w, change_line& x) {
+  w("kind", x.kind);
+  w("subject", x.subject);
+  w("details", x.details);
+  w("restarts", x.restarts);
+  w("reloads", x.reloads);
+}
+static void fields(wire_fields& w, step_line& x) {
+  w("wave", x.wave);
+  as_word(w, "kind", x.kind);
+  w("resource", x.resource);
+  w("node", x.node);
+  w("what", x.what);
+  w("because", x.because);
+  std::string action(x.action ? name_of(*x.action) : "");
+  w("action", action, config::max_name);
+  if (w.reads() && x.kind == step_kind::act)
+    x.action = action.empty() ? action_of_released_step(x.what) : enum_named<step_action>(action);
+}
+static void fields(wire_fields& w, running_line& x) {
+  w("resource", x.resource);
+  w("node", x.node);
+  w("role", x.role);
+}
+static void fields(wire_fields& w, ordered& x) {
+  troupe::fields(w, x.what);
+  w("conflicts", x.conflicts, max_named_conflicts);
+  w("unchanged", x.unchanged);
+}
+static void fields(wire_fields& w, plan_answer& x) {
+  w("version", x.version);
+  w("refused", x.refused);
+  w("fencing", x.fencing);
+  w("changes", x.changes);
+  w("steps", x.steps);
+  w("waits", x.waits);
+  w("others", x.others);
+  w("leftOut", x.left_out);
+  w("cut", x.cut);
+  w.maybe("unled", "asOf", x.unled);
+  w("after", x.after);
+  w("leaderless", x.leaderless);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
+  w.unless(duration{-1}, "watchdogWait", x.watchdog_wait);
+  w("selfFencing", x.self_fencing);
+  w("deferredStops", x.deferred_stops);
+  w("lastSbdDisks", x.last_sbd_disks);
+  w("deadAddresses", x.dead_addresses);
+  w("failsOverByLease", x.fails_over_by_lease);
+  w("unserved", x.unserved);
+  if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
+}
+static void fields(wire_fields& w, version_line& x) {
+  w("version", x.version);
+  w.maybe("hasAt", "at", x.at);
+  w("node", x.node, config::max_name);
+  w("user", x.user);
+  w("note", x.note, command::max_note);
+  w("inForce", x.in_force);
+  w("changes", x.changes);
+}
+static void fields(wire_fields& w, version_list& x) {
+  w("changesLeftOut", x.left_out);
+  w("versions", x.versions);
+}
+static void fields(wire_fields& w, config_answer& x) {
+  auto packed = w.reads() ? byte_buffer{} : pack(config::encode_compatible(x.configuration));
+  w("version", x.version);
+  w("packed", packed);
+  w.maybe("hasApplied", "applied", x.applied);
+  w("past", x.past);
+  w.maybe("hasOrigin", "origin", x.origin);
+  w("restored", x.restored);
+  if (!w.reads()) return;
+  auto read = unpack(packed, config::max_encoded).and_then([](const byte_buffer& flat) {
+    return config::decode_cluster(flat);
+  });
+  if (!read) throw malformed{read.error().text};
+  x.configuration = std::move(*read);
+}
+
+// --- what nodes say of themselves ---
+
+constexpr std::size_t max_said = 4 * max_shown; // bytes
+
+static void fields(wire_fields& w, actor_line& x) {
+  w("path", x.path);
+  w("kind", x.kind);
+  w("waiting", x.waiting);
+  w("handled", x.handled);
+  w.maybe("isBusy", "busy", x.busy);
+}
+static void fields(wire_fields& w, actor_list& x) {
+  w("actors", x.actors);
+  w("leftOut", x.left_out);
+}
+static void fields(wire_fields& w, passed_line& x) {
+  w("number", x.number);
+  w("from", x.from, max_said);
+  w("what", x.what, max_said);
+  w("age", x.age);
+}
+static void fields(wire_fields& w, path_line& x) {
+  w("from", x.from);
+  w("to", x.to);
+  w("datagrams", x.datagrams);
+  w("stream", x.stream);
+  w.unless(duration{-1}, "roundTrip", x.round_trip);
+  w("sent", x.sent);
+  w("lost", x.lost);
+}
+static void fields(wire_fields& w, output_line& x) {
+  w("node", x.node);
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("call", x.call, max_said);
+  w("age", x.age);
+  w("exitCode", x.exit_code);
+  w.lines("text", x.text, max_said);
+}
+static void fields(wire_fields& w, device_line& x) {
+  std::uint8_t health = !x.good ? 0 : (*x.good ? 1 : 2);
+  w("node", x.node);
+  w("device", x.device);
+  w("targets", x.targets, config::max_nodes);
+  w("health", health);
+  w("trouble", x.trouble, max_said);
+  w.unless(duration{-1}, "rehearsed", x.rehearsed);
+  w("at", x.at, max_said);
+  if (w.reads() && health != 0) x.good = health == 1;
+}
+static void fields(wire_fields& w, check_line& x) {
+  w("kind", x.kind);
+  w("result", x.result);
+  w("item", x.item);
+  w("detail", x.detail);
+  w("target", x.target);
+  w("missingDependency", x.missing_dependency);
+  w.maybe("hasExitCode", "exitCode", x.exit_code);
+  w.lines("output", x.output, max_check_output);
+}
+static void fields(wire_fields& w, build_line& x) {
+  w("node", x.node);
+  w("build", x.build, max_build_name);
+}
+static void fields(wire_fields& w, node_facts& x) {
+  w("silent", x.silent, config::max_nodes);
+  w("actors", x.actors);
+  w("passed", x.passed);
+  w("paths", x.paths);
+  w("outputs", x.outputs);
+  w("devices", x.devices);
+  w("leftOut", x.left_out);
+  w("checks", x.checks);
+  w("checkPending", x.check_pending);
+  w("builds", x.builds, config::max_nodes);
+}
+
+// --- answers ---
+
+static void fields(wire_fields& w, attribute_value& x) {
+  w.verbatim();
+  w.maybe("hasValue", "value", x.value, command::max_attribute_value);
+  if (std::string none; !x.value) w("value", none);
+}
+static void fields(wire_fields& w, attribute_list& x) {
+  w("items", x.items, max_all_attributes);
+  w("leftOut", x.left_out);
+}
+static void fields(wire_fields& w, backup_data& x) {
+  w("version", x.version);
+  w("configuration", x.configuration);
+  w("ofOperators", x.of_operators);
+  w("ofAgents", x.of_agents, max_all_attributes);
+  w("secrets", x.secrets, max_all_attributes);
+  w("grantedTickets", x.granted_tickets);
+}
+static void fields(wire_fields& w, token_line& x) {
+  w("id", x.id);
+  w("state", x.state);
+  w("grant", x.grant);
+  w("uses", x.uses);
+  w("left", x.left);
+  w("createdBy", x.created_by);
+}
+static void fields(wire_fields& w, waiting& x) {
+  w("unled", x.unled);
+  w("left", x.left);
+}
+
+static bool is(wire_fields& w, failed& x) {
+  if (!w.member("failed", x.why, max_said)) return false;
+  if (w.reads()) w.lines("failed", x.why, max_said);
+  w("cause", x.cause);
+  return true;
+}
+static bool is(wire_fields& w, formed& x) {
+  return w.member("formed", x.lineage);
+}
+static bool is(wire_fields& w, ordered& x) {
+  if (!w.member("ordered", x.what)) return false;
+  if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts, max_named_conflicts);
+  w.maybe("hasReplaced", "replaced", x.replaced);
+  w("unchanged", x.unchanged);
+  return true;
+}
+static bool is(wire_fields& w, event_list& x) {
+  w.maybe("hasSearchedFrom", "searchedFrom", x.searched_from);
+  if (!w.member("events", x.events, max_history)) return false;
+  if (w.reads()) complete_received(x.events);
+  return true;
+}
+static bool is(wire_fields& w, noted&) {
+  return w.member("noted");
+}
+static bool is(wire_fields& w, actor_list& x) {
+  return w.member("actors", x);
+}
+static bool is(wire_fields& w, node_status& x) {
+  return w.member("status", x);
+}
+static bool is(wire_fields& w, explanation& x) {
+  return w.member("explanation", x);
+}
+static bool is(wire_fields& w, plan_answer& x) {
+  return w.member("plan", x);
+}
+static bool is(wire_fields& w, attribute_value& x) {
+  return w.member("attribute", x);
+}
+static bool is(wire_fields& w, attribute_list& x) {
+  return w.member("attributes", x);
+}
+static bool is(wire_fields& w, config_answer& x) {
+  return w.member("config", x);
+}
+static bool is(wire_fields& w, backup_data& x) {
+  return w.member("backup", x);
+}
+static bool is(wire_fields& w, waiting& x) {
+  return w.member("waiting", x);
+}
+static bool is(wire_fields& w, node_facts& x) {
+  return w.member("nodeFacts", x);
+}
+static void fields(wire_fields& w, operation_list& x) {
+  embedded_list(w, "lines", x.lines);
+  std::vector<operations::record> full;
+  if (x.full) full.push_back(*x.full);
+  embedded_list(w, "full", full);
+  if (w.reads() && !full.empty()) x.full = std::move(full.front());
+}
+static void fields(wire_fields& w, operation_preview& x) {
+  embedded(w, "verdict", x.judged);
+  w("plan", x.plan);
+}
+static bool is(wire_fields& w, operation_list& x) {
+  return w.member("operations", x);
+}
+static bool is(wire_fields& w, operation_preview& x) {
+  return w.member("operationPreview", x);
+}
+static bool is(wire_fields& w, token_list& x) {
+  return w.member("tokens", x.tokens);
+}
+static bool is(wire_fields& w, evacuation_list& x) {
+  return w.member("evacuations", x.items);
+}
+static bool is(wire_fields& w, version_list& x) {
+  return w.member("versions", x);
+}
+
+void fields(wire_fields& w, answer& x) {
+  if (!one_of(w, x)) throw malformed{"an answer of a newer daemon"};
+}
+
+} // namespace troupe::console

@@ -1,0 +1,157 @@
+// The requests to the daemon, field by field, as schema/console.capnp names them.
+#include "messages/console/shared_fields.hpp"
+
+namespace troupe::console {
+
+static void fields(wire_fields& w, fence& x) {
+  w("target", x.target);
+  w.maybe("isVouched", "vouched", x.vouched);
+  w("note", x.note, command::max_note);
+  w.maybe("hasSite", "site", x.site);
+}
+static void fields(wire_fields& w, change_terms& x) {
+  w.maybe("hasBasis", "basis", x.basis);
+}
+static void fields(wire_fields& w, change_request& x);
+static void fields(wire_fields& w, ask_plan& x) {
+  w.maybe("hasConfiguration", "configuration", x.configuration);
+  w("failing", x.failing, config::max_nodes);
+  w("failingSites", x.failing_sites, config::max_nodes);
+  w("standby", x.standby, config::max_nodes);
+  w("afterMaintenance", x.after_maintenance);
+  w("restored", x.restored);
+  w("reloadable", x.reloadable, config::max_resources);
+  if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
+  w("onlyOutcomes", x.only_outcomes);
+}
+static void fields(wire_fields& w, ask_node& x) {
+  w("node", x.node);
+  w("about", x.what);
+  w("subject", x.subject, max_subject);
+  w("since", x.since);
+  w("checkTask", x.check.task);
+  w("checkRun", x.check.run);
+  w("checkEntry", x.check.entry);
+}
+static void fields(wire_fields& w, ask_preview& x) {
+  embedded(w, "what", x.what);
+  w("run", x.run);
+}
+static void fields(wire_fields& w, debug_start& x) {
+  w("resource", x.resource);
+  w("node", x.node);
+  w("trace", x.trace);
+}
+static void fields(wire_fields& w, reseal& x) {
+  w("name", x.name, command::max_attribute_name);
+  w("sealed", x.sealed, command::max_attribute_value);
+  w("recipient", x.recipient);
+}
+static void fields(wire_fields& w, ask_attribute& x) {
+  command::attribute_item item{x.node, x.lasts, x.name, std::nullopt};
+  troupe::fields(w, item);
+  if (w.reads()) x = {item.node, item.lasts, item.name};
+}
+
+static bool is(wire_fields& w, ask_status& x) {
+  w("withSurvival", x.with_survival);
+  w("upToDate", x.up_to_date);
+  w.maybe("hasSettling", "settling", x.settling);
+  w("scope", x.scope);
+  if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
+  return w.member("status");
+}
+static bool is(wire_fields& w, ask_actors&) {
+  return w.member("actors");
+}
+static bool is(wire_fields& w, ask_attributes& x) {
+  w("complete", x.complete);
+  return w.member("attributes");
+}
+static bool is(wire_fields& w, ask_tokens&) {
+  return w.member("tokens");
+}
+static bool is(wire_fields& w, ask_evacuations&) {
+  return w.member("evacuations");
+}
+static bool is(wire_fields& w, ask_backup&) {
+  return w.member("backup");
+}
+static bool is(wire_fields& w, reseal& x) {
+  return w.member("reseal", x);
+}
+static bool is(wire_fields& w, ask_versions&) {
+  return w.member("versions");
+}
+static bool is(wire_fields& w, ask_history& x) {
+  w("subjects", x.filter.subjects);
+  w.maybe("hasSince", "since", x.filter.since);
+  w("onlyFencing", x.only_fencing);
+  return w.member("history", x.last);
+}
+static bool is(wire_fields& w, init& x) {
+  return w.member("init", x.configuration);
+}
+static bool is(wire_fields& w, fence& x) {
+  return w.member("fence", x);
+}
+static bool is(wire_fields& w, ask_why& x) {
+  return w.member("why", x.subject, config::max_name);
+}
+static bool is(wire_fields& w, ask_plan& x) {
+  w("settled", x.settled);
+  if (!w.member("plan", x)) return false;
+  w.maybe("hasTerms", "terms", x.terms);
+  return true;
+}
+static bool is(wire_fields& w, ask_attribute& x) {
+  return w.member("askAttribute", x);
+}
+static bool is(wire_fields& w, note_attribute& x) {
+  w("dampen", x.dampen);
+  return w.member("noteAttribute", x.what);
+}
+static bool is(wire_fields& w, ask_config& x) {
+  if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
+  return w.member("configOf", x.version) || w.member("config");
+}
+static bool is(wire_fields& w, ask_node& x) {
+  return w.member("node", x);
+}
+static bool is(wire_fields& w, debug_start& x) {
+  return w.member("debugStart", x);
+}
+static bool is(wire_fields& w, ask_operations& x) {
+  return w.member("operations", x.id);
+}
+static bool is(wire_fields& w, ask_preview& x) {
+  return w.member("previewOperation", x);
+}
+static bool is(wire_fields& w, watch& x) {
+  w("withoutSurvival", x.without_survival);
+  return w.member("watchNode", x.node) || w.member("watchCluster");
+}
+static bool is(wire_fields& w, leave& x) {
+  w("unlessNeeded", x.unless_needed);
+  return w.member("leave");
+}
+static bool is(wire_fields& w, order& x) {
+  auto bytes = w.reads() ? byte_buffer{} : command::encode_compatible(x.what);
+  if (!w.member("order", bytes)) return false;
+  w.maybe("hasTerms", "terms", x.terms);
+  if (!w.reads()) return true;
+  auto read = command::decode(bytes);
+  if (!read) throw malformed{read.error().text};
+  if (!may_order(read->what)) throw malformed{"a command that only a node may give"};
+  x.what = std::move(read->what);
+  return true;
+}
+
+static void fields(wire_fields& w, change_request& x) {
+  if (!one_of(w, x)) throw malformed{"a dry run of a request that is neither an order nor a fence"};
+}
+void fields(wire_fields& w, request& x) {
+  if (!one_of(w, x)) throw malformed{"a request of a newer command"};
+}
+
+} // namespace troupe::console

@@ -1,0 +1,278 @@
+// The status and its forecasts, field by field, as schema/console.capnp names them.
+#include "messages/console/shared_fields.hpp"
+
+namespace troupe::console {
+
+// --- forecasts ---
+
+void fields(wire_fields& w, failover_obstacle& x) {
+  as_word(w, "kind", x.kind);
+  w("node", x.node);
+  w("device", x.device);
+  w("directiveSubject", x.directive_subject, config::max_name);
+  w("lost", x.lost);
+  w("resources", x.resources, max_obstacle_resources);
+  w("lostSites", x.lost_sites, config::max_nodes);
+  w("more", x.more);
+}
+void fields(wire_fields& w, site_survival& x) {
+  w("site", x.site, config::max_name);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
+}
+void fields(wire_fields& w, survival& x) {
+  w("toleratedLosses", x.tolerated_losses);
+  w("sites", x.sites, config::max_nodes);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
+}
+void fields(wire_fields& w, dead_address& x) {
+  w("node", x.node);
+  w("network", x.network);
+}
+
+// --- status ---
+
+void fields(wire_fields& w, finding& x) {
+  w("severity", x.how);
+  w("what", x.what);
+  w("wayOut", x.way_out);
+  std::string kind(entry_of(x.kind).name);
+  w("kind", kind);
+  if (w.reads()) x.kind = finding_kind_named(kind);
+  w("node", x.node);
+  w("resource", x.resource);
+  w("device", x.device);
+  w("name", x.name);
+  w("nodes", x.nodes, max_finding_subjects);
+  w("resources", x.resources, max_finding_subjects);
+  w("moreResources", x.more_resources);
+  w.maybe("hasAction", "action", x.action);
+  w("count", x.count);
+  w("votesNeeded", x.votes_needed);
+  w("votesTotal", x.votes_total);
+  w.maybe("hasExitCode", "exitCode", x.exit_code);
+  w("result", x.result);
+  w.maybe("hasTime", "time", x.time);
+  w("cause", x.cause);
+  w("impact", x.impact);
+  w("nextCommand", x.next_command);
+}
+static void fields(wire_fields& w, member_line& x) {
+  w("node", x.node);
+  w("configured", x.configured);
+  w("here", x.here);
+  w.maybe("hasSince", "since", x.since);
+  w("evidence", x.evidence, command::max_note);
+  w("session", x.session);
+  w("boot", x.boot);
+  w("notProbed", x.not_probed);
+  w("witness", x.witness);
+  w("light", x.light);
+  w("runsIn", x.runs_in);
+  w("unprovable", x.unprovable);
+  w("rests", x.rests);
+  w("shutOut", x.shut_out);
+  w("givenUp", x.given_up);
+  w("cutFrom", x.cut_from);
+  w("alwaysFence", x.always_fence);
+  w("bootIsDead", x.boot_is_dead);
+  w("restricted", x.restricted);
+  w("site", x.site, config::max_name);
+}
+static void fields(wire_fields& w, voter_line& x) {
+  w("node", x.node);
+  w("standing", x.as);
+}
+static void fields(wire_fields& w, holder_line& x) {
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("node", x.node);
+  w("phase", x.now);
+  w("role", x.role);
+  w("exitCode", x.exit_code);
+  w.maybe("hasOpen", "open", x.open);
+  w("unready", x.unready);
+}
+static void fields(wire_fields& w, failure_line& x) {
+  w("resource", x.resource);
+  w("node", x.node);
+  w("count", x.count);
+  w("last", x.last);
+  w("exitCode", x.exit_code);
+  w("note", x.note, command::max_note);
+  w("failedStarts", x.failed_starts);
+  w("failedPromotes", x.failed_promotes);
+  w("operation", x.operation);
+}
+static void fields(wire_fields& w, attempt_line& x) {
+  w("target", x.target);
+  w("executor", x.executor);
+  w("openedAt", x.opened_at);
+  w("note", x.note, command::max_note);
+  w("failed", x.failed);
+  w("age", x.age);
+  w("failures", x.failures);
+  w("lastError", x.last_error);
+}
+static void fields(wire_fields& w, directive_line& x) {
+  w("kind", x.kind);
+  w("subject", x.subject, config::max_name);
+  w("role", x.role);
+  w("to", x.to);
+  w("owner", x.owner, command::max_note);
+  w("note", x.note, command::max_note);
+  w.maybe("hasExpiry", "expires", x.expires);
+  w.unless(duration{-1}, "left", x.left);
+  w("ticket", x.ticket, command::max_note);
+  w("node", x.node);
+  w.maybe("hasRestart", "restart", x.restart);
+  w.maybe("hasRolling", "rolling", x.rolling);
+  if (w.reads() && x.ticket.empty()) x.ticket = compat::ticket_in_note(x.kind, x.note); // from a released daemon
+  w("origin", x.origin);
+  if (w.reads() && x.origin == command::directive_origin{}) x.origin = compat::implied_origin(x.kind, x.subject, x);
+  w("otherClaims", x.other_claims);
+}
+static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
+  std::vector<directive_line> legacy, newer;
+  for (const auto& d : all) (d.kind > command::last_legacy_directive ? newer : legacy).push_back(d);
+  w("directives", w.reads() ? all : legacy);
+  w("newerDirectives", w.reads() ? all : newer); // reading appends
+}
+static void fields(wire_fields& w, calendar_line& x) {
+  w("node", x.node);
+  w("ahead", x.ahead);
+}
+static void fields(wire_fields& w, service_line& x) {
+  w("resource", x.resource);
+  w("group", x.group, config::max_name);
+  w("cloned", x.cloned);
+  w("wanted", x.wanted);
+  w("managed", x.managed);
+  w("assigned", x.assigned);
+  w("places", x.places, config::max_nodes); // a clone without `max` has one on each
+  w("now", x.now);
+  w("promotable", x.promotable);
+  w.maybe("hasAgain", "again", x.again);
+  w("tooMany", x.too_many);
+  w("needsResource", x.needs_resource);
+  w("needsNode", x.needs_node);
+}
+void fields(wire_fields& w, wait_line& x) {
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("node", x.node);
+  as_word(w, "why", x.why);
+  w("what", x.what);
+  w("blockingNode", x.blocking_node);
+  w("blockingResource", x.blocking_resource);
+}
+static void fields(wire_fields& w, overdue_line& x) {
+  w("resource", x.resource);
+  w("ordinal", x.ordinal);
+  w("node", x.node);
+  w("action", x.action);
+  w("act", x.act);
+  w("since", x.since);
+  w("timeout", x.timeout);
+  w("age", x.age);
+  w("reachable", x.reachable);
+}
+static void fields(wire_fields& w, proof_line& x) {
+  w("node", x.node);
+  w("boot", x.boot);
+  w("here", x.here);
+  w("attempt", x.attempt);
+  w("devices", x.devices, config::max_devices);
+  w("lastFailure", x.last_failure, command::max_note);
+  w("held", x.held, max_held_shown);
+  w("more", x.more);
+  w("leftOver", x.left_over);
+  w("spared", x.spared, command::max_note);
+  w.maybe("hasObstacle", "obstacle", x.obstacle);
+}
+static void fields(wire_fields& w, cluster_status& x) {
+  w("name", x.name, config::max_name);
+  w("lineage", x.lineage);
+  w("level", x.level);
+  w("index", x.index);
+  w("now", x.now);
+  w("configuration", x.configuration);
+  w("fencing", x.fencing);
+  w("tolerate", x.limits.tolerate);
+  w("restartGrace", x.limits.restart_grace);
+  w("bootGrace", x.limits.boot_grace);
+  w("lateMargin", x.limits.late_margin);
+  w("members", x.members);
+  w("voters", x.voters);
+  w("holders", x.holders, max_holder_rows);
+  w("failures", x.failures);
+  w("attempts", x.attempts);
+  directive_fields(w, x.directives);
+  w("services", x.services);
+  w("waits", x.waits);
+  w("overdue", x.overdue);
+  w("proofs", x.proofs);
+  w("leftOut", x.left_out);
+  w("halted", x.halted);
+  w("findings", x.findings, max_findings);
+  w("calendars", x.calendars);
+  w.maybe("hasSurvival", "survival", x.survives);
+  w.maybe("hasNoQuorum", "noQuorum", x.no_quorum);
+  embedded_list(w, "operations", x.operations);
+  w("failsOverByLease", x.fails_over_by_lease);
+}
+static void fields(wire_fields& w, link_line& x) {
+  w("peer", x.peer);
+  w("datagrams", x.datagrams);
+  w("stream", x.stream);
+}
+static void fields(wire_fields& w, refused_line& x) {
+  w("why", x.why);
+  w("count", x.count);
+  w("lastFrom", x.last_from);
+  w("lastWho", x.last_who);
+  w("last", x.last);
+  w("age", x.age);
+}
+static void fields(wire_fields& w, problem& x) {
+  w("cause", x.cause);
+  w("consequences", x.consequences, max_findings);
+  w("urgency", x.label);
+}
+static void fields(wire_fields& w, health_report& x) {
+  w("problems", x.problems);
+  as_word(w, "fencing", x.fencing);
+}
+static void fields(wire_fields& w, failover_summary& x) {
+  w("node", x.node);
+  w("began", x.from);
+  w("ended", x.to);
+  w("over", x.over);
+  w("recovered", x.recovered);
+  w("notRecovered", x.not_recovered);
+}
+void fields(wire_fields& w, node_status& x) {
+  w("node", x.node);
+  w.unless(session_id{}, "session", x.session);
+  w("keptOut", x.kept_out);
+  w.maybe("belongs", "cluster", x.cluster);
+  w("part", x.replica.as);
+  w("leader", x.replica.leader);
+  w("chosen", x.replica.chosen);
+  w("newestKnown", x.replica.newest_known);
+  w("snapshot", x.replica.snapshot);
+  w("links", x.links, config::max_nodes);
+  w("refused", x.refused);
+  w("fenceTroubles", x.fence_troubles);
+  w("historyTrouble", x.history_trouble);
+  w("resourceAgents", x.agents.resource);
+  w("fenceAgents", x.agents.fence);
+  w("findings", x.findings, max_findings);
+  w("noAgentCommands", x.agents.no_commands);
+  w("unproved", x.unproved, config::max_nodes);
+  w.maybe("isUnled", "unled", x.unled);
+  w.maybe("hasHealth", "health", x.health);
+  w.maybe("hasLastFailover", "lastFailover", x.last_failover);
+  w.maybe("hasSettling", "settling", x.settling);
+}
+
+} // namespace troupe::console
