@@ -229,10 +229,23 @@ private:
     ifs.push_back(one);
   }
 
+  // A failure that is committed before the action may block the instance. Its report does not change the assignment.
+  [[nodiscard]] bool may_become_blocked(const cell& at) const {
+    const auto* held = sees_.holder(r_, at.node);
+    const auto* defined = held != nullptr ? cluster::definition_of(s_, r_, held->definition) : nullptr;
+    const auto blocks = [](config::consequence c) {
+      return c == config::consequence::block || c == config::consequence::fence;
+    };
+    return defined != nullptr &&
+           (blocks(config::on_fail(*defined, action::start)) ||
+            std::ranges::any_of(defined->monitors, [&](const auto& monitor) { return blocks(monitor.on_fail); }));
+  }
+
   // What the act rests on [K5]: its assignment, and where it needs others up or gone, their instances.
   [[nodiscard]] std::vector<relies_on> grounds(const cell& at, action what) {
     std::vector<relies_on> ifs{{relies_on::what::assignment, r_, 0, {}, s_.version_of(cluster::assignment_key{r_})}};
     bool up = what == action::start || what == action::promote;
+    if (may_become_blocked(at)) rely_on_cells(ifs, r_, at.node);
     for (auto& e : up ? sees_.known().predecessors(r_) : sees_.known().successors(r_)) {
       if (!e.mandatory) continue;
       bool absent = !sees_.place(e.other, at.node) && !sees_.holder(e.other, at.node);
