@@ -1,5 +1,6 @@
 #include "tools/keepalived/tracks.hpp"
 
+#include "messages/types/utf8.hpp"
 #include "tools/keepalived/script_track.hpp"
 
 #include <fmt/format.h>
@@ -75,6 +76,8 @@ private:
       return found_.add(note_kind::differs, t.at, keyword, "not converted: reverse");
     if (t.name.size() > config::max_interface_name)
       return found_.add(note_kind::error, t.at, keyword, "invalid interface name. Use at most 15 characters");
+    if (!valid_utf8(t.name) || t.name.find('\0') != std::string::npos)
+      return found_.add(note_kind::error, t.at, keyword, "invalid interface name. Write it in ASCII");
     if (weight != 0 && (!weights_count || (t.name == of.interface && of.tracks_interface))) {
       found_.add(note_kind::remark, t.at, keyword, "the weight is ignored, as in Keepalived");
       weight = 0;
