@@ -158,7 +158,7 @@ std::optional<outcome> operation::looked(const exited& said) {
 
 // True: there are some that have not been asked of yet.
 bool operation::learn_parts(const std::vector<unit_state>& all) {
-  auto before = parts_.size();
+  auto known = parts_.size();
   auto learn = [&](const std::vector<std::string>& names) {
     for (const auto& name : names) {
       bool is_new = name != unit_ && name != daemon_unit && std::ranges::find(parts_, name) == parts_.end();
@@ -169,7 +169,7 @@ bool operation::learn_parts(const std::vector<unit_state>& all) {
     learn(s.parts);
     if (what_ == action::stop) learn(s.needed_by);
   }
-  return parts_.size() > before;
+  return parts_.size() > known;
 }
 
 std::optional<outcome> operation::before_stop(const std::vector<unit_state>& all) {
