@@ -29,18 +29,27 @@ bool confirmed_by_name(const talk_options& o, const std::string& question, const
   return o.yes || o.dry_run || typed(question, name);
 }
 
+std::vector<std::string> split_at_commas(const std::vector<std::string>& arguments) {
+  std::vector<std::string> out;
+  for (const auto& argument : arguments)
+    for (std::size_t at = 0, end = 0; at <= argument.size(); at = end + 1) {
+      end = std::min(argument.find(',', at), argument.size());
+      out.push_back(argument.substr(at, end - at));
+    }
+  return out;
+}
+
 // To several commands, an empty name means everything. So it must not slip into a list.
 static std::vector<std::string> separate_names(const std::string& word, const std::vector<std::string>& arguments) {
   std::vector<std::string> names;
-  std::size_t given = 0;
-  for (const auto& argument : arguments)
-    for (std::size_t at = 0, end = 0; at <= argument.size(); at = end + 1, ++given) {
-      end = std::min(argument.find(',', at), argument.size());
-      if (auto name = argument.substr(at, end - at); std::ranges::count(names, name) == 0) names.push_back(name);
-      if (names.size() > console::max_tried_changes)
-        throw CLI::ValidationError(word, fmt::format("give at most {} names", console::max_tried_changes));
-    }
-  if (given > 1 && std::ranges::count(names, std::string()) > 0) throw CLI::ValidationError(word, "a name is empty");
+  const auto given = split_at_commas(arguments);
+  for (const auto& name : given) {
+    if (std::ranges::count(names, name) == 0) names.push_back(name);
+    if (names.size() > console::max_tried_changes)
+      throw CLI::ValidationError(word, fmt::format("give at most {} names", console::max_tried_changes));
+  }
+  if (given.size() > 1 && std::ranges::count(names, std::string()) > 0)
+    throw CLI::ValidationError(word, "a name is empty");
   return names;
 }
 

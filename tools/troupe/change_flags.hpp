@@ -25,6 +25,7 @@ bool confirmed(const talk_options& o, const std::string& question = "Type yes to
 // For dangerous steps: `name` must be typed, or come on standard input, unless --yes or --dry-run was given.
 bool confirmed_by_name(const talk_options& o, const std::string& question, const std::string& name);
 
+std::vector<std::string> split_at_commas(const std::vector<std::string>& arguments);
 // A positional argument for one or more names, which spaces or commas separate. Repeated names count once.
 CLI::Option* add_names(CLI::App& sub, const std::string& word, std::vector<std::string>& names,
                        const std::string& what);

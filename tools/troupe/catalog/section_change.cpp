@@ -79,16 +79,6 @@ int compare_with_active(const section_options& o, const config::cluster& active,
 
 } // namespace
 
-std::vector<std::string> split_at_commas(const std::vector<std::string>& arguments) {
-  std::vector<std::string> out;
-  for (const auto& argument : arguments)
-    for (std::size_t at = 0, end = 0; at <= argument.size(); at = end + 1) {
-      end = std::min(argument.find(',', at), argument.size());
-      out.push_back(argument.substr(at, end - at));
-    }
-  return out;
-}
-
 std::vector<std::string> section_options::names() const {
   auto out = arguments;
   if (!name.empty()) out.insert(out.begin(), name);

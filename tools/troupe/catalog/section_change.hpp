@@ -16,8 +16,6 @@ struct section_options : change_options {
   [[nodiscard]] std::vector<std::string> names() const;
 };
 
-std::vector<std::string> split_at_commas(const std::vector<std::string>& arguments);
-
 // The help group of the options that only `add` takes.
 inline constexpr const char* add_only = "Options of add";
 
