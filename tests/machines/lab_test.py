@@ -142,6 +142,16 @@ def test_fence_pid_switches(folder):
     m.end()
 
 
+def test_no_machine_boots_after_the_end_of_the_strip(folder):
+    m = make(folder)
+    strip = power.PowerStrip(folder / "power.sock", {"m1": m})
+    strip.end()
+    try:
+        assert (strip.act("on", "m1")[0], m.boots) == (power.FAILED, 0)  # as for a request that was accepted before
+    finally:
+        m.end()
+
+
 @pytest.mark.slow
 def test_cable(folder):
     if network.check_possible():

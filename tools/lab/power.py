@@ -19,6 +19,7 @@ class PowerStrip:
         self.acts = []        # (monotonic seconds, action, machine) of each off and on that was asked for
         self.broken = set()   # machines whose socket does not answer, for a test
         self.delays = {}      # machine: seconds before each action on its socket
+        self.ended = False
         self.door = socket.socket(socket.AF_UNIX)
         self.door.bind(self.path)
         os.chmod(self.path, 0o600)
@@ -59,6 +60,8 @@ class PowerStrip:
             return FAILED, f"no action '{action}'"
         self.acts.append((time.monotonic(), action, plug))
         with machine.lock:
+            if self.ended:
+                return FAILED, "the power strip was removed"
             if action == "off":
                 machine.crash()
             elif not machine.on():
@@ -66,6 +69,11 @@ class PowerStrip:
         return ON, f"Success: {action}"
 
     def end(self):
+        """After this, no machine boots, even for a request that was accepted earlier."""
+        self.ended = True
+        for machine in self.machines.values():
+            with machine.lock:  # waits for a boot that has begun
+                pass
         self.door.shutdown(socket.SHUT_RDWR)
         self.door.close()
         self.thread.join(PATIENCE)
