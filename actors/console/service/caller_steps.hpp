@@ -32,6 +32,7 @@ template <class Use>
 void submit_then(caller_actor* self, command::body what, std::vector<log_index> causes, Use use) {
   auto& state = self->state;
   state.has_lane = true;
+  const bool only_catches_up = std::holds_alternative<command::tick>(what);
   node::operator_command said{fmt::format("console/{}", state.id.value), state.user, std::move(what)};
   said.causes = std::move(causes);
   said.patience = state.until ? std::max(*state.until - env::now_of(self), duration{}) : longest_wait;
@@ -43,9 +44,11 @@ void submit_then(caller_actor* self, command::body what, std::vector<log_index> 
                        because(refusal_kind::permission_denied, {{"node", self->state.set.self.text}})});
   };
   if (state.trial) return apply_to_copy(self, std::move(said), answered);
-  self->request(state.set.root, caf::infinite, std::move(said)).then(answered, [self](const caf::error& e) {
+  self->request(state.set.root, caf::infinite, std::move(said)).then(answered, [=](const caf::error& e) {
     auto& s = self->state;
-    auto why = text_of(self, e);
+    auto why = only_catches_up && e == cluster::request_expired
+                   ? std::string("no quorum, so this node may be out of date. Nothing was changed.")
+                   : text_of(self, e);
     if (s.until && env::now_of(self) >= *s.until)
       why = fmt::format("no answer within {}s: {}", std::chrono::ceil<std::chrono::seconds>(s.wait).count(), why);
     reply(self, failed{cut(std::move(why), max_shown),
