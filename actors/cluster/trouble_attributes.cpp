@@ -32,6 +32,7 @@ constexpr auto attribute_kinds = std::to_array<attribute_kind>({
     {"trouble/network/unreachable", finding_kind::network_down},
     {"trouble/pacemaker/enabled/", finding_kind::pacemaker_enabled},
     {"trouble/pacemaker/running/", finding_kind::pacemaker_running},
+    {"trouble/takeover", finding_kind::takeover_unfinished},
 });
 
 console::finding device_finding(const attribute_key& key, const std::string& cause) {

@@ -59,6 +59,9 @@ pacemaker_presence detect_pacemaker() {
   });
   for (const std::string unit : {"pacemaker_remote", "pacemaker"})
     if (is_enabled(unit + ".service")) found.enabled = unit;
+  // Read last: the file is created before Pacemaker is stopped, so no scan misses both.
+  std::error_code ignored;
+  found.takeover_unfinished = fs::exists(unfinished_takeover_file, ignored);
   return found;
 }
 

@@ -2,7 +2,7 @@
 import pytest
 
 from takeover import shop
-from takeover.steps import blockers, interrupt, managers, shop_cluster, takeover, undisturbed, wait
+from takeover.steps import blockers, interrupt, managers, shop_cluster, takeover, troupe_status, undisturbed, wait
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 
@@ -25,6 +25,21 @@ def test_undo_of_an_unfinished_takeover():
                 assert interrupt(c["n1"], "", lambda line: step in line)
                 takeover(c["n2"], "--undo --yes")
             assert managers(c) == {"pacemaker"}, step
+
+
+def test_status_reports_that_no_manager_is_in_control():
+    def unfinished(node):
+        return [f["node"] for f in troupe_status(node)["findings"] if f["kind"] == "takeover-unfinished"]
+
+    with shop_cluster("n1", "n2") as c:
+        n1, n2 = c
+        for options, step in (("", "Probing"), ("--undo", "Starting Corosync")):
+            assert interrupt(n1, options, lambda line: step in line)
+            wait("both nodes report it", lambda: unfinished(n1) == unfinished(n2) == ["n1"])
+            assert n2.run("troupe status").returncode == 1
+            takeover(n2, "--yes")
+            assert unfinished(n1) == []
+            wait("the problem ends", lambda: not unfinished(n2))
 
 
 def test_writes_of_hooks_are_kept():

@@ -57,12 +57,15 @@ host_warnings disk_warnings(const node_name& self, const env::disk_space& space,
 }
 
 host_warnings pacemaker_warnings(const node_name& self, const env::pacemaker_presence& found) {
+  host_warnings out;
+  const finding unfinished{.kind = finding_kind::takeover_unfinished, .node = self};
+  if (found.takeover_unfinished) out[unfinished.kind] = describe(unfinished);
   const bool running = !found.running.empty();
   const finding f{.kind = running ? finding_kind::pacemaker_running : finding_kind::pacemaker_enabled,
                   .node = self,
                   .name = running ? found.running : found.enabled};
-  if (f.name.empty()) return {};
-  return {{f.kind, describe(f)}};
+  if (!f.name.empty()) out[f.kind] = describe(f);
+  return out;
 }
 
 } // namespace troupe::console

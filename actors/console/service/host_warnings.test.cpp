@@ -31,6 +31,16 @@ TEST_CASE("host warnings: a disk with free space can run out of inodes") {
             .contains(console::finding_kind::disk_inodes_low));
 }
 
+TEST_CASE("host warnings: an unfinished takeover is reported with or without Pacemaker") {
+  using enum console::finding_kind;
+  for (const std::string running : {"", "pacemaker"}) {
+    const auto warnings = console::pacemaker_warnings(node_name{"n1"}, {running, "", true});
+    CHECK(urgency_of(warnings.at(takeover_unfinished)) == console::urgency::critical);
+    CHECK(warnings.contains(pacemaker_running) == !running.empty());
+  }
+  CHECK(console::pacemaker_warnings(node_name{"n1"}, {}).empty());
+}
+
 TEST_CASE("host warnings: a thousand dead paths make one short warning") {
   transport::path_problem dead{node_name{"n2"}, transport::parse_endpoint("10.0.0.2:1").value(),
                                transport::path_fault::unreachable};

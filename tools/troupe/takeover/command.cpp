@@ -51,7 +51,7 @@ int run_on_coordinator(const options& o, const host& coordinator) {
 // The manager that is responsible for the resources. nullptr: neither.
 const char* manager_of(const session& s) {
   if (!s.recorded || s.state.reached == takeover_stage::preparing) return "pacemaker";
-  return s.state.reached == takeover_stage::complete && s.state.handback == handback_stage::none ? "troupe" : nullptr;
+  return s.state.has_manager() ? "troupe" : nullptr;
 }
 
 std::string next_steps(const session& s) {

@@ -70,6 +70,7 @@ void return_to_troupe(session& s) {
   if (!s.state.keep_maintenance) resume_troupe(s);
   s.state.handback = handback_stage::none;
   s.save();
+  await_end_of_warnings(s);
 }
 
 } // namespace fallback_detail

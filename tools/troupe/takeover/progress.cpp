@@ -1,5 +1,6 @@
 #include "tools/troupe/takeover/progress.hpp"
 
+#include "actors/env/pacemaker_presence.hpp"
 #include "conf/file.hpp"
 
 #include <fmt/format.h>
@@ -32,6 +33,12 @@ void rename_durably(const std::string& from, const std::string& to) {
     throw step_failure(fmt::format("cannot write {}: {}", to, std::strerror(errno)));
 }
 
+void replace_durably(const std::string& path, const std::string& text) {
+  const auto draft = path + ".new";
+  ::unlink(draft.c_str());
+  rename_durably(must(conf::make_private_file(draft, text)), path);
+}
+
 } // namespace progress_detail
 
 agents::descriptor lock_progress() {
@@ -59,8 +66,10 @@ std::optional<progress> load_progress() {
 
 void save_progress(const progress& p) {
   using namespace progress_detail;
-  ::unlink(record_path(".new").c_str());
-  rename_durably(must(conf::make_private_file(record_path(".new"), nlohmann::json(p).dump(2))), record_path());
+  // In this order, a crash can leave a needless warning, but no missing one.
+  if (!p.has_manager()) replace_durably(env::unfinished_takeover_file, "");
+  replace_durably(record_path(), nlohmann::json(p).dump(2));
+  if (p.has_manager()) ::unlink(env::unfinished_takeover_file);
 }
 
 void archive_progress() {

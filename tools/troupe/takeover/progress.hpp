@@ -49,12 +49,18 @@ struct progress {
   std::string cib;               // from `paused` on
   std::string merged_cib;        // the base for the next merge of permanent attributes; empty before the first copy
   std::vector<failure_ban> bans; // in place of Pacemaker's fail counts
+
+  // Whether Pacemaker or Troupe is responsible for the resources.
+  [[nodiscard]] bool has_manager() const {
+    return reached == takeover_stage::preparing ||
+           (reached == takeover_stage::complete && handback == handback_stage::none);
+  }
 };
 
 // Fails if another `troupe takeover` holds the lock.
 agents::descriptor lock_progress();
 std::optional<progress> load_progress();
-void save_progress(const progress& p);
+void save_progress(const progress& p); // also tells the daemon whether there is a manager
 void archive_progress();
 
 // Unset: this node is the coordinator, or there is none.

@@ -155,6 +155,7 @@ void take_over(session& s) {
           fmt::format("Pacemaker is active again after a complete takeover. Run `troupe takeover --undo`. "
                       "If Troupe was removed by hand, delete {} on all nodes instead",
                       state_directory));
+    if (!s.given.dry_run) save_progress(s.state); // an interruption may have left the daemon's warning
     return s.say("The takeover is already complete. Run `troupe takeover --undo` to return to Pacemaker.");
   }
   if (!(s.state.reached < takeover_stage::paused ? prepare(s) : resume(s))) return;

@@ -173,7 +173,8 @@ void await_end_of_warnings(const session& s) {
   constexpr std::chrono::seconds limit{30}; // the daemons look for Pacemaker every 10 s
   const auto warns = [](const std::vector<console::finding>& all) {
     return std::ranges::any_of(all, [](const console::finding& f) {
-      return f.kind == console::finding_kind::pacemaker_running || f.kind == console::finding_kind::pacemaker_enabled;
+      using enum console::finding_kind;
+      return f.kind == pacemaker_running || f.kind == pacemaker_enabled || f.kind == takeover_unfinished;
     });
   };
   holds_within(limit, [&] {

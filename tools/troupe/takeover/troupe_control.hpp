@@ -14,7 +14,7 @@ attribute_list troupe_fail_counts(const session& s); // as Pacemaker's attribute
 std::optional<instance_map> troupe_instances(const session& s);
 bool has_troupe_quorum(const session& s);
 void request_fencing(const session& s, const std::string& node); // does not wait for the result
-// Waits briefly until `troupe status` no longer warns of the Pacemaker that has just been stopped.
+// Waits briefly until `troupe status` no longer warns of the takeover, or of the Pacemaker that it has stopped.
 void await_end_of_warnings(const session& s);
 bool is_troupe_in_maintenance(const session& s);
 
