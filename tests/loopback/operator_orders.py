@@ -103,6 +103,8 @@ def test_orders_without_a_leader(c):
     assert first.startswith("troupe: no quorum for ") and first.endswith("; waiting up to 2 s more"), void
     assert last.startswith("troupe: no answer within 2s: "), last
     assert "request expired" in last, last
+    tried = n3.troupe("standby", "n3", "--wait", "1", "--dry-run")
+    assert (tried.status, tried.err.rstrip().endswith("Nothing was changed.")) == (1, True), tried
     vouched = n3.troupe("fence", "n2", "--confirmed-off", "--reason", "seen")
     assert vouched.status == 1
     assert "cannot be recorded. Last state that n3 recorded for n2: online" in vouched.err, vouched
