@@ -114,6 +114,24 @@ def test_an_interrupted_check_continues_at_the_interrupted_step(root, monkeypatc
     assert check(root, first, second) == ([State.PASSED] * 2, ["b"])
 
 
+def test_a_step_is_left_to_the_check_that_runs_it(root, monkeypatch):
+    first, second, run, inner = step(PASS, "a"), step(PASS, "b"), process.run, []
+
+    def with_second_check(*arguments):
+        monkeypatch.setattr(process, "run", run)
+        inner.append(check(root, first, second))
+        return run(*arguments)
+    monkeypatch.setattr(process, "run", with_second_check)
+    assert check(root, first, second) == ([State.PASSED] * 2, ["b", "a"])
+    assert inner == [([State.NOT_RUN, State.PASSED], ["b"])]
+
+
+def test_a_step_holds_the_lock_of_what_it_shares(root):
+    def finds_free(name):
+        return step(f"flock --nonblock records/locks/shared/{name}.lock {PASS}", name, shares="images")
+    assert check(root, finds_free("images"), finds_free("other"))[0] == [State.FAILED, State.PASSED]
+
+
 def test_the_line_of_a_part():
     def line(*states):
         return " ".join(summary("upgrade", [Result(state) for state in states]).split())

@@ -1,7 +1,10 @@
 """Runs the steps that have not passed on the current files, and records each result at once."""
+import contextlib
+import fcntl
 import json
 import sys
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 
 from . import process
@@ -29,8 +32,23 @@ class Check:
             return Result(State.NOT_RUN)
 
     def complete(self, step: Step) -> None:
-        if self.result(step).state is State.PASSED:
-            return
+        """Leaves a step alone while another check runs it."""
+        with self._lock(step.name, wait=False) as locked:
+            if locked and self.result(step).state is not State.PASSED:
+                self._complete(step)
+
+    @contextlib.contextmanager
+    def _lock(self, name: str, wait: bool) -> Iterator[bool]:
+        path = self.directory / "locks" / f"{name}.lock"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        with open(path, "w") as file:
+            locked = False
+            with contextlib.suppress(BlockingIOError):
+                fcntl.flock(file, fcntl.LOCK_EX | (0 if wait else fcntl.LOCK_NB))
+                locked = True
+            yield locked
+
+    def _complete(self, step: Step) -> None:
         result = self._build(step) or self._run(step)
         if Tree(self.root).digest(step) != self.digests[step]:
             result = Result(State.OUTDATED, "its subject changed during the check")
@@ -52,7 +70,8 @@ class Check:
         log = self.file(step, "log")
         log.parent.mkdir(parents=True, exist_ok=True)
         print(f"  {step.name} ... ", end="", file=sys.stderr, flush=True)
-        result = process.run(step, self.root, log)
+        with self._lock(f"shared/{step.shares or step.name}", wait=True):
+            result = process.run(step, self.root, log)
         print(f"{result.state.value} ({result.seconds:.0f} s)", result.reason, file=sys.stderr, flush=True)
         if result.state is State.PASSED:
             return result

@@ -1,4 +1,5 @@
 """The parts of the release check, and their steps."""
+import dataclasses
 import re
 import subprocess
 from collections.abc import Callable
@@ -32,20 +33,24 @@ NOT_SANITIZED = ("tests/doc_links.py", "tests/even_split_model.py", "tests/sourc
                  "tests/wording.py")
 
 
-def build(name: str, command: str, *needs: Step) -> Step:
-    return Step(f"builds/{name}", tuple(command.split()), 4 * HOUR, needs=needs, counts_tests=False)
+def build(name: str, command: str, *needs: Step, shares: str = "") -> Step:
+    return Step(f"builds/{name}", tuple(command.split()), 4 * HOUR, needs=needs, counts_tests=False, shares=shares)
+
+
+def in_turn(shares: str, steps: list[Step]) -> list[Step]:
+    return [dataclasses.replace(step, shares=shares) for step in steps]
 
 
 TOOLS = build("tools", "tools/install-packages tools/dev/packages-tests tools/dev/packages-tests-optional "
                        "tools/dev/packages-repository tools/dev/packages-release")
 BUILD = build("programs", "tools/build --programs", TOOLS)
 SANITIZED = build("sanitized", "tools/test sanitized --list", TOOLS)
-PACKAGES = build("packages", "tools/package --built build", BUILD)
+PACKAGES = build("packages", "tools/package --built build", BUILD, shares="packages")
 LEVEL_8 = build("084a5d7", "tools/build-release")
 LEVEL_9 = build("43a0489", "tools/build-release 43a0489")
-LEVEL_9_PACKAGES = build("43a0489-packages", "tools/build-release --packages 43a0489")
-TRIXIE = build("trixie", "tools/other-release trixie tools/build")
-TRIXIE_PACKAGES = build("trixie-packages", "tools/package --release trixie --built build", TRIXIE)
+LEVEL_9_PACKAGES = build("43a0489-packages", "tools/build-release --packages 43a0489", LEVEL_9, shares="packages")
+TRIXIE = build("trixie", "tools/other-release trixie tools/build", shares="trixie")
+TRIXIE_PACKAGES = build("trixie-packages", "tools/package --release trixie --built build", TRIXIE, shares="trixie")
 
 
 def pytest(*arguments: str, variables: tuple[str, ...] = ()) -> tuple[str, ...]:
@@ -73,7 +78,8 @@ def script(name: str, command: str, limit: int, *subject: str, unread: tuple[str
 def sanitizers(tree: Tree) -> list[Step]:
     def step(name: str, selection: tuple[str, ...], subject: tuple[str, ...], needs: tuple[Step, ...] = ()) -> Step:
         command = pytest("-n", "auto", "--timeout=5400", *selection, variables=("TROUPE_BUILD=build-sanitized",))
-        return Step(f"sanitizers/{name}", command, 4 * HOUR, (*LAB, *PYTEST, *subject), (SANITIZED, *needs))
+        return Step(f"sanitizers/{name}", command, 4 * HOUR, (*LAB, *PYTEST, "tests/sanitizer_options.cpp", *subject),
+                    (SANITIZED, *needs))
 
     steps = [step(f"unit/{top}", ("tests/unit.py", f"--name=[{top}/"),
                   ("tests/unit.py", "tests/*.[ch]pp", "tests/*meson.build", "tests/fuzz/*", "!*.test.cpp",
@@ -89,13 +95,14 @@ def sanitizers(tree: Tree) -> list[Step]:
 def fuzzers(tree: Tree) -> list[Step]:
     names = subprocess.check_output([tree.root / "tools/fuzz", "--list"], text=True).split()
     return [Step(f"fuzzers/{name}", ("tools/fuzz", name, "--seconds", str(FUZZ_SECONDS)), 3 * HOUR,  # with its build
-                 (*PROGRAMS, NO_SIMULATOR, "tools/fuzz", "tests/fuzz/*"), counts_tests=False) for name in names]
+                 (*PROGRAMS, NO_SIMULATOR, "tools/fuzz", "tests/fuzz/*"), counts_tests=False, shares="build-fuzz")
+            for name in names]
 
 
 def debian13(tree: Tree) -> list[Step]:
     def inside(name: str, *command: str, subject: tuple[str, ...], counts_tests: bool = True) -> Step:
         return Step(f"debian13/{name}", ("tools/other-release", "trixie", *command), HOUR,
-                    (*LAB, *PYTEST, "tools/other-release", *subject), (TRIXIE,), counts_tests)
+                    (*LAB, *PYTEST, "tools/other-release", *subject), (TRIXIE,), counts_tests, shares="trixie")
 
     cluster, first = "tests/machines/whole_cluster.py", "tests/install/first_cluster.py"
     return [inside("demo", "tools/demo", subject=(), counts_tests=False),
@@ -104,7 +111,8 @@ def debian13(tree: Tree) -> list[Step]:
             inside("cluster", "tools/test", cluster, subject=(cluster,)),
             Step("debian13/first_cluster",
                  pytest("--manual", first, variables=("TROUPE_RELEASE=trixie", "TROUPE_PACKAGES=build-package-trixie")),
-                 90 * MINUTE, (*LAB, *PYTEST, *PACKAGING, "tools/other-release", first), (TOOLS, TRIXIE_PACKAGES))]
+                 90 * MINUTE, (*LAB, *PYTEST, *PACKAGING, "tools/other-release", first), (TOOLS, TRIXIE_PACKAGES),
+                 shares="trixie")]
 
 
 def packages(tree: Tree) -> list[Step]:
@@ -114,15 +122,16 @@ def packages(tree: Tree) -> list[Step]:
     for name in ("portable_contents", "package_lifecycle", "repositories", "firewall_and_selinux", "ansible_role",
                  "first_cluster"):
         steps += each_test(tree, "packages", f"tests/install/{name}.py", (PACKAGES,), PACKAGING, RECIPES)
-    return steps + each_test(tree, "packages", "tests/install/oldest_glibc.py", (PACKAGES,),
-                             (*PACKAGING, "tests/machines/whole_cluster.py"))
+    steps += each_test(tree, "packages", "tests/install/oldest_glibc.py", (PACKAGES,),
+                       (*PACKAGING, "tests/machines/whole_cluster.py"))
+    return in_turn("packages", steps)
 
 
 def upgrade(tree: Tree) -> list[Step]:
     return [*each_test(tree, "upgrade", "tests/install/rolling_upgrade.py", (BUILD, LEVEL_8)),
             *each_test(tree, "upgrade", "tests/install/upgrade_*.py", (BUILD, LEVEL_9)),
-            *each_test(tree, "upgrade", "tests/install/apt_upgrade.py", (PACKAGES, LEVEL_9_PACKAGES), PACKAGING,
-                       RECIPES)]
+            *in_turn("packages", each_test(tree, "upgrade", "tests/install/apt_upgrade.py",
+                                           (PACKAGES, LEVEL_9_PACKAGES), PACKAGING, RECIPES))]
 
 
 def takeover(tree: Tree) -> list[Step]:
@@ -143,7 +152,7 @@ def openstack(tree: Tree) -> list[Step]:
                       "tests/openstack_lab/*", unread=RECIPES)
 
     monitor = "tests/machines/compute_nodes.py"
-    return [*map(fault, OPENSTACK_FAULTS), fault("evacuate", "--full"),
+    return [*in_turn("openstack", [*map(fault, OPENSTACK_FAULTS), fault("evacuate", "--full")]),
             Step("openstack/masakari", pytest("--manual", "-m", "manual", monitor), 30 * MINUTE,
                  (*LAB, NO_SIMULATOR, *PYTEST, monitor), (BUILD,))]
 

@@ -16,6 +16,7 @@ class Step:
     needs: tuple["Step", ...] = ()
     counts_tests: bool = True  # its output ends with `N passed, N failed[, N skipped]`
     unread: tuple[str, ...] = ()  # pages that its modules name, but that only other steps read
+    shares: str = ""  # steps with the same value use the same files or images, and never run at the same time
 
 
 class State(enum.Enum):
