@@ -2,11 +2,20 @@
 built = {} # name -> executable, for tests that run them
 installed = []
 ready = get_option('built-programs')
+sanitizer_dep = declare_dependency()
+if get_option('b_sanitize') != 'none' and meson.get_compiler('cpp').get_id() == 'gcc'
+  reports = meson.project_build_root() / 'sanitizer-reports'
+  run_command('install', '-d', '-m', '1777', reports, check: true) # some tests run as other users
+  # With g++'s shared runtimes, the undefined-behaviour sanitizer ignores log_path.
+  sanitizer_dep = declare_dependency(link_args: ['-static-libasan', '-static-libubsan'],
+    link_whole: static_library('sanitizer_options', '../tests/sanitizer_options.cpp',
+      cpp_args: '-DTROUPE_REPORTS="' + reports + '"'))
+endif
 foreach name, p : programs
   if name not in program_places
     error('program_places in the root meson.build does not say where ' + name + ' is installed')
   endif
-  program = executable(name, p[0], dependencies: p[1], include_directories: root_inc,
+  program = executable(name, p[0], dependencies: [p[1], sanitizer_dep], include_directories: root_inc,
     cpp_args: '-DTROUPE_VERSION="' + meson.project_version() + '"',
     link_with: name in programs_with_build_name ? [build_name_lib] : [],
     install: true, install_dir: program_places[name],

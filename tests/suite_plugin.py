@@ -1,8 +1,11 @@
 """The pytest plugin behind tools/test: selection by name, scheduling on workers, and the closing line."""
 import os
+import time
 
 import pytest
 from xdist.scheduler import LoadScopeScheduling
+
+from project import BUILD
 
 PROCESSORS = len(os.sched_getaffinity(0))
 CLUSTERS_AT_ONCE = 5
@@ -11,6 +14,8 @@ CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "si
              "source_rules.py", "unit.py"}
 # The tests of each of these files share a path or installed packages, so they run one after another.
 SERIAL = {"demo.py", "packages.py", "released_data.py"}
+SANITIZER_REPORTS = BUILD / "sanitizer-reports"  # see sanitizer_options.cpp
+STARTED = time.time()
 
 
 class Scheduler(LoadScopeScheduling):
@@ -58,14 +63,19 @@ def pytest_collection_modifyitems(config, items):
 
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_sessionfinish(session):
-    """Prints the closing line. A test that fails in its setup or teardown counts once, as failed."""
+    """Prints the closing line. A test that fails in its setup or teardown counts once, as failed. So does each new
+    report of a sanitizer."""
     yield
     terminal = session.config.pluginmanager.get_plugin("terminalreporter")
     if terminal is None or session.config.option.collectonly:
         return
+    reports = [path for path in sorted(SANITIZER_REPORTS.glob("*")) if path.stat().st_mtime >= STARTED]
+    for path in reports:
+        terminal.write_line(f"FAILED with a sanitizer's report: {path}")
+        session.exitstatus = pytest.ExitCode.TESTS_FAILED
 
     def tests(*outcomes):
         return {report.nodeid for outcome in outcomes for report in terminal.stats.get(outcome, [])}
     failed = tests("failed", "error")
-    terminal.write_line(f"{len(tests('passed') - failed)} passed, {len(failed)} failed, "
+    terminal.write_line(f"{len(tests('passed') - failed)} passed, {len(failed) + len(reports)} failed, "
                         f"{len(tests('skipped') - failed)} skipped")

@@ -1,0 +1,13 @@
+// Linked into the programs of a sanitized build. Tests expect daemons to die and commands to fail, and often clear their
+// environment. So the reports go to files, and tests/suite_plugin.py fails the run if there is one.
+
+// NOLINTBEGIN
+// The sanitizers choose these names.
+extern "C" const char* __asan_default_options() {
+  return "log_path=" TROUPE_REPORTS "/report:log_exe_name=1";
+}
+
+extern "C" const char* __ubsan_default_options() {
+  return "log_path=" TROUPE_REPORTS "/report:log_exe_name=1:print_stacktrace=1";
+}
+// NOLINTEND
