@@ -37,7 +37,8 @@ public:
   void operator()(console::ask_history& r) { r.last = 1 + static_cast<std::uint32_t>(random_.below(40)); }
   void operator()(console::ask_why& r) { r.subject = coin() ? node().text : resource().text; }
   void operator()(console::ask_plan& r) {
-    (coin() ? r.failing : r.standby) = {node()};
+    const auto absent = node();
+    (coin() ? r.failing : r.standby).push_back(absent);
     if (r.standby.empty() || !coin()) return;
     const command::attribute_item item{r.standby.front(), command::lifetime::forever, std::string(dry_run_attribute),
                                        "set"};
