@@ -49,7 +49,7 @@ std::string with_script(const std::string& script, const std::string& use = "s",
   return "vrrp_script s {\n" + script + "\n}\n" + vrrp("track_script { " + use + " }\n" + more);
 }
 
-const config::resource& named(const conversion& c, const std::string& name) {
+const config::resource& named(const conversion& c, const char* name) {
   const auto found = std::ranges::find(c.additions.resources, resource_name{name}, &config::resource::name);
   REQUIRE(found != c.additions.resources.end());
   return *found;
