@@ -3,6 +3,7 @@
 `tools/build-release` builds them from git. TROUPE_RELEASED_BIN selects another directory that contains them.
 """
 import concurrent.futures
+import re
 import signal
 import subprocess
 
@@ -10,9 +11,10 @@ import pytest
 
 from lab.cluster import DEADLINE, Answer, toml
 from lab.events import events
-from project import BIN, RELEASED_BIN
+from project import BIN, RELEASED_BIN, SOURCE
 
-OLD_LEVEL, NEW_LEVEL = 8, 9
+OLD_LEVEL = 8
+NEW_LEVEL = int(re.search(r"known_level = (\d+)", (SOURCE / "messages/level.hpp").read_text())[1])
 RESOURCES = ["app", "db", "spare", "vm"]
 
 pytestmark = [
