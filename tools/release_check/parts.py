@@ -12,7 +12,7 @@ from .subject import Tree
 PROGRAMS = ("*", "!docs/*", "!README.md", "!LICENSE", "!.*", "!tests/*", "!*.test.cpp", "!debian/*", "!packaging/*",
             "!tools/release?check*", "!tools/test-*", "!tools/torture", "!tools/fuzz", "!tools/lint", "!tools/sweep",
             "!tools/bench", "!tools/package", "!tools/other-release", "!tools/lab/*", "!pytest.ini",
-            "packaging/pacemaker_commands/*")
+            "!tools/install-packages", "packaging/pacemaker_commands/*")
 LAB = (*PROGRAMS, "tools/lab/*", "tests/resource.d/*")
 NO_SIMULATOR = "!tools/sim/*"
 PYTEST = ("pytest.ini", "tests/conftest.py", "tests/suite_plugin.py")
