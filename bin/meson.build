@@ -2,18 +2,24 @@
 built = {} # name -> executable, for tests that run them
 installed = []
 ready = get_option('built-programs')
-sanitizer_dep = declare_dependency()
-if get_option('b_sanitize') != 'none' and meson.get_compiler('cpp').get_id() == 'gcc'
-  reports = meson.project_build_root() / 'sanitizer-reports'
+sanitized = get_option('b_sanitize') != 'none' and meson.get_compiler('cpp').get_id() == 'gcc'
+reports = meson.project_build_root() / 'sanitizer-reports'
+if sanitized
   run_command('install', '-d', '-m', '1777', reports, check: true) # some tests run as other users
-  # With g++'s shared runtimes, the undefined-behaviour sanitizer ignores log_path.
-  sanitizer_dep = declare_dependency(link_args: ['-static-libasan', '-static-libubsan'],
-    link_whole: static_library('sanitizer_options', '../tests/sanitizer_options.cpp',
-      cpp_args: '-DTROUPE_REPORTS="' + reports + '"'))
 endif
 foreach name, p : programs
   if name not in program_places
     error('program_places in the root meson.build does not say where ' + name + ' is installed')
+  endif
+  sanitizer_dep = declare_dependency()
+  if sanitized
+    # Tests start these commands ten times a second. The checks for leaks and of global variables, and the relocations of a
+    # position-independent program, would take four fifths of their time.
+    more = name in ['troupe', 'troupe-agent-commands'] ? ':detect_leaks=0:report_globals=0' : ''
+    # With g++'s shared runtimes, the undefined-behaviour sanitizer ignores log_path.
+    sanitizer_dep = declare_dependency(link_args: ['-no-pie', '-static-libasan', '-static-libubsan'],
+      link_whole: static_library(name + '-options', '../tests/sanitizer_options.cpp',
+        cpp_args: '-DTROUPE_SANITIZER_OPTIONS="log_path=@0@/report:log_exe_name=1@1@"'.format(reports, more)))
   endif
   program = executable(name, p[0], dependencies: [p[1], sanitizer_dep], include_directories: root_inc,
     cpp_args: '-DTROUPE_VERSION="' + meson.project_version() + '"',

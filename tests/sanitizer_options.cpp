@@ -4,10 +4,10 @@
 // NOLINTBEGIN
 // The sanitizers choose these names.
 extern "C" const char* __asan_default_options() {
-  return "log_path=" TROUPE_REPORTS "/report:log_exe_name=1";
+  return TROUPE_SANITIZER_OPTIONS;
 }
 
 extern "C" const char* __ubsan_default_options() {
-  return "log_path=" TROUPE_REPORTS "/report:log_exe_name=1:print_stacktrace=1";
+  return TROUPE_SANITIZER_OPTIONS ":print_stacktrace=1";
 }
 // NOLINTEND
