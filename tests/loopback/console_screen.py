@@ -135,6 +135,7 @@ def test_a_hundred_services_fit(c):
         c.wait("it has ended", t.ended.exists)
     finally:
         t.end()
+    assert c["n2"].troupe("wait").status == 0  # the next status is printed only once
     t = Terminal(c, [TROUPE, "status", "--socket", c["n2"].control], size=(100, 24))
     try:
         assert "Nodes" in t.wait("100 resources", "troupe status --all", "Cluster loopback")
