@@ -14,6 +14,7 @@ from lab.cluster import Answer
 from lab.events import events
 from lab.network import free_ports
 from project import BIN, SOURCE
+from suite_plugin import SANITIZER_REPORTS
 
 CONTROL = "/run/troupe/control.sock"
 DROP_IN = "/run/systemd/system/web.service.d/zz-troupe.conf"
@@ -321,7 +322,8 @@ def test_service_of_another_user(n):
     where = n.path(f"/proc/{service}/cgroup").read_text()
     assert "/login.slice/" in where, where
     last = -1000 if may_lower_score(n) else 0
-    assert of_process(n, n.show("trouped", "MainPID")) == (True, last, 6)  # loop, its steps, journal, log, two checks
+    locks = not SANITIZER_REPORTS.exists()  # the address sanitizer ignores mlockall()
+    assert of_process(n, n.show("trouped", "MainPID")) == (locks, last, 6)  # loop, its steps, journal, log, two checks
     assert of_process(n, service) == (False, 0, 0)
     assert open_files(n, n.show("trouped", "MainPID")) > 4096
     n.order("stop", "login")

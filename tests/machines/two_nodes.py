@@ -171,7 +171,8 @@ def test_either_is_lost_and_returns(c):
             voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
         c.wait("status says so", lambda: c[rest].says()["survives"] == "survives the loss of either node")
         if lost == "n1":
-            assert c.wait("nothing is under way", lambda: where(c, c[rest])) == [rest]  # nothing moves back unasked
+            # db prefers n1, and returns after late-margin. Nothing moves a resource without a preference.
+            assert c.wait("nothing is under way", lambda: where(c, c[rest], "site")) == [rest]
 
 
 def test_after_a_power_cut(c):
