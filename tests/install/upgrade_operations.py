@@ -95,6 +95,7 @@ class Upgrade:
         assert len(self.agent.nodes("db")) == 1
         self.run(programs, "n3", "leave", "--settle")
         self.c.wait("n3 has left", lambda: self.c["n1"].says()["cluster"]["members"][2]["state"] == "left")
+        assert self.c["n3"].machine.expect("ended") == "0"
         self.c["n3"].machine.start_daemon()
         self.c.settled()
         self.c.wait("the standby of n3 has ended", lambda: self.directives() == [])
