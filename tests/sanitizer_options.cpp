@@ -1,5 +1,5 @@
-// Linked into the programs of a sanitized build. Tests expect daemons to die and commands to fail, and often clear their
-// environment. So the reports go to files, and tests/suite_plugin.py fails the run if there is one.
+// Linked into the programs of a sanitized build. Tests expect daemons to die and commands to fail, and often clear
+// their environment. So the reports go to files, and tests/suite_plugin.py fails the run if there is one.
 
 // NOLINTBEGIN
 // The sanitizers choose these names.
