@@ -54,7 +54,11 @@ bool is_nested_too_deeply(std::string_view body) {
   return depth > max_depth;
 }
 
+// The JSON library would cast any number, even one that does not fit.
 stamp date_from(const json& milliseconds) {
+  constexpr std::uint64_t latest = stamp::duration::max().count();
+  if (!milliseconds.is_number_unsigned() || milliseconds.get<std::uint64_t>() > latest)
+    throw std::invalid_argument("invalid date " + milliseconds.dump());
   return stamp{stamp::duration{milliseconds.get<std::int64_t>()}};
 }
 
