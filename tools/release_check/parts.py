@@ -31,6 +31,8 @@ NOT_SANITIZED = ("tests/doc_links.py", "tests/even_split_model.py", "tests/sourc
                  "tests/release_check_test.py", "tests/install/tools_help.py", "tests/install/repository_tool.py",
                  "tests/bench/*", "tests/migration/*", "tests/model/*", "tests/services/*", "tests/storage/*",
                  "tests/wording.py")
+# Sweeps and planted bugs test the judges, and would take hours under the sanitizers.
+SEED_FILES, FEW_SEEDS = "tests/simulated/*_seeds.py", ("-m", "not slow", "-k", "test_seed or test_draw")
 
 
 def build(name: str, command: str, *needs: Step, shares: str = "") -> Step:
@@ -88,7 +90,8 @@ def sanitizers(tree: Tree) -> list[Step]:
     for file in sorted(tree.matching("tests/*.py", "!tests/unit.py", *(f"!{each}" for each in NOT_SANITIZED))):
         if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
             needs = (LEVEL_8, LEVEL_9) if "upgrade" in file else ()
-            steps.append(step(file.removeprefix("tests/").removesuffix(".py"), (file,), (file,), needs))
+            selection = (file, *FEW_SEEDS) if file in tree.matching(SEED_FILES) else (file,)
+            steps.append(step(file.removeprefix("tests/").removesuffix(".py"), selection, (file,), needs))
     return steps
 
 
