@@ -23,7 +23,7 @@ def run_once(command, limit):
             ended = False
         time.sleep(0.002)
     if ended and child.returncode != 0:
-        raise SystemExit(f"{' '.join(command)}: exit status {child.returncode}")
+        raise SystemExit(f"{' '.join(map(str, command))}: exit status {child.returncode}")
     return Cost(used.ru_utime + used.ru_stime, used.ru_maxrss / 1024, ended)
 
 
