@@ -34,6 +34,13 @@ def test_crowd():
     assert run("crowd", "--light", "1022")[0] == 2, "a crowd beyond the limit of nodes is refused"
 
 
+@pytest.mark.slow
+def test_checks_of_other_plugs_do_not_shorten_the_measured_failover():
+    out = run("crowd", "--light", "100")[1]
+    losses = [float(s) for s in re.findall(r"started elsewhere: ([\d.]+) s", out)]
+    assert len(losses) == 3 and all(1.5 < s < 2.3 for s in losses), out
+
+
 def test_replay(folder):
     one, two = folder / "one", folder / "two"
     first = run("run", "--seed", "5", "--trace", str(one), perturb="17")

@@ -26,7 +26,8 @@ void meter::see(const sim::truth_event& event) {
 
 void meter::operation(const sim::operation_event& op) {
   if (!loss_) return;
-  bool fences = !op.target.empty();
+  if (op.action == "off") loss_->fenced = op.target;
+  bool fences = !op.target.empty() && op.target == loss_->fenced; // the periodic checks of other plugs delay nothing
   if (fences && op.began()) loss_->call_began = op.at;
   if (fences && !op.began() && loss_->call_began != instant{}) loss_->fencing += op.at - loss_->call_began;
   if (op.slice != loss_->service || op.action != "start") return;

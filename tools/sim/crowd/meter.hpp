@@ -34,6 +34,7 @@ private:
     std::string service;
     duration fencing{};
     instant call_began{};
+    std::string fenced{}; // the node, once its power-off has begun
   };
 
   figures found_;
