@@ -32,6 +32,7 @@ class Search:
     minutes: float = 60
     bits: int = 24    # of its hash table
     model: str = "even_split.pml"
+    hashed: bool = False  # stores a hash of each state instead of the state; a collision can hide a state
 
     def finds(self) -> bool:
         return self.plant != "nothing"
@@ -49,10 +50,10 @@ SMALL = [Search("two voters", TWO),
          Search("two voters, three boots each", {**TWO, "BOOTS": 3}, "confirmation_outlives"),
          *(Search("turns to fence", {}, plant, model="fence_turns.pml") for plant in OF_TURNS),
          *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR)]
-# With one more slot, neither of the last two fits into MEMORY_MIB.
+# The states of the last two do not fit into MEMORY_MIB.
 FULL = [Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 3}),
-        Search("two voters, three boots each", {"N": 2, "SLOTS": 4, "ERAS": 4, "BOOTS": 3}, bits=26),
-        Search("two voters, late marks", {"N": 2, "SLOTS": 3, "ERAS": 3, "LATE_MARKS": 1}, bits=26)]
+        Search("two voters, three boots each", {"N": 2, "SLOTS": 4, "ERAS": 4, "BOOTS": 3}, bits=26, hashed=True),
+        Search("two voters, late marks", {"N": 2, "SLOTS": 3, "ERAS": 3, "LATE_MARKS": 1}, bits=26, hashed=True)]
 
 
 def run(command: list[str], folder: str) -> str:
@@ -64,7 +65,7 @@ def build(search: Search, folder: str) -> None:
     defines = [f"-D{name}={size}" for name, size in {**search.sizes, "PLANT": search.plant}.items()]
     shutil.copy(MODELS / search.model, folder)
     said = run(["spin", "-a", *defines, search.model], folder)
-    how = ["-DBITSTATE", "-DT_RAND", "-DP_RAND"] if search.seed else []
+    how = ["-DBITSTATE", "-DT_RAND", "-DP_RAND"] if search.seed else ["-DHC4"] if search.hashed else []
     effort = "-O0" if search.finds() else "-O2"  # most of the time of a short search is gcc's
     said += run(["gcc", effort, "-w", "-DSAFETY", "-DNOREDUCE", "-DVECTORSZ=4096", f"-DMEMLIM={MEMORY_MIB}", *how,
                  "-o", "pan", "pan.c"], folder)

@@ -84,10 +84,11 @@ byte chosen[N];               /* the length of the prefix that the node knows to
 byte promised[N];             /* a ballot */
 byte value[BALLOTS * (SLOTS + 1)]; /* what the ballot's owner has proposed there */
 byte votes[BALLOTS * (SLOTS + 1)]; /* who has accepted it */
-byte alone_up_to[N];          /* the last slot that it has accepted as a half. A new daemon assumes its whole log */
+byte alone_up_to[N];          /* the highest slot that it has accepted as a half. A new daemon assumes its whole log */
 
 /* In memory. */
 byte confirmed[N];            /* + 1: the era in which the other of two voters has given it standing */
+byte seen[N];                 /* the ballot that this voter had promised then */
 byte ballot[N];               /* + 1: by which the node leads, or wants to */
 byte told[N];                 /* who has promised that */
 bool leads[N];                /* and it has proposed something new */
@@ -110,9 +111,10 @@ hidden byte b, c, k, m, v, w;
 #define JOINED(node) (joined[chosen[node] * N + node] == boot[node])
 #define STANDS(node) (JOINED(node) || confirmed[node] == ERA(node) + 1)
 #define SIDE(node) (half[node] -> half[node] : VOTERS(node))
-#define HAS_BALLOT(node) (promised[node] < BALLOT(ERA(node), ROUNDS - 1, node))
-#define NEXT(node) (promised[node] < BALLOT(ERA(node), 0, node) -> BALLOT(ERA(node), 0, node) : \
-                    BALLOT(ERA(node), 1 + (promised[node] - BALLOT(ERA(node), 0, node)) / N, node))
+#define TOP(node) (seen[node] > promised[node] -> seen[node] : promised[node])
+#define HAS_BALLOT(node) (TOP(node) < BALLOT(ERA(node), ROUNDS - 1, node))
+#define NEXT(node) (TOP(node) < BALLOT(ERA(node), 0, node) -> BALLOT(ERA(node), 0, node) : \
+                    BALLOT(ERA(node), 1 + (TOP(node) - BALLOT(ERA(node), 0, node)) / N, node))
 #define PROMISES(node, asker) (VOTES(node) && ERA(node) == ERA(asker) && promised[node] < NEXT(asker))
 /* This note stands between the node and its promise. */
 #define NOTED(node, asker) (IN(node, half[asker]) && !IN(node, told[asker]))
@@ -137,7 +139,7 @@ inline hear(x, y) {
 
 /* The daemon of x dies, and its notes with it. */
 inline forget(x) {
-  k = 0;
+  seen[x] = 0; k = 0;
   do
   :: k < N -> if :: NOTED(x, k) && PLANT != notes_outlive -> follow(k) :: else fi; k++
   :: else -> break
@@ -276,7 +278,8 @@ inline propose(x, what) {
   :: d_step { i != j && UP(i) && UP(j) && !STANDS(i) && JOINED(j) && COUNT(VOTERS(i)) == 2 && \
        COUNT(VOTERS(j)) == 2 && (!(half[j] && ballot[j]) || PLANT == confirms_while_alone) && \
        (chosen[i] >= alone_up_to[j] || PLANT == confirms_old_log) -> \
-     printf("n%d is confirmed by n%d\n", i, j); hear(j, i); hear(i, j); confirmed[i] = ERA(i) + 1 }
+     printf("n%d is confirmed by n%d\n", i, j); hear(j, i); hear(i, j); confirmed[i] = ERA(i) + 1; \
+     if :: promised[j] > TOP(i) && ERA_OF(promised[j]) <= ERA(i) -> seen[i] = promised[j] :: else fi }
 #else
 #define CONFIRMATION(i, j)
 #endif
@@ -331,7 +334,8 @@ inline propose(x, what) {
   :: d_step { UP(i) && VOTES(i) && chosen[i] < SLOTS && its >= promised[i] && \
        value[AT(its, chosen[i] + 1)] && !IN(i, votes[AT(its, chosen[i] + 1)]) -> \
      votes[AT(its, chosen[i] + 1)] = votes[AT(its, chosen[i] + 1)] | SET(i); \
-     if :: N == 2 && half[i] && ballot[i] == its + 1 -> alone_up_to[i] = chosen[i] + 1 :: else fi; \
+     if :: N == 2 && half[i] && ballot[i] == its + 1 && alone_up_to[i] <= chosen[i] -> alone_up_to[i] = chosen[i] + 1 \
+        :: else fi; \
      promised[i] = its; printf("n%d accepts %d in slot %d, ballot %d\n", i, value[AT(its, chosen[i] + 1)], chosen[i] + 1, its); \
      if :: ballot[i] && ballot[i] != its + 1 && PLANT != leads_on -> follow(i) :: else fi; \
      forget_older(i, its, chosen[i] + 1); hear(i, (its) % N) }
@@ -361,9 +365,11 @@ end:
   /* Its daemon dies, and another one begins. */
   :: d_step { UP(i) -> printf("n%d: the daemon is restarted\n", i); forget(i); confirmed[i] = 0 }
 #ifdef LATE_MARKS
-  /* The mark of what is chosen is written later than the slots, but before a promise to another era. */
+  /* The mark of what is chosen is written later than the slots, but before a promise to another era. It is lost
+   * only with the daemon, and so is a confirmation. */
   :: d_step { UP(i) && chosen[i] && ERA_OF(promised[i]) <= era[chosen[i] - 1] ->
-       forget(i); chosen[i] = chosen[i] - 1 }
+       printf("n%d: the daemon is restarted, and has lost the mark of slot %d\n", i, chosen[i]);
+       forget(i); confirmed[i] = 0; chosen[i] = chosen[i] - 1 }
 #endif
   /* All others are proved dead: it asks its half for an election. */
   :: d_step { UP(i) && half[i] && !ballot[i] && PROVED(i) && HAS_BALLOT(i) ->

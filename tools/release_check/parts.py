@@ -102,6 +102,10 @@ def fuzzers(tree: Tree) -> list[Step]:
             for name in names]
 
 
+def model(tree: Tree) -> list[Step]:
+    return [Step("model/even_split", ("tests/model/check.py", "--full"), HOUR, ("tests/model/*",), (TOOLS,))]
+
+
 def debian13(tree: Tree) -> list[Step]:
     def inside(name: str, *command: str, subject: tuple[str, ...], counts_tests: bool = True) -> Step:
         return Step(f"debian13/{name}", ("tools/other-release", "trixie", *command), HOUR,
@@ -173,4 +177,5 @@ def torture(tree: Tree) -> list[Step]:
 
 PARTS: dict[str, Callable[[Tree], list[Step]]] = {
     part.__name__: part
-    for part in (sanitizers, fuzzers, debian13, packages, upgrade, takeover, services, openstack, kernels, torture)}
+    for part in (sanitizers, fuzzers, model, debian13, packages, upgrade, takeover, services, openstack, kernels,
+                 torture)}
