@@ -206,4 +206,5 @@ def test_subjects(tree, steps):
                                                     "sanitizers/loopback/manual_examples"}
     assert "openstack/power" in steps_that_depend_on("docs/OPENSTACK.md")
     assert "upgrade/apt_upgrade/" in " ".join(steps_that_depend_on("tests/package_machines.py"))
-    assert steps_that_depend_on("messages/level.hpp") == {each.name for each in steps}
+    assert steps_that_depend_on("messages/level.hpp") == {each.name for each in steps} - {"model/even_split"}
+    assert "model/even_split" in steps_that_depend_on("tests/model/even_split.pml")
