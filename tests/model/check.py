@@ -2,7 +2,7 @@
 """Checks even_split.pml and fence_turns.pml with spin: the rules hold, and each planted mistake is found.
 
   check.py          in small sizes; what the tests run
-  check.py --full   two voters exhaustively, in larger sizes
+  check.py --full   two voters in larger sizes; the largest searches compare hashes of states
   check.py --four   four voters, searched at random for --minutes; no proof, a search
 Closes with `N passed, N failed`. A mistake that is found is shown as its schedule with --tell."""
 from __future__ import annotations
@@ -103,7 +103,7 @@ def judge(search: Search, tell: bool) -> bool:
 def arguments() -> argparse.Namespace:
     p = argparse.ArgumentParser(prog="check.py", description=__doc__,
                                 formatter_class=argparse.RawDescriptionHelpFormatter)
-    p.add_argument("--full", action="store_true", help="two voters exhaustively, in larger sizes")
+    p.add_argument("--full", action="store_true", help="two voters in larger sizes")
     p.add_argument("--four", action="store_true", help="four voters, at random")
     p.add_argument("--minutes", type=float, default=10, help="for --four (10)")
     p.add_argument("--seed", type=int, default=1, help="for --four (1)")
