@@ -5,12 +5,14 @@ import select
 import signal
 import subprocess
 import sys
+import threading
 
 import pytest
 
-from lab import machine, network, power, run_log
+from lab import guest, machine, network, power, run_log
+from lab.cluster import Cluster
 from lab.waiting import wait_for
-from project import SOURCE
+from project import BIN, SOURCE
 
 ROOT = os.geteuid() == 0
 SLEEPER = ["/bin/sh", "-c", 'trap "exit 7" TERM; sleep 1000 & echo $! > /run/child; echo "$1" > /run/ready; wait', "sh"]
@@ -177,3 +179,25 @@ def test_cable(folder):
     for m in two:
         m.end()
     switch.end()
+
+
+def test_an_emulated_machine_outlives_the_thread_that_boots_it(folder, monkeypatch):
+    if network.check_possible():
+        pytest.skip(network.check_possible())
+    emulator = folder / "qemu-system-x86_64"
+    emulator.write_text("#!/bin/sh\necho booted\nexec sleep 1000\n")
+    emulator.chmod(0o755)
+    (folder / "vmlinuz-1").touch()
+    monkeypatch.setenv("PATH", f"{folder}:{os.environ['PATH']}")
+    with Cluster(BIN, switched=True, names=("n1",)) as c:
+        emulated = guest.Guest(c["n1"], folder, folder / "initramfs")
+
+        def boot():
+            emulated.boot()
+            wait_for("the emulator runs", lambda: "booted" in c["n1"].machine.log.read_text())
+        thread = threading.Thread(target=boot)
+        thread.start()
+        thread.join()
+        wait_for("the thread has ended", lambda: not os.path.exists(f"/proc/self/task/{thread.native_id}"))
+        emulated.process.terminate()
+        assert emulated.process.wait() == -signal.SIGTERM

@@ -2,6 +2,7 @@
 by qemu, boots Debian's kernel, sees this computer's files without being able to change them, and runs the daemon of one
 node of a Cluster behind a switch. Needs root.
 """
+import concurrent.futures
 import contextlib
 import lzma
 import os
@@ -131,6 +132,8 @@ class Guest:
         self.node, self.kernel, self.ramdisk, self.disk = node, next(kernel.rglob("vmlinuz-*")), ramdisk, disk
         self.process: subprocess.Popen[bytes] | None = None
         self.lock = threading.RLock()  # of the power strip
+        # --pdeathsig ties qemu to the thread that starts it, and a thread of the power strip ends with its request.
+        self.starter = concurrent.futures.ThreadPoolExecutor(1)
         node.cluster.power.machines[node.name] = self
         node.machine.cgroup = None
         node.write_config()
@@ -150,7 +153,7 @@ class Guest:
                           f"file.initiator-name=iqn.2026-01.test.troupe:{node.name}",
                 "-device", "scsi-block,drive=disk"]
         with open(node.machine.log, "ab") as log:
-            self.process = subprocess.Popen(
+            self.process = self.starter.submit(lambda: subprocess.Popen(
                 ["setpriv", "--pdeathsig", "KILL", "nsenter", "-t", str(cluster.network.holder.pid), "-n",
                  "qemu-system-x86_64", "-accel", "tcg", "-cpu", "max", "-m", "512", "-nodefaults", "-no-reboot",
                  "-display", "none", "-serial", "stdio", "-kernel", self.kernel, "-initrd", self.ramdisk,
@@ -160,7 +163,7 @@ class Guest:
                  "-netdev", f"tap,id=net,ifname={node.cable.end},script=no,downscript=no",
                  "-device", f"virtio-net-pci,netdev=net,romfile=,mac={node.cable.mac}",
                  "-device", "virtio-rng-pci", *(disk if self.disk else [])],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)).result()
 
     def on(self) -> bool:
         return self.process is not None and self.process.poll() is None
