@@ -207,4 +207,6 @@ def test_subjects(tree, steps):
     assert "openstack/power" in steps_that_depend_on("docs/OPENSTACK.md")
     assert "upgrade/apt_upgrade/" in " ".join(steps_that_depend_on("tests/package_machines.py"))
     assert steps_that_depend_on("messages/level.hpp") == {each.name for each in steps} - {"model/even_split"}
+    emulated = steps_that_depend_on("tools/lab/guest.py")
+    assert {name for name in subjects if name.startswith("kernels/")} <= emulated and "torture/seed-1" not in emulated
     assert "model/even_split" in steps_that_depend_on("tests/model/even_split.pml")

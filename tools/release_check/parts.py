@@ -13,7 +13,8 @@ PROGRAMS = ("*", "!docs/*", "!README.md", "!LICENSE", "!.*", "!tests/*", "!*.tes
             "!tools/release?check*", "!tools/test-*", "!tools/torture", "!tools/fuzz", "!tools/lint", "!tools/sweep",
             "!tools/bench", "!tools/package", "!tools/other-release", "!tools/lab/*", "!pytest.ini",
             "!tools/install-packages", "packaging/pacemaker_commands/*")
-LAB = (*PROGRAMS, "tools/lab/*", "tests/resource.d/*")
+EMULATOR = "tools/lab/guest.py"  # a test that imports it depends on it; a script must name it
+LAB = (*PROGRAMS, "tools/lab/*", f"!{EMULATOR}", "tests/resource.d/*")
 NO_SIMULATOR = "!tools/sim/*"
 PYTEST = ("pytest.ini", "tests/conftest.py", "tests/suite_plugin.py")
 PACKAGING = ("debian/*", "packaging/*", "tools/package")
@@ -165,9 +166,9 @@ def openstack(tree: Tree) -> list[Step]:
 
 
 def kernels(tree: Tree) -> list[Step]:
-    return [*(script(f"kernels/{story}", f"tools/test-storage {story}", HOUR, "tests/storage/*",
+    return [*(script(f"kernels/{story}", f"tools/test-storage {story}", HOUR, "tests/storage/*", EMULATOR,
                      unread=() if story == "drbd" else ("docs/DRBD.md",)) for story in STORAGE_STORIES),
-            script("kernels/addresses", "tools/test-addresses", HOUR)]
+            script("kernels/addresses", "tools/test-addresses", HOUR, EMULATOR)]
 
 
 def torture(tree: Tree) -> list[Step]:
