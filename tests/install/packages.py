@@ -92,18 +92,22 @@ def test_removal_names_what_the_daemon_holds(folder):
 
 def test_removal_names_what_runs_here(folder):
     """Without a daemon a process in the service's cgroup counts, whoever started it."""
-    group = real_nodes.cgroup_base().with_name("troupe") / "n1/database"
-    group.mkdir(parents=True)
-    process = subprocess.Popen(["sleep", "infinity"])
+    node = real_nodes.cgroup_base().with_name("troupe") / "n1"
+    processes = []
     try:
-        (group / "cgroup.procs").write_text(str(process.pid))
+        for name in ("database", "check::0", "fence::bmc"):  # only the first is a resource
+            group = node / f"{name}.slice/1.scope"
+            group.mkdir(parents=True)
+            processes.append(subprocess.Popen(["sleep", "infinity"]))
+            (group / "cgroup.procs").write_text(str(processes[-1].pid))
         told = apt("remove", "troupe-server")
-        assert "WARNING: this node runs cluster resources: database" in told, told
-        assert process.poll() is None
+        assert re.findall(r"WARNING: this node runs cluster resources:(.*)", told)[0].split() == ["database"], told
+        assert processes[0].poll() is None
     finally:
-        process.kill()
-        process.wait()
-        real_nodes.clear_cgroup(group.parents[1])
+        for process in processes:
+            process.kill()
+            process.wait()
+        real_nodes.clear_cgroup(node.parent)
         apt("install", *DEBS)
 
 
