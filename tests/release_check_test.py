@@ -210,3 +210,5 @@ def test_subjects(tree, steps):
     emulated = steps_that_depend_on("tools/lab/guest.py")
     assert {name for name in subjects if name.startswith("kernels/")} <= emulated and "torture/seed-1" not in emulated
     assert "model/even_split" in steps_that_depend_on("tests/model/even_split.pml")
+    demo = steps_that_depend_on("tools/demo")
+    assert {"debian13/demo", "sanitizers/install/demo"} <= demo and "torture/seed-1" not in demo

@@ -12,7 +12,7 @@ from .subject import Tree
 PROGRAMS = ("*", "!docs/*", "!README.md", "!LICENSE", "!.*", "!tests/*", "!*.test.cpp", "!debian/*", "!packaging/*",
             "!tools/release?check*", "!tools/test-*", "!tools/torture", "!tools/fuzz", "!tools/lint", "!tools/sweep",
             "!tools/bench", "!tools/package", "!tools/other-release", "!tools/lab/*", "!pytest.ini",
-            "!tools/install-packages", "packaging/pacemaker_commands/*")
+            "!tools/install-packages", "!tools/demo", "packaging/pacemaker_commands/*")
 EMULATOR = "tools/lab/guest.py"  # a test that imports it depends on it; a script must name it
 LAB = (*PROGRAMS, "tools/lab/*", f"!{EMULATOR}", "tests/resource.d/*")
 NO_SIMULATOR = "!tools/sim/*"
@@ -52,7 +52,8 @@ PACKAGES = build("packages", "tools/package --built build", BUILD, shares="packa
 LEVEL_8 = build("084a5d7", "tools/build-release")
 LEVEL_9 = build("43a0489", "tools/build-release 43a0489")
 LEVEL_9_PACKAGES = build("43a0489-packages", "tools/build-release --packages 43a0489", LEVEL_9, shares="packages")
-TRIXIE = build("trixie", "tools/other-release trixie tools/build", shares="trixie")
+TRIXIE = build("trixie", "tools/other-release trixie tools/build --programs", shares="trixie")
+TRIXIE_TESTS = build("trixie-tests", "tools/other-release trixie tools/build", shares="trixie")
 TRIXIE_PACKAGES = build("trixie-packages", "tools/package --release trixie --built build", TRIXIE, shares="trixie")
 
 
@@ -108,12 +109,13 @@ def model(tree: Tree) -> list[Step]:
 
 
 def debian13(tree: Tree) -> list[Step]:
-    def inside(name: str, *command: str, subject: tuple[str, ...], counts_tests: bool = True) -> Step:
+    def inside(name: str, *command: str, subject: tuple[str, ...], needs: Step = TRIXIE_TESTS,
+               counts_tests: bool = True) -> Step:
         return Step(f"debian13/{name}", ("tools/other-release", "trixie", *command), HOUR,
-                    (*LAB, *PYTEST, "tools/other-release", *subject), (TRIXIE,), counts_tests, shares="trixie")
+                    (*LAB, *PYTEST, "tools/other-release", *subject), (needs,), counts_tests, shares="trixie")
 
     cluster, first = "tests/machines/whole_cluster.py", "tests/install/first_cluster.py"
-    return [inside("demo", "tools/demo", subject=(), counts_tests=False),
+    return [inside("demo", "tools/demo", subject=("tools/demo",), needs=TRIXIE, counts_tests=False),
             inside("unit", "tools/test", "tests/unit.py", "--", "-m", "not slow",
                    subject=("tests/unit.py", "*.[ch]pp", "tests/fuzz/*")),
             inside("cluster", "tools/test", cluster, subject=(cluster,)),
