@@ -9,6 +9,15 @@ COMMANDS = "PATH=/usr/libexec/troupe:$PATH;"
 SCRIPT = """#!/bin/sh
 case $1 in start) touch /run/old ;; stop) rm -f /run/old ;; status) [ -e /run/old ] || exit 3 ;; esac
 """
+# Once Pacemaker has stopped, three logins fail: one of the takeover, and two of the return of control.
+FAILING_SSH = """#!/bin/sh
+touch /run/refused
+if ! systemctl is-active --quiet pacemaker && [ "$(wc -l </run/refused)" -lt 3 ]; then
+  echo "ssh: Connection refused" | tee -a /run/refused >&2
+  exit 255
+fi
+exec ssh "$@"
+"""
 
 
 def create(c, scope, xml):
@@ -154,6 +163,17 @@ def test_a_failed_step_returns_control():
             answer = takeover(n1, "--undo --yes", status=1)
         assert (answer["manager"], managers(c)) == ("troupe", {"troupe"})
         assert [n.run("systemctl is-active pacemaker").returncode != 0 for n in c] == [True, True]
+
+
+def test_control_returns_after_a_short_outage_of_ssh():
+    with shop_cluster("n1", "n2") as c:
+        n1 = c["n1"]
+        (c.shared / "ssh").write_text(FAILING_SSH)
+        n1.must("install /lab/ssh /usr/local/bin/failing-ssh")
+        with undisturbed(c):
+            answer = takeover(n1, "--yes --ssh failing-ssh", status=1)
+        assert n1.must("wc -l </run/refused") == "3"
+        assert (answer["manager"], managers(c)) == ("pacemaker", {"pacemaker"})
 
 
 def test_the_peer_dies_during_a_handback():
