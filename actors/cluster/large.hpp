@@ -1,7 +1,9 @@
 // When work is moved off the event loop (actors/threads/offload.hpp). Below these sizes it takes about 10 ms at most.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/cluster/changes.hpp"
+
+#include <algorithm>
 
 namespace troupe::cluster {
 
@@ -20,6 +22,13 @@ inline std::size_t section_count(const config::cluster& c) {
 
 inline bool is_large(const config::cluster& c) {
   return section_count(c) >= large_section_count;
+}
+
+inline bool has_large_configuration(const delta& d) {
+  return std::ranges::any_of(d.changes, [](const change& c) {
+    const auto* row = std::get_if<row_change<configuration_key>>(&c);
+    return row != nullptr && row->now && is_large(row->now->value.value);
+  });
 }
 
 inline bool has_large_snapshot(const state& s) {

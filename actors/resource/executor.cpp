@@ -1,8 +1,10 @@
 #include "actors/resource/executor.hpp"
 
 #include "actors/address/keeper.hpp"
+#include "actors/cluster/large.hpp"
 #include "actors/history/describe.hpp"
 #include "actors/resource/act_text.hpp"
+#include "actors/threads/offload.hpp"
 
 #include <fmt/format.h>
 
@@ -199,11 +201,15 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
   return {
       [=](const cluster::state_is& s) {
         follow_addresses(self, *s.whole);
-        self->state.view->take(*s.whole), has_read(s.more);
+        threads::offload_if(
+            cluster::is_large(s.whole->config().value), self, [=] { self->state.view->take(*s.whole); },
+            [=, more = s.more] { has_read(more); });
       },
       [=](const cluster::state_changed& s) {
         follow_addresses(self, *s.what);
-        self->state.view->take(*s.what), has_read(s.more);
+        threads::offload_if(
+            cluster::has_large_configuration(*s.what), self, [=] { self->state.view->take(*s.what); },
+            [=, more = s.more] { has_read(more); });
       },
       [=](address::run_call& r) { self->send(keeper_of(self), std::move(r)); },
       [=](const cluster::leader_is&) {}, // who leads is nothing to us; when it was heard, the replica is asked

@@ -335,11 +335,6 @@ void on_not_proposed(director_actor* self, const cluster::not_proposed& n) {
   }
 }
 
-bool has_large_configuration(const cluster::change& c) {
-  const auto* row = std::get_if<cluster::row_change<cluster::configuration_key>>(&c);
-  return row != nullptr && row->now && cluster::is_large(row->now->value.value);
-}
-
 // Only pure cores, so it can run on the worker thread.
 void update_cores(director_actor* self, const cluster::delta& d) {
   auto& state = self->state;
@@ -363,7 +358,7 @@ void react(director_actor* self, const cluster::delta_ptr& what) {
 void follow(director_actor* self, const cluster::delta_ptr& what) {
   if (!self->state.follows) return;
   threads::offload_if(
-      std::ranges::any_of(what->changes, has_large_configuration), self, [self, what] { update_cores(self, *what); },
+      cluster::has_large_configuration(*what), self, [self, what] { update_cores(self, *what); },
       [self, what] { react(self, what); });
 }
 
