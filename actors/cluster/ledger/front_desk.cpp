@@ -4,8 +4,8 @@
 
 namespace troupe::cluster {
 
-// Instead of the time at which it was sent, where it is to be brought again now: it may be lost, or a proof was read.
-static constexpr instant may_be_lost = instant::min(), called_for = may_be_lost + duration{1};
+// Instead of the time at which it was sent, where it is to be brought again now.
+static constexpr instant may_be_lost = instant::min();
 static constexpr int share_of_wait = 16; // between two proofs that it is brought again for
 
 std::optional<ticket> front_desk::submit(const std::string& name, command::command c, client_id fresh,
@@ -100,12 +100,16 @@ void front_desk::send_again() {
     if (l.sent) l.sent = may_be_lost;
 }
 
-void front_desk::proof_read(instant now) {
-  for (auto& [name, l] : lanes_) {
-    if (!l.sent || *l.sent <= called_for || !l.items.front().what.from.by.user) continue;
-    bool first = l.wait <= retry_;
-    if (first || now >= *l.sent + l.wait / share_of_wait) l.sent = called_for;
-  }
+void front_desk::proof_read() {
+  for (auto& [name, l] : lanes_)
+    if (l.sent && l.items.front().what.from.by.user) l.has_new_proof = true;
+}
+
+instant front_desk::next_delivery(const lane& l) const {
+  if (!l.sent || *l.sent == may_be_lost) return instant::min();
+  if (!l.has_new_proof) return *l.sent + l.wait;
+  const bool was_sent_once = l.wait <= retry_;
+  return was_sent_once ? instant::min() : *l.sent + l.wait / share_of_wait;
 }
 
 std::optional<ticket> front_desk::answered(client_id client, std::uint64_t sequence) {
@@ -125,7 +129,7 @@ std::vector<front_desk::delivery> front_desk::due(instant now) {
   std::vector<delivery> out;
   if (leader_.empty()) return out;
   for (auto& [name, l] : lanes_) {
-    if (l.items.empty() || (l.sent && *l.sent > called_for && now < *l.sent + l.wait)) continue;
+    if (l.items.empty() || now < next_delivery(l)) continue;
     auto& first = l.items.front();
     if (!l.sent) {
       first.what.from.client = l.client;
@@ -134,6 +138,7 @@ std::vector<front_desk::delivery> front_desk::due(instant now) {
     bool again = l.sent && *l.sent > may_be_lost;
     l.wait = again ? std::min(2 * l.wait, longest_wait * retry_) : retry_;
     l.sent = now;
+    l.has_new_proof = false;
     out.push_back({leader_, first.what});
     // At least one: 0 would be without a limit.
     if (first.until)
@@ -151,7 +156,7 @@ std::optional<instant> front_desk::next_deadline() const {
   if (leader_.empty()) return first;
   for (auto& [name, l] : lanes_) {
     if (l.items.empty()) continue;
-    auto at = l.sent && *l.sent > called_for ? *l.sent + l.wait : instant::min();
+    auto at = next_delivery(l);
     first = first ? std::min(*first, at) : at;
   }
   return first;

@@ -69,7 +69,7 @@ public:
   // A leader's proof was read in the log: it asks for the orders that it was brought, once more. At once the first time;
   // then ever more rarely, too, because it is not known whether a proof came after the order. With a hundred orders on
   // their way, each brought again for each proof, nothing else would get through.
-  void proof_read(instant now);
+  void proof_read();
 
   // A command was applied. The ticket it was submitted under, if it was ours.
   std::optional<ticket> answered(client_id client, std::uint64_t sequence);
@@ -95,7 +95,9 @@ private:
     std::deque<item> items;           // the first is in flight if `sent`
     std::optional<instant> sent;
     duration wait{}; // for the outcome, then it is sent again
+    bool has_new_proof = false; // since it was sent; it may be the one that the leader waits for
   };
+  [[nodiscard]] instant next_delivery(const lane& l) const;
   void send_again();
   static bool has_lapsed(const item& i);
   [[nodiscard]] std::size_t lapsed() const;

@@ -174,7 +174,7 @@ TEST_CASE("a proof brings operators' orders again at once, and nothing else") {
   desk.submit("a", order, client_id{7});
   desk.submit("node", standby("2"), client_id{8});
   CHECK(desk.due(start).size() == 2);
-  desk.proof_read(start + 1ms);
+  desk.proof_read();
   auto again = desk.due(start + 1ms);
   REQUIRE(again.size() == 1);
   CHECK(subject(again[0]) == "1");
@@ -188,10 +188,26 @@ TEST_CASE("however many proofs follow one another, an order is not brought for e
   desk.submit("a", order, client_id{7});
   std::vector<duration> at;
   for (auto now = start; now < start + 400ms; now += 1ms) {
-    desk.proof_read(now);
+    desk.proof_read();
     if (!desk.due(now).empty()) at.push_back(now - start);
   }
   CHECK(at == std::vector<duration>{0ms, 1ms, 14ms, 39ms, 89ms, 139ms, 189ms, 239ms, 289ms, 339ms, 389ms});
+}
+
+TEST_CASE("a proof that follows another too soon delays the request, but is not forgotten") {
+  front_desk desk{8s};
+  desk.leader_is(n1);
+  auto order = standby("1");
+  order.from.by.user = "alice (1000)";
+  desk.submit("a", order, client_id{7});
+  REQUIRE(desk.due(start).size() == 1);
+  desk.proof_read(); // of another request
+  REQUIRE(desk.due(start).size() == 1);
+  desk.proof_read();
+  CHECK(desk.due(start + 1ms).empty());
+  CHECK(desk.next_deadline() == start + 1s);
+  CHECK(desk.due(start + 1s).size() == 1);
+  CHECK(desk.next_deadline() == start + 33s);
 }
 
 command::command order_of_root(const char* node) {

@@ -272,7 +272,7 @@ static void finish_slot(ledger_actor* self, slot_run& slot) {
                                                          history_since(state.content, slot.before, of.touched),
                                                          state.content.constitution().level});
   // Who catches up reads of hundreds: all that waits would be brought as often.
-  if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read(env::now_of(self));
+  if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read();
   tell_watchers(self, of, !slot.chosen.value->commands.empty()); // also if it only moved the time
   if (of.configuration_changed) retime(self);
   if (of.own_changed || of.configuration_changed) tell_root(self, of.configuration_changed);
