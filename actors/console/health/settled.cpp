@@ -269,11 +269,18 @@ private:
 
   [[nodiscard]] bool is_called_by_name(const service_line& s) const { return is_among(s, called_by_name_); }
 
+  [[nodiscard]] bool was_in_state(const service_line& s, earlier_state state) const {
+    const auto was = earlier_.find(s.resource);
+    return was != earlier_.end() && was->second == state;
+  }
+
   // It follows a resource that an operator has stopped or demoted.
   [[nodiscard]] bool is_stopped_on_purpose(const service_line& s, const service_line& root) const {
     if (goal_.may_stop.contains(s.resource)) return true;
     if (!goal_.after_change && is_called_by_name(s)) return false;
-    if (is_held_down(root)) return true;
+    // If the root was down before, only a new dependency on it can have stopped a running resource.
+    if (is_held_down(root))
+      return newly_held_down_ || !was_in_state(root, state_of(root)) || !was_in_state(s, earlier_state::running);
     // The status does not always name the cause.
     bool active = false;
     for_each_holder(c_, s.resource, [&](const auto&) { active = true; });
