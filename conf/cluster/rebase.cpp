@@ -213,6 +213,34 @@ private:
   const document basis_, wanted_, active_;
 };
 
+template <class Constraint, class Predicate>
+bool has_new(const std::vector<Constraint>& before, const std::vector<Constraint>& after, Predicate matters) {
+  return std::ranges::any_of(after, [&](const auto& c) { return matters(c) && std::ranges::count(before, c) == 0; });
+}
+
+bool gained_constraint(const config::cluster& before, const config::cluster& after, const std::string& name) {
+  const auto is_about = [&](const auto& c) { return c.what == name; };
+  return has_new(before.locations, after.locations, is_about) || has_new(before.tickets, after.tickets, is_about) ||
+         has_new(before.colocations, after.colocations, [&](const auto& c) { return is_about(c) || c.with == name; }) ||
+         has_new(before.orders, after.orders, [&](const config::order& o) {
+           return o.first == name || o.then == name || std::ranges::count(o.or_first, name) > 0;
+         });
+}
+
+// The groups that a resource leaves while it stays configured.
+std::set<std::string> groups_left(const config::cluster& before, const config::cluster& after) {
+  std::map<resource_name, std::string> group_of;
+  for (const auto& r : after.resources) group_of[r.name];
+  for (const auto& g : after.groups)
+    for (const auto& member : g.members) group_of[member] = g.name.text;
+  std::set<std::string> out;
+  for (const auto& g : before.groups)
+    for (const auto& member : g.members)
+      if (const auto now = group_of.find(member); now != group_of.end() && now->second != g.name.text)
+        out.insert(g.name.text);
+  return out;
+}
+
 void add_changed_keys(std::vector<std::string>& out, const key_path& at, const value* before, const value* after) {
   if (same(before, after)) return;
   const versions v{before, after, nullptr};
@@ -229,6 +257,9 @@ rebased rebase(const config::cluster& basis, const config::cluster& wanted, cons
   const auto root = merge.run();
   if (basis.on_removal != active.on_removal && wanted.resources.size() < basis.resources.size())
     merge.conflicts.emplace_back("cluster.on-removal"); // the author was shown whether the resources stop
+  for (const auto& group : rebasing::groups_left(basis, wanted))
+    if (rebasing::gained_constraint(basis, active, group)) // the member would escape it, and could start
+      merge.conflicts.push_back("the constraints of group " + group);
   if (!merge.conflicts.empty()) return {{}, std::move(merge.conflicts)};
   diagnostics found;
   rebased out{read_cluster_tree(root, {}, found)};

@@ -74,6 +74,26 @@ def test_a_change_conflicts_only_with_what_it_read(n1):
     assert (db["priority"], db["params"]) == (3, {"port": "80"})
 
 
+@pytest.mark.parametrize("departure, restriction", [("remove g", "stop g"), ("detach g db", "ban g n1"),
+                                                    ("detach g db", "constraint add ticket billing g")])
+def test_a_member_does_not_escape_a_simultaneous_restriction(n1, departure, restriction):
+    succeeds(n1, "resource", "add", "ip", "ocf:test:db", "--no-agents", "--stopped", "--group", "g")
+    succeeds(n1, "group", "add", "g", "db", "--before", "ip")
+    with confirmed_afterwards(n1, "group", *departure.split()) as first:
+        succeeds(n1, *restriction.split())
+    assert first["status"] == 1, first
+    assert configuration(n1)["group"]["g"]["members"] == ["db", "ip"]
+
+
+def test_a_member_leaves_beside_unrelated_changes(n1):
+    succeeds(n1, "group", "add", "g", "db")
+    with confirmed_afterwards(n1, "group", "remove", "g") as first:
+        succeeds(n1, "ban", "db", "n2")
+        succeeds(n1, "constraint", "add", "location", "db", "n1", "score=5")
+    assert first["status"] == 0, first
+    assert "group" not in configuration(n1)
+
+
 def test_two_additions_that_claim_one_address_are_not_merged(n1):
     add = ("ocf:heartbeat:IPaddr2", "ip=192.0.2.10", "--no-agents", "--stopped")
     with confirmed_afterwards(n1, "resource", "add", "one", *add) as first:

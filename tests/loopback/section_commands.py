@@ -131,8 +131,30 @@ def test_a_group_does_not_silently_change_its_new_members(c):
     do(c, "maintenance off g")
 
 
+def test_a_new_resource_in_a_cloned_group_gets_a_warning(c):
+    do(c, "group add g a --clone")
+    assert "cloned" in add(c, "d", "--group", "g").err
+    assert "cloned" not in add(c, "e", "--group", "g", "--clone").err
+
+
+@pytest.mark.parametrize("dependency", ["group add g c a", "constraint add colocation a c", "constraint add order c a"])
+def test_settle_fails_if_a_new_dependency_stops_a_resource(c, dependency):
+    do(c, "wait a")
+    do(c, "set resource.c.target stopped --settle")
+    assert refusal(c, dependency + " --settle") == (1, "not-settled")
+    do(c, "set resource.c.target started --settle")
+    do(c, "set resource.c.target stopped --settle")
+
+
+@pytest.mark.parametrize("arguments", ["a,b n1", "a n1,n2", "a n1 score=banana", "a,b --all"])
+def test_an_invalid_constraint_is_not_absent(c, arguments):
+    do(c, "constraint add location a n1 score=5")
+    assert refusal(c, f"constraint remove location {arguments} --if-needed") == (1, "invalid-argument")
+
+
 def test_names_may_be_separated_by_commas(c):
     do(c, "group add g a,b")
+    assert do(c, "drill a,c --node n1,n2 --verbose").out == do(c, "drill a c --node n1 --node n2 --verbose").out
     assert [len(do(c, line + " --json").json[key]) for line, key in
             (("resource show a,b", "resources"), ("node show n1 n2", "nodes"))] == [2, 2]
     assert changed(c, "resource remove a,c --if-needed") and set(configured(c)["resource"]) == {"b", "db"}

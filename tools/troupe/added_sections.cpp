@@ -91,9 +91,8 @@ int add_to(const change_options& o, const std::string& text, const console::conf
 int add_sections(const change_options& o) {
   const auto file = conf::read_text_file(o.file, conf::max_file);
   if (!file) return fail(o, because(refusal_kind::invalid_configuration), file.error().text);
-  return with_configuration(o, std::nullopt, [&](const console::config_answer& read) {
-    return section_addition::add_to(o, file->text, read);
-  });
+  return with_current_configuration(
+      o, [&](const console::config_answer& read) { return section_addition::add_to(o, file->text, read); });
 }
 
 } // namespace troupe::cli

@@ -42,6 +42,10 @@ void say_outcome(const talk_options& o, std::uint64_t version, const console::or
          (answer.conflicts.empty() ? "" : fmt::format("Changed since: {}. ", fmt::join(answer.conflicts, ", "))) +
          "Review the changes with `troupe history --versions`, then apply again.");
     return;
+  case refusal::stale_if:
+    fail(fmt::format("refused: {}{}. Run the command again.", plain_text(what.refused),
+                     answer.conflicts.empty() ? "" : fmt::format(" ({})", fmt::join(answer.conflicts, ", "))));
+    return;
   case refusal::still_holds: refuse_removal(o, kept); return;
   default: fail("refused: " + std::string(plain_text(what.refused)));
   }
@@ -128,13 +132,8 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
     return change_detail::report_done_meanwhile(o);
   if (!planned) return fail(o, planned.error());
   const auto& p = *planned;
-  if (p.changes.empty() && p.refused.empty() && !o.dry_run) {
-    if (o.json || o.settle)
-      return give_configuration(o, replaces, std::move(next), o.note, found); // the cluster says so as well
-    std::printf("nothing changed: the configuration is identical to version %llu\n",
-                static_cast<unsigned long long>(replaces));
-    return good;
-  }
+  if (p.changes.empty() && p.refused.empty() && !o.dry_run)
+    return give_configuration(o, replaces, std::move(next), o.note, found); // only the cluster can confirm that
   if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
   if (!p.refused.empty())
     return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
@@ -153,6 +152,10 @@ int with_configuration(const talk_options& o, std::optional<std::uint64_t> versi
   console::ask_config asked;
   if (version) asked.version = log_index{*version};
   return ask_for<console::config_answer>(o, asked, use);
+}
+
+int with_current_configuration(const talk_options& o, const std::function<int(const console::config_answer&)>& use) {
+  return after_catch_up(o, [&] { return with_configuration(o, {}, use); });
 }
 
 void add_message(CLI::App& sub, std::string& note) {

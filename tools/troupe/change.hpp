@@ -32,5 +32,7 @@ console::ask_plan plan_question(const talk_options& o, config::cluster next,
 // Calls use(version, configuration) with the one that is in force, or with one that is kept.
 int with_configuration(const talk_options& o, std::optional<std::uint64_t> version,
                        const std::function<int(const console::config_answer&)>& use);
+// The active configuration as the basis of a change. See after_catch_up().
+int with_current_configuration(const talk_options& o, const std::function<int(const console::config_answer&)>& use);
 
 } // namespace troupe::cli

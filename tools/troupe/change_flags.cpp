@@ -15,6 +15,12 @@ void add_change_flags(CLI::App& sub, talk_options& o) {
   sub.add_flag("--if-needed", o.if_needed, "Succeed if there is nothing to do");
 }
 
+int after_catch_up(const talk_options& o, const work& run) {
+  const console::ask_status barrier{.up_to_date = true, .scope = console::status_scope::nodes};
+  const auto status = answer_to<console::node_status>(o, barrier);
+  return status ? run() : fail(o, status.error());
+}
+
 bool asks_for_confirmation(const talk_options& o) {
   return on_terminal() && !o.yes && !o.dry_run;
 }

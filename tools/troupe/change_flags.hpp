@@ -18,6 +18,10 @@ namespace troupe::cli {
 // Declares --dry-run, --yes and --if-needed. add_change_options() includes them.
 void add_change_flags(CLI::App& sub, talk_options& o);
 
+// Calls `run` when this node has applied all that the cluster has committed. Fails without quorum. A result that the
+// cluster does not confirm, such as "nothing to do", must come from a state that is read inside `run`.
+int after_catch_up(const talk_options& o, const work& run);
+
 // Whether confirmed() would ask.
 bool asks_for_confirmation(const talk_options& o);
 // Asks on a terminal, unless --yes or --dry-run was given. If it is false, return fail_unconfirmed(o).

@@ -44,7 +44,9 @@ void carry_out(caller_actor* self, ask_node& asked) {
 // When the tick has been applied here, so has everything that was committed before it.
 void carry_out(caller_actor* self, const ask_status& asked) {
   if (!asked.up_to_date) return answer_status(self, asked);
-  submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { answer_status(self, asked); });
+  with_cluster_parts(self, [self, asked](const node::node_parts&) {
+    submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { answer_status(self, asked); });
+  });
 }
 
 // If the files cannot be searched in time, the answer from memory says how far back it reaches.

@@ -69,7 +69,7 @@ int add(const options& o) {
 
 int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the address to remove", usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     for (const auto& name : o.names()) {
       if (o.if_needed && !conf::resources_named(now.configuration, name)) continue;
       const auto is_named = [&](const config::resource& r) { return r.name.text == name && config::is_address(r); };

@@ -37,7 +37,7 @@ result<conf::section> new_alert(section_options& o) {
 int add(section_options o) {
   const auto section = new_alert(o);
   if (!section) return fail(o, section.error().text, usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     const bool exists = has_section(now.configuration, "alert", o.name);
     if (exists && !o.if_needed)
       return fail(o, because(refusal_kind::already_exists, {{"name", o.name}}),

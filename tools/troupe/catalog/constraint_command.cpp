@@ -70,14 +70,26 @@ bool is_known(const config::cluster& c, const std::string& name) {
   return conf::resources_named(c, name) || config::find_node(c, node_name{name}) != nullptr;
 }
 
+int refuse_key(const options& o, const conf::finding& f) {
+  return fail(o, because(refusal_kind::invalid_argument, {{"key", f.key.text()}}),
+              fmt::format("{}: {}; {}", f.key.text(), f.what, f.fix));
+}
+
+// Missing keys do not count, because a selection need not be a whole constraint.
+std::optional<conf::finding> invalid_value(const request& r) {
+  if (r.kind == nullptr) return std::nullopt;
+  conf::diagnostics found;
+  read_constraint(*r.kind, r.keys, found);
+  for (const auto& d : found.sorted())
+    for (const auto& given : r.keys)
+      if (d.found.level == conf::severity::error && d.found.key.within({r.kind->name, given.key})) return d.found;
+  return std::nullopt;
+}
+
 int add(const options& o, const request& r, const console::config_answer& now) {
   conf::diagnostics found;
   const auto wanted = read_constraint(*r.kind, r.keys, found);
-  if (!found.good()) {
-    const auto first = found.sorted().front().found;
-    return fail(o, because(refusal_kind::invalid_argument, {{"key", first.key.text()}}),
-                fmt::format("{}: {}; {}", first.key.text(), first.what, first.fix));
-  }
+  if (!found.good()) return refuse_key(o, found.sorted().front().found);
   const auto text = constraint_arguments(wanted.written);
   const auto old = constraints_if(now.configuration, [&](const auto& c) { return relates_the_same(c, wanted); });
   if (old.size() == 1 && is_equivalent(old.front(), wanted)) {
@@ -101,6 +113,7 @@ int remove(const options& o, const request& r, const console::config_answer& now
     std::erase_if(removed, [&](const constraint& c) { return !relates_the_same(c, wanted); });
   }
   if (!removed.empty()) return submit_sections(o, now, sections_without(now.configuration, removed));
+  if (const auto invalid = invalid_value(r)) return refuse_key(o, *invalid);
   for (const auto& name : r.names)
     if (const auto kind = conf::nearest(name, constraint_kinds()); !kind.empty() && !is_known(now.configuration, name))
       return fail(o, "unknown name '" + name + "'; did you mean '" + kind + "'?", usage);
@@ -141,10 +154,10 @@ int run(const options& o) {
   if (o.all && o.action != "remove") return fail(o, "only `remove` takes --all", usage);
   const auto r = request_of(o);
   if (!r) return fail(o, r.error().text, usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
-    if (o.action == "list") return list(o, *r, now.configuration);
-    return o.action == "add" ? add(o, *r, now) : remove(o, *r, now);
-  });
+  if (o.action == "list")
+    return with_configuration(o, {}, [&](const console::config_answer& now) { return list(o, *r, now.configuration); });
+  return with_current_configuration(
+      o, [&](const console::config_answer& now) { return o.action == "add" ? add(o, *r, now) : remove(o, *r, now); });
 }
 
 } // namespace catalog::constraint_command

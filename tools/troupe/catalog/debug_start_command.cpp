@@ -206,7 +206,8 @@ void add_debug_start(CLI::App& troupe, work& chosen) {
   sub.add_flag("--trace", o->what.trace, "Show each shell command of an OCF agent");
   add_change_flags(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return catalog::debug_start_command::run(*o); }; });
+  const work run = [o] { return catalog::debug_start_command::run(*o); };
+  sub.callback([o, run, &chosen] { chosen = [o, run] { return o->if_needed ? after_catch_up(*o, run) : run(); }; });
 }
 
 } // namespace troupe::cli

@@ -53,7 +53,7 @@ result<void> all_configured(const config::cluster& c, const std::vector<std::str
 int add(const options& o) {
   auto d = new_device(o);
   if (!d) return fail(o, d.error().text, usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     auto next = now.configuration;
     const bool exists = std::erase_if(next.devices, [&](const auto& old) { return old.name == d->name; }) > 0;
     if (exists && !o.if_needed)

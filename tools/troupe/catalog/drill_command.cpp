@@ -2,6 +2,7 @@
 #include "conf/cluster/removal.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/troupe/catalog/drill.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
@@ -53,7 +54,9 @@ void add_nodes_without_device(const options& o, const cluster_view& view, std::v
   }
 }
 
-int run(const options& o) {
+int run(options o) {
+  o.names = split_at_commas(o.names);
+  o.nodes = split_at_commas(o.nodes);
   return with_cluster_view(o, [&](const cluster_view& view) {
     auto jobs = jobs_for(o, view.configuration);
     if (!jobs) return fail(o, jobs.error());

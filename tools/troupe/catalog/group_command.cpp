@@ -1,6 +1,7 @@
 // troupe group: groups of resources that exist already. No action adds or removes a resource.
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/level.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/constraints.hpp"
 #include "tools/troupe/catalog/listing.hpp"
@@ -168,6 +169,15 @@ int detach(const options& o, const console::config_answer& now) {
   return submit_sections(o, now, conf::sections_of(next));
 }
 
+// With `as_of`, the kernel refuses the change if the group gets a request that check_departure() may not have seen.
+int take_out(options o, const console::config_answer& now) {
+  const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
+  if (!status) return fail(o, status.error());
+  if (!o.force && status->cluster && has(status->cluster->level, feature::restore_conflicts))
+    o.restored.as_of = status->cluster->index;
+  return o.action == "remove" ? remove(o, now) : detach(o, now);
+}
+
 int run(options o) {
   o.arguments = split_at_commas(o.arguments);
   if (is_listing(o.action)) return list_sections(o, "group", o.action, o.names());
@@ -176,10 +186,8 @@ int run(options o) {
     return fail(o, "write `troupe group " + o.action + " GROUP RESOURCE...`", usage);
   if (const auto why = conf::name_fault(o.name); !why.empty() && o.action != "remove")
     return fail(o, "invalid name '" + o.name + "': " + why, usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
-    if (o.action == "add") return add(o, now);
-    return o.action == "remove" ? remove(o, now) : detach(o, now);
-  });
+  return with_current_configuration(
+      o, [&](const console::config_answer& now) { return o.action == "add" ? add(o, now) : take_out(o, now); });
 }
 
 } // namespace catalog::group_command

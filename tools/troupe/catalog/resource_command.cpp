@@ -55,10 +55,18 @@ result<config::resource> new_resource(const options& o, const console::agent_fol
   return r;
 }
 
+// `group add` refuses this, but released versions of this command accept it.
+static void warn_of_cloned_group(const options& o, const config::cluster& c) {
+  const auto group = std::ranges::find(c.groups, config::group_name{o.group}, &config::group::name);
+  if (group != c.groups.end() && group->clone && !o.clone && !o.promotable)
+    fail(fmt::format("warning: group {} is cloned, so {} will run on several nodes. Add --clone if you intend that.",
+                     o.group, o.name));
+}
+
 int add(const options& o, const amendment& amend) {
   auto params = parameters_to_add(o);
   if (!params) return fail(o, params.error().text, usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     auto next = now.configuration;
     if (conf::resources_named(next, o.name) && !(o.if_needed && has_section(next, "resource", o.name)))
       return fail(o, because(refusal_kind::already_exists, {{"resource", o.name}}),
@@ -74,13 +82,14 @@ int add(const options& o, const amendment& amend) {
     next.resources.push_back(std::move(*r));
     if (auto joined = o.group.empty() ? result<void>{} : join_group(next, o); !joined)
       return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.group}}), joined.error().text);
+    warn_of_cloned_group(o, next);
     return submit_addition(o, now, conf::sections_of(next), "resource", folders);
   });
 }
 
 int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the resource or group to remove", usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     std::vector<std::string> names;
     for (const auto& name : o.names()) {
       if (auto known = conf::resources_named(now.configuration, name))

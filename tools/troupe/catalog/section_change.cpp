@@ -175,7 +175,7 @@ int submit_sections(const change_options& o, const console::config_answer& read,
 }
 
 int remove_sections(const section_options& o, const std::string& kind) {
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     const auto names = o.names();
     for (const auto& name : names)
       if (!o.if_needed && !has_section(now.configuration, kind, name))

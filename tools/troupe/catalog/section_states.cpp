@@ -1,5 +1,6 @@
 #include "tools/troupe/catalog/section_states.hpp"
 
+#include "actors/console/health/quorum.hpp"
 #include "tools/client/screens/judged.hpp"
 
 #include <fmt/format.h>
@@ -100,7 +101,8 @@ tl::expected<section_states, no_answer> states_of(const talk_options& o, const c
   if (!status) return tl::unexpected(status.error());
   if (!status->cluster) return section_states{};
   const auto view = view_of(*status);
-  if (is_resource) return section_states{state_lookup::of_resources(view, *status->cluster), view.no_quorum};
+  if (is_resource)
+    return section_states{state_lookup::of_resources(view, *without_stale_reports(*status).cluster), view.no_quorum};
   if (kind == "node") return section_states{state_lookup::of_nodes(view), view.no_quorum};
   const auto facts = answer_to<console::node_facts>(o, console::ask_node{.what = console::about::devices});
   if (!facts) return tl::unexpected(facts.error());

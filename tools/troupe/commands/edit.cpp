@@ -83,7 +83,7 @@ result<std::optional<cluster_file>> read_again(const file_options& o, const std:
 }
 
 int run(change_options o) {
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     auto text = config_text(now);
     private_file mine(text);
     if (!mine.why_not().empty()) return fail(o, mine.why_not());

@@ -86,8 +86,8 @@ void add_evacuation(CLI::App& troupe, work& chosen) {
   add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback(
-      [o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return evacuation_command::run(*o); }); }; });
+  const work run = [o] { return with_settle(*o, {}, [&] { return evacuation_command::run(*o); }); };
+  sub.callback([o, run, &chosen] { chosen = [o, run] { return o->if_needed ? after_catch_up(*o, run) : run(); }; });
 }
 
 } // namespace troupe::cli

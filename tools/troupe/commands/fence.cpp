@@ -79,8 +79,8 @@ int order(const options& o) {
   return give_request(o, o.what, "Fencing of " + o.what.target.text + " requested. Check `troupe status` for the result");
 }
 
-bool is_fenced(const options& o) {
-  const auto s = answer_to<console::node_status>(o, console::ask_status{});
+bool is_fenced(const options& o, const console::ask_status& question) {
+  const auto s = answer_to<console::node_status>(o, question);
   if (!s || !s->cluster || s->unled) return false;
   const auto& c = *s->cluster;
   const auto is_target = [&](const auto& m) { return settle::is_named(m, o.what.target.text); };
@@ -94,7 +94,9 @@ bool is_fenced(const options& o) {
 
 int run(const options& o) {
   auto& node = o.what.target;
-  if (o.if_needed && !o.take_back && is_fenced(o)) return unchanged(o, node.text + " is already fenced");
+  // The local state comes first, because one of two nodes must fence without waiting for quorum.
+  if (o.if_needed && !o.take_back && is_fenced(o, {}) && is_fenced(o, {.up_to_date = true}))
+    return unchanged(o, node.text + " is already fenced");
   if (o.confirmed) return vouch(o);
   if (o.take_back)
     return give_order(

@@ -61,7 +61,7 @@ int set(const options& o) {
     if (auto fault = fault_of(value); !fault.empty())
       return fail(o, because(refusal_kind::invalid_argument, {{"name", name}}), fault);
   }
-  return with_configuration(o, {}, [&](const console::config_answer& a) {
+  return with_current_configuration(o, [&](const console::config_answer& a) {
     const auto readers = readers_of(a.configuration, name);
     if (o.dry_run) {
       if (!o.json) fmt::print("Secret {} would be encrypted for {} nodes.\n", name, readers);
@@ -152,7 +152,7 @@ int run(const options& o) {
     return with_configuration(o, {}, [&](const console::config_answer& a) { return list(o, a.configuration); });
   return with_settle(o, {}, [&] {
     if (o.action == "set") return set(o);
-    return with_configuration(o, {}, [&](const console::config_answer& a) { return remove(o, a.configuration); });
+    return with_current_configuration(o, [&](const console::config_answer& a) { return remove(o, a.configuration); });
   });
 }
 

@@ -15,7 +15,7 @@ struct options : change_options {
 
 int run(const options& o) {
   if (o.unset == o.what.value.has_value()) return fail(o, "give either a value or --unset", usage);
-  return with_configuration(o, {}, [&](const console::config_answer& now) {
+  return with_current_configuration(o, [&](const console::config_answer& now) {
     auto text = conf::with_key(now.configuration, o.what);
     if (!text) return fail(o, because(refusal_kind::invalid_argument, {{"key", o.what.key}}), text.error().text);
     auto file = read_text_to_run(o, generated_text, *text);

@@ -165,7 +165,7 @@ void add_switchover(CLI::App& troupe, work& chosen) {
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
-      return ask_for<console::node_status>(*o, console::ask_status{},
+      return ask_for<console::node_status>(*o, console::ask_status{.up_to_date = o->if_needed},
                                            [&](const auto& s) { return switchover_command::run(*o, s); });
     };
   });

@@ -61,8 +61,13 @@ or_error<console::operation_preview> preview_operation(const talk_options& o, co
   using namespace operation_client;
   const console::ask_preview question{what, env::posix_entropy{}.number()};
   or_error<console::operation_preview> answer;
+  const auto quorum_deadline = settle::clock_now() + std::chrono::seconds{o.wait};
   const auto complete = [&]() -> verdict {
     answer = request<console::operation_preview>(o, question);
+    // An election is no reason to refuse, so wait as the real request would.
+    const bool lacks_quorum =
+        answer && answer->judged.refusal && answer->judged.refusal->what.kind == causes::no_quorum;
+    if (lacks_quorum && settle::clock_now() < quorum_deadline) return {result_kind::pending, "no quorum"};
     if (answer && answer->judged.checks_pending) return {result_kind::pending, "checks on the target nodes"};
     return {};
   };

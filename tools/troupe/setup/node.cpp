@@ -138,9 +138,9 @@ void add_node(CLI::App& troupe, work& chosen) {
       if (catalog::is_listing(o->action)) return catalog::list_sections(*o, "node", o->action, *given);
       if (given->size() != 1 || given->front().empty()) return fail(*o, "name one node to remove", usage);
       o->node.text = given->front();
-      return ask_for<console::node_status>(*o, console::ask_status{}, [&](const console::node_status& status) {
-        return setup::node_command::run(*o, status);
-      });
+      const console::ask_status question{.up_to_date = o->if_needed};
+      return ask_for<console::node_status>(
+          *o, question, [&](const console::node_status& status) { return setup::node_command::run(*o, status); });
     };
   });
 }
