@@ -1,6 +1,7 @@
 """tools/release-check: what it records, what it runs again, and that its parts leave no test out."""
 import os
 import re
+import shutil
 import subprocess
 import sys
 
@@ -11,7 +12,7 @@ from migration.stories import ALL as MIGRATION_STORIES
 from openstack_lab.scenarios import FULL_FAULTS
 from project import SOURCE
 from release_check import parts, process
-from release_check.check import Check, summary
+from release_check.check import SAVED, Check, summary
 from release_check.step import Result, State, Step
 from release_check.subject import Tree
 
@@ -63,6 +64,30 @@ def test_a_step_runs_again_when_its_subject_changes(root, change, runs):
     check(root, step(PASS))
     subprocess.run(change, shell=True, cwd=root, check=True)
     assert check(root, step(PASS)) == ([State.PASSED], runs)
+
+
+def save(root, *steps):
+    (root / SAVED).parent.mkdir(parents=True, exist_ok=True)
+    Check(Tree(root), root / "records", list(steps)).save()
+
+
+def test_only_current_passes_reach_another_machine(root):
+    steps = step(PASS, "a"), step("false", "b")
+    check(root, *steps)
+    save(root, *steps)
+    shutil.rmtree(root / "records")
+    save(root, *steps)
+    assert check(root, *steps) == ([State.PASSED, State.FAILED], ["b"])
+    (root / "main.cpp").write_text("changed")
+    assert check(root, *steps)[1] == ["a", "b"]
+
+
+def test_a_local_failure_overrides_a_saved_pass(root):
+    failing = step("false")
+    check(root, failing)
+    save(root)
+    (root / SAVED).write_text(f"{failing.name} {Tree(root).digest(failing)}\n")
+    assert check(root, failing) == ([State.FAILED], ["a"])
 
 
 def test_another_command_runs_again(root):
@@ -210,5 +235,6 @@ def test_subjects(tree, steps):
     emulated = steps_that_depend_on("tools/lab/guest.py")
     assert {name for name in subjects if name.startswith("kernels/")} <= emulated and "torture/seed-1" not in emulated
     assert "model/even_split" in steps_that_depend_on("tests/model/even_split.pml")
+    assert SAVED in tree.files and steps_that_depend_on(SAVED) == set()
     demo = steps_that_depend_on("tools/demo")
     assert {"debian13/demo", "sanitizers/install/demo"} <= demo and "torture/seed-1" not in demo

@@ -11,6 +11,8 @@ from . import process
 from .step import Result, State, Step
 from .subject import Tree
 
+SAVED = "tools/release_check/passed"  # a line for each step: its name and the digest with which it passed
+
 
 class Check:
     def __init__(self, tree: Tree, directory: Path, steps: list[Step]):
@@ -18,11 +20,25 @@ class Check:
         # Taken before any build, so that an edit between a build and its test is noticed too.
         self.digests = {step: tree.digest(step) for step in steps}
         self.builds: dict[Step, Result] = {}
+        lines = (self.root / SAVED).read_text().splitlines() if (self.root / SAVED).exists() else []
+        self.saved = {name: digest for name, _, digest in (line.partition(" ") for line in lines)}
 
     def file(self, step: Step, suffix: str) -> Path:
         return self.directory / f"{step.name}.{suffix}"
 
     def result(self, step: Step) -> Result:
+        """A result of this machine for the current subject overrides a saved pass."""
+        local = self._recorded(step)
+        if local.state in (State.NOT_RUN, State.OUTDATED) and self.saved.get(step.name) == self.digests[step]:
+            return Result(State.PASSED, "saved")
+        return local
+
+    def save(self) -> None:
+        """Replaces the saved passes with those of this check's steps."""
+        (self.root / SAVED).write_text("".join(f"{step.name} {digest}\n" for step, digest in self.digests.items()
+                                               if self.result(step).state is State.PASSED))
+
+    def _recorded(self, step: Step) -> Result:
         try:
             record = json.loads(self.file(step, "json").read_text())
             if record["digest"] != self.digests[step]:

@@ -47,7 +47,8 @@ def in_turn(shares: str, steps: list[Step]) -> list[Step]:
 TOOLS = build("tools", "tools/install-packages tools/dev/packages-tests tools/dev/packages-tests-optional "
                        "tools/dev/packages-repository tools/dev/packages-release")
 BUILD = build("programs", "tools/build --programs", TOOLS)
-SANITIZED = build("sanitized", "tools/test sanitized --list", TOOLS)
+SANITIZED = build("sanitized", "tools/build --sanitized --programs", TOOLS, shares="sanitized")
+SANITIZED_TESTS = build("sanitized-tests", "tools/build --sanitized", TOOLS, shares="sanitized")
 PACKAGES = build("packages", "tools/package --built build", BUILD, shares="packages")
 LEVEL_8 = build("084a5d7", "tools/build-release")
 LEVEL_9 = build("43a0489", "tools/build-release 43a0489")
@@ -87,7 +88,7 @@ def sanitizers(tree: Tree) -> list[Step]:
 
     steps = [step(f"unit/{top}", ("tests/unit.py", f"--name=[{top}/"),
                   ("tests/unit.py", "tests/*.[ch]pp", "tests/*meson.build", "tests/fuzz/*", "!*.test.cpp",
-                   f"{top}/*.test.cpp"))
+                   f"{top}/*.test.cpp"), (SANITIZED_TESTS,))
              for top in sorted({file.partition("/")[0] for file in tree.matching("*.test.cpp")})]
     for file in sorted(tree.matching("tests/*.py", "!tests/unit.py", *(f"!{each}" for each in NOT_SANITIZED))):
         if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
