@@ -95,7 +95,8 @@ def test_restart_keeps_the_primary_until_a_replica_can_be_promoted(c, agent):
         run(c, "attribute", "set", name, "master-db", "-1")
     assert run(c, "restart", "db", "--node", "n1", status=1)["kind"] == "no-promotable-replica"
     index = run(c, "restart", "db", "--no-settle")["index"]
-    c.wait("the restart waits", lambda: "no replica of db" in c["n1"].troupe("operation", "list").out)
+    c.wait("the restart waits", lambda: (index, "no-promotable-replica") in [
+        (each["id"], each["cause"]["kind"]) for each in run(c, "operation", "list")["operations"] if each["cause"]])
     assert agent.new_calls() == ["stop db n2", "start db n2", "stop db n3", "start db n3"]
     run(c, "attribute", "set", "n2", "master-db", "1")
     run(c, "operation", "wait", str(index))
