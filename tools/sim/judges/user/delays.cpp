@@ -156,12 +156,27 @@ bool waits_for_replaced_instance(const situation& w, const config::resource& r) 
   });
 }
 
+// The resource has taken over a parameter value, and waits for the instance that still uses it (docs/RECONFIGURE.md).
+// That instance cannot stop while a late `off` may reach its node.
+bool waits_for_value_on_gated_node(const situation& w, const config::resource& r) {
+  if (!w.instances(r.name.text).empty()) return false;
+  for (const auto& other : w.config().resources)
+    for (const auto& [node, real] : w.instances(other.name.text)) {
+      if (!is_gated(w, node)) continue;
+      for (const auto& parameter : r.params)
+        if (std::ranges::count(other.params, parameter) == 0 &&
+            (" " + real.parameters + " ").find(" " + parameter_text({parameter}) + " ") != std::string::npos)
+          return true;
+    }
+  return false;
+}
+
 bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
   return warms_up(w, r) || waits_for_broken_check(w, r) || waits_for_stop_retry(w, resource) ||
-         waits_for_replaced_instance(w, r) ||
+         waits_for_replaced_instance(w, r) || waits_for_value_on_gated_node(w, r) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
                                return is_gated(w, n) || fencing_goes_on(w, n) || waits_for_own_late_off(w, n) ||
