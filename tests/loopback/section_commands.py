@@ -146,6 +146,29 @@ def test_settle_fails_if_a_new_dependency_stops_a_resource(c, dependency):
     do(c, "set resource.c.target stopped --settle")
 
 
+def test_settle_fails_if_a_new_stopped_member_stops_its_group(c):
+    do(c, "group add g a --settle")
+    do(c, "wait a")
+    line = "resource add {} ocf:test:store port=1 --stopped --group g {} a --settle"
+    do(c, line.format("last", "--after"))
+    assert refusal(c, line.format("first", "--before")) == (1, "not-settled")
+
+
+@pytest.mark.parametrize("constraint, status", [
+    ('[[order]]\nfirst = "c"\nthen = "a"', 0),
+    ('[[order]]\nfirst = "db"\nthen = "a"', 1),
+    ('[[colocation]]\nresource = "a"\nwith = "everywhere"\nscore = "-infinity"', 1),
+], ids=["dependent", "other-dependency", "no-node"])
+def test_a_stop_excuses_only_its_own_dependents(c, constraint, status):
+    add(c, "everywhere", "--clone")
+    do(c, "wait")
+    text = do(c, "config").out.replace("[resource.c]\n", '[resource.c]\ntarget = "stopped"\n')
+    (c.folder / "next.toml").write_text(f"{text}\n{constraint}\n")
+    answer = c["n1"].troupe("apply", c.folder / "next.toml", "--settle", "--json")
+    assert (answer.status, answer.json["settled"]) == (status, status == 0)
+    assert not runs_on(c, "a") and not runs_on(c, "c")
+
+
 @pytest.mark.parametrize("arguments", ["a,b n1", "a n1,n2", "a n1 score=banana", "a,b --all"])
 def test_an_invalid_constraint_is_not_absent(c, arguments):
     do(c, "constraint add location a n1 score=5")

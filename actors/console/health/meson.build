@@ -1,6 +1,7 @@
 # Health: findings and problems from the lists of a status; pure. Clients link it too.
 health_core_lib = static_library('health_core',
     'assessment.cpp',
+    'dependents.cpp',
     'fencing_findings.cpp',
     'local_findings.cpp',
     'node_findings.cpp',
@@ -17,4 +18,5 @@ health_core_lib = static_library('health_core',
 health_core_dep = declare_dependency(link_with: health_core_lib, include_directories: root_inc,
   dependencies: [console_codec_dep, conf_timers_dep, exit_codes_dep])
 
-unit_tests += [['console', files('settled.test.cpp', 'site_steps.test.cpp', 'status_answer.test.cpp'), [health_core_dep]]]
+unit_tests += [['console', files('dependents.test.cpp', 'settled.test.cpp', 'site_steps.test.cpp',
+  'status_answer.test.cpp'), [health_core_dep]]]

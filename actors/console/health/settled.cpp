@@ -1,6 +1,7 @@
 #include "actors/console/health/settled.hpp"
 
 #include "actors/console/health/assessment.hpp"
+#include "actors/console/health/dependents.hpp"
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/request_results.hpp"
 #include "actors/console/health/resource_text.hpp"
@@ -100,7 +101,8 @@ settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
 
 class assessor {
 public:
-  assessor(const settle_question& wanted, const plan_answer& plan, const node_status& status)
+  assessor(const settle_question& wanted, const plan_answer& plan, const node_status& status,
+           const config::cluster* configuration)
     : goal_(wanted)
     , plan_(plan)
     , status_(status)
@@ -115,9 +117,8 @@ public:
     for (const auto& was : goal_.before) {
       earlier_[was.resource] = was.state;
       if (was.on_named_node) on_named_nodes_.insert(was.resource);
-      const auto* now = service(was.resource);
-      newly_held_down_ = newly_held_down_ || (now != nullptr && is_held_down(*now) && state_of(*now) != was.state);
     }
+    find_expected_stops(configuration);
     for (const auto& w : c_.waits) waits_[w.resource].push_back(&w);
     add_resource_findings(c_, facts_);
     add_node_findings(status, facts_);
@@ -169,6 +170,16 @@ private:
   static bool is_failure(const finding& f) {
     return f.kind == finding_kind::start_failed || f.kind == finding_kind::promote_failed ||
            f.kind == finding_kind::resource_failed;
+  }
+
+  void find_expected_stops(const config::cluster* configuration) {
+    for (const auto& s : c_.services)
+      if (is_held_down(s) && earlier_.contains(s.resource) && !was_in_state(s, state_of(s)))
+        expected_stops_.insert(s.resource);
+    if (configuration != nullptr)
+      expected_stops_ = possible_dependents(*configuration, expected_stops_);
+    else if (!expected_stops_.empty())
+      for (const auto& s : c_.services) expected_stops_.insert(s.resource);
   }
 
   void note(settle_verdict v) {
@@ -278,13 +289,12 @@ private:
   [[nodiscard]] bool is_stopped_on_purpose(const service_line& s, const service_line& root) const {
     if (goal_.may_stop.contains(s.resource)) return true;
     if (!goal_.after_change && is_called_by_name(s)) return false;
-    // If the root was down before, only a new dependency on it can have stopped a running resource.
-    if (is_held_down(root))
-      return newly_held_down_ || !was_in_state(root, state_of(root)) || !was_in_state(s, earlier_state::running);
+    const bool expected = expected_stops_.contains(s.resource);
+    if (is_held_down(root)) return expected || !was_in_state(s, earlier_state::running);
     // The status does not always name the cause.
     bool active = false;
     for_each_holder(c_, s.resource, [&](const auto&) { active = true; });
-    return newly_held_down_ && !active && !is_called_by_name(s);
+    return expected && !active && !is_called_by_name(s);
   }
 
   [[nodiscard]] const service_line& root_cause(const service_line& s) const {
@@ -387,19 +397,20 @@ private:
   std::map<resource_name, const service_line*> services_;
   std::map<resource_name, const step_line*> steps_; // the next one of each resource
   std::map<resource_name, earlier_state> earlier_;
-  bool newly_held_down_ = false; // the change has stopped or demoted a resource
-  bool retrying_ = false;        // the plan assumes success, so it may never run out of steps
+  std::set<resource_name> expected_stops_; // those that the change has stopped or demoted, and their dependents
+  bool retrying_ = false;                  // the plan assumes success, so it may never run out of steps
   settle_verdict failed_, pending_, blocked_;
   std::size_t pending_count_ = 0;
 };
 
-settle_verdict verdict_on(const settle_question& asked, const plan_answer& plan, const node_status& status) {
+settle_verdict verdict_on(const settle_question& asked, const plan_answer& plan, const node_status& status,
+                          const config::cluster* configuration) {
   if (auto v = assess_quorum(status); !v.reached()) return v;
   if (plan.unled || plan.leaderless) return {settle_result::pending, "the cluster has no quorum"};
   if (!plan.refused.empty()) return {settle_result::pending, plan.refused};
   if (auto v = assess_names(asked, *status.cluster); !v.reached()) return v;
   if (asked.scope == settle_scope::idle) return assess_idle(plan, *status.cluster);
-  return assessor(without_sites(asked, *status.cluster), plan, status).run();
+  return assessor(without_sites(asked, *status.cluster), plan, status, configuration).run();
 }
 
 } // namespace settling
@@ -425,8 +436,9 @@ settle_baseline baseline_of(const settle_question& asked, const cluster_status& 
   return out;
 }
 
-settle_answer assess_goal(const settle_question& asked, const plan_answer& plan, const node_status& status) {
-  settle_answer out{settling::verdict_on(asked, plan, status)};
+settle_answer assess_goal(const settle_question& asked, const plan_answer& plan, const node_status& status,
+                          const config::cluster* configuration) {
+  settle_answer out{settling::verdict_on(asked, plan, status, configuration)};
   out.verdict.reason = cut(std::move(out.verdict.reason), max_shown);
   if (asked.with_baseline && status.cluster) out.baseline = baseline_of(asked, *status.cluster);
   return out;

@@ -11,9 +11,9 @@ namespace troupe::console {
 
 inline constexpr std::size_t max_baseline_rows = 32'768; // of each list; later ones count as new
 
-// `plan` is not newer than `status`.
+// `plan` is not newer than `status`. Without `configuration`, any resource may depend on one that the change stops.
 [[nodiscard]] settle_answer assess_goal(const settle_question& asked, const plan_answer& plan,
-                                        const node_status& status);
+                                        const node_status& status, const config::cluster* configuration = nullptr);
 
 // It has a leader, has joined, and has applied all entries that it knows of.
 [[nodiscard]] settle_verdict assess_quorum(const node_status& s);

@@ -28,7 +28,8 @@ node_status status(const inquire_status& asked) {
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   auto whole = joined_status(asked.local, std::move(out));
   if (asked.settling)
-    whole.settling = assess_goal(*asked.settling, answer_plan(asked.whole, {}, asked.known, asked.now), whole);
+    whole.settling = assess_goal(*asked.settling, answer_plan(asked.whole, {}, asked.known, asked.now), whole,
+                                 &s->config().value);
   return status_answer(std::move(whole), asked.rows);
 }
 
