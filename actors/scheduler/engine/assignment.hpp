@@ -23,6 +23,7 @@ struct unit_colocation {
   bool influence = true; // the dependent's wishes count even while the primary is active
   constraint_id origin;  // none: implied
   bool draws = true;     // the dependent's wishes are the primary's, too
+  resource_id primary_member{};
 };
 
 inline bool same_colocation(const unit_colocation& a, const unit_colocation& b) {

@@ -35,6 +35,17 @@ bool is_asked_for(const unit_colocation& c, std::optional<bool> musts) {
   return !musts || (c.weight <= -score::limit || c.weight >= score::limit) == *musts;
 }
 
+// The part of the primary's instance that the colocation names.
+unit_id named_part(const facts& f, unit_id instance, const unit_colocation& c) {
+  for (auto member : f.units[instance].children)
+    if (f.units[member].what == c.primary_member) return member;
+  return instance;
+}
+
+bool restricts_promotion(const facts& f, const unit_colocation& c) {
+  return f.how.strict_promotions && c.dependent_role == role::promoted && c.weight >= score::limit;
+}
+
 } // namespace
 
 void placer::add_with_others(unit_id u, const unit_colocation& c) {
@@ -294,6 +305,7 @@ void placer::heed_placed_dependents(unit_id primary) {
 void placer::apply_to_priority(unit_id dependent, unit_id primary, const unit_colocation& c) {
   auto& d = out_.units[dependent];
   auto& p = out_.units[primary];
+  if (!p.node.valid() && restricts_promotion(f_, c)) d.priority = -score::limit;
   if (!d.node.valid() || !p.node.valid()) return;
   if (attribute_of(host_of(d.node), c.node_attribute) != attribute_of(host_of(p.node), c.node_attribute)) {
     if (c.weight >= score::limit && c.dependent_role == role::promoted) d.priority = -score::limit;
@@ -347,7 +359,7 @@ void placer::follow_promotable(unit_id dependent, unit_id clone, const unit_colo
   std::vector<std::optional<std::int32_t>> there(f_.nodes.size()); // how much the instance wanted to be there
   auto before = must ? score_row{} : row(dependent);
   for (auto i : f_.units[clone].children) {
-    auto n = location(i, false);
+    auto n = location(named_part(f_, i, c), false);
     if (!n.valid() || next_role(i) != c.primary_role) continue;
     if (!there[n.at()]) there[n.at()] = row(first_primitive(i))[n.at()];
     if (must) continue;
@@ -384,8 +396,17 @@ void placer::follow_clone(unit_id dependent, unit_id clone, const unit_colocatio
     follow_promotable(dependent, clone, c);
     return;
   }
-  if (out_.units[dependent].done) return;
-  if (pairs_with(dependent, clone)) {
+  if (out_.units[dependent].done) {
+    auto here = location(dependent, false);
+    auto is_here = [&](unit_id i) {
+      auto n = location(named_part(f_, i, c), false);
+      return n.valid() && attribute_of(n, c.node_attribute) == attribute_of(here, c.node_attribute);
+    };
+    if (here.valid() && restricts_promotion(f_, c) && std::ranges::none_of(f_.units[clone].children, is_here))
+      out_.units[dependent].priority = -score::limit;
+    return;
+  }
+  if (!c.primary_member.valid() && pairs_with(dependent, clone)) {
     auto match = matching_instance(dependent, clone, role::unknown);
     if (match.valid()) {
       follow(dependent, match, c);
@@ -398,13 +419,13 @@ void placer::follow_clone(unit_id dependent, unit_id clone, const unit_colocatio
   if (c.weight >= score::limit) {
     std::vector<bool> has(f_.nodes.size(), false);
     for (auto i : f_.units[clone].children)
-      if (auto n = location(i, false); n.valid() && !blocked_below(i)) has[n.at()] = true;
+      if (auto n = location(named_part(f_, i, c), false); n.valid() && !blocked_below(i)) has[n.at()] = true;
     for (auto n : ids_of(f_.nodes))
       if (!has[n.at()] && row(dependent)[n.at()] != not_a_candidate) row(dependent)[n.at()] = -score::limit;
     return;
   }
   for (auto i : in_turn(clone)) // a step that leaves no node is taken back, so it matters who comes first
-    if (out_.units[i].done) follow(dependent, i, c);
+    if (out_.units[i].done) follow(dependent, named_part(f_, i, c), c);
 }
 
 } // namespace troupe::scheduler

@@ -133,6 +133,7 @@ struct colocation {
   score weight{};
   std::int32_t node_attribute = -1; // -1: the node itself
   std::optional<bool> influence{};
+  resource_id primary_member{}; // if valid: `primary` is a cloned group, and only this member counts
 };
 
 // How often in a row a start failed there, or a promotion. Not a count of failures, which forbids a node: see
@@ -193,6 +194,7 @@ struct manner {
   bool instances_by_node = true; // who comes to where another one was has the score and the role that are there
   bool hands_off = false;        // all that has its turn stays as it is
   bool stop_all = false;
+  bool strict_promotions = false;  // a mandatory colocation of the promoted role needs its target on that node
   bool counts_sticky = false;      // a running resource with stickiness counts for its node before its own turn
   bool reserves_unmanaged = false; // an unmanaged resource takes its capacity before any other has its turn
   bool frozen = false;             // nothing may become more than it is

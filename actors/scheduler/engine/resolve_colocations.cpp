@@ -10,7 +10,8 @@ std::vector<unit_colocation> resolve_colocations(const facts& f) {
     auto dependent = f.unit_of[c.dependent], primary = f.unit_of[c.primary];
     if (!dependent.valid() || !primary.valid()) continue;
     all.push_back({dependent, primary, role_or_any(c.dependent_role), role_or_any(c.primary_role), c.weight.value(),
-                   c.node_attribute, c.influence.value_or(f.resources[c.dependent].critical), c.origin});
+                   c.node_attribute, c.influence.value_or(f.resources[c.dependent].critical), c.origin, true,
+                   c.primary_member});
   }
   for (auto u : ids_of(f.units)) {
     auto& unit = f.units[u];

@@ -17,6 +17,7 @@ scheduler_native_dep = declare_dependency(link_with: scheduler_native_lib, inclu
 unit_tests += [['scheduler',
   files(
     'address_facts.test.cpp',
+    'cloned_groups.test.cpp',
     'colocations.test.cpp',
     'drawbacks.test.cpp',
     'failures.test.cpp',

@@ -49,6 +49,7 @@ public:
       if (!now_.group_of(i)) add_alone(i);
     outer_.sort();
     f_.how.counts_sticky = true;
+    f_.how.strict_promotions = true;
     add_capacity(f_, c_);
     add_units();
     for (std::size_t i = 0; i < c_.resources.size(); ++i)
@@ -254,6 +255,30 @@ private:
     return constraint_id{f_.constraint_names.size() - 1};
   }
 
+  // The clone, for a member of a cloned group. Otherwise the resource itself.
+  [[nodiscard]] resource_id clone_or_self(resource_id r) const {
+    auto& unit = f_.units[f_.unit_of[r]];
+    return unit.clone.valid() && !unit.unique ? f_.units[unit.clone].what : r;
+  }
+
+  // A member of a cloned group has one unit in each instance.
+  [[nodiscard]] std::vector<unit_id> units_of(resource_id r) const {
+    auto clone = clone_or_self(r);
+    if (clone == r) return {f_.unit_of[r]};
+    std::vector<unit_id> out;
+    for (auto instance : f_.units[f_.unit_of[clone]].children)
+      for_each_of(f_, instance, [&](unit_id u, bool) {
+        if (f_.units[u].what == r) out.push_back(u);
+      });
+    return out;
+  }
+
+  void add_location(score_sheet& s, resource_id what, node_id n, std::int32_t weight, constraint_id why,
+                    bool promoted = false) const {
+    if (promoted) return s.promoted.push_back({f_.unit_of[clone_or_self(what)], n, weight});
+    for (auto u : units_of(what)) s.give(f_, u, n, weight, "location", why);
+  }
+
   void colocations() {
     for (auto& l : c_.colocations)
       f_.colocations.push_back({.origin = origin("colocation of " + l.what + " with " + l.with),
@@ -263,6 +288,13 @@ private:
                                 .primary_role = role_of(l.with_role),
                                 .weight = l.weight,
                                 .influence = l.influence});
+    for (auto& each : f_.colocations) {
+      auto dependent = clone_or_self(each.dependent), primary = clone_or_self(each.primary);
+      if (dependent == primary) continue; // within one cloned group
+      if (primary != each.primary) each.primary_member = each.primary;
+      each.dependent = dependent;
+      each.primary = primary;
+    }
   }
 
   // No machine runs in a guest, nor anything in the guest that cannot boot without it.
@@ -329,14 +361,11 @@ private:
 
   // On the node that it names, or on those where its condition holds.
   void locate(score_sheet& s, const config::location& l) {
-    auto what = f_.unit_of[outer(l.what)];
+    auto what = outer(l.what);
     auto why = origin("location of " + l.what + (l.node.empty() ? " where " + l.where : " on " + l.node.text));
     auto say = [&](node_id n) {
       auto weight = l.score_of.empty() ? l.weight.value() : attributed(l.score_of, c_.nodes[n.at()].name);
-      if (l.promoted)
-        s.promoted.push_back({what, n, weight});
-      else
-        s.give(f_, what, n, weight, "location", why);
+      add_location(s, what, n, weight, why, l.promoted);
     };
     if (auto named = l.node.empty() ? std::nullopt : now_.node(l.node)) say(node_id{*named});
     if (!l.node.empty()) return;
@@ -350,25 +379,14 @@ private:
     auto what = outer_.find(key.subject);
     auto n = now_.node(key.node);
     if (!what || !n) return;
-    auto unit = f_.unit_of[resource_id{*what}];
-    if (auto clone = f_.units[unit].clone; clone.valid() && !f_.units[unit].unique) unit = clone; // of a cloned group
-    if (d.role == config::role::promoted)
-      s.promoted.push_back({unit, node_id{*n}, -score::limit});
-    else
-      s.give(f_, unit, node_id{*n}, -score::limit, "location",
-             origin("ban of " + key.subject + " from " + key.node.text));
+    add_location(s, clone_or_self(resource_id{*what}), node_id{*n}, -score::limit,
+                 origin("ban of " + key.subject + " from " + key.node.text), d.role == config::role::promoted);
   }
 
   void require_ticket(score_sheet& s, const config::ticket& t) {
     if (cluster::is_granted(state_, t.name)) return;
-    auto what = f_.unit_of[outer(t.what)];
     auto why = origin("ticket " + t.name + " is not granted");
-    for (auto n : ids_of(f_.nodes)) {
-      if (t.promoted)
-        s.promoted.push_back({what, n, -score::limit});
-      else
-        s.give(f_, what, n, -score::limit, "location", why);
-    }
+    for (auto n : ids_of(f_.nodes)) add_location(s, outer(t.what), n, -score::limit, why, t.promoted);
   }
 
   // A node that has no such attribute has nothing to offer.
@@ -381,7 +399,7 @@ private:
   score_sheet speak() {
     score_sheet s{f_};
     auto give = [&](resource_id what, node_id where, score weight, std::string why) {
-      s.give(f_, f_.unit_of[what], where, weight.value(), "location", origin(std::move(why)));
+      add_location(s, what, where, weight.value(), origin(std::move(why)));
     };
     for (auto& l : c_.locations) locate(s, l);
     for (auto& t : c_.tickets) require_ticket(s, t);
@@ -395,7 +413,7 @@ private:
       if (!what || !n) continue; // it outlived what it speaks of
       give(resource_id{*what}, node_id{*n}, score::infinity(), "move of " + key.subject + " to " + d.value.to.text);
     }
-    for (auto& [what, where, why] : refused_) s.give(f_, f_.unit_of[what], where, -score::limit, "location", why);
+    for (auto& [what, where, why] : refused_) add_location(s, what, where, -score::limit, why);
     for (auto& [u, n] : pinned_) s.give(f_, u, n, score::limit, "not_managed_default");
     address_bonuses(s);
     s.stick(f_);

@@ -166,6 +166,19 @@ TEST_CASE("with what is promoted: there; who runs with it is drawn along") {
   CHECK(w.places("redis vip") == "n1 n2 n3*, n3");
 }
 
+TEST_CASE("promotable: a mandatory colocation of the promoted role needs its target on that node") {
+  auto db = cloned("db");
+  db.promotable.emplace().score = 5;
+  db.target = role::promoted;
+  for (auto target : {plain("disk"), cloned("disk")}) {
+    auto c = cluster_of(3, {db, target});
+    c.colocations = {{"db", role::promoted, "disk", {}}};
+    CHECK(std::ranges::count(world(c).at("db"), '*') == 1);
+    c.resources[1].target = role::stopped;
+    CHECK(world(c).at("db") == "n1 n2 n3");
+  }
+}
+
 TEST_CASE("promotable: of a cloned group all that can be are promoted together, where each has a score") {
   auto disk = plain("disk"), log = plain("log");
   disk.promotable = log.promotable = config::promotable_options{};
