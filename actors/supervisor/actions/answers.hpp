@@ -16,22 +16,31 @@
 
 namespace troupe::supervisor {
 
-template <class Answer>
+// Whether an instance keeps running and whether it stays promoted are two questions, and an order can lead from one to
+// the other.
+struct instance_role {
+  resource_name resource{};
+  node_name node{};
+  config::role role{};
+  auto operator<=>(const instance_role&) const = default;
+};
+
+template <class Answer, class Key = command::cell>
 class answers {
 public:
   // `begin(at, ask)` gives the answer if it hangs on no other instance's; else it calls ask(other) for all that it may
   // hang on, or for more. `judge(at)` then gives it, and may come here again for those. nullopt: what is asked for is
   // itself being found out just now, so orders run in a circle, which conf refuses.
   template <class Begin, class Judge>
-  std::optional<Answer> of(const command::cell& asked, Begin begin, Judge judge) {
+  std::optional<Answer> of(const Key& asked, Begin begin, Judge judge) {
     if (auto known = all_.find(asked); known != all_.end()) return known->second;
-    std::vector<command::cell> open{asked};
+    std::vector<Key> open{asked};
     while (!open.empty()) {
       auto [at, fresh] = all_.try_emplace(open.back());
       if (fresh) {
         ++worked_out_;
         auto before = open.size();
-        auto ask = [&](const command::cell& other) {
+        auto ask = [&](const Key& other) {
           if (!all_.contains(other)) open.push_back(other);
         };
         at->second = begin(at->first, ask);
@@ -44,13 +53,13 @@ public:
   }
 
   void forget(const resource_name& r) {
-    for (auto at = all_.lower_bound({r, 0, {}}); at != all_.end() && at->first.resource == r;) at = all_.erase(at);
+    for (auto at = all_.lower_bound({.resource = r}); at != all_.end() && at->first.resource == r;) at = all_.erase(at);
   }
 
   [[nodiscard]] std::size_t worked_out() const { return worked_out_; } // how often something was begun
 
 private:
-  std::map<command::cell, std::optional<Answer>> all_; // no value: it is being found out
+  std::map<Key, std::optional<Answer>> all_; // no value: it is being found out
   std::size_t worked_out_ = 0;
 };
 

@@ -42,6 +42,13 @@ public:
     return all.empty() ? all : std::vector{all.back()};
   }
 
+  // The members to which a colocation with this role applies.
+  [[nodiscard]] std::vector<resource_name> in_role(const std::string& name, std::optional<config::role> role) const {
+    auto all = members_of(name);
+    if (role == config::role::promoted) std::erase_if(all, [&](auto& r) { return !instances_of(r).promotable; });
+    return all;
+  }
+
   [[nodiscard]] bool is_numbered(const std::string& name) const {
     auto found = groups_.find(name);
     return found != groups_.end() && found->second->numbered;
@@ -155,6 +162,22 @@ ordering::ordering(const config::cluster& c) {
   });
   for (auto& n : c.nodes)
     if (!n.runs_in.empty()) links_[n.runs_in].guest = n.name;
+  auto action_for = [](auto role) {
+    return role == config::role::promoted ? config::action::promote : config::action::start;
+  };
+  for (auto& k : c.colocations) {
+    if (!k.weight.must() || k.what_role == config::role::unpromoted || named.is_numbered(k.with)) continue;
+    auto dependents = named.in_role(k.what, k.what_role), targets = named.in_role(k.with, k.with_role);
+    if (dependents.empty() || targets.empty()) continue;
+    if (!named.is_numbered(k.what)) dependents.resize(1); // the other members follow
+    // As in the scheduler, an incomplete instance of a cloned group is enough.
+    bool any_member = named.instances_of(targets.front()).many && k.with_role != config::role::promoted;
+    auto& target = any_member ? targets.front() : targets.back();
+    for (auto& dependent : dependents) {
+      links_[dependent].with.push_back({target, action_for(k.with_role), action_for(k.what_role)});
+      links_[target].colocated.push_back(dependent);
+    }
+  }
   for (auto& k : c.colocations) {
     bool whole = !k.what_role && !k.with_role && k.by.empty();
     if (!k.weight.must_not() || !whole) continue;
@@ -181,6 +204,34 @@ bool ordering::goes_before(const resource_name& first, const resource_name& then
         open.push_back(e.other);
   }
   return seen.contains(then);
+}
+
+bool ordering::precedes_promotion(const resource_name& first, const resource_name& then) const {
+  std::set<resource_name> seen{then};
+  for (std::vector open{then}; !open.empty();) {
+    auto name = std::move(open.back());
+    open.pop_back();
+    for (auto& e : at(name).before) {
+      bool counts = name == then ? e.then_action == config::action::promote : brings_up(e.then_action);
+      if (counts && brings_up(e.first_action) && e.symmetrical && seen.insert(e.other).second) open.push_back(e.other);
+    }
+  }
+  return seen.contains(first);
+}
+
+std::set<resource_name> ordering::colocated_dependents(std::set<resource_name> of) const {
+  std::set<resource_name> out;
+  for (std::vector open(of.begin(), of.end()); !open.empty();) {
+    auto& its = at(open.back());
+    open.pop_back();
+    for (auto& e : its.after)
+      if (of.insert(e.other).second) open.push_back(e.other);
+    for (auto& other : its.colocated) {
+      out.insert(other);
+      if (of.insert(other).second) open.push_back(other);
+    }
+  }
+  return out;
 }
 
 const ordering::links& ordering::at(const resource_name& of) const {

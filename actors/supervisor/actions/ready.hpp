@@ -106,7 +106,7 @@ private:
   std::optional<stamp> pause_ends_;
   bool ignores_orders_;
   bool skips_unaffected_ = false;
-  answers<bool> stays_; // kept only if it does
+  answers<bool, instance_role> stays_; // kept only if it does
   std::size_t examined_ = 0;
   planning_context context_;
   std::optional<ordering> known_;
@@ -114,6 +114,7 @@ private:
   std::map<node_name, seen> nodes_;
   std::map<node_name, std::vector<resource_name>> unprobed_;
   std::set<resource_name> changed_; // it, and whatever it concerns, is to be looked at
+  std::set<resource_name> reassigned_;
   std::set<resource_name> dirty_;
   std::set<resource_name> hopeful_; // that wait for what comes
   std::map<resource_name, std::vector<wait>> waiting_;

@@ -81,9 +81,35 @@ bool supports(const edge& e, action then = action::start) {
 } // namespace
 
 bool situation::stays(const resource_name& r, const node_name& n) {
-  auto begin = [this](const cell& at, auto ask) { return begin_staying(at, ask); };
-  auto judge = [this](const cell& at) { return !lost_support(at.resource, at.node); };
-  return stays_.of({r, 0, n}, begin, judge).value_or(true); // a circle must not hold anybody up
+  return keeps({r, n, role::started});
+}
+
+bool situation::keeps(const instance_role& asked) {
+  auto begin = [this](const instance_role& at, auto ask) -> std::optional<bool> {
+    if (at.role != role::promoted) return begin_staying({at.resource, 0, at.node}, ask);
+    ask_for_support({at.resource, 0, at.node}, action::promote, ask);
+    return std::nullopt;
+  };
+  auto judge = [this](const instance_role& at) {
+    return !lost_support(at.resource, at.node, at.role == role::promoted ? action::promote : action::start);
+  };
+  return stays_.of(asked, begin, judge).value_or(true); // a circle must not hold anybody up
+}
+
+template <class Ask>
+void situation::ask_for_support(const cell& at, action then, Ask ask) {
+  for (auto& e : known_.predecessors(at.resource)) {
+    if (!supports(e, then) || waits_for_going(e)) continue;
+    auto ask_on = [&](const node_name& n) {
+      ask({e.other, n, role::started});
+      auto* h = e.first_action == action::promote ? holder(e.other, n) : nullptr;
+      if (h && h->role == role::promoted) ask({e.other, n, role::promoted});
+    };
+    if (e.same_node)
+      ask_on(at.node);
+    else
+      for (auto& each : held_on(e.other)) ask_on(each);
+  }
 }
 
 template <class Ask>
@@ -101,13 +127,7 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   if (!place(r, n)) return undecided(r);
   if (alias_on(r, n) == alias::of_removed) return false;
   if (outdated(r, *h) || (h->found && cluster::is_stray(s_, {r, 0, n, m->boot}))) return false;
-  for (auto& e : known_.predecessors(r)) {
-    if (!supports(e) || waits_for_going(e)) continue;
-    if (e.same_node)
-      ask({e.other, 0, n});
-    else
-      for (auto& each : held_on(e.other)) ask({e.other, 0, each});
-  }
+  ask_for_support(at, action::start, ask);
   return std::nullopt;
 }
 
@@ -116,13 +136,13 @@ const edge* situation::lost_support(const resource_name& r, const node_name& n, 
     if (supports(e, then) && !(e.choice != 0 ? has_enough(r, e, false) : keeps_up(e, n)) &&
         !support_is_unknown(e, {r, 0, n}))
       return &e;
-  return nullptr;
+  return unmet_colocation(r, then, false);
 }
 
 bool situation::forfeits_role(const cell& at) {
   auto& h = *holder(at.resource, at.node);
   if (std::get<cluster::running>(h.now).to_demote) return true;
-  return h.role == role::promoted && lost_support(at.resource, at.node, action::promote);
+  return h.role == role::promoted && !keeps({at.resource, at.node, role::promoted});
 }
 
 bool situation::up(const edge& e, const node_name& n) {
@@ -132,9 +152,10 @@ bool situation::up(const edge& e, const node_name& n) {
   if (unconfirmed == action::start || unconfirmed == e.first_action) return false;
   if (e.first_action != action::promote) return true;
   // Who is to be demoted keeps nobody up: they go first, and it waits for them.
+  if (h->role != role::promoted || h->open || std::get<cluster::running>(h->now).to_demote) return false;
+  if (!managed(e.other, n)) return true;
   auto* p = place(e.other, n);
-  bool stays_promoted = !p || p->role == role::promoted || !managed(e.other, n);
-  return h->role == role::promoted && !h->open && stays_promoted && !std::get<cluster::running>(h->now).to_demote;
+  return (!p || p->role == role::promoted) && keeps({e.other, n, role::promoted});
 }
 
 bool situation::surely_up(const edge& e, const node_name& n) {
@@ -283,6 +304,7 @@ std::optional<wait> situation::order_waits(const cell& at, action then) {
                               : on_its_way(e, at.node);
     if (held) return wait{at, hold::predecessor, e.other, {}};
   }
+  if (auto* e = unmet_colocation(at.resource, then, true)) return wait{at, hold::predecessor, e->other, {}};
   return std::nullopt;
 }
 
@@ -461,11 +483,15 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
 
 std::optional<wait> situation::stop_waits(const resource_name& r, const node_name& n, bool only_demote, bool stray) {
   cell at{r, 0, n};
+  auto* own = holder(r, n);
+  bool promoted = own && own->role == role::promoted;
   for (auto& e : known_.successors(r)) {
     if (!e.symmetrical || (only_demote && e.first_action != action::promote)) continue;
     bool from_up = e.first_action == action::start || e.first_action == action::promote;
     bool to_up = e.then_action == action::start || e.then_action == action::promote;
     if (!from_up || !to_up) continue;
+    // A resource between its start and its promotion stops after the demotion.
+    if (promoted && e.first_action == action::start && known_.precedes_promotion(e.other, r)) continue;
     auto mine = edge{r, e.first_action, e.then_action, e.mandatory, e.symmetrical, e.same_node};
     auto others = held_on(r);
     bool replaced = !e.same_node &&

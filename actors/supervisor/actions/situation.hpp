@@ -84,7 +84,7 @@ public:
   [[nodiscard]] std::optional<wait> lost_start_waits(const command::cell& at, config::action action) const;
 
   // For a caller that carries the answers of stays() over to the next state.
-  void swap_stays(answers<bool>& other) { std::swap(stays_, other); }
+  void swap_stays(answers<bool, instance_role>& other) { std::swap(stays_, other); }
 
   // How often an instance was looked at for all that was asked: once for each of the two.
   [[nodiscard]] std::size_t worked_out() const { return stays_.worked_out() + starts_.worked_out(); }
@@ -129,6 +129,10 @@ private:
   [[nodiscard]] bool comes_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool rises_now(const resource_name& r, const node_name& n);
   [[nodiscard]] bool pauses(const resource_name& r, const node_name& n) const;
+  // For the started role, the same as stays(). For the promoted role: the orders before the promotion are still met.
+  [[nodiscard]] bool keeps(const instance_role& asked);
+  template <class Ask>
+  void ask_for_support(const command::cell& at, config::action then, Ask ask);
   template <class Ask>
   std::optional<bool> begin_staying(const command::cell& at, Ask ask);
   template <class Ask>
@@ -141,6 +145,11 @@ private:
   // probe_waits.cpp: a node whose outstanding probe may find the other end of the edge.
   [[nodiscard]] std::optional<node_name> may_be_found(const edge& e, const command::cell& at) const;
   [[nodiscard]] bool support_is_unknown(const edge& e, const command::cell& at) const;
+
+  // colocation_waits.cpp: the first mandatory colocation whose target cannot run anywhere; nullptr: none.
+  using resource_action = std::pair<resource_name, config::action>; // a start or a promotion
+  [[nodiscard]] const edge* unmet_colocation(const resource_name& r, config::action then, bool for_start);
+  [[nodiscard]] bool is_kept_down(const resource_action& asked, bool for_start);
 
   // handover_waits.cpp
   enum class alias : std::uint8_t { none, of_changed, of_removed };
@@ -161,8 +170,9 @@ private:
   };
   mutable std::optional<std::map<node_name, load>> loads_; // made when somebody asks
   standstill migrations_;
-  answers<bool> stays_;
+  answers<bool, instance_role> stays_;
   answers<delay> starts_;
+  std::map<resource_action, bool> kept_down_, kept_from_starting_; // caches of is_kept_down()
   std::map<resource_name, turn> turns_; // by the first part of an instance
   bool asks_what_comes_ = false; // going_waits() does, further up
 };
