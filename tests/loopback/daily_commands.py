@@ -193,6 +193,27 @@ def test_demotion_settles_without_its_dependents(c, agent):
     assert sorted(agent.new_calls()) == ["demote db n1", "stop ip n1"]
 
 
+def test_a_stop_demotes_a_primary_after_its_dependents(c, agent):
+    form(c, agent, PRIMARY + resource("disk") + resource("ip") +
+         '[[order]]\nfirst = "disk"\nthen = { promote = "db" }\n[[order]]\nfirst = { promote = "db" }\nthen = "ip"\n')
+    run(c, "stop", "disk", "--settle")
+    assert [call.rpartition(" ")[0] for call in agent.new_calls()] == ["stop ip", "demote db", "stop disk"]
+
+
+def test_demotion_settles_with_a_demoted_dependent(c, agent):
+    form(c, agent, PRIMARY + resource("log", "promotable = { score = 5 }") +
+         '[[colocation]]\nresource = { promoted = "log" }\nwith = { promoted = "db" }\n')
+    run(c, "start", "db", "--role", "started", "--settle", "--timeout", "30s")
+    assert sorted(agent.new_calls()) == ["demote db n1", "demote log n1"]
+
+
+def test_settle_fails_if_a_new_dependency_stops_unpromoted_instances(c, agent):
+    form(c, agent, PRIMARY + resource("disk", 'target = "stopped"'))
+    run(c, "start", "db", "--role", "started", "--settle")
+    run(c, "constraint", "add", "order", "disk", "db", "--settle", status=1)
+    assert agent.nodes("db") == []
+
+
 def test_move_of_a_pinned_resource_is_refused(c, agent):
     form(c, agent, DB.replace("score = 10", 'score = "infinity"'))
     run(c, "move", "db", status=1)

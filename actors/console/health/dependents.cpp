@@ -1,5 +1,7 @@
 #include "actors/console/health/dependents.hpp"
 
+#include "messages/config/condition.hpp"
+
 #include <algorithm>
 #include <map>
 
@@ -7,26 +9,50 @@ namespace troupe::console {
 
 namespace dependents_detail {
 
+using groups_by_name = std::map<std::string, const config::group*>; // also by the names of their members
+
+// Promotions are not counted, because `running` does not say which member of a group is promoted.
+bool has_alternatives(const config::order& rule, const groups_by_name& groups, const std::set<resource_name>& running) {
+  const auto runs = [&](const std::string& name) {
+    const bool is_group = groups.contains(name) && groups.at(name)->name.text == name;
+    return running.contains(is_group ? groups.at(name)->members.back() : resource_name{name});
+  };
+  return !rule.or_first.empty() && rule.first_action == config::action::start &&
+         std::ranges::count_if(rule.or_first, runs) + (runs(rule.first) ? 1 : 0) >= std::max(rule.at_least, 1U);
+}
+
 // Both sides name a resource or a group.
-std::multimap<std::string, std::string> direct_dependents(const config::cluster& c) {
+std::multimap<std::string, std::string> direct_dependents(const config::cluster& c, const groups_by_name& groups,
+                                                          const std::set<resource_name>& running) {
   std::multimap<std::string, std::string> out;
-  for (const auto& g : c.groups)
+  for (const auto& g : c.groups) {
     for (std::size_t i = 1; i < g.members.size() && !g.numbered; ++i)
       out.emplace(g.members[i - 1].text, g.members[i].text);
+    if (g.clone && !g.numbered) out.emplace(g.name.text, g.name.text); // its members share their role and colocations
+  }
   for (const auto& rule : c.colocations)
     if (rule.weight == score::infinity()) out.emplace(rule.with, rule.what);
   for (const auto& rule : c.orders) {
-    if (rule.kind != config::order_kind::mandatory) continue;
+    if (rule.kind != config::order_kind::mandatory || !rule.symmetrical || has_alternatives(rule, groups, running))
+      continue;
     out.emplace(rule.first, rule.then);
     for (const auto& other : rule.or_first) out.emplace(other, rule.then);
   }
   return out;
 }
 
+bool uses_attributes(const config::location& rule) {
+  if (!rule.score_of.empty()) return true;
+  if (rule.where.empty()) return false;
+  const auto where = config::read_condition(rule.where);
+  return where && std::ranges::any_of(config::attributes_in(*where),
+                                      [](const auto& name) { return name != config::node_itself; });
+}
+
 std::vector<std::string> with_conditions(const config::cluster& c) {
   std::vector<std::string> out;
   for (const auto& rule : c.locations)
-    if (!rule.where.empty() || !rule.score_of.empty()) out.push_back(rule.what);
+    if (uses_attributes(rule)) out.push_back(rule.what);
   for (const auto& r : c.resources)
     if (!r.tracks.empty()) out.push_back(r.name.text);
   return out;
@@ -34,9 +60,10 @@ std::vector<std::string> with_conditions(const config::cluster& c) {
 
 } // namespace dependents_detail
 
-std::set<resource_name> possible_dependents(const config::cluster& c, const std::set<resource_name>& stopped) {
+std::set<resource_name> possible_dependents(const config::cluster& c, const std::set<resource_name>& stopped,
+                                            const std::set<resource_name>& running) {
   if (stopped.empty()) return {};
-  std::map<std::string, const config::group*> groups; // by their own name, and by those of their members
+  dependents_detail::groups_by_name groups;
   for (const auto& g : c.groups) {
     groups[g.name.text] = &g;
     for (const auto& member : g.members) groups[member.text] = &g;
@@ -45,7 +72,7 @@ std::set<resource_name> possible_dependents(const config::cluster& c, const std:
   for (auto& name : open) // a condition of one member applies to its whole group
     if (groups.contains(name) && !groups.at(name)->numbered) name = groups.at(name)->name.text;
   for (const auto& r : stopped) open.push_back(r.text);
-  auto unvisited = dependents_detail::direct_dependents(c);
+  auto unvisited = dependents_detail::direct_dependents(c, groups, running);
   const auto follow = [&](const std::string& name) {
     while (auto edge = unvisited.extract(name)) open.push_back(std::move(edge.mapped()));
   };

@@ -30,6 +30,14 @@ TEST_CASE("dependents: groups and mandatory constraints") {
   CHECK(after_stop_of(c, "y") == "abcxy");
   c.orders[0].or_first = {"x"};
   CHECK(after_stop_of(c, "x") == "abcx");
+  CHECK(possible_dependents(c, {resource_name{"x"}}, {resource_name{"y"}}).size() == 1);
+  c.orders[0].at_least = 2;
+  CHECK(possible_dependents(c, {resource_name{"x"}}, {resource_name{"y"}}).size() == 4);
+  c.groups[0].clone.emplace();
+  c.orders[0].symmetrical = false;
+  CHECK(after_stop_of(c, "y") == "y");
+  CHECK(after_stop_of(c, "c") == "abcx");
+  c.orders[0].symmetrical = true;
   c.orders[0].kind = config::order_kind::optional;
   c.colocations[0].weight = score{5};
   c.groups[0].numbered = true;
@@ -41,7 +49,11 @@ TEST_CASE("dependents: conditions and guests") {
   auto c = example();
   SUBCASE("an attribute") {
     c.locations.emplace_back().what = "b";
+    c.locations[0].where = "node == n1";
     CHECK(after_stop_of(c, "x") == "x");
+    c.locations[0].where = "pingd > 0";
+    CHECK(after_stop_of(c, "x") == "abcx");
+    c.locations[0].where = "anywhere";
     c.locations[0].score_of = "pingd";
     CHECK(after_stop_of(c, "x") == "abcx");
   }

@@ -173,11 +173,14 @@ private:
   }
 
   void find_expected_stops(const config::cluster* configuration) {
-    for (const auto& s : c_.services)
+    std::set<resource_name> running;
+    for (const auto& s : c_.services) {
+      if (s.now == service_state::good) running.insert(s.resource);
       if (is_held_down(s) && earlier_.contains(s.resource) && !was_in_state(s, state_of(s)))
         expected_stops_.insert(s.resource);
+    }
     if (configuration != nullptr)
-      expected_stops_ = possible_dependents(*configuration, expected_stops_);
+      expected_stops_ = possible_dependents(*configuration, expected_stops_, running);
     else if (!expected_stops_.empty())
       for (const auto& s : c_.services) expected_stops_.insert(s.resource);
   }
@@ -290,11 +293,12 @@ private:
     if (goal_.may_stop.contains(s.resource)) return true;
     if (!goal_.after_change && is_called_by_name(s)) return false;
     const bool expected = expected_stops_.contains(s.resource);
-    if (is_held_down(root)) return expected || !was_in_state(s, earlier_state::running);
+    if (is_held_down(root))
+      return expected || !(was_in_state(s, earlier_state::running) || was_in_state(s, earlier_state::demoted));
     // The status does not always name the cause.
     bool active = false;
     for_each_holder(c_, s.resource, [&](const auto&) { active = true; });
-    return expected && !active && !is_called_by_name(s);
+    return expected && (!active || s.now == service_state::not_promoted) && !is_called_by_name(s);
   }
 
   [[nodiscard]] const service_line& root_cause(const service_line& s) const {
