@@ -25,11 +25,11 @@ bool has_alternatives(const config::order& rule, const groups_by_name& groups, c
 std::multimap<std::string, std::string> direct_dependents(const config::cluster& c, const groups_by_name& groups,
                                                           const std::set<resource_name>& running) {
   std::multimap<std::string, std::string> out;
-  for (const auto& g : c.groups) {
+  for (const auto& g : c.groups)
     for (std::size_t i = 1; i < g.members.size() && !g.numbered; ++i)
       out.emplace(g.members[i - 1].text, g.members[i].text);
-    if (g.clone && !g.numbered) out.emplace(g.name.text, g.name.text); // its members share their role and colocations
-  }
+  for (const auto& r : c.resources) // only a complete instance of a group is promoted
+    if (r.promotable && groups.contains(r.name.text)) out.emplace(groups.at(r.name.text)->name.text, r.name.text);
   for (const auto& rule : c.colocations)
     if (rule.weight == score::infinity()) out.emplace(rule.with, rule.what);
   for (const auto& rule : c.orders) {

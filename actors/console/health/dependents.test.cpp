@@ -33,7 +33,7 @@ TEST_CASE("dependents: groups and mandatory constraints") {
   CHECK(possible_dependents(c, {resource_name{"x"}}, {resource_name{"y"}}).size() == 1);
   c.orders[0].at_least = 2;
   CHECK(possible_dependents(c, {resource_name{"x"}}, {resource_name{"y"}}).size() == 4);
-  c.groups[0].clone.emplace();
+  c.resources[0].promotable.emplace();
   c.orders[0].symmetrical = false;
   CHECK(after_stop_of(c, "y") == "y");
   CHECK(after_stop_of(c, "c") == "abcx");

@@ -42,8 +42,12 @@ unit_id named_part(const facts& f, unit_id instance, const unit_colocation& c) {
   return instance;
 }
 
+bool goes_by_attribute(const facts& f, const unit_colocation& c) {
+  return c.node_attribute >= 0 && f.how.strict_colocations;
+}
+
 bool restricts_promotion(const facts& f, const unit_colocation& c) {
-  return f.how.strict_promotions && c.dependent_role == role::promoted && c.weight >= score::limit;
+  return f.how.strict_colocations && c.dependent_role == role::promoted && c.weight >= score::limit;
 }
 
 } // namespace
@@ -337,7 +341,8 @@ unit_id placer::matching_instance(unit_id of, unit_id clone, role in_role) {
 
 // Is an instance in that role where this one is; or where nodes are grouped by an attribute, on one that has its value?
 bool placer::is_alike(unit_id dependent, unit_id clone, const unit_colocation& c) {
-  if (c.node_attribute < 0 || !f_.how.full_roles) return matching_instance(dependent, clone, c.primary_role).valid();
+  if (c.node_attribute < 0 || !(f_.how.full_roles || f_.how.strict_colocations))
+    return matching_instance(dependent, clone, c.primary_role).valid();
   auto value = attribute_of(location(dependent, false), c.node_attribute);
   return std::ranges::any_of(f_.units[clone].children, [&](auto i) {
     auto n = location(i, false);
@@ -362,6 +367,9 @@ void placer::follow_promotable(unit_id dependent, unit_id clone, const unit_colo
     auto n = location(named_part(f_, i, c), false);
     if (!n.valid() || next_role(i) != c.primary_role) continue;
     if (!there[n.at()]) there[n.at()] = row(first_primitive(i))[n.at()];
+    if (must && goes_by_attribute(f_, c))
+      for (auto m : ids_of(f_.nodes))
+        if (attribute_of(m, c.node_attribute) == attribute_of(n, c.node_attribute)) there[m.at()] = 0;
     if (must) continue;
     for (auto m : ids_of(f_.nodes))
       if (auto& cell = row(dependent)[m.at()];
@@ -406,7 +414,7 @@ void placer::follow_clone(unit_id dependent, unit_id clone, const unit_colocatio
       out_.units[dependent].priority = -score::limit;
     return;
   }
-  if (!c.primary_member.valid() && pairs_with(dependent, clone)) {
+  if (!c.primary_member.valid() && !goes_by_attribute(f_, c) && pairs_with(dependent, clone)) {
     auto match = matching_instance(dependent, clone, role::unknown);
     if (match.valid()) {
       follow(dependent, match, c);
@@ -417,11 +425,14 @@ void placer::follow_clone(unit_id dependent, unit_id clone, const unit_colocatio
     return;
   }
   if (c.weight >= score::limit) {
-    std::vector<bool> has(f_.nodes.size(), false);
+    auto place_of = [&](node_id n) { return attribute_of(n, goes_by_attribute(f_, c) ? c.node_attribute : -1); };
+    std::vector<std::int32_t> places;
     for (auto i : f_.units[clone].children)
-      if (auto n = location(named_part(f_, i, c), false); n.valid() && !blocked_below(i)) has[n.at()] = true;
+      if (auto n = location(named_part(f_, i, c), false); n.valid() && !blocked_below(i)) places.push_back(place_of(n));
+    std::ranges::sort(places);
     for (auto n : ids_of(f_.nodes))
-      if (!has[n.at()] && row(dependent)[n.at()] != not_a_candidate) row(dependent)[n.at()] = -score::limit;
+      if (!std::ranges::binary_search(places, place_of(n)) && row(dependent)[n.at()] != not_a_candidate)
+        row(dependent)[n.at()] = -score::limit;
     return;
   }
   for (auto i : in_turn(clone)) // a step that leaves no node is taken back, so it matters who comes first

@@ -194,7 +194,7 @@ struct manner {
   bool instances_by_node = true; // who comes to where another one was has the score and the role that are there
   bool hands_off = false;        // all that has its turn stays as it is
   bool stop_all = false;
-  bool strict_promotions = false;  // a mandatory colocation of the promoted role needs its target on that node
+  bool strict_colocations = false; // roles, attributes and members of cloned groups count in every colocation
   bool counts_sticky = false;      // a running resource with stickiness counts for its node before its own turn
   bool reserves_unmanaged = false; // an unmanaged resource takes its capacity before any other has its turn
   bool frozen = false;             // nothing may become more than it is

@@ -18,6 +18,11 @@ void placer::assign_clone(unit_id u) {
   if (r.promotable) add_promotion_scores(u);
   busy_[u.at()] = true;
   for (std::size_t i = 0; i < with_others(u).size(); ++i) assign(with_others_[u.at()][i].primary, {});
+  // Otherwise the first instance of a cloned group would draw the target of a member's colocation to its own node.
+  if (f_.how.strict_colocations)
+    for (auto member : f_.units[f_.units[u].children.front()].children)
+      for (auto& c : std::vector{with_others(member)})
+        if (f_.units[c.primary].clone != u) assign(c.primary, {});
   begin_wishes();
   for (std::size_t i = 0; i < others_with(u).size(); ++i) {
     auto c = others_with_[u.at()][i];

@@ -12,6 +12,12 @@ std::vector<unit_colocation> resolve_colocations(const facts& f) {
     all.push_back({dependent, primary, role_or_any(c.dependent_role), role_or_any(c.primary_role), c.weight.value(),
                    c.node_attribute, c.influence.value_or(f.resources[c.dependent].critical), c.origin, true,
                    c.primary_member});
+    auto clone = f.units[dependent].clone;
+    if (!f.how.strict_colocations || !clone.valid() || clone == f.units[primary].clone) continue;
+    auto copy = all.back(); // for the same member in the other instances of a cloned group
+    for (auto instance : f.units[clone].children)
+      for (auto member : f.units[instance].children)
+        if (member != dependent && f.units[member].what == c.dependent) all.emplace_back(copy).dependent = member;
   }
   for (auto u : ids_of(f.units)) {
     auto& unit = f.units[u];

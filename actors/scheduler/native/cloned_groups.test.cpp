@@ -37,13 +37,17 @@ TEST_CASE("cloned group: a member stays off a node where it is not installed") {
   CHECK(w.places("a b") == "n1 n2 n3, n1 n2");
 }
 
-TEST_CASE("cloned group: a colocation of a member applies to the whole group") {
+TEST_CASE("cloned group: a colocation of a member applies to all its instances") {
   auto c = example();
-  c.locations = {prefers("z", "n2", -score::limit), prefers("x", "n3", score::limit)};
+  c.locations = {prefers("z", "n2", -score::limit), prefers("x", "n3", 10)};
   c.colocations = {with("b", "z")};
+  CHECK(stable_places(c, "a b") == "n1 n2 n3, n1 n3");
+  c.colocations = {with("a", "z")};
   CHECK(stable_places(c, "a b") == "n1 n3, n1 n3");
+  c.colocations = {with("b", "x")};
+  CHECK(stable_places(c, "a b x") == "n1 n2 n3, n3, n3");
   c.colocations = {with("b", "x", -score::limit)};
-  CHECK(stable_places(c, "a b x") == "n1 n2, n1 n2, n3");
+  CHECK(stable_places(c, "a b x") == "n1 n2 n3, n1 n2, n3");
 }
 
 TEST_CASE("cloned group: a colocation with a member follows each instance of that member") {
@@ -57,6 +61,20 @@ TEST_CASE("cloned group: a colocation with a member follows each instance of tha
   CHECK(stable_places(c, "z") == "n2");
   c.resources[1].target = config::role::stopped;
   CHECK(stable_places(c, "a x z") == "n1 n2 n3, -, n1 n2 n3");
+}
+
+TEST_CASE("cloned group: a colocation by attribute accepts every node with the same value") {
+  auto c = example();
+  c.resources[1].promotable.emplace().score = 5;
+  c.resources[1].target = config::role::promoted;
+  c.nodes[0].attributes["room"] = c.nodes[1].attributes["room"] = "A";
+  c.locations = {prefers("g", "n1", -score::limit), prefers("g", "n3", -score::limit), prefers("x", "n1", 10),
+                 prefers("x", "n3", 20)};
+  for (const auto* target : {"b", "g"})
+    for (const auto role : {config::role::started, config::role::promoted}) {
+      c.colocations = {{"x", {}, target, role, score::infinity(), "room"}};
+      CHECK(stable_places(c, "b x") == "n2*, n1");
+    }
 }
 
 TEST_CASE("cloned group: constraints for the promoted role of a member") {

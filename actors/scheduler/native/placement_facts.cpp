@@ -49,7 +49,7 @@ public:
       if (!now_.group_of(i)) add_alone(i);
     outer_.sort();
     f_.how.counts_sticky = true;
-    f_.how.strict_promotions = true;
+    f_.how.strict_colocations = true;
     add_capacity(f_, c_);
     add_units();
     for (std::size_t i = 0; i < c_.resources.size(); ++i)
@@ -292,7 +292,11 @@ private:
       auto dependent = clone_or_self(each.dependent), primary = clone_or_self(each.primary);
       if (dependent == primary) continue; // within one cloned group
       if (primary != each.primary) each.primary_member = each.primary;
-      each.dependent = dependent;
+      // The first member places the whole instance, and all members are promoted together.
+      auto unit = f_.unit_of[each.dependent];
+      if (dependent != each.dependent &&
+          (each.dependent_role >= role::unpromoted || f_.units[f_.units[unit].parent].children.front() == unit))
+        each.dependent = dependent;
       each.primary = primary;
     }
   }
