@@ -71,7 +71,7 @@ std::string_view plain_text(reason r) {
   case reason::placement: return "placement";
   case reason::recovery: return "recovery";
   case reason::withdrawn: return "plan changed";
-  case reason::predecessor: return "order constraint";
+  case reason::predecessor: return "dependency";
   case reason::fence_unclean: return "node unclean";
   case reason::fence_failed_stop: return "stop failed";
   case reason::fencing_off: return "fencing disabled";

@@ -205,6 +205,7 @@ def test_demotion_settles_with_a_demoted_dependent(c, agent):
          '[[colocation]]\nresource = { promoted = "log" }\nwith = { promoted = "db" }\n')
     run(c, "start", "db", "--role", "started", "--settle", "--timeout", "30s")
     assert sorted(agent.new_calls()) == ["demote db n1", "demote log n1"]
+    assert c["n1"].findings("not-promoted") and not c["n1"].findings("primary-undecided")
 
 
 def test_settle_fails_if_a_new_dependency_stops_unpromoted_instances(c, agent):

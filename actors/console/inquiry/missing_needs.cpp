@@ -35,6 +35,21 @@ resource_name down_dependency(const service_line& line, const std::map<std::stri
   return first < c.colocations.size() ? down.at(c.colocations[first].with) : resource_name{};
 }
 
+// The target of a mandatory colocation of the promoted role that has no node, or not the required role.
+void find_promotion_needs(cluster_status& out, const cluster::state& s) {
+  if (std::ranges::count(out.services, service_state::not_promoted, &service_line::now) == 0) return;
+  const supervisor::ordering orders(s.config().value);
+  const auto is_met = [&](const supervisor::edge& e) {
+    const auto* assigned = s.find(cluster::assignment_key{e.other});
+    return assigned != nullptr && std::ranges::any_of(assigned->value.places, [&](const auto& p) {
+             return e.first_action != config::action::promote || p.role == config::role::promoted;
+           });
+  };
+  for (auto& line : out.services)
+    for (const auto& e : orders.colocated_with(line.resource))
+      if (line.now == service_state::not_promoted && !is_met(e)) line.needs_resource = e.other;
+}
+
 // Asks the scheduler what it would do if all nodes were online.
 void find_offline_nodes(const lines_by_name& unplaced, const cluster::state& s) {
   std::set<node_name> offline;
@@ -61,6 +76,7 @@ void find_offline_nodes(const lines_by_name& unplaced, const cluster::state& s) 
 } // namespace missing_needs
 
 void add_missing_needs(cluster_status& out, const cluster::state& s) {
+  missing_needs::find_promotion_needs(out, s);
   missing_needs::lines_by_name unplaced;
   std::map<std::string, resource_name> down; // a group maps to its first member that is down
   for (auto& line : out.services) {

@@ -6,7 +6,7 @@
 
 namespace troupe::console {
 
-// Sets needs_resource and needs_node of the services in `out`.
+// Sets needs_resource and needs_node of the services in `out`. One that cannot be promoted gets needs_resource too.
 void add_missing_needs(cluster_status& out, const cluster::state& s);
 
 } // namespace troupe::console

@@ -50,7 +50,7 @@ bool first_start_is_slow(const cluster::state& s, const resource_name& r, stamp 
 void add_service_advice(cluster_status& out, const cluster::state& s, stamp now) {
   const auto& all = s.config().value.resources;
   for (const auto& line : out.services) {
-    const bool undecided = line.now == service_state::not_promoted;
+    const bool undecided = line.now == service_state::not_promoted && line.needs_resource.empty();
     const bool slow = line.cloned && service_advice::first_start_is_slow(s, line.resource, now);
     if (!undecided && !slow) continue;
     auto r = std::ranges::find(all, line.resource, &config::resource::name);
