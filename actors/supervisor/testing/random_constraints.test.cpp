@@ -2,10 +2,9 @@
 // the running instances.
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/supervisor/testing/planned.hpp"
+#include "messages/types/random.hpp"
 
 #include <fmt/format.h>
-
-#include <random>
 
 namespace troupe::supervisor::random_constraints_test {
 
@@ -31,7 +30,7 @@ public:
   std::string description;
 
 private:
-  std::size_t below(std::size_t limit) { return random_() % limit; }
+  std::size_t below(std::size_t limit) { return random_.below(limit); }
 
   void add_resources() {
     auto& groups = configuration.groups;
@@ -72,7 +71,7 @@ private:
     }
   }
 
-  std::mt19937 random_;
+  random_source random_;
   std::vector<stage> stages_; // constraints follow this sequence, so they form no cycle
 };
 
