@@ -13,7 +13,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17"}
 # These need rarer faults: (invariant, seed).
-RARE_PLANTS = {"forget-power-on": ("I7", 100)}
+RARE_PLANTS = {"forget-power-on": ("I7", 171)}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
