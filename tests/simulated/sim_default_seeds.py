@@ -12,8 +12,8 @@ KNOWN: dict[str, int] = {}
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17"}
-# These need rarer faults: (invariant, seed).
-RARE_PLANTS = {"forget-power-on": ("I7", 171)}
+# These need rarer faults: (invariant, seed, draw).
+RARE_PLANTS = {"forget-power-on": ("I7", 4, "failing-on")}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
@@ -68,8 +68,10 @@ def test_plant(name):
 
 @pytest.mark.parametrize("name", RARE_PLANTS)
 def test_rare_plant(name):
-    invariant, seed = RARE_PLANTS[name]
-    assert f"VIOLATED {invariant}:" in run("run", "--seed", seed, "--plant", name)[1], "Find a new seed with a sweep."
+    invariant, seed, draw = RARE_PLANTS[name]
+    arguments = ("run", "--seed", seed, "--also", draw)
+    assert run(*arguments)[0] == 0
+    assert f"VIOLATED {invariant}:" in run(*arguments, "--plant", name)[1], "Find a new seed with a sweep."
 
 
 def test_a_group_fails_over_during_a_long_cut(folder):
