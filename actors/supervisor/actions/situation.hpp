@@ -12,6 +12,14 @@
 
 namespace troupe::supervisor {
 
+// It comes after a stop or demotion of the other one, which keeps nothing up and hangs on nobody's start.
+inline bool waits_for_going(const edge& e) {
+  return e.first_action == config::action::stop || e.first_action == config::action::demote;
+}
+inline bool supports(const edge& e, config::action then = config::action::start) {
+  return e.mandatory && e.symmetrical && e.then_action == then;
+}
+
 class situation {
 public:
   situation(const cluster::state& s, const ordering& known, planning_context context = {})
