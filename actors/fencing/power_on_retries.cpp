@@ -71,6 +71,7 @@ orders::outputs power_on_retries::over(instant now, log_index at, const device_n
   } else {
     auto& p = paces_[plug];
     if (!p.unrecorded) p.unrecorded = cluster::pending_power_on{at, self_};
+    if (!is_ours(how.what)) p.attempt = how.what.attempt;
     p.calling = false;
     p.due = now + power_on_detail::pause_after(++p.unrecorded->failures);
     out.push_back(orders::report_of(
@@ -110,8 +111,9 @@ orders::outputs power_on_retries::look(instant now, const cluster::state& s, ses
     bool our_turn = cluster::acting_session(s, self_) == session && std::ranges::count(able, self_) > 0 &&
                     (power_on_detail::whose_turn(able, *pending) == self_ || now >= *p.waits_since + power_on_turn);
     const auto* attempt = s.find(cluster::attempt_key{plug.target});
-    if ((!p.unrecorded && !our_turn) || (attempt != nullptr && attempt->value.ended == cluster::attempt::end::open))
-      continue;
+    const bool is_being_fenced =
+        attempt != nullptr && attempt->value.ended == cluster::attempt::end::open && attempt->value.id != p.attempt;
+    if ((!p.unrecorded && !our_turn) || is_being_fenced) continue;
     if (power_on_detail::is_needed(s, plug, *pending)) {
       call(plug, cluster::acting_session(s, plug.target) ? aim::confirm_on : aim::on, out);
     } else {

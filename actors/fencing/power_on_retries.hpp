@@ -45,6 +45,7 @@ private:
     bool calling = false;
     std::optional<instant> waits_since{}; // for the node whose turn it is
     std::optional<cluster::pending_power_on> unrecorded{};
+    log_index attempt{}; // ended with the failed `on`; without quorum, the log still shows it as open
   };
 
   void call(const cluster::plug_key& plug, aim what, orders::outputs& out);

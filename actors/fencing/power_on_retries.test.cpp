@@ -76,6 +76,29 @@ TEST_CASE("a node takes over although the log does not show the loss of the exec
   CHECK(c.wait() == "n3:on");
 }
 
+TEST_CASE("the executor retries although quorum was lost before its attempt was closed") {
+  plug_script c(on_one_pdu(), known_level);
+  c.lose("n1");
+  c.attempt("n1");
+  const auto open_attempt = c.s.index();
+  auto retries_after = [&](log_index attempt) {
+    power_on_retries core(node_name{"n2"});
+    instant now{100s};
+    job failed{attempt, aim::on, c.plug.target};
+    int retries = 0;
+    for (; retries < 3; ++retries) {
+      core.over(now, c.s.index(), c.plug.device, {.what = failed, .called = true});
+      now += longest_power_on_pause;
+      const auto due = core.look(now, c.s, c.session("n2"));
+      if (due.empty()) break;
+      failed = std::get<orders::order>(due.front()).what;
+    }
+    return retries;
+  };
+  CHECK(retries_after(open_attempt) == 3);
+  CHECK(retries_after(log_index{open_attempt.value - 1}) == 0); // a later attempt needs the plug
+}
+
 TEST_CASE("below level 10 the executor retries by itself") {
   scene c(9);
   c.answer("n2", false);
