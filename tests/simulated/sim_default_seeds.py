@@ -18,7 +18,8 @@ RARE_PLANTS = {"forget-power-on": ("I7", 4, "failing-on")}
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
-          for seed in (12, 16, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 131, 155, 297, 464, 505, 657, 1026)]
+          for seed in (12, 16, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
+                       1026)]
 
 
 def run(*arguments):

@@ -38,16 +38,22 @@ void node_changes::leave(machine_index where) {
   });
 }
 
-// That client does not check the plan, so the operator first runs `troupe plan --standby`.
+// That client does not check the plan, so the operator first runs `troupe plan --standby`, with all nodes that are
+// being removed (docs/NODES.md).
 void node_changes::remove(machine_index where, const node_name& node) {
   auto begin = [this, where, node](const exchange& done) {
-    if (!removal_step_in(done, node)) return;
+    if (!removal_step_in(done, node)) return void(removing_.extract(node));
     expect_removal();
     continue_removal(where, node);
   };
-  at_.ask({where, console::ask_plan{.standby = {node}}}, [this, where, begin](const exchange& done) {
+  console::ask_plan question{.standby = {node}};
+  for (const auto& other : log_.config().nodes)
+    if (other.name != node && removing_.contains(other.name)) question.standby.push_back(other.name);
+  removing_.insert(node);
+  at_.ask({where, std::move(question)}, [this, where, node, begin](const exchange& done) {
     const auto* plan = std::get_if<console::plan_answer>(&done.answer);
-    if (plan != nullptr && keeps_every_service(*plan, log_)) at_.ask({where, console::ask_status{}}, begin);
+    if (plan == nullptr || !keeps_every_service(*plan, log_)) return void(removing_.extract(node));
+    at_.ask({where, console::ask_status{}}, begin);
   });
 }
 
@@ -56,7 +62,8 @@ void node_changes::expect_removal() {
 }
 
 void node_changes::continue_removal(machine_index where, const node_name& node) {
-  if (at_.k.now() + 15s >= instant{at_.plan.faults_for} || config::find_node(log_.config(), node) == nullptr) return;
+  if (at_.k.now() + 15s >= instant{at_.plan.faults_for} || config::find_node(log_.config(), node) == nullptr)
+    return void(removing_.extract(node));
   at_.ask({where, console::ask_status{}}, [this, node](const exchange& done) { take_removal_step(done, node); });
   at_.k.after(2s, at_.k.world(), [this, where, name = node] { continue_removal(where, name); });
 }

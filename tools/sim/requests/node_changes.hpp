@@ -30,6 +30,7 @@ private:
   const log_view& log_;
   std::optional<config::cluster> complete_; // from before the first removal
   std::set<node_name> wiped_;
+  std::multiset<node_name> removing_; // once for each removal that is planned or in progress
 };
 
 } // namespace troupe::sim
