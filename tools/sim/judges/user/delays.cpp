@@ -156,6 +156,20 @@ bool waits_for_replaced_instance(const situation& w, const config::resource& r) 
   });
 }
 
+// A new resource waits for a removed one that it may replace (docs/RECONFIGURE.md), while an action of that one runs or
+// its stop awaits a retry.
+bool waits_for_removed_instance(const situation& w, const config::resource& r) {
+  if (!w.instances(r.name.text).empty()) return false;
+  return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    const auto& removed = h.first.resource;
+    auto is_its_action = [&](const situation::call* c) {
+      return c->kind == situation::call_kind::action && c->subject == removed.text && c->node == h.first.node;
+    };
+    return w.may_be_renamed(removed, r) &&
+           (std::ranges::any_of(w.calls(w.now() - 1s), is_its_action) || waits_for_stop_retry(w, removed.text));
+  });
+}
+
 // The resource has taken over a parameter value, and waits for the instance that still uses it (docs/RECONFIGURE.md).
 // That instance cannot stop while a late `off` may reach its node.
 bool waits_for_value_on_gated_node(const situation& w, const config::resource& r) {
@@ -176,7 +190,7 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
   return warms_up(w, r) || waits_for_broken_check(w, r) || waits_for_stop_retry(w, resource) ||
-         waits_for_replaced_instance(w, r) || waits_for_value_on_gated_node(w, r) ||
+         waits_for_replaced_instance(w, r) || waits_for_removed_instance(w, r) || waits_for_value_on_gated_node(w, r) ||
          std::ranges::any_of(possible_holders(w, resource),
                              [&](const auto& n) {
                                return is_gated(w, n) || fencing_goes_on(w, n) || waits_for_own_late_off(w, n) ||

@@ -87,9 +87,31 @@ void situation::applied(instant at, machine_index who, const node::applied_comma
   now_ = at;
   journals_.applied(at, who, what);
   const auto version = log_.config_version();
+  if (version != what.after->version_of(cluster::configuration_key{})) note_removals(what.after->config().value);
   log_.follow(at, *what.after);
   if (version != log_.config_version() || dependencies_.empty()) dependencies_ = dependencies_in(config());
   if (what.what != nullptr && what.refused == refusal::none) read(what.what->what);
+}
+
+void situation::note_removals(const config::cluster& next) {
+  for (const auto& r : next.resources) removed_.erase(r.name);
+  for (const auto& r : config().resources) {
+    if (std::ranges::count(next.resources, r.name, &config::resource::name) > 0) continue;
+    removal record{r.agent.type, {}};
+    auto own = r.params;
+    for (const auto& other : config().resources) {
+      if (other.name == r.name || other.agent.type != r.agent.type) continue;
+      record.older.insert(other.name);
+      std::erase_if(own, [&](const auto& parameter) { return std::ranges::count(other.params, parameter) > 0; });
+    }
+    if (own.empty()) removed_[r.name] = std::move(record);
+  }
+}
+
+bool situation::may_be_renamed(const resource_name& removed, const config::resource& added) const {
+  const auto found = removed_.find(removed);
+  return found != removed_.end() && found->second.agent_type == added.agent.type &&
+         !found->second.older.contains(added.name);
 }
 
 bool situation::had_fault(const node_name& node, instant since) const {

@@ -53,8 +53,16 @@ public:
   [[nodiscard]] instant attempt_failed_at(const node_name& target) const;
   // So many machines really had a fault when this node became suspected that the mass-loss brake applies.
   [[nodiscard]] bool is_in_mass_loss(const node_name& node) const { return mass_loss_.contains(node); }
+  // `added` has the agent type of `removed`, is newer than its removal, and no parameter value tells them apart.
+  [[nodiscard]] bool may_be_renamed(const resource_name& removed, const config::resource& added) const;
 
 private:
+  struct removal {
+    std::string agent_type;
+    std::set<resource_name> older; // the resources of that type before the removal
+  };
+
+  void note_removals(const config::cluster& next);
   void see_machine(const truth_event& event);
   void read(const command::body& what);
   [[nodiscard]] bool had_fault(const node_name& node, instant since) const;
@@ -71,6 +79,7 @@ private:
   std::map<std::string, instant> failed_at_;
   std::map<node_name, instant> attempt_failed_at_;
   std::set<node_name> mass_loss_;
+  std::map<resource_name, removal> removed_; // only those without a parameter value of their own
 };
 
 } // namespace troupe::sim
