@@ -467,7 +467,7 @@ void world::boot(machine_index m, duration takes) {
   kernel_.after(takes, kernel_.boot_of(m), [this, m] {
     kernel_.hardware(m).power = power::on;
     bool late = !kernel_.faults().started_at_boot(m).empty() && random_.below(2) == 0; // after the node's first look
-    if (late)
+    if (late || options_.drawn.has("late-units"))
       kernel_.after(std::chrono::milliseconds{static_cast<std::int64_t>(random_.below(system_starts_within_ms))},
                     kernel_.boot_of(m), [this, m] { start_what_the_system_starts(m, true); });
     else

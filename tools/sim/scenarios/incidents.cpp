@@ -82,9 +82,19 @@ void draw_reboot(scenario& s, random_source& random) {
       {incident_start(random), time_between(random, 1s, 15s), faults::machine_shutdown{pick(random, s.machines)}});
 }
 
-void draw_enabled_units(scenario& s, random_source& random) {
+static void enable_units(scenario& s, duration at) {
   for (const auto* resource : {"service01", "service02", "front-2"})
-    s.plan.push_back({10s, {}, faults::boot_starts{{}, resource}});
+    s.plan.push_back({at, {}, faults::boot_starts{{}, resource}});
+}
+
+void draw_late_units(scenario& s, random_source& random) {
+  const auto at = time_between(random, 30s, 40s);
+  enable_units(s, at);
+  s.plan.push_back({at, 1s, faults::power_loss{pick(random, s.machines)}});
+}
+
+void draw_enabled_units(scenario& s, random_source& random) {
+  enable_units(s, 10s);
   for (auto at = time_between(random, 15s, 30s); at < s.faults_for; at += time_between(random, 30s, 45s))
     s.plan.push_back({at, 1s, faults::power_loss{pick(random, s.machines)}});
 }

@@ -104,6 +104,7 @@ const std::vector<row>& rows() {
       {"reboot", incident, 6, draw_reboot},
       {"power-cut", incident, 10, draw_power_cut},
       {"enabled-units", incident, 0, draw_enabled_units},
+      {"late-units", incident, 0, draw_late_units},
       {"daemon-crashes", incident, 12, draw_daemon_crashes},
       {"flapping", incident, 16, draw_flapping},
       {"slow-disks", incident, 16, draw_slow_disks},
