@@ -122,9 +122,8 @@ namespace {
 
 log_index newest_of(const cluster::state& s, const resource_name& r) {
   log_index newest;
-  for_each_holder_of(s, r, [&](const holder_key& key, const cluster::holder&) {
-    newest = std::max(newest, s.version_of(key));
-  });
+  for_each_holder_of(
+      s, r, [&](const holder_key& key, const cluster::holder&) { newest = std::max(newest, s.version_of(key)); });
   return newest;
 }
 
@@ -160,7 +159,9 @@ std::vector<advice> readiness::take(const cluster::state& s) {
   changed_.merge(known_->colocated_dependents(std::exchange(reassigned_, {})));
   note_replacements(s);
   // These wait for something to which no order leads.
-  auto aside = [](const wait& w) { return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use; };
+  auto aside = [](const wait& w) {
+    return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use;
+  };
   if (!changed_.empty())
     for (auto& [name, waits] : waiting_)
       if (std::ranges::any_of(waits, aside)) dirty_.insert(name);

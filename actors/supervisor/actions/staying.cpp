@@ -118,7 +118,8 @@ bool situation::comes_up(const edge& e, const node_name& n) {
     if (e.first_action == action::promote && p.role != role::promoted) continue;
     bool is_up = surely_up(e, p.node);
     any |= is_up;
-    if (is_up || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node) || is_unconfirmed(p.node)) continue;
+    if (is_up || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node) || is_unconfirmed(p.node))
+      continue;
     return false; // this one was not tried in vain
   }
   auto on = held_on(e.other);
@@ -130,7 +131,8 @@ bool situation::has_enough(const resource_name& then, const edge& e, bool surely
   for (auto& one : known_.predecessors(then)) {
     if (one.choice != e.choice) continue;
     for (auto& n : held_on(one.other))
-      if (cell{one.other, 0, n} != but && (surely ? surely_up(one, n) : up(one, n)) && ++count == e.at_least) return true;
+      if (cell{one.other, 0, n} != but && (surely ? surely_up(one, n) : up(one, n)) && ++count == e.at_least)
+        return true;
   }
   return false;
 }
