@@ -15,7 +15,11 @@ public:
     next_ = 2 * whole;
     std::array<std::byte, 4> drawn{};
     random(drawn);
-    return whole / 2 + (whole / 2) * get_le<std::uint32_t>(drawn, 0) / 0xffffffffLL;
+    constexpr std::uint64_t range = 0xffffffff;
+    const std::uint64_t share = get_le<std::uint32_t>(drawn, 0);
+    const auto half = static_cast<std::uint64_t>((whole / 2).count());
+    const auto jitter = half / range * share + half % range * share / range; // half * share can overflow
+    return duration{static_cast<duration::rep>(half + jitter)};
   }
   void reset() { next_ = {}; }
 

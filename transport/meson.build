@@ -30,6 +30,7 @@ subdir('enrollment')
 
 unit_tests += [['transport',
   files(
+    'back_off.test.cpp',
     'doorman.test.cpp',
     'endpoint.test.cpp',
     'handshake.test.cpp',
