@@ -37,7 +37,9 @@ def prepare(root: pathlib.Path, packages: Sequence[str]) -> None:
     if missing := [name for name in packages if name not in installed]:
         print(f"Installing in {root}: {' '.join(missing)}", flush=True)
         write(root, "/usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n", 0o755)
-        write(root, "/etc/hosts", pathlib.Path("/etc/hosts").read_text())
+        for name in ("/etc/hosts", "/etc/resolv.conf"):  # a lab may have replaced them since the last installation
+            if pathlib.Path(name).exists():
+                write(root, name, pathlib.Path(name).read_text())
         chroot(root, "apt-get update -q\napt-get install -qy --no-install-recommends "
                      f"-o Dpkg::Options::=--force-unsafe-io {' '.join(missing)}\napt-get clean", network=True)
         record.write_text("\n".join(installed + missing))
