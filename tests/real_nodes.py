@@ -150,10 +150,10 @@ class Cluster:
         path.write_text(text)
         return path
 
-    def form(self):
+    def form(self, **settings):
         for n in self:
             n.start()
-        answer = next(iter(self)).troupe("init", self.config())
+        answer = next(iter(self)).troupe("init", self.config(**settings))
         assert answer.status == 0, answer
         return self.settled()
 

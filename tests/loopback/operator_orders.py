@@ -141,7 +141,7 @@ def test_leave(c):
 
 
 def test_two_leave_at_once(c):
-    c.form()
+    c.form(tolerate="5s")  # if a slow voter is suspected, both are refused
     both = [subprocess.Popen([TROUPE, "leave", "--socket", str(c[name].control)], stdout=subprocess.DEVNULL,
                              stderr=subprocess.DEVNULL) for name in ("n1", "n2")]
     assert sorted(p.wait(DEADLINE) for p in both) == [0, 1]

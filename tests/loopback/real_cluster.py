@@ -107,9 +107,10 @@ def test_config_is_what_is_in_force(c):
 def test_configuration_far_larger_than_a_slot(c):
     """Two megabytes in a few resources. (Thousands of them: tools/sim/large_command.test.cpp; here they would all be
     probed, and this is no test of how many processes a machine can start.)"""
-    leader = c.form()
+    tolerate = "5s"  # a sanitized daemon is busy with this change for long
+    leader = c.form(tolerate=tolerate)
     other = next(n for n in c if n.name != leader)
-    path = c.config()
+    path = c.config(tolerate)
     with open(path, "a") as f:
         for i in range(40):
             f.write(f'[resource.service-{i}]\nagent = "ocf:heartbeat:Dummy"\ntarget = "stopped"\n'
