@@ -127,6 +127,11 @@ sched::resource_id importer::add_resource(const cib::resource& from, sched::reso
     read_primitive(id, chain, meta);
   } else if (from.kind == cib::resource_kind::bundle) {
     add_bundle(id, from, chain, meta);
+    if (in_.bundles.empty() || in_.bundles.back().what != id) {
+      warn(fmt::format("{} is ignored, because its resource is ignored", from.id));
+      std::erase_if(resources_, [&](const auto& named) { return named.second.at() >= id.at(); }); // also its clone
+      return {};
+    }
   } else {
     for (auto& child : from.children) {
       auto added = add_resource(child, id, chain);
