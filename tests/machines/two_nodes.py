@@ -196,7 +196,7 @@ def test_after_a_power_cut(c):
     c.wait("n2 serves alone", lambda: c.run_log.starts("db")[starts:] == ["n2"] and where(c, c["n2"]) == ["n2"])
     c["n1"].machine.boot()
     c.wait("both vote again", lambda: all(voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
-    assert where(c, c["n1"]) == ["n2"]
+    c.wait("db returns to its preferred node", lambda: c.run_log.starts("db")[starts:] == ["n2", "n1"])
 
 
 def test_the_link_is_cut(c):
@@ -225,9 +225,10 @@ def test_a_daemon_that_starts_anew_gives_up_the_first_shot(c):
     assert shots(c) == ["n1"], shots(c)
 
 
-def test_the_shot_lands_after_the_link_is_back(c):
+@pytest.mark.parametrize("boots_late", [False, pytest.param(True, marks=pytest.mark.slow)])
+def test_the_shot_lands_after_the_link_is_back(c, boots_late):
     """Its target gets nothing to do meanwhile, and not the only vote either: somebody has to switch it on again."""
-    start(c, on="n1", action="reboot", no_quorum="freeze", late_margin="3s")
+    start(c, on="n1", action="off" if boots_late else "reboot", no_quorum="freeze", late_margin="3s")
     c["n1"].order("move", "site", "n1")
     asked, lands, at_once = threading.Event(), threading.Event(), c.power.act
 
@@ -236,6 +237,13 @@ def test_the_shot_lands_after_the_link_is_back(c):
             asked.set()
             lands.wait(120)
         return at_once(action, plug)
+
+    def leave_failed():
+        return c["n1"].findings("operation-failed")
+
+    def n2_has_all():
+        return (c["n2"].machine.boots == 2 and c["n2"].status()
+                and voters(c["n2"]) == {"n2"} and where(c, c["n2"]) == ["n2"])
 
     def words():
         return len(events(c["n1"], "fence_may_complete"))
@@ -253,8 +261,14 @@ def test_the_shot_lands_after_the_link_is_back(c):
         assert "n2" not in c.run_log.starts("db") and voters(c["n1"]) == {"n1", "n2"}
     finally:
         lands.set()
-    c.wait("n2 is back, and has it all", lambda: c["n2"].machine.boots == 2 and c["n2"].status()
-           and voters(c["n2"]) == {"n2"} and where(c, c["n2"]) == ["n2"])
+    c.wait("the leave ends", lambda: n2_has_all() or leave_failed())
+    if boots_late:
+        c["n2"].machine.boot()
+    if leave_failed():  # n2 was declared lost before it had booted
+        c.wait("n1 serves again, and n2 votes", lambda: where(c, c["n1"]) == ["n1"] and voters(c["n1"]) == {"n1", "n2"})
+        c.wait("n1 can leave", lambda: c["n1"].troupe("leave", "--dry-run").status == 0)
+        c["n1"].troupe("leave", "--wait", "1")
+    c.wait("n2 is back, and has it all", n2_has_all)
 
 
 def test_work_on_the_network(c):
@@ -371,12 +385,17 @@ def test_after_a_shutdown_the_first_daemon_waits_for_the_other(c):
         def gave_up():
             return first.machine.log.read_text().count("have no quorum without it")
 
+        def has_one_voter():  # a node that leaves a moment before its peer gives up its vote
+            s = first.status()
+            return s and s["cluster"] and sum(v["standing"] == "votes" for v in s["cluster"]["voters"]) == 1
+
+        c.wait("both vote", lambda: all(voters(n) == {"n1", "n2"} for n in c))
         first.order("shutdown", "--all", "--force")
         for n in c:
             n.machine.expect("ended")
         before = gave_up()
         first.machine.start_daemon()
-        c.wait("it has read the power of the other one", lambda: gave_up() > before or shots(c))
+        c.wait("it has read the power of the other one", lambda: gave_up() > before or has_one_voter() or shots(c))
         assert shots(c) == [], shots(c)
         second.machine.start_daemon()
         c.wait("all is as before", lambda: all((s := n.status()) and not s["pending"] for n in c) and where(c, first))
