@@ -265,6 +265,7 @@ def test_the_shot_lands_after_the_link_is_back(c, boots_late):
     if boots_late:
         c["n2"].machine.boot()
     if leave_failed():  # n2 was declared lost before it had booted
+        assert events(c["n1"], "node_lost", node="n2"), leave_failed()
         c.wait("n1 serves again, and n2 votes", lambda: where(c, c["n1"]) == ["n1"] and voters(c["n1"]) == {"n1", "n2"})
         c.wait("n1 can leave", lambda: c["n1"].troupe("leave", "--dry-run").status == 0)
         c["n1"].troupe("leave", "--wait", "1")
