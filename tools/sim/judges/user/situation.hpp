@@ -53,7 +53,7 @@ public:
   [[nodiscard]] instant attempt_failed_at(const node_name& target) const;
   // So many machines really had a fault when this node became suspected that the mass-loss brake applies.
   [[nodiscard]] bool is_in_mass_loss(const node_name& node) const { return mass_loss_.contains(node); }
-  // `added` has the agent type of `removed`, is newer than its removal, and no parameter value tells them apart.
+  // `added` has the agent type of `removed` and is newer than its removal, and `removed` had no unique parameter value.
   [[nodiscard]] bool may_be_renamed(const resource_name& removed, const config::resource& added) const;
 
 private:
