@@ -94,7 +94,8 @@ void split_duties::restore(outputs& out) {
     w.at = phase::ended;
     for (const auto& name : devices) {
       w.parts[name].outstanding = true;
-      out.emplace_back(duties::order{name, {w.job, aim::on, target}});
+      // If the target is off, quorum depends on the next power reading. power_on_retries repeats an interrupted call.
+      out.emplace_back(duties::order{name, {.attempt = w.job, .what = aim::on, .target = target, .yields = true}});
     }
   }
   for (auto& w : begun) {
