@@ -67,6 +67,18 @@ std::optional<cause> only_ready_instance(const context& c, const node_name& node
   return std::nullopt;
 }
 
+// A plan skips the time until a node may act again. The resource would be stopped for all that time.
+std::optional<cause> gated_successor(const context& c, const node_name& node, const census& after) {
+  const auto present = census::of_present(c.state);
+  for (const auto& [resource, now] : present.all()) {
+    if (!is_on(now, node)) continue;
+    for (const auto& place : after.of(resource).places)
+      if (!now.places.contains(place) && c.state.now() < cluster::member_of(c.state, place.first)->acts_from)
+        return cause{.kind = causes::late_fencing, .resource = resource, .nodes = {place.first}};
+  }
+  return std::nullopt;
+}
+
 // A primary or a failed start is named first, because the other losses often follow from it.
 cause loss_of(const context& c, const node_name& node, const std::vector<resource_name>& lost, const census& after) {
   std::vector<resource_name> primaries;
@@ -224,6 +236,7 @@ drain_plan plan_drain(const context& c, const node_name& node, const drain_optio
   if (auto why = options.allow_outage ? std::nullopt : only_ready_instance(c, node, before, unresponsive))
     return {std::move(why), out.stopping};
   out.progress = affected_by(c, node, with, before, after, !options.pinned_may_stop);
+  out.delay = gated_successor(c, node, after);
   return out;
 }
 

@@ -37,6 +37,37 @@ TEST_CASE("a drain is complete only when the resources work elsewhere") {
   CHECK(c.advance(id).shutdown);
 }
 
+TEST_CASE("a drain waits while the node that would take over may still be powered off") {
+  for (const auto& what : {request{leave{n3}}, request{remove_node{n3}}}) {
+    auto c = with_db_on_n3({n1});
+    REQUIRE(c.say(command::late_power_off{n2}) == refusal::none);
+    const auto id = c.request(what);
+    CHECK(c.advance(id).waits_for.value().kind == causes::late_fencing);
+    CHECK_FALSE(c.in_standby(n3));
+    c.clock = cluster::member_of(c.s, n2)->acts_from;
+    c.say(command::tick{});
+    CHECK(c.advance(id).waits_for.value().kind == causes::still_active);
+  }
+}
+
+TEST_CASE("a delayed leave is admitted, and fails if the other node is lost") {
+  auto c = with_db_on_n3({n1});
+  REQUIRE(c.say(command::late_power_off{n2}) == refusal::none);
+  const auto id = c.request(leave{n3});
+  CHECK(c.advance(id).admitted);
+  CHECK(c.refusal_of(leave{n1}) == causes::voter_reserved);
+  c.faults.silent.insert(n2);
+  const auto ended = c.advance(id).result.value();
+  CHECK(ended.how == ending::failed);
+  CHECK(ended.needs_attention);
+}
+
+TEST_CASE("a drain does not wait for a late power-off of a node that takes nothing over") {
+  auto c = with_db_on_n3({n1});
+  REQUIRE(c.say(command::late_power_off{n1}) == refusal::none);
+  CHECK(c.advance(c.request(leave{n3})).waits_for.value().kind == causes::still_active);
+}
+
 TEST_CASE("a drain undoes itself when no other node can start a resource") {
   auto c = with_db_on_n3();
   const auto id = c.request(remove_node{n3});

@@ -36,13 +36,27 @@ cause outage_of(const cluster::state& s, const resource_name& resource, const no
   return {is_elsewhere ? leave_causes::dependent_stops : leave_causes::stops_with_node, node, resource};
 }
 
+decision prevented_by(const context& c, const cause& why) {
+  return ending_with(c.operation.admitted ? final_result{ending::failed, why, true} : refused(why));
+}
+
+// A dry run passes `warnings`, and does not wait.
 decision begin(const context& c, const leave& what, const leave_progress& p, std::vector<cause>* warnings = nullptr) {
   auto votes = check_votes(c, what);
-  if (votes.obstacle) return ending_with(refused(*votes.obstacle));
+  if (votes.obstacle) return prevented_by(c, *votes.obstacle);
   // With `shutdown-lock`, resources stop and wait for their node.
   if (c.state.config().value.shutdown_lock) return stop_daemon(c, what, p, std::move(votes.relies_on));
   auto drain = plan_drain(c, what.node, options);
-  if (drain.obstacle) return ending_with(refused(*drain.obstacle));
+  if (drain.obstacle) return prevented_by(c, *drain.obstacle);
+  if (drain.delay && warnings == nullptr) {
+    auto delayed = waiting(*drain.delay);
+    if (c.operation.admitted) return delayed;
+    delayed.next.step = p; // the command returns when the operation is admitted
+    delayed.next.reserved = reserve(c, what);
+    delayed.next.relies_on = std::move(votes.relies_on);
+    return delayed;
+  }
+  if (drain.delay) warnings->push_back(*drain.delay);
   if (warnings != nullptr)
     for (const auto& resource : drain.stopping) warnings->push_back(outage_of(c.state, resource, what.node));
   return {.next = {.step = leave_progress{leave_step::drain, p.session, std::move(drain.progress)},

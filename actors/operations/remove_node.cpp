@@ -66,7 +66,8 @@ decision unconfigure(const context& c, const node_name& node) {
       .configuration = std::move(next)};
 }
 
-decision begin(const context& c, const node_name& node) {
+// A dry run passes `warnings`, and does not wait.
+decision begin(const context& c, const node_name& node, std::vector<cause>* warnings = nullptr) {
   const auto& s = c.state;
   if (auto conflict = cluster::reservation_conflict(s, c.operation.id, {.nodes = {node}}))
     return ending_with(refused(*conflict));
@@ -78,6 +79,8 @@ decision begin(const context& c, const node_name& node) {
     return ending_with(refused(*invalid));
   auto drain = plan_drain(c, node);
   if (drain.obstacle) return ending_with(refused(*drain.obstacle));
+  if (drain.delay && warnings == nullptr) return waiting(*drain.delay);
+  if (drain.delay) warnings->push_back(*drain.delay);
   return {.next = {.step = removal_progress{removal_step::drain, std::move(drain.progress)},
                    .effects = std::move(drain.effects),
                    .reserved = reservation{.nodes = {node}},
@@ -157,9 +160,10 @@ decision decide(const context& c, const remove_node& what, const remove_node::pr
 }
 
 forecast preview(const context& c, const remove_node& what, const remove_node::progress&) {
-  auto first = removal_detail::begin(c, what.node).next;
+  std::vector<cause> warnings;
+  auto first = removal_detail::begin(c, what.node, &warnings).next;
   if (first.result) return {first.result->why};
-  return {.step = first.step, .effects = std::move(first.effects)};
+  return {.warnings = std::move(warnings), .step = first.step, .effects = std::move(first.effects)};
 }
 
 } // namespace troupe::operations

@@ -104,6 +104,7 @@ private:
     auto planned = plan_drain(c_, node_, options());
     if (planned.obstacle) return held_up_by(*planned.obstacle);
     if (!c_.operation.admitted) return advance(p_);
+    if (planned.delay) return waiting(*planned.delay);
 
     auto p = at(rolling_step::drain);
     p.drain = std::move(planned.progress);

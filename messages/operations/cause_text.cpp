@@ -56,6 +56,7 @@ constexpr row rows[] = {
     {causes::not_probed, "probes on {node} have not finished"},
     {causes::not_ready, "{resource} is not ready yet"},
     {causes::not_promoted, "{resource} has no primary yet"},
+    {causes::late_fencing, "{nodes} cannot take over {resource} while an earlier fence action may still take effect"},
     {causes::node_offline, "{node} is offline"},
     {causes::node_lost, "{node} has failed or restarted"},
     {causes::no_quorum, "no quorum. Run `troupe status` for the next step"},

@@ -39,6 +39,7 @@ inline constexpr const char* still_active = "still-active"; // resource, on node
 inline constexpr const char* not_probed = "not-probed";     // node
 inline constexpr const char* not_ready = "not-ready";       // resource
 inline constexpr const char* not_promoted = "not-promoted"; // resource
+inline constexpr const char* late_fencing = "late-fencing"; // resource would move to nodes
 
 // Nodes
 inline constexpr const char* node_offline = "node-offline"; // node

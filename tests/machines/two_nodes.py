@@ -13,6 +13,7 @@ import pytest
 from lab.cluster import toml
 from lab.findings import select
 from lab.events import events
+from lab.power import FAILED
 from project import SOURCE
 
 
@@ -254,22 +255,56 @@ def test_the_shot_lands_after_the_link_is_back(c, boots_late):
         c.wait("n1 shoots", asked.is_set)
         c["n2"].cable.mend()
         c.wait("status says so", lambda: c["n2"].findings("late-fencing-possible", node="n2"))
-        c["n1"].troupe("leave", "--wait", "1")
+        c["n1"].order("leave")
         c.wait("n1 leaves", lambda: c["n2"].findings("node-leaving", node="n1"))
         before = words()
         c.wait("for longer than late-margin", lambda: words() > before + 3)
         assert "n2" not in c.run_log.starts("db") and voters(c["n1"]) == {"n1", "n2"}
+        assert where(c, c["n1"]) == ["n1"], "the leave has stopped db, although n2 cannot start it"
     finally:
         lands.set()
     c.wait("the leave ends", lambda: n2_has_all() or leave_failed())
     if boots_late:
         c["n2"].machine.boot()
-    if leave_failed():  # n2 was declared lost before it had booted
-        assert events(c["n1"], "node_lost", node="n2"), leave_failed()
+    if leave_failed():  # n2 was missed before it had booted
+        assert c.run_log.starts("db") == ["n1"], leave_failed()
         c.wait("n1 serves again, and n2 votes", lambda: where(c, c["n1"]) == ["n1"] and voters(c["n1"]) == {"n1", "n2"})
         c.wait("n1 can leave", lambda: c["n1"].troupe("leave", "--dry-run").status == 0)
         c["n1"].troupe("leave", "--wait", "1")
     c.wait("n2 is back, and has it all", n2_has_all)
+
+
+@pytest.mark.slow
+def test_a_hung_power_on_does_not_delay_quorum(c):
+    """The link returns during the power-off, so n1 powers n2 on again before it has quorum without n2."""
+    start(c, on="n1", action="reboot", no_quorum="freeze", late_margin="3s")
+    called = {"off": threading.Event(), "on": threading.Event()}
+    may_end = {"off": threading.Event(), "on": threading.Event()}
+    at_once = c.power.act
+
+    def slow_device(action, plug):
+        if action in called:
+            called[action].set()
+            hangs = not may_end[action].is_set()
+            may_end[action].wait(120)
+            if hangs and action == "on":
+                return FAILED, "timed out"
+        return at_once(action, plug)
+
+    c.power.act = slow_device
+    try:
+        c["n2"].cable.cut()
+        c.wait("n1 begins the power-off", called["off"].is_set)
+        c["n2"].cable.mend()
+        c.wait("the link is back", lambda: c["n2"].findings("late-fencing-possible", node="n2"))
+        may_end["off"].set()
+        c.wait("n1 begins the power-on", called["on"].is_set)
+        c.wait("n1 has quorum alone", lambda: voters(c["n1"]) == {"n1"} and c["n1"].says()["leader"])
+        may_end["on"].set()
+        c.wait("a second power-on brings n2 back", lambda: voters(c["n1"]) == {"n1", "n2"})
+    finally:
+        for event in may_end.values():
+            event.set()
 
 
 def test_work_on_the_network(c):

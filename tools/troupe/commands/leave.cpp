@@ -54,10 +54,11 @@ verdict await_step(const options& o, log_index id, operations::leave_step step, 
     if (!seen && seen.error().status == unreachable) return {};
     if (!seen) return {result_kind::pending, seen.error().why.text};
     if (has_failed(seen)) return {result_kind::blocked, seen->line.why.value().text};
-    if (seen->line.ended || std::get<operations::leave_progress>(seen->full.step).step >= step) return {};
+    const bool reached = seen->line.admitted && std::get<operations::leave_progress>(seen->full.step).step >= step;
+    if (seen->line.ended || reached) return {};
     return {result_kind::pending, progress_line(seen->line)};
   };
-  return settle::poll_until(timeout, check, step == operations::leave_step::drain ? nullptr : progress_printer(o));
+  return settle::poll_until(timeout, check, step == operations::leave_step::check ? nullptr : progress_printer(o));
 }
 
 int request_operation(const options& o, const console::node_status& s, std::optional<log_index>& begun) {
@@ -76,7 +77,7 @@ int request_operation(const options& o, const console::node_status& s, std::opti
   const auto id = begin_operation(o, {what});
   if (!id) return fail_request(o, id.error());
   or_error<operation_view> seen;
-  const auto admitted = await_step(o, *id, operations::leave_step::drain, std::chrono::seconds{o.wait}, seen);
+  const auto admitted = await_step(o, *id, operations::leave_step::check, std::chrono::seconds{o.wait}, seen);
   if (has_failed(seen)) return fail_operation(o, seen->line);
   if (!admitted.reached())
     return fail_request(o, error_of({.kind = operations::causes::still_running, .operation = *id}));
