@@ -10,19 +10,14 @@ namespace troupe::console {
 
 namespace assessment {
 
-bool is_failure(const finding& f) {
-  return f.kind == finding_kind::start_failed || f.kind == finding_kind::promote_failed ||
-         f.kind == finding_kind::resource_failed;
-}
-
 void add_findings_of_state(const node_status& s, finding_list& found) {
   std::set<resource_name> failed; // a failure that has not been recovered may also follow from the rows
   for (const auto& f : found)
-    if (is_failure(f)) failed.insert(f.resource);
+    if (is_failure(f.kind)) failed.insert(f.resource);
   for (const auto& f : s.cluster->findings) {
     // A daemon up to level 8 sends its device errors in both lists.
     if (f.kind == finding_kind::other && std::ranges::count(s.fence_troubles, f.what) > 0) continue;
-    if (!is_failure(f) || failed.insert(f.resource).second) found.push_back(f);
+    if (!is_failure(f.kind) || failed.insert(f.resource).second) found.push_back(f);
   }
 }
 

@@ -128,7 +128,7 @@ public:
       if (f.kind == finding_kind::node_unreachable) unreachable_.insert(f.node);
     if (std::ranges::any_of(c_.members, [](const auto& m) { return !m.cut_from.empty(); }))
       unreachable_.clear(); // a third node may relay
-    retrying_ = std::ranges::any_of(facts_, is_failure) ||
+    retrying_ = std::ranges::any_of(facts_, is_failure, &finding::kind) ||
                 std::ranges::any_of(c_.attempts, [](const auto& a) { return a.failed || a.failures > 0; });
   }
 
@@ -165,11 +165,6 @@ private:
 
   static bool is_among(const service_line& s, const std::set<std::string>& names) {
     return names.contains(s.resource.text) || (!s.group.empty() && names.contains(s.group));
-  }
-
-  static bool is_failure(const finding& f) {
-    return f.kind == finding_kind::start_failed || f.kind == finding_kind::promote_failed ||
-           f.kind == finding_kind::resource_failed;
   }
 
   void find_expected_stops(const config::cluster* configuration) {
@@ -374,7 +369,7 @@ private:
 
   [[nodiscard]] const finding* failure_of(const service_line& s) const {
     for (const auto* f : rows_of(facts_of_, s))
-      if (is_failure(*f)) return f;
+      if (is_failure(f->kind)) return f;
     return nullptr;
   }
   [[nodiscard]] bool has_fact(finding_kind kind, const service_line& s) const {

@@ -1,6 +1,7 @@
 #include "actors/console/service/lasting_warnings.hpp"
 
 #include "actors/cluster/node_findings.hpp"
+#include "actors/console/health/finders.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/supervisor/survival/survival.hpp"
@@ -56,14 +57,25 @@ found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowl
   return out;
 }
 
+static bool is_same_problem(const command::published_finding& a, const command::published_finding& b) {
+  return a.identity() == b.identity() ||
+         (a.resource == b.resource && is_failure(finding_kind_named(a.kind)) && is_failure(finding_kind_named(b.kind)));
+}
+
 std::vector<finding> lasting_warnings(const found_warnings& found, const std::vector<finding>& before) {
-  auto known = found.published;
-  for (const auto& f : before) known.push_back(to_published(f));
-  auto lasting = found.current;
-  std::erase_if(lasting, [&](const finding& f) {
-    const auto published = to_published(f);
-    return std::ranges::none_of(known, [&](const auto& old) { return old.identity() == published.identity(); });
-  });
+  std::vector<command::published_finding> seen;
+  std::ranges::transform(before, std::back_inserter(seen), to_published);
+  std::vector<finding> lasting;
+  for (const auto& f : found.current) {
+    const auto now = to_published(f);
+    auto is_same = [&](const auto& old) { return is_same_problem(old, now); };
+    const auto sent = std::ranges::find_if(found.published, is_same);
+    // A new identity would send a `cleared` event for a resource that is still down.
+    if (sent != found.published.end() && sent->identity() != now.identity())
+      lasting.push_back(from_published(cluster::findings_key_of({}, command::finding_source::cluster), *sent));
+    else if (sent != found.published.end() || std::ranges::any_of(seen, is_same))
+      lasting.push_back(f);
+  }
   return lasting;
 }
 

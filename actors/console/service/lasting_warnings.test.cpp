@@ -50,6 +50,22 @@ TEST_CASE("lasting warnings: a problem is sent at its second look, and a new lea
   CHECK(console::lasting_warnings(console::find_warnings(log.s, log.s.now()), {}) == std::vector{sent});
 }
 
+TEST_CASE("lasting warnings: a resource that fails on one node after another is one problem") {
+  auto failed = [](const char* resource, const char* node) {
+    return console::finding{
+        .kind = finding_kind::start_failed, .node = node_name{node}, .resource = resource_name{resource}};
+  };
+  console::found_warnings found;
+  found.current = {failed("db", "n2")};
+  CHECK(console::lasting_warnings(found, {failed("redis", "n2")}).empty());
+  CHECK(console::lasting_warnings(found, {failed("db", "n1")}) == found.current);
+
+  found.published = {console::to_published(failed("db", "n1"))};
+  const auto kept = console::lasting_warnings(found, {});
+  REQUIRE(kept.size() == 1);
+  CHECK(console::to_published(kept[0]) == found.published[0]);
+}
+
 TEST_CASE("lasting warnings: nothing is searched without an alert") {
   const auto log = with_lost_node(false);
   CHECK(console::find_warnings(log.s, log.s.now()).current.empty());
