@@ -25,17 +25,6 @@ bool is_online(const cluster::member& m) {
 
 } // namespace drain_detail
 
-bool has_resources_to_stop(const cluster::state& s, const node_name& node) {
-  const auto* m = cluster::member_of(s, node);
-  if (m == nullptr) return false;
-  auto is_managed = [&](const resource_name& r) { return !drain_detail::is_left_running(s, r, node); };
-  const auto* unprobed = s.find(cluster::inventory_key{node});
-  if (unprobed != nullptr && std::ranges::any_of(unprobed->value.pending, is_managed)) return true;
-  return std::ranges::any_of(s.all<cluster::holder_key>(), [&](const auto& h) {
-    return h.first.boot == m->boot && h.first.node == node && is_managed(h.first.resource);
-  });
-}
-
 bool any_online_node_has_resources_to_stop(const cluster::state& s) {
   return std::ranges::any_of(s.all<cluster::member_key>(), [&](const auto& m) {
     return drain_detail::is_online(m.second.value) && has_resources_to_stop(s, m.first.node);

@@ -1,6 +1,7 @@
 // What a node that shuts down waits for, and for how long. Pure.
 #pragma once
 
+#include "actors/cluster/resources_to_stop.hpp"
 #include "actors/cluster/state.hpp"
 
 #include <map>
@@ -12,9 +13,6 @@ namespace troupe::node {
 // How long a drain waits while no action is in progress. This covers fencing, a closed gate and a restarting peer.
 inline constexpr duration max_drain_stall = std::chrono::minutes{5};
 
-// A managed resource outside of maintenance may be active in the node's current boot. An instance of an earlier boot
-// does not count: only fencing can release it.
-bool has_resources_to_stop(const cluster::state& s, const node_name& node);
 bool any_online_node_has_resources_to_stop(const cluster::state& s);
 
 // The node is a voter, another node that shuts down still has resources to stop, and the voters that stay have no

@@ -68,6 +68,24 @@ TEST_CASE("a drain does not wait for a late power-off of a node that takes nothi
   CHECK(c.advance(c.request(leave{n3})).waits_for.value().kind == causes::still_active);
 }
 
+TEST_CASE("a leave does not succeed if maintenance ends just before the daemon detaches") {
+  auto c = with_db_on_n3();
+  const auto maintenance = [&](bool on) {
+    REQUIRE(c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .lifted = !on}) ==
+            refusal::none);
+  };
+  maintenance(true);
+  const auto id = c.request(leave{n3});
+  REQUIRE(c.advance(id).shutdown);
+  const command::detach last_word{n3, c.session("n3"), c.clock + 1min};
+  maintenance(false);
+  CHECK(c.say(last_word, "n3") == refusal::still_holds);
+  CHECK_FALSE(c.operation(id).result);
+  maintenance(true);
+  CHECK(c.say(last_word, "n3") == refusal::none);
+  CHECK(c.operation(id).result.value().how == ending::succeeded);
+}
+
 TEST_CASE("a drain undoes itself when no other node can start a resource") {
   auto c = with_db_on_n3();
   const auto id = c.request(remove_node{n3});

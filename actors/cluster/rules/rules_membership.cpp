@@ -1,6 +1,8 @@
 // Who is a member, in which session and boot. [K8] the loss brake, [K9] Join is compare-and-set.
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/resources_to_stop.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/lost_starts.hpp"
@@ -161,6 +163,9 @@ refusal check(const state& s, const provenance& from, const command::detach& c) 
   if (auto bad = check_session(m, c.session); bad != refusal::none) return bad;
   if (from.by.node != c.node && !from.by.user) return refusal::not_its_own;
   if (!std::holds_alternative<joined>(m->here)) return refusal::not_joined;
+  // Maintenance may have ended since the daemon decided to go. Its operation must not succeed while it stays.
+  auto stops_it = [&](const operations::record* r) { return r->shutdown == operations::shut_down{c.node, c.session}; };
+  if (std::ranges::any_of(open_operations(s), stops_it) && has_resources_to_stop(s, c.node)) return refusal::still_holds;
   return c.until > s.now() + command::max_detach ? refusal::too_large : refusal::none;
 }
 
