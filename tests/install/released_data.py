@@ -16,7 +16,7 @@ import pytest
 
 from lab import cluster
 from lab.events import events
-from project import BIN, SOURCE
+from project import BIN, BUILD, SOURCE
 
 KEPT = SOURCE.parent / "shared/released"
 pytestmark = pytest.mark.skipif(not KEPT.is_dir() or os.geteuid() != 0, reason="needs root and ../shared/released")
@@ -82,7 +82,11 @@ def test_opens(name):
         assert not c.run_log.faults(CLONES), c.run_log.faults(CLONES)
 
 
-def test_level_8_data_and_interfaces():
-    done = subprocess.run([sys.executable, KEPT / "release.py", "check", KEPT / "084a5d7"], cwd=SOURCE,
+@pytest.mark.parametrize("release", sorted(file.parent.name for file in KEPT.glob("*/flags.txt")))
+def test_data_and_interfaces(release, tmp_path):
+    # The script uses build/ and tools/ in its working directory, and ignores TROUPE_BUILD.
+    (tmp_path / "build").symlink_to(BUILD)
+    (tmp_path / "tools").symlink_to(SOURCE / "tools")
+    done = subprocess.run([sys.executable, KEPT / "release.py", "check", KEPT / release], cwd=tmp_path,
                           capture_output=True, text=True)
     assert done.returncode == 0 and "compatible" in done.stdout.split(), done.stdout + done.stderr
