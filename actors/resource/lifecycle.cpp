@@ -289,7 +289,7 @@ void lifecycle::launch(calling c, instant now, effects& out) {
 void lifecycle::call(instant now, effects& out) {
   auto& c = std::get<calling>(state_);
   c.again.reset();
-  if (c.health) return call_health_check(now, out);
+  if (c.health && !c.health->failure) return call_health_check(now, out);
   if (c.call.unit) return call_for_unit(now, out);
   if (c.call.on_address) {
     const auto* act = std::get_if<act_job>(&c.what);

@@ -187,6 +187,7 @@ private:
     config::health_check check;
     std::string address;
     agents::outcome of_agent; // the result if the check passes
+    std::optional<agents::exited> failure{}; // of the check, while the unit is being read again
   };
   struct calling {
     job what;
@@ -237,7 +238,10 @@ private:
   void call_for_unit(instant now, effects& out);
   static std::optional<agents::outcome> answer_of(calling& c, const agents::outcome& how, instant now);
   // As answer_of(), but a success of the agent is followed by the health check (lifecycle_health.cpp).
-  std::optional<agents::outcome> checked_answer_of(calling& c, const agents::outcome& how, instant now) const;
+  std::optional<agents::outcome> checked_answer_of(calling& c, const agents::outcome& how, instant now);
+  std::optional<agents::outcome> read_unit_again(calling& c, agents::exited failure, instant now);
+  static std::optional<agents::outcome> unit_was_read_again(calling& c, agents::exited failure,
+                                                            const agents::outcome& how, instant now);
   [[nodiscard]] const config::health_check* health_check_after(const calling& c, const agents::outcome& of_agent) const;
   void call_health_check(instant now, effects& out);
 

@@ -41,7 +41,7 @@ void lifecycle::call_health_check(instant now, effects& out) {
   out.push_back(run_program{next_call(), c.scope, std::move(run)});
 }
 
-std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const agents::outcome& how, instant now) const {
+std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const agents::outcome& how, instant now) {
   if (std::holds_alternative<check_job>(c.what)) return how;
   // The check is looked up for each attempt, so a corrected configuration also helps a start that is waiting.
   auto next_attempt = [&](agents::outcome of_agent) -> std::optional<agents::outcome> {
@@ -54,6 +54,7 @@ std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const ag
     auto of_agent = answer_of(c, how, now);
     return of_agent ? next_attempt(std::move(*of_agent)) : std::nullopt;
   }
+  if (c.health->failure) return unit_was_read_again(c, *c.health->failure, how, now);
   auto failed = agents::health::failure_in(c.health->check, how);
   if (!failed) return c.health->of_agent;
   bool action = std::holds_alternative<act_job>(c.what);
@@ -61,8 +62,28 @@ std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const ag
     c.again = now + health_retry_pause;
     return next_attempt(c.health->of_agent);
   }
-  return agents::exited{exit_generic, failed->timed_out && !action, failed->output,
-                        std::string(agents::ocf::exit_reason_prefix) + failed->cause + "\n"};
+  agents::exited failure{exit_generic, failed->timed_out && !action, failed->output,
+                         std::string(agents::ocf::exit_reason_prefix) + failed->cause + "\n"};
+  return action ? failure : read_unit_again(c, failure, now);
+}
+
+// systemd may have restarted the unit while the check ran. Returns the failure if there is no unit to read.
+std::optional<agents::outcome> lifecycle::read_unit_again(calling& c, agents::exited failure, instant now) {
+  if (!c.call.unit || !c.health || !wanted_.how) return failure;
+  c.call.unit.emplace(agents::systemd::action::monitor, wanted_.how->definition->agent.type);
+  c.scope = scope_of(c.what);
+  c.until = std::max(c.until, now + c.health->check.timeout); // the check may have used the monitor's time
+  c.health->failure = std::move(failure);
+  return std::nullopt;
+}
+
+std::optional<agents::outcome> lifecycle::unit_was_read_again(calling& c, agents::exited failure,
+                                                              const agents::outcome& how, instant now) {
+  const auto of_unit = answer_of(c, how, now);
+  if (!of_unit) return std::nullopt;
+  if (!of_action(*of_unit, {}, {}).good) c.health.reset(); // a unit that is not active gets no time to become ready
+  if (c.failure) failure.output += c.failure->output;      // its journal
+  return failure;
 }
 
 } // namespace troupe::resource

@@ -149,11 +149,12 @@ TEST_CASE("health check: HTTP for an active systemd unit") {
   b.r.check.emplace().http = "http://{address}:5000/";
   b.configure();
   b.runs();
-  CHECK(runs_check(
-      b.monitor_ends(agents::exited{0, false, "LoadState=loaded\nActiveState=active\nKillMode=control-group\n", {}})));
+  const agents::exited active{0, false, "LoadState=loaded\nActiveState=active\nKillMode=control-group\n", {}};
+  CHECK(runs_check(b.monitor_ends(active)));
   CHECK(b.last_call.arguments.back() == "http://[fd00::1]:5000/");
   CHECK(b.last_call.environment.empty());
-  CHECK(b.ends(exit_of(22)).starts_with("monitored failed 1:"));
+  b.ends(exit_of(22));
+  CHECK(b.ends(active).starts_with("monitored failed 1: health check"));
 }
 
 using command::check_after;
@@ -244,18 +245,41 @@ TEST_CASE("readiness: a unit that systemd has restarted gets time for its check"
   b.runs();
   b.monitor_ends(active("a1"));
   b.ends(exit_of(0));
+  auto check_fails_between = [&](const agents::outcome& before, const agents::outcome& after) {
+    b.monitor_ends(before);
+    REQUIRE(b.ends(exit_of(1)).starts_with("run monitor-"));
+    return b.ends(after);
+  };
+  auto in_state = [](const std::string& state) {
+    return agents::exited{0, false, "LoadState=loaded\nActiveState=" + state + "\nInvocationID=b2\n", {}};
+  };
   SUBCASE("the same invocation") {
-    b.monitor_ends(active("a1"));
-    CHECK(b.ends(exit_of(1)).starts_with("monitored failed 1"));
+    CHECK(check_fails_between(active("a1"), active("a1")).starts_with("monitored failed 1"));
+  }
+  SUBCASE("a restart during the check") {
+    CHECK(check_fails_between(active("a1"), active("b2")).starts_with("check 0 pending"));
+  }
+  SUBCASE("a restart that ends after the check") {
+    CHECK(check_fails_between(active("a1"), in_state("activating")).empty());
+    CHECK(b.after(1s).starts_with("run monitor-"));
+    CHECK(b.ends(active("b2")).starts_with("check 0 pending"));
+  }
+  SUBCASE("a restart that never ends") {
+    check_fails_between(active("a1"), in_state("activating"));
+    b.after(1h);
+    CHECK(b.ends(exit_of(0)).starts_with("monitored failed 1")); // after the journal was read
+  }
+  SUBCASE("a crash during the check") {
+    check_fails_between(active("a1"), in_state("failed"));
+    CHECK(b.ends(exit_of(0)).starts_with("monitored failed 1"));
   }
   SUBCASE("another invocation") {
-    b.monitor_ends(active("b2"));
-    CHECK(b.ends(exit_of(1)) == "check 0 pending: health check /bin/ready failed: exit code 1; turn back");
+    CHECK(check_fails_between(active("b2"), active("b2")) ==
+          "check 0 pending: health check /bin/ready failed: exit code 1; turn back");
     b.awaits_check(check_after::unit_restart);
     CHECK(b.attempt_ends(0s, exit_of(0)) == "check 50 passed; turn back");
     b.runs();
-    b.monitor_ends(active("b2"));
-    CHECK(b.ends(exit_of(1)).starts_with("monitored failed 1"));
+    CHECK(check_fails_between(active("b2"), active("b2")).starts_with("monitored failed 1"));
   }
 }
 

@@ -142,15 +142,23 @@ def n():
         node.end()
 
 
-def test_a_restart_by_systemd_waits_for_the_health_check(n):
-    n.form(warming='check.command = ["/usr/bin/test", "-e", "/run/warming/ready"]\nstart.timeout = "1h"\n')
+@pytest.mark.parametrize("during_the_check", [False, True])
+def test_a_restart_by_systemd_waits_for_the_health_check(n, during_the_check):
+    (n.folder / "check").write_text("if rm /run/restart; then systemctl restart warming; fi\n"
+                                    "test -e /run/warming/ready\n")
+    n.form(warming=f'check.command = ["/bin/sh", "{n.folder}/check"]\nstart.timeout = "1h"\n')
 
     def await_check_and_pass():
         n.wait("the check is pending", lambda: select(n.troupe("status", "--json").json, "check-pending"))
         n.run("touch", "/run/warming/ready")
         n.wait("all is well", lambda: not n.troupe("status", "--json").json["pending"])
     await_check_and_pass()
-    n.systemctl("restart", "warming")  # which empties its directory
+    first = n.show("warming", "InvocationID")
+    if during_the_check:
+        n.run("touch", "/run/restart")
+    else:
+        n.systemctl("restart", "warming")  # which empties its directory
+    n.wait("it was restarted", lambda: n.show("warming", "InvocationID") not in ("", first))
     invocation = n.show("warming", "InvocationID")
     await_check_and_pass()
     assert n.show("warming", "InvocationID") == invocation
