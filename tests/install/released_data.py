@@ -5,18 +5,18 @@ An archive holds the folder that a cluster of the lab had below /tmp, and was ma
 standby. Only where agents are is put right: what was stored stays as it was.
 """
 import datetime
+import fcntl
+import importlib.util
 import os
 import pathlib
 import re
-import subprocess
-import sys
 import tarfile
 
 import pytest
 
 from lab import cluster
 from lab.events import events
-from project import BIN, BUILD, SOURCE
+from project import BIN, SOURCE
 
 KEPT = SOURCE.parent / "shared/released"
 pytestmark = pytest.mark.skipif(not KEPT.is_dir() or os.geteuid() != 0, reason="needs root and ../shared/released")
@@ -83,10 +83,16 @@ def test_opens(name):
 
 
 @pytest.mark.parametrize("release", sorted(file.parent.name for file in KEPT.glob("*/flags.txt")))
-def test_data_and_interfaces(release, tmp_path):
-    # The script uses build/ and tools/ in its working directory, and ignores TROUPE_BUILD.
-    (tmp_path / "build").symlink_to(BUILD)
-    (tmp_path / "tools").symlink_to(SOURCE / "tools")
-    done = subprocess.run([sys.executable, KEPT / "release.py", "check", KEPT / release], cwd=tmp_path,
-                          capture_output=True, text=True)
-    assert done.returncode == 0 and "compatible" in done.stdout.split(), done.stdout + done.stderr
+def test_data_and_interfaces(release):
+    spec = importlib.util.spec_from_file_location("release", KEPT / "release.py")
+    script = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(script)
+    script.BIN = BIN
+    # Only the probe results have an exit code, and timing decides whether they are among the last 20 entries.
+    # So the fields of `history` are collected from all entries that this build has written.
+    new_entries, fields = "history --since 1h --last 1000", script.fields
+    script.QUESTIONS += (new_entries,)
+    script.fields = lambda value, path: fields(value, "history" if path == new_entries else path)
+    with open(KEPT / "release.py") as lock:  # the data of every release names the same directory
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        assert not script.main("check", KEPT / release), "the captured output names what broke"
