@@ -3,6 +3,7 @@
 #include "actors/env/posix_sampler.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
@@ -22,6 +23,17 @@ bool any_entry(const fs::path& directory, const std::function<bool(const fs::pat
   return false;
 }
 
+// Agents and tools also run the daemons' programs to ask a question, as in `pacemakerd -$`.
+// The scripts in pacemaker-command and takeover/pacemaker_control.cpp make the same distinction.
+bool runs_as_daemon(const fs::path& process) {
+  constexpr std::array queries{"-$", "--version", "-F", "--features", "metadata"};
+  std::ifstream arguments(process / "cmdline");
+  bool alive = false; // an exiting process and a zombie have no arguments
+  for (std::string word; std::getline(arguments, word, '\0'); alive = true)
+    if (std::find(queries.begin(), queries.end(), word) != queries.end()) return false;
+  return alive;
+}
+
 // Empty: the process is no part of Pacemaker.
 std::string unit_of(const fs::path& process) {
   if (process.filename().string().find_first_not_of("0123456789") != std::string::npos) return {};
@@ -30,8 +42,8 @@ std::string unit_of(const fs::path& process) {
   // The kernel keeps 15 characters. The controller survives a killed pacemakerd.
   const bool remote = line == "pacemaker-remot" || line == "pacemaker_remot";
   if (line != "pacemakerd" && line != "pacemaker-contr" && line != "crmd" && !remote) return {};
+  if (!runs_as_daemon(process)) return {};
   for (std::ifstream status(process / "status"); std::getline(status, line);) {
-    if (line.starts_with("State:\tZ")) return {};
     if (line.starts_with("NSpid:") && std::ranges::count(line, '\t') == 1) // one number per PID namespace
       return remote ? "pacemaker_remote" : "pacemaker";
   }

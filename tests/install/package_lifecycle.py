@@ -100,7 +100,11 @@ def test_calls_reach_the_cluster_manager_that_is_running(m):
     m.must("cp /bin/sleep pacemaker-remoted; systemd-run unshare --pid --fork /root/pacemaker-remoted infinity")
     wait_for("the container runs", lambda: m.run("pgrep -x pacemaker-remot").returncode == 0)
     reaches("n1")
-    m.must("systemctl start pacemaker")
+    # Agents ask pacemakerd for its version.
+    m.must("cp /bin/sh pacemakerd; systemd-run --unit query /root/pacemakerd -c 'sleep infinity; :' --version")
+    wait_for("the query runs", lambda: m.run("pgrep -x pacemakerd").returncode == 0)
+    assert "n1" in m.must("/usr/sbin/crm_node -l").split()
+    m.must("systemctl stop query; systemctl start pacemaker")
     reaches("node1")
     assert "n1" in m.must("TROUPE_CONTROL=/run/troupe/control.sock /usr/sbin/crm_node -l").split()
     m.must(f"{APT} remove troupe-pacemaker-commands")

@@ -111,10 +111,14 @@ mv "$work/next.xml" "$CIB_file")sh";
 }
 
 std::string node_with_active_pacemaker(const session& s) {
-  // While Pacemaker starts or stops, only its file can be read.
-  const auto* script = R"sh(if grep -qsxE 'pacemakerd|pacemaker-contr|crmd' /proc/[0-9]*/comm; then
+  // While Pacemaker starts or stops, only its file can be read. An agent's `pacemakerd -$` is not a daemon.
+  const auto* script = R"sh(for comm in $(grep -lsxE 'pacemakerd|pacemaker-contr|crmd' /proc/[0-9]*/comm); do
+  case $(tr '\0' ' ' 2>/dev/null <"${comm%/*}/cmdline") in
+    '' | *' -$ '* | *' --version '* | *' -F '* | *' --features '* | *' metadata '*) continue ;;
+  esac
   cibadmin --query || cat /var/lib/pacemaker/cib/cib.xml
-fi)sh";
+  break
+done)sh";
   for (const auto& node : s.pacemaker_nodes())
     if (const auto cib = must(run_script(node.machine(), script));
         !cib.empty() && !is_in_maintenance(cib, current_date()))
