@@ -94,13 +94,6 @@ def test_an_outage_beyond_the_row_limit(make_lab):
 
 @pytest.mark.slow
 def test_a_healthy_cluster_stays_ok_beside_busy_loops(make_lab):
-    def is_ok(node):
-        """An idle leader commits no-ops, and a busy follower can hear of one before it has the entry."""
-        status = node.says()
-        problems = [finding["kind"] for finding in status["findings"] if finding["urgency"] != "notice"]
-        assert (status["health"], problems) in (("ok", []), ("in-progress", ["catching-up"])), status["pending"]
-        return not problems
-
     names = ["a", "b", "c", "d"]
     c = make_lab(clones=names)
     form(c, "".join(resource(c, name, 'monitor.interval = "1s"\nclone = {}\n') for name in names))
@@ -108,7 +101,8 @@ def test_a_healthy_cluster_stays_ok_beside_busy_loops(make_lab):
     try:
         for _ in range(40):
             for n in c:
-                c.wait(f"{n.name} has caught up", lambda: is_ok(n))
+                status = n.says()
+                assert status["health"] == "ok", status["pending"]
     finally:
         for loop in loops:
             loop.terminate()
