@@ -157,7 +157,9 @@ void add_local_findings(const node_status& s, finding_list& out) {
   if (quorum.state != quorum_state::starting) add_silent_peers(s, out);
   if (!s.cluster->halted.empty())
     out.push_back({.kind = finding_kind::node_halted, .node = s.node, .cause = s.cluster->halted});
-  if (s.replica.newest_known > s.replica.chosen) out.push_back({.kind = finding_kind::catching_up, .node = s.node});
+  // A lag of one slot is normal, even in an idle cluster: the leader's heartbeat can overtake its latest no-op.
+  if (s.replica.newest_known > s.replica.chosen.next())
+    out.push_back({.kind = finding_kind::catching_up, .node = s.node});
   if (!s.kept_out.empty())
     out.push_back({.kind = finding_kind::join_blocked, .node = s.node, .cause = s.kept_out});
   else if (!s.session && !has_presence(*s.cluster, s.node, presence::never_seen))

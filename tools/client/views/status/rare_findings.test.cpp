@@ -36,6 +36,8 @@ TEST_CASE("status: a failed call is shown while the first fence attempt is still
 TEST_CASE("status: the answering node is not ready") {
   auto s = healthy();
   s.replica.newest_known = s.replica.chosen.next();
+  CHECK(outline(s) == outline(healthy()));
+  s.replica.newest_known = s.replica.newest_known.next();
   CHECK(outline(s) == "catching-up n1");
   s = healthy();
   s.cluster->halted = "unknown level";
