@@ -114,6 +114,7 @@ caf::behavior device(device_actor* self, env::environment* env, const watching::
         carry_out(self, self->state.work->set_online(now, p.target, p.online, now + p.check_after));
         if (p.read_again) carry_out(self, self->state.work->read_again(p.target, now + p.check_after));
       },
+      [=](const blame_plug& b) { carry_out(self, self->state.work->blame_plug(env::now_of(self), b.target)); },
       [=](test_device) {
         carry_out(self, self->state.work->test(env::now_of(self)));
         return self->state.work->status();

@@ -41,6 +41,15 @@ device_work::outputs device_work::read_again(const node_name& target, instant by
   return {};
 }
 
+device_work::outputs device_work::blame_plug(instant now, const node_name& target) {
+  outputs out;
+  auto before = plugs_.faults();
+  plugs_.blame_plug(target);
+  if (plugs_.faults() != before) update_health(now, {}, out);
+  return out;
+}
+
+// Call it before the reading is recorded.
 void device_work::report_reading(const checking& running, outputs& out) const {
   if (!running.stayed_online || !has_power_plugs(device_)) return;
   const auto& plugs = running.readings.at(running.target);
@@ -49,7 +58,8 @@ void device_work::report_reading(const checking& running, outputs& out) const {
   };
   if (count(fence::power::unknown) > 0) return;
   out.push_back(plug_checked{running.target, cluster::plug_identity(device_, running.target),
-                             count(fence::power::on) == 0, running.test != 0 || plugs_.reads_off(running.target)});
+                             count(fence::power::on) == 0,
+                             running.test != 0 || plugs_.was_read_as_off(running.target)});
 }
 
 device_work::outputs device_work::test(instant now) {
@@ -92,8 +102,8 @@ void device_work::check_answered(instant now, const call& over, const agents::ou
                         ended != nullptr && (fence::has_status_line(ended->output, "on") ||
                                              fence::has_status_line(ended->output, "off"))});
     if (readings.size() < plugs.size()) return read_plug(readings.size());
-    plugs_.record(now, readings, running.test != 0);
     report_reading(running, out);
+    plugs_.record(now, readings, running.test != 0);
   }
   if (running.unread.empty()) return checked(now, {}, out);
   running.target = running.unread.front();

@@ -78,7 +78,7 @@ struct plug_checked { // a check has read the plugs of a target that was online 
   node_name target{};
   std::uint64_t identity = 0; // see cluster::plug_identity
   bool off = false;           // all of them; else at least one is on
-  bool confirmed = false;     // `off` counts as a fault of the plug
+  bool confirmed = false;     // by a test, or the previous reading was also off
 };
 
 struct device_test { // the result of `troupe device test` on this node
@@ -135,6 +135,7 @@ public:
   outputs test(instant now);   // a check of every plug, as soon as no job waits
   outputs set_online(instant now, const node_name& target, bool online, instant check_by);
   outputs read_again(const node_name& target, instant by); // its plug is in doubt
+  outputs blame_plug(instant now, const node_name& target); // it runs, although its plug was read as off
   outputs retire(instant now); // it was removed: over when done()
   outputs answered(instant now, std::uint64_t number, const agents::outcome& how);
   outputs tick(instant now); // at next_deadline(), or at any time

@@ -493,6 +493,7 @@ TEST_CASE("a check finds a wrong plug, and blames only its target") {
   CHECK(b.work.next_deadline() == b.now + check_again);
   b.at_deadline();
   b.answer(good), b.answer(wrong);
+  b.see(b.work.blame_plug(b.now, n1));
   CHECK((b.faults.size() == 1 && b.faults.contains(n1)));
   CHECK(b.work.status().good == true);
   b.at_deadline();
@@ -515,11 +516,27 @@ TEST_CASE("the plug of a target is read when it joins, and may be off after its 
   CHECK(b.told() == "metadata.1 monitor.2 good monitor.3 check.4 monitor.5 ");
 }
 
+TEST_CASE("a plug that is off is no fault without evidence that its node runs") {
+  const node_name n1{"n1"};
+  bench b{instant{103s}};
+  b.work.set_online(b.now, n1, true, b.now);
+  b.at_deadline();
+  b.answer(describes("plug"));
+  for (const auto& state : {is_off, is_off, is_off, is_on}) {
+    b.answer(good), b.answer(state);
+    CHECK(b.work.status().good == true);
+    b.at_deadline();
+  }
+  b.see(b.work.blame_plug(b.now, n1)); // too late: the plug has been read as on since
+  CHECK(b.work.status().good == true);
+}
+
 TEST_CASE("a plug that is off is no fault once its node is known to be lost") {
   bench b;
   b.work.set_online(b.now, node_name{"n1"}, true, b.now);
   b.see(b.work.test(b.now));
   for (const auto& how : {describes("plug"), good, is_off, is_on}) b.answer(how);
+  b.see(b.work.blame_plug(b.now, node_name{"n1"}));
   CHECK(b.work.status().good == false);
   b.work.set_online(b.now, node_name{"n1"}, false, b.now);
   CHECK(b.work.status().good == true);

@@ -50,6 +50,7 @@ struct fencing_settings {
   bool retries_out_of_turn = false; // a plant
   bool takes_first_turn = false;    // a plant
   bool swaps_turns = false;         // a plant
+  bool blames_every_off = false;    // a plant
 };
 
 struct clearing { // of agents that are nobody's
@@ -62,6 +63,7 @@ struct clearing { // of agents that are nobody's
 struct open_silence_check {
   silence_check check;
   std::variant<log_index, command::plug_report> purpose; // an attempt, or what to report if the node answers
+  bool was_distrusted = false; // then it is not reported: a newer reading may have restored the trust
 };
 
 struct fencing_state {

@@ -11,14 +11,19 @@ void report(fencing_actor* self, command::plug_report what) {
   carry_out(self, duties::outputs{orders::report_of(self->state.set.self, std::move(what))});
 }
 
+void blame(fencing_actor* self, const device_name& device, const node_name& target) {
+  if (auto found = self->state.devices.find(device); found != self->state.devices.end())
+    self->send(found->second.second, blame_plug{target});
+}
+
 void conclude(fencing_actor* self, const open_silence_check& check, silence result) {
   auto& core = *self->state.core;
   if (const auto* attempt = std::get_if<log_index>(&check.purpose))
     return carry_out(self, core.listened(*attempt, result));
   const auto& wrong = std::get<command::plug_report>(check.purpose);
-  if (result == silence::still_answers && core.distrust_of(wrong.device, wrong.target) == nullptr &&
-      !core.may_have_switched(wrong.device, wrong.target))
-    report(self, wrong);
+  if (result != silence::still_answers || core.may_have_switched(wrong.device, wrong.target)) return;
+  blame(self, wrong.device, wrong.target);
+  if (!check.was_distrusted && core.distrust_of(wrong.device, wrong.target) == nullptr) report(self, wrong);
 }
 
 void judge(fencing_actor* self, const consensus::contact_list& contacts) {
@@ -62,10 +67,13 @@ void on_plug_reading(fencing_actor* self, const device_read& read) {
   const auto* distrust = core.distrust_of(read.device, target);
   if (!off && distrust != nullptr && !distrust->survived_off)
     plug_watch::report(self, {read.device, target, command::plug_event::reads_on, distrust->since, identity});
-  if (!off || distrust != nullptr || core.may_have_switched(read.device, target)) return;
+  if (!off || core.may_have_switched(read.device, target)) return;
+  if (self->state.set.blames_every_off) return plug_watch::blame(self, read.device, target);
+  if (distrust != nullptr && !confirmed) return;
   self->state.silence_checks.push_back(
       {{target, env::now_of(self), {}, confirmed},
-       command::plug_report{read.device, target, command::plug_event::reads_off, *boot, identity}});
+       command::plug_report{read.device, target, command::plug_event::reads_off, *boot, identity},
+       distrust != nullptr});
   plug_watch::ask_for_contacts(self);
 }
 

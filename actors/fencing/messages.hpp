@@ -59,6 +59,9 @@ struct target_presence {
   duration check_after{};
   bool read_again = false; // its plug is distrusted
 };
+struct blame_plug { // the target runs, although its plug was read as off
+  node_name target;
+};
 struct retire_device {}; // it was removed: ends when nothing is under way
 struct device_health { // at each check; empty: in order
   device_name device;
@@ -93,6 +96,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::ask_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_status)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::test_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::target_presence)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::blame_plug)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::take_job)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::withdraw_jobs)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::configure_device)

@@ -8,15 +8,13 @@
 
 namespace troupe::fencing {
 
-static std::string fault_in(const std::vector<plug_reading>& plugs, bool online) {
-  using agents::fence::power;
+using agents::fence::power;
+
+static std::string read_error_in(const std::vector<plug_reading>& plugs) {
   for (const auto& p : plugs)
     if (p.power.is == power::unknown)
       return fmt::format("cannot read the power state of {} (plug {}): {}", p.target.text, p.plug, p.power.why);
-  if (!online || std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == power::on; })) return {};
-  return fmt::format("plug {} is off although {} is online. If the plug is wrong, fencing reports success while the "
-                     "node keeps running (risk of split brain)",
-                     plugs.front().plug, plugs.front().target.text);
+  return {};
 }
 
 void plug_health::set_targets(const std::vector<node_name>& targets) {
@@ -32,6 +30,7 @@ void plug_health::set_online(const node_name& target, bool online) {
   auto found = targets_.find(target);
   if (found == targets_.end()) return;
   found->second.suspect = false;
+  found->second.off_plug.reset();
   if (found->second.reads_off) found->second = {}; // the node may really have been off
 }
 
@@ -55,9 +54,20 @@ void plug_health::doubt(const node_name& target) {
   if (auto found = targets_.find(target); found != targets_.end()) found->second.verified = false;
 }
 
-bool plug_health::reads_off(const node_name& target) const {
+bool plug_health::was_read_as_off(const node_name& target) const {
   auto found = targets_.find(target);
-  return found != targets_.end() && found->second.reads_off;
+  return found != targets_.end() && found->second.off_plug.has_value();
+}
+
+void plug_health::blame_plug(const node_name& target) {
+  auto found = targets_.find(target);
+  if (found == targets_.end()) return;
+  auto& t = found->second;
+  if (!t.off_plug) return;
+  t.reads_off = true;
+  t.fault = fmt::format("plug {} is off although {} is online. If the plug is wrong, fencing reports success while the "
+                        "node keeps running (risk of split brain)",
+                        *t.off_plug, target.text);
 }
 
 void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bool at_once) {
@@ -65,13 +75,16 @@ void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bo
   auto found = targets_.find(plugs.front().target);
   if (found == targets_.end()) return;
   auto& t = found->second;
-  auto fault = fault_in(plugs, is_online(found->first));
+  auto fault = read_error_in(plugs);
+  bool online = is_online(found->first);
+  bool off = online && std::ranges::all_of(plugs, [](const auto& p) { return p.power.is == power::off; });
   bool confirmed = std::exchange(t.suspect, !fault.empty()) || at_once;
   t.read_at = now;
-  t.verified = fault.empty() && is_online(found->first);
+  t.off_plug = off ? std::optional(plugs.front().plug) : std::nullopt;
+  t.verified = fault.empty() && online && !off;
+  if (off && t.reads_off) return;
   if (fault.empty() ? now < t.keep_fault_until : !confirmed) return;
-  t.reads_off = !fault.empty() &&
-                std::ranges::all_of(plugs, [](const auto& p) { return p.power.is == agents::fence::power::off; });
+  t.reads_off = false;
   t.fault = std::move(fault);
 }
 

@@ -1,8 +1,9 @@
 // Which targets of one fence device cannot be fenced. The agent's `monitor` does not notice a wrong plug, so checks
 // also read the power state of each target. Pure.
 //
-// A reading is bad if it fails, or if it shows an online node as off. It takes two bad readings in a row to report a
-// fault: the device may be busy with another node's session, and a node counts as online shortly after a power loss.
+// It takes two failed readings in a row to report a fault: the device may be busy with another node's session.
+// A plug that is off needs evidence that its node runs. The log lists a node without power as online during boot-grace,
+// and for as long as there is no quorum.
 #pragma once
 
 #include "agents/fence/protocol.hpp"
@@ -31,12 +32,13 @@ public:
   void fencing_failed(const node_name& target, std::string cause, instant keep_until);
   void fencing_succeeded(const node_name& target);
   void doubt(const node_name& target); // its last good reading no longer counts
-  // All plugs of one target. With `at_once`, one bad reading is a fault.
+  // All plugs of one target. With `at_once`, one failed reading is a fault.
   void record(instant now, const std::vector<plug_reading>& plugs, bool at_once);
+  void blame_plug(const node_name& target); // it has no effect unless was_read_as_off()
 
   [[nodiscard]] std::vector<node_name> due(instant now) const; // the longest unread first
   [[nodiscard]] plug_faults faults() const;
-  [[nodiscard]] bool reads_off(const node_name& target) const; // that is its fault
+  [[nodiscard]] bool was_read_as_off(const node_name& target) const; // by the last reading, while it was online
   [[nodiscard]] bool all_fail() const;
   [[nodiscard]] bool is_settled() const; // no fault, and every online target has a good reading
   [[nodiscard]] bool is_online(const node_name& target) const { return online_.contains(target); }
@@ -44,9 +46,10 @@ public:
 private:
   struct target_health {
     bool verified = false;  // a good reading while it was online
-    bool suspect = false;   // the last reading was bad
+    bool suspect = false;   // the last reading failed
     bool reads_off = false; // the fault is a plug that is off
     std::string fault;
+    std::optional<std::string> off_plug{}; // see was_read_as_off()
     instant read_at{}, keep_fault_until{};
   };
   std::map<node_name, target_health> targets_;

@@ -89,6 +89,7 @@ caf::actor spawn_fencing(root_actor* self) {
   s.retries_out_of_turn = planted(self, "retry-out-of-turn");
   s.takes_first_turn = planted(self, "both-fence-at-once");
   s.swaps_turns = planted(self, "swap-turns-at-restart");
+  s.blames_every_off = planted(self, "blame-every-off-plug");
   s.asks_nobody = planted(self, "let-in-unasked");
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
 }

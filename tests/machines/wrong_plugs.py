@@ -169,3 +169,17 @@ def test_a_node_that_returns_with_its_device_keeps_its_power(form):
     linked.set()
     lab.wait("the attempt has ended", lambda: lab["n1"].troupe("status").status == 0 and hosts_of_db(lab), 90)
     assert not switched(lab, "off")
+
+
+@pytest.mark.slow
+def test_the_plug_of_a_node_that_stays_off_after_an_outage_is_not_wrong(form):
+    lab, readings = form(), []
+    for node in lab:
+        node.machine.crash()
+    intercept(lab, lambda action, plug: readings.append(plug) if action == "status" else None)
+    for name in ("n1", "n2"):
+        lab[name].machine.boot()
+    lab.wait("a node has read the plug three times", lambda: readings.count("n3") >= 5, 90)
+    assert not lab["n1"].findings("fence-target-failing")
+    assert "fence n3 with power" in lab["n1"].troupe("plan").out
+    assert lab["n1"].troupe("device", "test").out.count("(plug n3): off\n") == 2

@@ -150,7 +150,8 @@ void answer_device(checker_actor* self, const question_ptr& q, const fencing::de
     else if (wanted == 0)
       wanted = s.tests_requested;
     if (wanted == 0 || s.last_test.number < wanted) return q->pending();
-    q->complete(lines_of_test(*q->known->state, self->state.here.self, s));
+    gather_knowledge(self, self->state.here.self, q->parts,
+                     [q, s](const own_knowledge& own) { q->complete(lines_of_test(*q->known->state, own, s)); });
   };
   if (entry_for(self, *q).device_test != 0)
     return ask_part<fencing::device_status>(self, q, device->second, fencing::ask_device{}, on_status);

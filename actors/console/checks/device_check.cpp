@@ -24,15 +24,22 @@ static check_line line_of_plug(const fencing::plug_reading& read, bool online, b
                   read.target.text);
 }
 
+// The log lists a node without power as online during boot-grace, and for as long as there is no quorum.
+static bool is_known_to_run(const cluster::state& s, const own_knowledge& known, const node_name& node) {
+  if (!cluster::acting_session(s, node)) return false;
+  if (node == known.self) return true;
+  return known.unled ? known.answering.contains(node) : std::ranges::count(known.unheard, node) == 0;
+}
+
 bool is_fencing_in_progress(const cluster::state& s) {
   return std::ranges::any_of(s.all<cluster::attempt_key>(),
                              [](const auto& each) { return each.second.value.ended == cluster::attempt::end::open; });
 }
 
-std::vector<check_line> lines_of_test(const cluster::state& s, const node_name& self,
+std::vector<check_line> lines_of_test(const cluster::state& s, const own_knowledge& known,
                                       const fencing::device_status& tested) {
   const auto& test = tested.last_test;
-  auto out = check_secrets(s, self, tested.device.params);
+  auto out = check_secrets(s, known.self, tested.device.params);
   if (std::ranges::count(out, check_result::failed, &check_line::result) > 0) return out;
   if (!test.trouble.empty())
     out.push_back({check_kind::device, check_result::failed, tested.device.agent, test.trouble});
@@ -42,7 +49,7 @@ std::vector<check_line> lines_of_test(const cluster::state& s, const node_name& 
   for (const auto& [target, plugs] : test.readings) {
     bool any_on = std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == agents::fence::power::on; });
     for (const auto& read : plugs)
-      out.push_back(line_of_plug(read, cluster::acting_session(s, target).has_value(), any_on));
+      out.push_back(line_of_plug(read, is_known_to_run(s, known, target), any_on));
   }
   return out;
 }

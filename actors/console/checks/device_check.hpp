@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
+#include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/fencing/device_work.hpp"
 #include "messages/console/checks.hpp"
 
@@ -10,7 +11,7 @@ namespace troupe::console::checks {
 // A test must not occupy the only session of a device while a node is being fenced.
 bool is_fencing_in_progress(const cluster::state& s);
 
-std::vector<check_line> lines_of_test(const cluster::state& s, const node_name& self,
+std::vector<check_line> lines_of_test(const cluster::state& s, const own_knowledge& known,
                                       const fencing::device_status& tested);
 
 } // namespace troupe::console::checks

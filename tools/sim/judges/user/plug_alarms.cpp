@@ -1,0 +1,47 @@
+// I16: a device check does not blame the working plug of a node that has lost its power.
+#include "actors/cluster/node_findings.hpp"
+#include "messages/findings/kinds.hpp"
+#include "tools/sim/judges/user/user_judges.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::sim {
+
+namespace plug_alarm_judge {
+
+class alarm_observer final : public user_judge {
+public:
+  using user_judge::user_judge;
+
+private:
+  void fact(instant at, const command::command& what, const cluster::state& after) override {
+    if (const auto* attempt = std::get_if<command::fence_attempt>(&what.what)) fenced_.insert(attempt->target);
+    const auto* changed = std::get_if<command::findings_changed>(&what.what);
+    if (changed == nullptr) return;
+    count_case();
+    for (const auto& f : cluster::findings_of(after, changed->node)) {
+      if (f.kind != console::finding_kind::fence_target_failing || world_.health().has_power(f.node)) continue;
+      if (fenced_.contains(f.node) || !could_read(changed->node, f.node)) continue;
+      report(at, "I16", fmt::format("{} blames the working plug of {}: {}", changed->node.text, f.node.text, f.cause),
+             {symptom::other, {}, f.node, at});
+    }
+  }
+
+  // Throughout the run: a finding outlasts its cause until the next check.
+  [[nodiscard]] bool could_read(const node_name& checker, const node_name& target) const {
+    const auto& health = world_.health();
+    auto is_miswired = [&](const auto& d) { return d.plugs.contains(target) && d.plugs.at(target) != target.text; };
+    return health.can_fence(checker, target, {}) && !health.was_degraded(checker, {}) &&
+           health.agent_ok({}, checker, {}) && std::ranges::none_of(world_.config().devices, is_miswired);
+  }
+
+  std::set<node_name> fenced_; // a failed attempt gives the same finding as a failed check
+};
+
+} // namespace plug_alarm_judge
+
+std::unique_ptr<observer> plug_alarms_are_true(const situation& w) {
+  return std::make_unique<plug_alarm_judge::alarm_observer>(w);
+}
+
+} // namespace troupe::sim
