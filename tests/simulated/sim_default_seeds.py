@@ -12,8 +12,9 @@ KNOWN: dict[str, int] = {}
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17"}
-# These need rarer faults: (invariant, seed, draw).
-RARE_PLANTS = {"forget-power-on": ("I7", 4, "failing-on")}
+# These need rarer faults: (invariant, seed, options).
+RARE_PLANTS = {"forget-power-on": ("I7", 4, "--also failing-on"),
+               "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
@@ -69,8 +70,8 @@ def test_plant(name):
 
 @pytest.mark.parametrize("name", RARE_PLANTS)
 def test_rare_plant(name):
-    invariant, seed, draw = RARE_PLANTS[name]
-    arguments = ("run", "--seed", seed, "--also", draw)
+    invariant, seed, options = RARE_PLANTS[name]
+    arguments = ("run", "--seed", seed, *options.split())
     assert run(*arguments)[0] == 0
     assert f"VIOLATED {invariant}:" in run(*arguments, "--plant", name)[1], "Find a new seed with a sweep."
 

@@ -64,7 +64,7 @@ static constexpr std::array all{
     plant{"skip-power-cycle", "I8", "a rebooted node is never fenced to get a power proof", 3, {}, "power-only"},
     plant{"trust-wrong-plug", "I4", "a plug that is known to be wrong stays trusted", 3, {}, "wrong-plug"},
     plant{"trust-swapped-plug", "I3", "a node that went down with a wrong plug keeps its own", 3, {}, "swapped-plugs"},
-    plant{"blame-every-off-plug", "I16", "the plug of a node without power counts as wrong", 3, {}, "power-cut"},
+    plant{"blame-every-off-plug", "I16", "the plug of a node without power counts as wrong", 0},
     plant{"forget-power-on", "I7", "a power-on that has failed is not retried", 0},
     plant{"forget-lost-starts", "I14", "the loss of a node during a start is not counted", 3, {}, "crashing-start"},
 
