@@ -34,6 +34,15 @@ std::string quorum_loss_text(const node_name& target) {
                      target.text);
 }
 
+// The log keeps such a node as `left`, so fence_conflict_or_delay() does not see that it is rebooting.
+static bool was_fenced_after_leaving(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  const auto* last = s.find(attempt_key{node});
+  if (m == nullptr || last == nullptr || last->value.boot != m->boot) return false;
+  return std::holds_alternative<cluster::left>(m->here) &&
+         (last->value.ended == attempt::end::open || s.now() < m->acts_from + s.config().value.boot_grace);
+}
+
 std::optional<node_name> missing_vote(const cluster::state& s, const command::fence_attempt& wanted,
                                       const std::vector<node_name>& silent) {
   if (!cluster::costs_a_vote(s, wanted)) return std::nullopt;
@@ -42,6 +51,8 @@ std::optional<node_name> missing_vote(const cluster::state& s, const command::fe
   if (2 * voting.size() > s.constitution().voters.size()) return std::nullopt;
   for (const auto& node : config::electors(s.config().value))
     if (node != wanted.target && cluster::acting_session(s, node) && std::ranges::count(voting, node) == 0) return node;
+  for (const auto& each : s.constitution().voters)
+    if (was_fenced_after_leaving(s, each.node)) return each.node;
   return std::nullopt;
 }
 

@@ -9,8 +9,8 @@ namespace troupe::supervisor {
 std::string obstacle_text(const cluster::fence_obstacle& obstacle, const node_name& target);
 std::string quorum_loss_text(const node_name& target);
 
-// A node that is online according to the log, whose vote is needed after the attempt and is not available yet: a voter
-// among `silent`, or a node that has rejoined and is about to be elected.
+// A node whose vote is needed after the attempt and is not available yet: an online voter among `silent`, a node that
+// has rejoined and is about to be elected, or a voter that was recently fenced after it had left.
 std::optional<node_name> missing_vote(const cluster::state& s, const command::fence_attempt& wanted,
                                       const std::vector<node_name>& silent);
 

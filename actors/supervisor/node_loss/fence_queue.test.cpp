@@ -132,6 +132,23 @@ TEST_CASE("serial fencing: a suspected voter is waited for like a lost one") {
   CHECK(c.look() == "n1 by n3 level 1; ");
 }
 
+TEST_CASE("serial fencing: a voter that has left is waited for only if it was fenced afterwards") {
+  three_busy c;
+  c.s.stop("r-n2", "n2");
+  c.s.done("r-n2", "n2");
+  REQUIRE(c.s.say(command::node_left{node_name{"n2"}, c.s.session("n2")}, "n2") == refusal::none);
+  c.fail_stop("n1");
+  SUBCASE("not fenced") {}
+  SUBCASE("fenced") {
+    REQUIRE(c.s.operator_says(command::fence_attempt{node_name{"n2"}, c.s.node("n2").boot, node_name{"n3"},
+                                                     c.s.session("n3"), 1}) == refusal::none);
+    c.s.prove("n2", "n3");
+    CHECK(c.look() == "");
+    c.pass(config::default_boot_grace);
+  }
+  CHECK(c.look() == "n1 by n3 level 1; ");
+}
+
 TEST_CASE("power cycle: the node is drained, then fenced") {
   three_busy c;
   c.boot("n1", 2);
