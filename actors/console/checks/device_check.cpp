@@ -48,8 +48,7 @@ std::vector<check_line> lines_of_test(const cluster::state& s, const own_knowled
                    tested.device.agent, test.weakness});
   for (const auto& [target, plugs] : test.readings) {
     bool any_on = std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == agents::fence::power::on; });
-    for (const auto& read : plugs)
-      out.push_back(line_of_plug(read, is_known_to_run(s, known, target), any_on));
+    for (const auto& read : plugs) out.push_back(line_of_plug(read, is_known_to_run(s, known, target), any_on));
   }
   return out;
 }
