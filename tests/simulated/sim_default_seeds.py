@@ -83,3 +83,9 @@ def test_a_group_fails_over_during_a_long_cut(folder):
     arguments = ("run", "--seed", 4400005, "--scenario", plan)
     assert run(*arguments)[0] == 0
     assert "VIOLATED I8:" in run(*arguments, "--plant", "groups-wait-for-fenced")[1]
+
+
+@pytest.mark.slow
+def test_a_node_without_quorum_that_cannot_launch_agents_stops_later():
+    code, out = run("run", "--seed", 21, "--nodes", 3, "--also", "power-cut")
+    assert code == 0, out

@@ -29,6 +29,7 @@ ONCE_FAILED = [
     ("1009", "3", "the only voter was fenced while the voter that it had just fenced was still off"),
     ("101004071", "3", "a lost executor was fenced while its own off was still on its way to an online voter"),
     ("8", "3+migration-lands", "a migration from a lost node counted as a new start (the judge's error)"),
+    ("8", "3+console", "a witness read agent metadata to check a change (the judge's error)"),
     ("1032", "3", "a backlog was sent again as a whole until nothing else got through"),
     ("8", "5", "a flipped bit in the file genesis was believed"),
     ("24", "5", "a full disk left a gap in the journal, and a voter was lost to it"),

@@ -15,6 +15,7 @@ namespace {
 
 constexpr duration stop_begins_within = std::chrono::seconds{5};
 constexpr duration settled_in = std::chrono::seconds{20}; // a daemon that has joined and looked
+constexpr duration launch_retried_for = std::chrono::seconds{30};
 
 class lone_node_observer final : public log_observer {
 public:
@@ -23,10 +24,14 @@ public:
     for (std::uint32_t i = 0; i < s.machines.size(); ++i) machines_[machine_index{i}];
   }
   void struck(instant at, const fault& f) override {
+    const auto ends = f.lasts == duration{} ? healed_at_ : std::min(at + f.lasts, healed_at_);
+    if (const auto* host = std::get_if<faults::launch_fails>(&f.what))
+      for (auto& [who, m] : machines_)
+        if (includes(host->on, name_of(who))) m.launches_from = std::max(m.launches_from, ends);
     auto* cut = std::get_if<faults::partition>(&f.what);
     if (!cut || cut->one_way) return;
     judge(at);
-    cuts_.emplace_back(*cut, f.lasts == duration{} ? healed_at_ : std::min(at + f.lasts, healed_at_));
+    cuts_.emplace_back(*cut, ends);
     count_voters(at);
   }
 
@@ -68,6 +73,7 @@ private:
     bool daemon = false, paused = false;
     instant since{}; // any of these
     instant stopped_at{};
+    instant launches_from{}; // until then, the host cannot launch agents
     int acts = 0; // under way: a stop may have to wait for them
     std::set<std::string> runs;
     std::map<std::string, log_index> kept_until; // in maintenance, unmanaged or released
@@ -141,7 +147,9 @@ private:
   void judge(instant now) {
     if (std::erase_if(cuts_, [&](auto& cut) { return cut.second <= now; }) != 0) count_voters(now);
     for (auto& [who, m] : machines_) {
-      if (!must_stop(m) || now < *m.alone_since + stops_after_ * 5 / 4 + stop_begins_within) continue;
+      if (!must_stop(m)) continue;
+      const auto due = *m.alone_since + stops_after_ * 5 / 4;
+      if (now < std::clamp(m.launches_from, due, due + launch_retried_for) + stop_begins_within) continue;
       auto left = std::ranges::find_if(m.runs, [&it = m](auto& slice) { return it.kept_until[slice] <= it.read; });
       if (left == m.runs.end() || m.acts > 0) continue;
       report(now, "I15",

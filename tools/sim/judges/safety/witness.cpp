@@ -16,6 +16,7 @@ public:
     if (op.began() && act_number(op) && configuration() != nullptr &&
         std::ranges::any_of(configuration()->nodes, &config::node::witness))
       count_case();
+    if (op.slice == "check::metadata") return; // any node reads metadata to check a change that it receives
     if (!op.began() || op.action == tells || configuration() == nullptr ||
         !config::is_witness(*configuration(), name_of(op.machine)))
       return;

@@ -9,33 +9,37 @@ namespace troupe::sim {
 
 namespace plug_alarm_judge {
 
+// A finding outlasts its cause: by a minute after a failed attempt, then until the next check, then until the report.
+constexpr duration finding_ends_within = std::chrono::minutes{2} + node_reports_within;
+
 class alarm_observer final : public user_judge {
 public:
   using user_judge::user_judge;
 
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (const auto* attempt = std::get_if<command::fence_attempt>(&what.what)) fenced_.insert(attempt->target);
+    if (const auto* attempt = std::get_if<command::fence_attempt>(&what.what)) fenced_at_[attempt->target] = at;
     const auto* changed = std::get_if<command::findings_changed>(&what.what);
     if (changed == nullptr) return;
     count_case();
+    const auto since = std::max(instant{}, at - finding_ends_within);
     for (const auto& f : cluster::findings_of(after, changed->node)) {
       if (f.kind != console::finding_kind::fence_target_failing || world_.health().has_power(f.node)) continue;
-      if (fenced_.contains(f.node) || !could_read(changed->node, f.node)) continue;
+      if (fenced_at_.contains(f.node) && fenced_at_.at(f.node) > since) continue;
+      if (!could_read(changed->node, f.node, since)) continue;
       report(at, "I16", fmt::format("{} blames the working plug of {}: {}", changed->node.text, f.node.text, f.cause),
              {symptom::other, {}, f.node, at});
     }
   }
 
-  // Throughout the run: a finding outlasts its cause until the next check.
-  [[nodiscard]] bool could_read(const node_name& checker, const node_name& target) const {
+  [[nodiscard]] bool could_read(const node_name& checker, const node_name& target, instant since) const {
     const auto& health = world_.health();
     auto is_miswired = [&](const auto& d) { return d.plugs.contains(target) && d.plugs.at(target) != target.text; };
-    return health.can_fence(checker, target, {}) && !health.was_degraded(checker, {}) &&
-           health.agent_ok({}, checker, {}) && std::ranges::none_of(world_.config().devices, is_miswired);
+    return health.can_fence(checker, target, since) && !health.was_degraded(checker, since) &&
+           health.agent_ok({}, checker, since) && std::ranges::none_of(world_.config().devices, is_miswired);
   }
 
-  std::set<node_name> fenced_; // a failed attempt gives the same finding as a failed check
+  std::map<node_name, instant> fenced_at_; // a failed attempt gives the same finding as a failed check
 };
 
 } // namespace plug_alarm_judge
