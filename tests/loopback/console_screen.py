@@ -136,6 +136,8 @@ def test_a_hundred_services_fit(c):
     finally:
         t.end()
     assert c["n2"].troupe("wait").status == 0  # the next status is printed only once
+    # On a busy machine, 300 probes cause warnings, which need lines of their own.
+    c.wait("no warnings", lambda: c["n2"].troupe("status").status == 0)
     t = Terminal(c, [TROUPE, "status", "--socket", c["n2"].control], size=(100, 24))
     try:
         assert "Nodes" in t.wait("100 resources", "troupe status --all", "Cluster loopback")

@@ -183,3 +183,13 @@ def test_the_plug_of_a_node_that_stays_off_after_an_outage_is_not_wrong(form):
     assert not lab["n1"].findings("fence-target-failing")
     assert "fence n3 with power" in lab["n1"].troupe("plan").out
     assert lab["n1"].troupe("device", "test").out.count("(plug n3): off\n") == 2
+
+
+@pytest.mark.slow
+def test_a_device_test_without_quorum_accepts_the_plugs_of_dead_nodes(form):
+    lab = form()
+    for name in ("n2", "n3"):
+        lab[name].machine.crash()
+    lab.wait("n1 has no quorum", lambda: lab["n1"].findings("no-quorum"))
+    lab.wait("both plugs read off", lambda: lab["n1"].troupe("device", "test").out.count("): off\n") == 2)
+    assert not lab["n1"].findings("fence-target-failing")
