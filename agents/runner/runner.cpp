@@ -169,7 +169,18 @@ void process_runner::program_ended(const scope_name& scope) {
   if (!op.status) return;
   op.exit.reset();
   if (op.timed_out) return; // then the scope's end is what counts
-  finish(scope, result_of(op));
+  op.timeout.reset();
+  if (++op.drain_polls > max_drain_polls || !is_draining({scope.slice, scope.scope}))
+    return finish(scope, result_of(op));
+  op.drain = std::make_unique<loop::timer>(loop_, drain_poll, [this, scope] { program_ended(scope); });
+}
+
+// A cgroup can count as populated for a moment after its last process was reaped. The caller would take that for a
+// leftover process, and fail the next step of a systemd action or the probe of a service that is not installed.
+bool process_runner::is_draining(const place& where) const {
+  if (!enclosure_->exact() || !enclosure_->occupied(where).value_or(false)) return false;
+  const auto members = enclosure_->members(where);
+  return members && members->empty();
 }
 
 exited process_runner::result_of(operation& op) {

@@ -39,6 +39,8 @@ inline constexpr std::size_t max_watched = 64;        // processes of one slice:
 inline constexpr std::size_t max_watched_here = 4096; // of all slices
 inline constexpr std::size_t max_watched_in_need = 8; // of one slice, when half of that is taken
 inline constexpr duration look_again = std::chrono::milliseconds{200}; // an ending that could not look, watch or signal
+inline constexpr duration drain_poll = std::chrono::milliseconds{5};
+inline constexpr int max_drain_polls = 200;
 
 class process_runner final : public processes {
 public:
@@ -78,6 +80,8 @@ private:
     captured kept_output, kept_error; // what is kept of a stream that was cut
     std::unique_ptr<loop::readable_watch> exit;
     std::unique_ptr<loop::timer> timeout;
+    std::unique_ptr<loop::timer> drain;
+    int drain_polls = 0;
     std::vector<done> waiting;
     std::optional<int> status;
     bool timed_out = false;
@@ -111,6 +115,7 @@ private:
   void start(const scope_name& scope, command& call, done& on_end);
   tl::expected<operation, not_started> launch(const scope_name& scope, const command& call);
   void program_ended(const scope_name& scope);
+  [[nodiscard]] bool is_draining(const place& where) const;
   void timed_out(const scope_name& scope);
   void late_end(const scope_name& scope, const outcome& how);
   void reap_later(operation& op); // somebody has to, or it stays a zombie

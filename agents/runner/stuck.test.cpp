@@ -10,7 +10,7 @@ namespace troupe::runner_test {
 
 namespace {
 
-struct never_empty final : enclosure {
+struct never_empty : enclosure {
   struct no_watch final : watch {};
   [[nodiscard]] std::string describe() const override { return "a test"; }
   [[nodiscard]] bool exact() const override { return true; }
@@ -40,7 +40,44 @@ struct never_empty final : enclosure {
   std::promise<void> observed;
 };
 
+// Lists no process, but stays populated for some readings after each launch.
+struct empties_late final : never_empty {
+  result<descriptor> enter(const scope_name&) override {
+    readings_left = readings;
+    return descriptor{};
+  }
+  [[nodiscard]] result<bool> occupied(const place&) const override { return readings_left-- > 0; }
+  [[nodiscard]] result<std::vector<process_stat>> members(const place&) const override { return {}; }
+
+  int readings = 0;
+  mutable int readings_left = 0;
+};
+
+outcome second_call_in_one_scope(int populated_readings) {
+  const temporary_folder folder;
+  loop::event_loop loop;
+  auto fake = std::make_unique<empties_late>();
+  fake->readings = populated_readings;
+  std::promise<outcome> promise;
+  const command call{{"/bin/true"}, {}, {}, generous, {}};
+  process_runner runner{loop, folder.path(), std::move(fake)};
+  runner.run({"web", "1"}, call, [&](const outcome&) {
+    runner.run({"web", "1"}, call, [&](const outcome& how) { promise.set_value(how); });
+  });
+  auto future = promise.get_future();
+  REQUIRE(future.wait_for(generous) == std::future_status::ready);
+  return future.get();
+}
+
 } // namespace
+
+TEST_CASE("a reaped process that its cgroup still counts does not block the next call") {
+  CHECK(std::holds_alternative<exited>(second_call_in_one_scope(5)));
+}
+
+TEST_CASE("a cgroup that stays populated without a visible process still blocks the next call") {
+  CHECK(std::get<not_started>(second_call_in_one_scope(1'000'000)).error_number == EBUSY);
+}
 
 TEST_CASE("what survives KILL is told as stuck, and its name stays taken") {
   temporary_folder folder;
