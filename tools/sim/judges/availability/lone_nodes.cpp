@@ -74,7 +74,7 @@ private:
     instant since{}; // any of these
     instant stopped_at{};
     instant launches_from{}; // until then, the host cannot launch agents
-    int acts = 0; // under way: a stop may have to wait for them
+    int acts = 0;            // under way: a stop may have to wait for them
     std::set<std::string> runs;
     std::map<std::string, log_index> kept_until; // in maintenance, unmanaged or released
     log_index read{};
