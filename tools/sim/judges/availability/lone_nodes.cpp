@@ -25,9 +25,11 @@ public:
   }
   void struck(instant at, const fault& f) override {
     const auto ends = f.lasts == duration{} ? healed_at_ : std::min(at + f.lasts, healed_at_);
-    if (const auto* host = std::get_if<faults::launch_fails>(&f.what))
+    if (const auto* host = std::get_if<faults::launch_fails>(&f.what)) {
+      judge(at); // the fault does not excuse a stop that is already late
       for (auto& [who, m] : machines_)
         if (includes(host->on, name_of(who))) m.launches_from = std::max(m.launches_from, ends);
+    }
     auto* cut = std::get_if<faults::partition>(&f.what);
     if (!cut || cut->one_way) return;
     judge(at);

@@ -144,6 +144,36 @@ TEST_CASE("I15: without a quorum") {
       c.begins(n1, "db", "monitor-7.1", "monitor");
       CHECK(c.verdict() == "I15 n1 has been without a quorum since 61.000000s and goes on to run db");
     }
+    const auto verdict_after = [&](duration wait) {
+      c.now += wait;
+      c.begins(n1, "db", "monitor-7.1", "monitor");
+      return c.verdict();
+    };
+    const auto launches_fail = [&](machine_index on, duration lasts) {
+      scenario run;
+      run.faults_for = 1h;
+      c.judge->begins(run);
+      c.judge->struck(c.now, {{}, lasts, faults::launch_fails{{name_of(on)}}});
+    };
+    SUBCASE("a launch fault excuses the stop until the fault ends") {
+      launches_fail(n1, 20s);
+      CHECK(verdict_after(24s).empty());
+      CHECK(verdict_after(2s).starts_with("I15 n1"));
+    }
+    SUBCASE("a launch fault excuses the stop for 30 s at most") {
+      launches_fail(n1, 600s);
+      CHECK(verdict_after(30s).empty());
+      CHECK(verdict_after(20s).starts_with("I15 n1"));
+    }
+    SUBCASE("a launch fault on another node is no excuse") {
+      launches_fail(n2, 20s);
+      CHECK(verdict_after(24s).starts_with("I15 n1"));
+    }
+    SUBCASE("a launch fault is no excuse for a stop that was already late") {
+      c.now += 24s;
+      launches_fail(n1, 20s);
+      CHECK(verdict_after(1s).starts_with("I15 n1"));
+    }
   }
   SUBCASE("it is to go on") {
     with.no_quorum = config::no_quorum_policy::freeze;
