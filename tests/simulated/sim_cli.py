@@ -87,12 +87,13 @@ def test_plants_and_sweeps():
 
 @pytest.mark.slow
 def test_fresh_seeds():
+    began = int(time.time())
     code, out, err = fresh("--count", "2", "--nodes", "3")
     first = re.search(r"--seeds (\d+)\.\.(\d+) --nodes 3\n", out)
     # What nobody has run before may fail: then it has to be told. That seeds are clean is for sim_seeds.py and sweeps.
     failed = re.search(r"2 seeds, (\d) failed", out)
     assert (first and int(first[2]) == int(first[1]) + 1
-          and abs(int(first[1]) / 1000 - time.time()) < 300 and failed and code == (failed[1] != "0")
+          and began <= int(first[1]) / 1000 <= time.time() and failed and code == (failed[1] != "0")
           and out.count("replay: ") == int(failed[1])), ("fresh seeds are from the clock, and told", code, out, err)
     code, out, err = fresh("--count", "1", "--nodes", "3 5", "--first", "1", "--", "--plant", "own-clock-in-apply")
     assert code == 1 and "replay: troupe-sim run --seed 1 --nodes 3" in out and "--seeds 1..1 --nodes 5" in out, (
