@@ -5,12 +5,9 @@
 namespace troupe::consensus {
 
 const voter* electorate::find(const node_name& node, journal_id journal) const {
-  if (planted_.has(plant::let_refetched_voter_vote)) {
-    auto it = std::ranges::find(voters(), node, &voter::node);
-    return it == voters().end() ? nullptr : &*it;
-  }
-  auto at = log_.voters().find(node, journal);
-  return at ? &voters()[*at] : nullptr;
+  for (const auto& v : voters())
+    if ((v.journal == journal || planted_.has(plant::let_refetched_voter_vote)) && v.node == node) return &v;
+  return nullptr;
 }
 
 const voter* electorate::proposer(ballot b) const {

@@ -2,10 +2,8 @@
 // what the replica does, as it is named; observers know nothing of it. Always empty in trouped.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <initializer_list>
-#include <string_view>
 
 namespace troupe::consensus {
 
@@ -32,34 +30,6 @@ enum class plant : std::uint8_t {
   trust_deaf_peer,          // a voter that sends but does not hear is never excluded
   wait_for_stalled_peer,    // a rebooted voter never fences its stalled peer
 };
-
-struct plant_name {
-  plant what;
-  std::string_view name;
-};
-inline constexpr std::array<plant_name, 21> all_plants{{
-    {plant::answer_before_sync, "answer-before-sync"},
-    {plant::forget_promise, "forget-promise"},
-    {plant::count_minority, "count-minority"},
-    {plant::adopt_lowest_ballot, "adopt-lowest-ballot"},
-    {plant::skip_phase_one_values, "skip-phase-one-values"},
-    {plant::let_refetched_voter_vote, "let-refetched-voter-vote"},
-    {plant::accept_below_promise, "accept-below-promise"},
-    {plant::choose_any_ballot, "choose-any-ballot"},
-    {plant::choose_past_election, "choose-past-election"},
-    {plant::forget_raised_promise, "forget-raised-promise"},
-    {plant::mix_eras, "mix-eras"},
-    {plant::stand_after_boot, "stand-after-boot"},
-    {plant::silence_is_proof, "silence-is-proof"},
-    {plant::keep_old_proof, "keep-old-proof"},
-    {plant::half_goes_on, "half-goes-on"},
-    {plant::one_proof_for_all, "one-proof-for-all"},
-    {plant::ignore_stalls, "ignore-stalls"},
-    {plant::stop_during_stall, "stop-during-stall"},
-    {plant::trust_one_way_link, "trust-one-way-link"},
-    {plant::trust_deaf_peer, "trust-deaf-peer"},
-    {plant::wait_for_stalled_peer, "wait-for-stalled-peer"},
-}};
 
 class plants {
 public:

@@ -53,6 +53,9 @@ struct host_identity {
   boot_id boot;       // of the kernel and of this PID namespace's first process
 };
 
+enum class plant : std::uint8_t; // plant.hpp
+class plant_hooks;
+
 struct environment {
   transport::network& network;
   env::disk& disk;
@@ -63,6 +66,9 @@ struct environment {
   host_identity host;
   env::watchdog* watchdog = nullptr; // none: this machine has none, or it is not ours
   agents::address::host* addresses = nullptr; // none: this daemon cannot hold addresses
+  const plant_hooks* plants = nullptr;        // null except in a simulation with planted bugs
+
+  [[nodiscard]] bool planted(plant which) const;
 };
 
 } // namespace troupe::env

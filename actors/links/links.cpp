@@ -1,5 +1,6 @@
 #include "actors/links/links.hpp"
 
+#include "actors/env/plant.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -169,8 +170,8 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
   state.board = std::make_unique<transport::switchboard>(transport::identity(s.name, seed), s.ours, session_id{},
                                                          transport::secret_bytes<32>(cookie_key));
   state.join_gate.emplace(state.board->me().key(), transport::secret_bytes<32>(join_cookie_key));
-  state.board->set_plants({.redial_blocked_address = s.plants.contains("redial-blocked-address")});
-  if (!s.plants.contains("ignore-seed-addresses")) state.board->set_seeds(s.keys.nodes);
+  state.board->set_plants({.redial_blocked_address = env->planted(env::plant::redial_blocked_address)});
+  if (!env->planted(env::plant::ignore_seed_addresses)) state.board->set_seeds(s.keys.nodes);
   state.paths = std::make_unique<transport::path_monitor>(*state.board, env->network);
   if (auto wrong = open(self, s.listen); !wrong.empty()) {
     env->log.write(env::log_level::error, "links", wrong);

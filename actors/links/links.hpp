@@ -16,7 +16,6 @@ struct settings {
   std::vector<transport::endpoint> listen;
   transport::directory_of_keys keys; // at first: the seeds
   transport::terms ours;
-  std::set<std::string> plants;
 };
 
 struct links_state {

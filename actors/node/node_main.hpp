@@ -49,7 +49,6 @@ struct node_options {
   std::size_t operations_at_once = 0; // of resources; sizes.least_operations if that is more
   tuning sizes;
   std::uint32_t founding_level = known_level; // of a cluster that this node creates
-  std::set<std::string> plants;              // bugs to show on purpose (troupe-sim --list-plants); empty in trouped
   std::function<void(const applied_command&)> on_applied; // the keyring of trouped; called from the actor that applies
   std::function<void()> on_removal;                       // `troupe node remove` is shutting this node down
   watching::directory_ptr directory;                      // of this node's actors; unset: the node makes its own

@@ -113,7 +113,6 @@ void spawn_links(root_actor* self) {
   s.name = state.options.name;
   s.identity_seed = state.options.identity_seed;
   s.listen = state.options.listen;
-  s.plants = state.options.plants;
   for (auto& seed : state.options.seeds) s.keys.nodes[seed.name] = seed;
   state.links = self->spawn<caf::monitored>(links::links, state.env, state.directory, std::move(s));
   self->send(state.links, links::subscribe{transport::message_kind::joining, caf::actor_cast<caf::actor>(self)});

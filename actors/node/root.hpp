@@ -26,6 +26,8 @@
 
 namespace troupe::node {
 
+using env::plant;
+
 inline constexpr duration seek_interval = std::chrono::seconds{1}; // between questions to the seeds
 inline constexpr duration join_again =
     std::chrono::milliseconds{500};                               // after a join that was refused; doubled each time

@@ -1,5 +1,6 @@
 #include "actors/node/root_certificates.hpp"
 
+#include "actors/env/plant.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
 
@@ -169,7 +170,7 @@ void on_certificate_shown(root_actor* self, const links::member_certificate& c) 
   auto& state = self->state;
   if (!state.configuration || c.lineage != state.formed->lineage) return;
   if (certificates::has_node(*state.configuration, c.member, c.key)) return;
-  if (state.certificates.outdated.contains(c.version) || state.options.plants.contains("ignore-certificates")) return;
+  if (state.certificates.outdated.contains(c.version) || state.env->planted(plant::ignore_certificates)) return;
   certificates::with_current_state(self, [self, c](const cluster::state& s) {
     auto& own = self->state.certificates;
     if (!certificates::log_never_had(s, c.version)) {

@@ -1,5 +1,6 @@
 // The root without a cluster: taking part in a forming, leading one, looking for one.
 #include "actors/cluster/rules/apply.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "messages/command/command_pieces.hpp"
@@ -174,7 +175,7 @@ void begin_founding(root_actor* self, init_cluster& order, caf::response_promise
   lineage_id lineage;
   state.env->entropy.fill(lineage.bytes);
   const founding_options options{.level = state.options.founding_level,
-                                 .skips_non_voters = state.options.plants.contains("found-without-asking")};
+                                 .skips_non_voters = state.env->planted(plant::found_without_asking)};
   state.founding = std::make_unique<founder>(std::move(order.configuration), lineage, state.env->entropy.number(),
                                              state.env->calendar.now(), env::now_of(self), options);
   state.founding_asked = std::move(promise);

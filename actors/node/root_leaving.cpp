@@ -19,6 +19,7 @@
 #include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
 #include "actors/watchdog/watchdog.hpp"
 #include "messages/config/trust.hpp"
@@ -48,7 +49,7 @@ bool is_to_go(const root_actor* self) {
 // daemon never does.
 bool has_lease_to_withdraw(const root_actor* self, const node_name& node) {
   auto& s = self->state.seen->now();
-  if (self->state.options.plants.contains("disarm-under-lease")) return false;
+  if (self->state.env->planted(plant::disarm_under_lease)) return false;
   auto& m = *cluster::member_of(s, node);
   return has(m.max_level, feature::strict_leases) && cluster::is_told_to_go(s, m) && !cluster::leased_by(s, node).empty();
 }

@@ -1,6 +1,8 @@
 // The root with a cluster: the ledger and the replica, and the session that this life of the daemon has in it.
 #include "actors/node/root.hpp"
 
+#include "actors/env/plant.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "transport/endpoint.hpp"
@@ -10,17 +12,6 @@
 #include <algorithm>
 
 namespace troupe::node {
-
-namespace {
-
-consensus::plants planted(const std::set<std::string>& names) {
-  consensus::plants all;
-  for (auto& p : consensus::all_plants)
-    if (names.contains(std::string(p.name))) all = all.with(p.what);
-  return all;
-}
-
-} // namespace
 
 // Only members of the configuration are known from now on, under the keys that it pins; and its `tolerate` counts.
 // Until this node has joined the configuration may be an old one, and all whom it names may be gone: the seeds are
@@ -147,7 +138,6 @@ void start_cluster(root_actor* self) {
   limits.message_bytes = sizes.message_bytes;
   limits.max_batch_bytes = sizes.batch_bytes;
   limits.chunk_bytes = sizes.chunk_bytes;
-  auto has = [&](const char* plant) { return state.options.plants.contains(plant); };
 
   consensus::replica_settings r;
   r.owner = {g.lineage, state.options.name, state.env->host.machine};
@@ -156,10 +146,10 @@ void start_cluster(root_actor* self) {
   if (state.reserved) r.consumes = reservation_file;
   r.limits = limits;
   r.segment_size = sizes.journal_segment;
-  r.ignores_failed_sync = has("ignore-failed-sync");
-  r.skips_boot_wait = has("skip-boot-wait");
-  r.merges_forks = has("merge-forks");
-  r.planted = planted(state.options.plants);
+  r.ignores_failed_sync = state.env->planted(plant::ignore_failed_sync);
+  r.skips_boot_wait = state.env->planted(plant::skip_boot_wait);
+  r.merges_forks = state.env->planted(plant::merge_forks);
+  if (state.env->plants) r.planted = state.env->plants->replica_flags();
   r.links = state.links;
   r.root = here;
   state.replica = self->spawn<caf::monitored>(consensus::replica_of_log, state.env, state.directory, std::move(r));
@@ -174,9 +164,7 @@ void start_cluster(root_actor* self) {
   l.links = state.links;
   l.history = state.history;
   l.on_applied = state.options.on_applied;
-  l.own_clock_in_apply = has("own-clock-in-apply");
-  l.trusts_calendar = has("trust-calendar");
-  l.planted = cluster::plants(state.options.plants);
+  l.trusts_calendar = state.env->planted(plant::trust_calendar);
   state.ledger = self->spawn<caf::monitored>(cluster::ledger, state.env, state.directory, std::move(l));
   self->send(state.replica, consensus::state_is_with{state.ledger});
   self->send(state.links, links::terms_changed{{g.lineage, known_level}, session_id{}});

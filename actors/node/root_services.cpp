@@ -2,6 +2,7 @@
 #include "actors/alerts/alerts.hpp"
 #include "actors/attributes/attributes.hpp"
 #include "actors/detector/detector.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/fencing/fencing.hpp"
 #include "actors/node/root.hpp"
 #include "actors/operations/coordinator.hpp"
@@ -31,8 +32,6 @@ const char* name_of(service which) {
   return "";
 }
 
-bool planted(const root_actor* self, const char* plant) { return self->state.options.plants.contains(plant); }
-
 caf::actor spawn_detector(root_actor* self) {
   auto& state = self->state;
   detector::settings s;
@@ -48,7 +47,7 @@ caf::actor spawn_detector(root_actor* self) {
 caf::actor spawn_attributes(root_actor* self) {
   auto& state = self->state;
   return self->spawn<caf::monitored>(attributes::attributes, state.directory, state.options.name, state.ledger,
-                                     planted(self, "ignore-dampening"));
+                                     state.env->planted(plant::ignore_dampening));
 }
 
 caf::actor spawn_executor(root_actor* self) {
@@ -62,18 +61,16 @@ caf::actor spawn_executor(root_actor* self) {
   s.root = caf::actor_cast<caf::actor>(self);
   s.agents = state.options.resource_agents;
   s.links = state.links;
-  s.address_bugs = {.lapses_early = planted(self, "lapse-early"),
-                    .needs_no_grants = planted(self, "lease-without-grants"),
-                    .keeps_freed_addresses = planted(self, "keep-freed-address"),
-                    .gates_in_maintenance = planted(self, "gate-in-maintenance"),
-                    .skips_announcements = planted(self, "skip-announcements"),
-                    .never_lapses = planted(self, "never-lapse"),
-                    .never_confirms_expiry = planted(self, "never-confirm-expiry"),
-                    .needs_all_grants = planted(self, "lease-needs-all-voters")};
-  s.acts_of_any_session = planted(self, "acts-from-log");
-  s.ignores_limit = planted(self, "ignore-max-operations");
-  s.believes_in_nothing = planted(self, "skip-probe");
-  s.tells_first_finding = planted(self, "tell-first-finding");
+  s.address_bugs = {.lapses_early = state.env->planted(plant::lapse_early),
+                    .needs_no_grants = state.env->planted(plant::lease_without_grants),
+                    .keeps_freed_addresses = state.env->planted(plant::keep_freed_address),
+                    .gates_in_maintenance = state.env->planted(plant::gate_in_maintenance),
+                    .skips_announcements = state.env->planted(plant::skip_announcements),
+                    .never_lapses = state.env->planted(plant::never_lapse),
+                    .never_confirms_expiry = state.env->planted(plant::never_confirm_expiry),
+                    .needs_all_grants = state.env->planted(plant::lease_needs_all_voters)};
+  s.acts_of_any_session = state.env->planted(plant::acts_from_log);
+  s.ignores_limit = state.env->planted(plant::ignore_max_operations);
   s.at_once = std::max(state.options.sizes.least_operations, state.options.operations_at_once);
   return self->spawn<caf::monitored>(resource::executor, state.env, state.directory, std::move(s));
 }
@@ -85,22 +82,22 @@ caf::actor spawn_fencing(root_actor* self) {
   s.ledger = state.ledger;
   s.replica = state.replica;
   s.agents = state.options.fence_agents;
-  s.trusts_failures = planted(self, "failed-is-off");
-  s.retries_out_of_turn = planted(self, "retry-out-of-turn");
-  s.takes_first_turn = planted(self, "both-fence-at-once");
-  s.swaps_turns = planted(self, "swap-turns-at-restart");
-  s.blames_every_off = planted(self, "blame-every-off-plug");
-  s.asks_nobody = planted(self, "let-in-unasked");
+  s.trusts_failures = state.env->planted(plant::failed_is_off);
+  s.retries_out_of_turn = state.env->planted(plant::retry_out_of_turn);
+  s.takes_first_turn = state.env->planted(plant::both_fence_at_once);
+  s.swaps_turns = state.env->planted(plant::swap_turns_at_restart);
+  s.blames_every_off = state.env->planted(plant::blame_every_off_plug);
+  s.asks_nobody = state.env->planted(plant::let_in_unasked);
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
 }
 
 caf::actor spawn_watchdog(root_actor* self) {
   auto& state = self->state;
-  watchdog::planted_bugs bugs{.ignores_close = planted(self, "ignore-watchdog-close"),
-                              .ignores_nowayout = planted(self, "ignore-nowayout"),
-                              .keeps_lease = planted(self, "disarm-under-lease"),
-                              .ignores_migration = planted(self, "disarm-during-migration"),
-                              .ignores_voters = planted(self, "lease-with-two-voters")};
+  watchdog::planted_bugs bugs{.ignores_close = state.env->planted(plant::ignore_watchdog_close),
+                              .ignores_nowayout = state.env->planted(plant::ignore_nowayout),
+                              .keeps_lease = state.env->planted(plant::disarm_under_lease),
+                              .ignores_migration = state.env->planted(plant::disarm_during_migration),
+                              .ignores_voters = state.env->planted(plant::lease_with_two_voters)};
   return self->spawn<caf::monitored>(watchdog::keeper, state.env, state.directory,
                                      watchdog::keeper_settings{state.options.name, state.ledger, bugs});
 }
@@ -117,8 +114,7 @@ caf::actor spawn_alerts(root_actor* self) {
 caf::actor spawn_tracking(root_actor* self) {
   auto& state = self->state;
   tracking::tracking_settings s{state.options.name, state.ledger,
-                                agents::base_environment(state.options.resource_agents.variables),
-                                planted(self, "ignore-tracks")};
+                                agents::base_environment(state.options.resource_agents.variables)};
   return self->spawn<caf::monitored>(tracking::tracking, state.env, state.directory, std::move(s));
 }
 
@@ -135,17 +131,15 @@ caf::actor spawn_director(root_actor* self) {
   s.replica = state.replica;
   s.detector = find_service(self, service::detector);
   s.just_started = !state.session;
-  s.planning = {.ignores_replacements = planted(self, "ignore-replacements"),
-                .unprobed_is_stopped = planted(self, "unprobed-is-stopped"),
-                .trusts_late_nodes = planted(self, "trust-late-nodes"),
-                .waits_for_any_dependent = planted(self, "wait-for-any-dependent"),
-                .groups_wait_for_fenced = planted(self, "groups-wait-for-fenced"),
-                .primary_waits_for_fenced = planted(self, "primary-waits-for-fenced")};
-  s.ignores_orders = planted(self, "ignore-orders");
-  s.ignores_hosts = planted(self, "needless-fence");
-  s.fence_bugs = {.ignores_conflicts = planted(self, "fence-each-other"),
-                  .skips_power_cycle = planted(self, "skip-power-cycle")};
-  s.rings_while_waiting = planted(self, "ring-while-waiting");
+  s.planning = {.ignores_replacements = state.env->planted(plant::ignore_replacements),
+                .unprobed_is_stopped = state.env->planted(plant::unprobed_is_stopped),
+                .trusts_late_nodes = state.env->planted(plant::trust_late_nodes),
+                .waits_for_any_dependent = state.env->planted(plant::wait_for_any_dependent),
+                .hooks = state.env->plants};
+  s.ignores_hosts = state.env->planted(plant::needless_fence);
+  s.fence_bugs = {.ignores_conflicts = state.env->planted(plant::fence_each_other),
+                  .skips_power_cycle = state.env->planted(plant::skip_power_cycle)};
+  s.rings_while_waiting = state.env->planted(plant::ring_while_waiting);
   return self->spawn<caf::monitored>(supervisor::director, state.env, state.directory, std::move(s));
 }
 

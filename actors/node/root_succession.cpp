@@ -8,6 +8,7 @@
 //
 // Who still holds something stays: the new lineage has declared its boot dead, and knows of nothing here. Nobody would
 // stop it any more.
+#include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
 #include "actors/resource/messages.hpp"
 #include "actors/watchdog/watchdog.hpp"
@@ -72,7 +73,7 @@ void unless_it_holds(root_actor* self, const node_name& because_of) {
 void on_other_lineage(root_actor* self, const links::other_lineage& at_the_door) {
   auto& state = self->state;
   auto now = env::now_of(self);
-  if (state.options.plants.contains("ignore-recovery")) return;
+  if (state.env->planted(plant::ignore_recovery)) return;
   if (!may_step_aside(self) || now < state.heir_at) return;
   auto& nodes = state.configuration->nodes;
   if (std::ranges::find(nodes, at_the_door.who, &config::node::name) == nodes.end()) return;

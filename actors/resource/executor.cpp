@@ -2,6 +2,7 @@
 
 #include "actors/address/keeper.hpp"
 #include "actors/cluster/large.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "actors/history/describe.hpp"
 #include "actors/resource/act_text.hpp"
 #include "actors/threads/offload.hpp"
@@ -187,6 +188,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
   state.last_life = env->entropy.number() >> 32; // scopes of an earlier daemon may still be there
   state.view = std::make_unique<node_view>(set.self, env->host.boot, set.acts_of_any_session);
   state.reports = std::make_unique<reporter>(set.self);
+  if (env->plants) state.report_filter = env->plants->make_report_filter();
   state.contact = std::make_unique<contact_watch>(set.timers.contact_lost, env::now_of(self));
   state.turns = std::make_unique<turnstile>(set.at_once);
   state.set = std::move(set);
@@ -237,10 +239,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](happened& h) {
         note(self, h);
-        if (auto* p = std::get_if<command::probed>(&h.item); p && self->state.set.believes_in_nothing)
-          p->found = command::finding::not_held;
-        if (auto* m = std::get_if<command::monitored>(&h.item); m && self->state.set.tells_first_finding)
-          if (!self->state.findings_told.insert({m->resource, m->ordinal}).second) return then();
+        if (self->state.report_filter && !self->state.report_filter(h)) return then();
         self->state.reports->add(h.session, std::move(h.item));
         then();
       },

@@ -48,8 +48,6 @@ struct executor_settings {
   std::size_t at_once = least_operations; // trouped: twice the processors, where that is more
   bool ignores_limit = false;             // plants
   bool acts_of_any_session = false;
-  bool believes_in_nothing = false;       // what a probe has found is told as nothing
-  bool tells_first_finding = false;       // of what an instance's monitors find only the first word is told
   address::planted_bugs address_bugs{};
 };
 
@@ -118,7 +116,7 @@ struct executor_state {
   executor_settings set;
   watching::directory_ptr directory;
   executor_mode mode;
-  std::set<instance> findings_told; // a plant's
+  std::function<bool(happened&)> report_filter; // empty without plants
   std::unique_ptr<node_view> view;
   std::unique_ptr<reporter> reports;
   std::unique_ptr<contact_watch> contact;

@@ -375,7 +375,7 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   state.fences.plant(set.fence_bugs);
   state.fences.responding({});
   state.fences.enable_stop_retries();
-  state.ready = readiness(set.ignores_orders, set.planning);
+  state.ready = readiness(set.planning);
   state.late = late_nodes(set.just_started);
   state.set = std::move(set);
   state.client = client_id{env->entropy.number() | 1};

@@ -30,8 +30,7 @@ struct director_settings {
   node_name self;
   caf::actor ledger, replica, detector;
   bool just_started = false;   // this daemon has not joined yet
-  bool ignores_orders = false; // plants
-  planner_plants planning{};
+  planner_plants planning{};   // this and the rest are plants
   bool ignores_hosts = false;
   bool rings_while_waiting = false;
   fence_plants fence_bugs{};

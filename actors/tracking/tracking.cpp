@@ -1,6 +1,7 @@
 #include "actors/tracking/tracking.hpp"
 
 #include "actors/cluster/ledger/messages.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "agents/health/check.hpp"
 
 #include <fmt/format.h>
@@ -95,8 +96,7 @@ void advance(tracking_actor* self);
 void report(tracking_actor* self, instant now) {
   auto& state = self->state;
   auto results = state.core.results(now);
-  if (state.set.ignores_tracks)
-    for (auto& each : results.conditions) each = {each.id, address::verdict::holds};
+  if (state.env->plants) state.env->plants->before_track_report(results);
   auto next = state.reporter.next(std::move(results), now);
   if (!next) return;
   log_changes(state, std::get<address::tracking_results>(next->what));

@@ -19,7 +19,6 @@ struct tracking_settings {
   node_name self;
   caf::actor ledger;
   agents::variable_map variables; // of a command
-  bool ignores_tracks = false;    // a plant: every condition is reported to hold
 };
 
 struct own_session {

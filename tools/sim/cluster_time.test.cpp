@@ -2,6 +2,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/env/caf.hpp"
+#include "actors/env/plant.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/world.hpp"
 
@@ -30,7 +31,7 @@ public:
 };
 
 struct stage {
-  explicit stage(std::set<std::string> plants = {}) {
+  explicit stage(plant_set plants = {}) {
     world_options o;
     o.plants = std::move(plants);
     o.seed = 5;
@@ -108,7 +109,7 @@ TEST_CASE("a leader whose calendar is wrong for seconds moves no deadline") {
 }
 
 TEST_CASE("a leader that trusts its calendar is what this is about") {
-  stage s({"trust-calendar"});
+  stage s(plant_set{plant::trust_calendar});
   s.maintenance("n1", 1h);
   s.w->run_until(instant{21s});
   CHECK(s.in_maintenance("n1"));

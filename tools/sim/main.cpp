@@ -5,7 +5,7 @@
 #include "tools/sim/crowd/meter.hpp"
 #include "tools/sim/known_failures.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
-#include "tools/sim/plants.hpp"
+#include "tools/sim/plants/catalog.hpp"
 #include "tools/sim/storms/stand_in.hpp"
 #include "tools/sim/sweep.hpp"
 #include "tools/sim/storms/command.hpp"

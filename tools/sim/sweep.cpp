@@ -1,6 +1,7 @@
 #include "tools/sim/sweep.hpp"
 
-#include "tools/sim/plants.hpp"
+#include "messages/types/assert.hpp"
+#include "tools/sim/plants/catalog.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 
 #include <fmt/format.h>
@@ -12,8 +13,13 @@ namespace troupe::sim {
 world_options options_of_seed(std::uint64_t seed, const sweep_options& how) {
   const bool basic = how.basic || has_script(how.drawn);
   const bool draws_size = !basic && how.drawn.also().empty(); // a requested draw may need five machines
-  const auto machines = how.machines != 0 ? how.machines : draws_size ? machines_of_seed(seed) : plant{}.machines;
-  world_options options{.seed = seed, .plants = how.plants};
+  const auto machines = how.machines != 0 ? how.machines : draws_size ? machines_of_seed(seed) : plant_row{}.machines;
+  world_options options{.seed = seed};
+  for (const auto& name : how.plants) {
+    const auto* found = plant_named(name);
+    TROUPE_ASSERT(found != nullptr, "the command line accepts only plants of the catalog");
+    options.plants.insert(found->id);
+  }
   options.drawn = basic ? how.drawn.of(seed) : draws_of_seed(seed, machines, how.drawn, !how.of);
   options.plan = plan_from_seed(seed, machines, how.faults_for, how.quiet_for, how.of, options.drawn);
   options.strict = how.strict;
@@ -59,7 +65,7 @@ std::string replay_line(std::uint64_t seed, const sweep_options& how) {
   if (how.strict) line += " --strict";
   if (how.of) line += fmt::format(" --theme {}", name_of(*how.of));
   for (const auto& name : how.drawn.also()) line += " --also " + name;
-  for (const auto& plant : how.plants) line += " --plant " + plant;
+  for (const auto& name : how.plants) line += " --plant " + name;
   return line;
 }
 

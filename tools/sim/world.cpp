@@ -2,6 +2,7 @@
 
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/history/describe.hpp"
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/toml/toml_text.hpp"
@@ -104,7 +105,7 @@ world::world(world_options options)
   TROUPE_ASSERT(count > 0 && count <= config::max_nodes, "a world has machines, and a limit of them");
   auto times = (count + max_machines - 1) / max_machines;
   most_at_moment_ = max_at_one_moment * times * times; // all machines may apply what all have said
-  if (options_.plants.contains("full-size-segments")) fabric_.plant_full_size_segments();
+  if (options_.plants.contains(plant::full_size_segments)) fabric_.plant_full_size_segments();
   auto sizes = options_.sizes ? *options_.sizes : draw_sizes(kernel_);
   if (options_.drawn.has("small-limits")) {
     auto random = kernel_.random_for("limits");
@@ -128,7 +129,6 @@ world::world(world_options options)
     }
     how.sizes = sizes;
     if (options_.drawn.has("raise-level")) how.founding_level = known_level - 1;
-    how.plants = options_.plants;
     if (options_.with_operators)
       how.resource_agents.variables = how.fence_agents.variables = {{"SIM_NODE", how.name.text}};
     how.on_applied = [this, m](const node::applied_command& what) {
@@ -201,7 +201,8 @@ void world::attach_sbd_disk() {
     power_on(m);
   };
   sbd_ = std::make_unique<sbd_disk>(
-      kernel_, reset, sbd_disk::flaws{options_.drawn.has("sbd-missing"), options_.plants.contains("trust-missing-sbd")});
+      kernel_, reset,
+      sbd_disk::flaws{options_.drawn.has("sbd-missing"), options_.plants.contains(plant::trust_missing_sbd)});
   for (auto& m : machines_) m->processes.fences_by(*sbd_);
 }
 
@@ -245,7 +246,7 @@ void world::let_operators_in() {
   if (options_.drawn.has("site-promises"))
     for (auto& d : configuration.devices) d.site = options_.drawn.has("remote-devices") ? "elsewhere" : "";
   installed_ = configuration;
-  if (options_.plants.contains("misplaced-fence-device") && options_.drawn.has("sites"))
+  if (options_.plants.contains(plant::misplaced_fence_device) && options_.drawn.has("sites"))
     for (auto& d : configuration.devices) d.site = "elsewhere";
   if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
   if (options_.given) configuration = on_machines(*options_.given, identities_);
@@ -491,10 +492,11 @@ void world::start_daemon(machine_index m) {
   };
   auto on_end = [this, m] { kernel_.after({}, kernel_.life_of(m), [this, m] { daemon_ended(m); }); };
   here.options.directory = std::make_shared<watching::actor_directory>();
-  auto* watchdog = here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains("trust-any-watchdog")) : nullptr;
+  auto* watchdog =
+      here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains(plant::trust_any_watchdog)) : nullptr;
   here.running = std::make_unique<daemon>(
-      daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog, here.addresses.get()}, options_.make,
-      here.options, daemon::callbacks{list, on_end});
+      daemon::place{kernel_, fabric_, here.disk, here.processes, m, watchdog, here.addresses.get(), options_.plants},
+      options_.make, here.options, daemon::callbacks{list, on_end});
   if (has_console(options_.drawn)) here.running->open_console(here.options, limits_.status_rows);
 }
 

@@ -34,7 +34,7 @@ inline constexpr std::uint64_t max_at_one_moment = 500'000;
 struct world_options {
   std::uint64_t seed = 0;
   scenario plan{};
-  std::set<std::string> plants{};
+  plant_set plants{};
   trace::line_sink trace_sink{};
   node_factory make = node::node_main;
   std::optional<node::tuning> sizes{}; // unset: the seed draws them

@@ -1,7 +1,7 @@
 #include "actors/env/caf.hpp"
 #include "actors/watching/observed.hpp"
 #include "messages/types/assert.hpp"
-#include "tools/sim/plants.hpp"
+#include "tools/sim/plants/catalog.hpp"
 #include "tools/sim/run.hpp"
 #include "tools/sim/sweep.hpp"
 

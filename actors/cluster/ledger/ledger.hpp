@@ -15,9 +15,9 @@
 #include "actors/cluster/ledger/cluster_clock.hpp"
 #include "actors/cluster/ledger/front_desk.hpp"
 #include "actors/cluster/ledger/messages.hpp"
-#include "actors/cluster/rules/plants.hpp"
 #include "actors/cluster/ledger/proposer.hpp"
 #include "actors/cluster/ledger/wishes.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/trust/secret_holders.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/clock.hpp"
@@ -37,9 +37,7 @@ struct ledger_settings {
   caf::actor links;
   caf::actor history; // told of every command
   std::function<void(const applied_command&)> on_applied; // see node_options
-  bool own_clock_in_apply = false; // plants
-  bool trusts_calendar = false;
-  plants planted;
+  bool trusts_calendar = false; // a plant
 };
 
 struct watcher {

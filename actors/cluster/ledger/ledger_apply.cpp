@@ -11,6 +11,7 @@
 #include "actors/cluster/rules/unreadable.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -137,7 +138,6 @@ static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer&
 struct command_run {
   const byte_buffer* bytes = nullptr;
   std::optional<result<command::command>> read{};
-  std::optional<stamp> own_date{};          // a plant
   std::shared_ptr<const state> old_copy{};  // of the content; freeing a large one takes long too
   applied done{};
   bool unchanged = false;
@@ -155,18 +155,18 @@ static bool takes_long(const state& s, const command::body& what) {
 }
 
 // Uses nothing but its arguments, so it can run on the worker thread.
-static void run_kernel(state& content, const plants& planted, command_run& run) {
+static void run_kernel(state& content, const env::plant_hooks* plants, command_run& run) {
   run.old_copy.reset();
   if (!run.read) run.read = command::decode(*run.bytes);
   if (!*run.read) return;
   auto& c = **run.read;
-  if (run.own_date) c.from.at = *run.own_date;
+  if (plants) plants->before_apply(c);
   try {
     expand_change(content, c.what);
     auto effect = apply_request(content, c);
     run.done = std::move(effect.done);
     run.unchanged = effect.unchanged;
-    if (!planted.none()) planted.after(content, c, run.done);
+    if (plants) plants->after_apply(content, c, run.done);
   } catch (const std::bad_alloc&) { // no fault of the command, and of this node alone: it reads its log anew
     throw;
   } catch (const std::exception& e) {
@@ -285,7 +285,7 @@ static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& s
 static void offload_command(ledger_actor* self, log_index at, command_run run, const std::shared_ptr<slot_run>& slot) {
   const auto shared = std::make_shared<command_run>(std::move(run));
   with_content(
-      self, true, [self, shared] { run_kernel(self->state.content, self->state.set.planted, *shared); },
+      self, true, [self, shared] { run_kernel(self->state.content, self->state.env->plants, *shared); },
       [self, at, shared, slot] {
         if (!finish_command(self, at, *shared, slot->of)) return tell_watchers(self, slot->of, true);
         continue_slot(self, slot);
@@ -300,12 +300,11 @@ static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& s
       return halt(self, at, outgrown, true), tell_watchers(self, slot->of, true);
     command_run run{&slot->left.front()};
     slot->left = slot->left.subspan(1);
-    if (state.set.own_clock_in_apply) run.own_date = state.env->calendar.now();
     run.old_copy = std::exchange(state.derived.copy, nullptr); // at most one copy more than its users keep
     if (run.bytes->size() < large_message) run.read = command::decode(*run.bytes);
     if (!run.read || (*run.read && takes_long(state.content, (*run.read)->what)))
       return offload_command(self, at, std::move(run), slot);
-    run_kernel(state.content, state.set.planted, run);
+    run_kernel(state.content, state.env->plants, run);
     if (!finish_command(self, at, run, slot->of)) return tell_watchers(self, slot->of, true);
   }
   finish_slot(self, *slot);

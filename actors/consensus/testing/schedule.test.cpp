@@ -334,16 +334,16 @@ TEST_CASE("random schedules: the same while voters change" * doctest::test_suite
 }
 
 TEST_CASE("random schedules: each plant is found" * doctest::test_suite("slow")) {
-  for (const auto& p : all_plants) {
-    if (p.what == plant::forget_raised_promise) continue; // too seldom: safety.test.cpp has the schedule that shows it
-    if (p.what >= plant::stand_after_boot) continue; // no half goes on alone here: the simulator finds them
-    bool of_elections = p.what >= plant::choose_past_election;
+  // The later plants need a half that continues alone, or a stall. The simulator finds them.
+  for (unsigned number = 0; number < static_cast<unsigned>(plant::stand_after_boot); ++number) {
+    const auto p = static_cast<plant>(number);
+    if (p == plant::forget_raised_promise) continue; // too seldom: safety.test.cpp has the schedule that shows it
+    bool of_elections = p >= plant::choose_past_election;
     std::uint64_t seed = 1;
-    while (seed <= plant_seeds && run(seed, {p.what}, of_elections).empty()) ++seed;
-    INFO(p.name);
+    while (seed <= plant_seeds && run(seed, {p}, of_elections).empty()) ++seed;
+    CAPTURE(number);
     CHECK(seed <= plant_seeds);
-    std::printf("%.*s: found with seed %llu\n", static_cast<int>(p.name.size()), p.name.data(),
-                static_cast<unsigned long long>(seed));
+    std::printf("consensus::plant %u: found with seed %llu\n", number, static_cast<unsigned long long>(seed));
   }
 }
 

@@ -3,6 +3,7 @@
 #include "actors/console/checks/agent_traits.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
 #include "actors/env/clock.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "actors/resource/verdict.hpp"
 #include "agents/traits.hpp"
 
@@ -117,18 +118,14 @@ caf::behavior reader(reader_actor* self, env::environment* env, const watching::
 } // namespace metadata_reading
 
 caf::behavior change_check(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
-                           const std::string& path, installed_agents installed, change_plants plants) {
+                           const std::string& path, installed_agents installed) {
   self->publish(directory, path, "inquiry");
   return {[=](inquire_faults& question) -> caf::result<found_faults> {
     if (threads::has_ended(self->current_sender())) {
       self->quit();
       return caf::make_error(caf::sec::request_receiver_down);
     }
-    if (plants.accepts_everything && question.whole) question.next = question.whole->config().value;
-    if (plants.ignores_sharing) {
-      for (auto& r : question.next.resources) r.shared.clear();
-      for (auto& d : question.next.devices) d.shared_plugs = false;
-    }
+    if (env->plants) env->plants->before_change_check(question.whole.get(), question.next);
     auto asked = std::make_shared<const inquire_faults>(std::move(question));
     const auto* active = asked->whole ? &asked->whole->config().value : nullptr;
     auto answer = [self, asked, active, promise = self->make_response_promise()](const conf::agent_traits& traits) {

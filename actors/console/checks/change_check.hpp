@@ -4,7 +4,6 @@
 // that is missing here or does not answer in time is left out, so that a broken agent cannot block all changes.
 #pragma once
 
-#include "actors/console/checks/change_plants.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/env/env.hpp"
 #include "agents/fence/protocol.hpp"
@@ -19,6 +18,6 @@ struct installed_agents {
 
 // Answers one inquire_faults with found_faults within inquiry_patience, and ends.
 caf::behavior change_check(inquiry_actor* self, env::environment* env, const watching::directory_ptr& directory,
-                           const std::string& path, installed_agents installed, change_plants plants);
+                           const std::string& path, installed_agents installed);
 
 } // namespace troupe::console::checks

@@ -79,9 +79,7 @@ stamp forecast_expiry(const cluster::state& s, stamp now) {
 }
 
 survival survival_check::of(const cluster::state& s, const own_knowledge& known, stamp now) {
-  auto faults = faults_of(s, known);
-  if (ignores_devices_)
-    for (const auto& d : s.config().value.devices) faults.untested_devices.insert(d.name);
+  auto faults = read_faults_(s, known);
   auto state = s.content();
   {
     std::lock_guard lock(mutex_);

@@ -21,9 +21,10 @@ std::vector<dead_address> dead_addresses_of(const config::cluster& c, const own_
 // Keeps the last forecast while its inputs are unchanged. The inquiries of one daemon share it, on any thread.
 class survival_check {
 public:
-  // `ignores_devices` is a planted bug for the simulator.
-  explicit survival_check(bool ignores_devices = false)
-    : ignores_devices_(ignores_devices) {}
+  // The simulator plants a bug by replacing faults_of().
+  using fault_reader = supervisor::known_faults (*)(const cluster::state&, const own_knowledge&);
+  explicit survival_check(fault_reader read_faults = faults_of)
+    : read_faults_(read_faults) {}
 
   survival of(const cluster::state& s, const own_knowledge& known, stamp now);
 
@@ -34,7 +35,7 @@ private:
     stamp expires;
     survival result;
   };
-  bool ignores_devices_;
+  fault_reader read_faults_;
   std::mutex mutex_; // never held while planning
   std::optional<forecast> last_;
 };

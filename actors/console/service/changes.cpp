@@ -2,6 +2,7 @@
 
 #include "actors/console/checks/change_preparation.hpp"
 #include "actors/console/service/change_queue.hpp"
+#include "actors/env/plant_hooks.hpp"
 
 #include <fmt/format.h>
 
@@ -61,9 +62,7 @@ void submit_prepared(caller_actor* self, const pending_ptr& pending, log_index a
 
 void attempt(caller_actor* self, const pending_ptr& pending) {
   with_cluster_state(self, [self, pending](const cluster::state_ptr& s) {
-    const auto& plants = self->state.set.change_plants;
-    if (plants.overwrites) pending->change.replaces = s->version_of(cluster::configuration_key{});
-    if (plants.ignores_newer_requests) pending->change.restored.as_of = {};
+    if (const auto* plants = self->state.env->plants) plants->before_change_attempt(*s, pending->change);
     checks::prepare_change asked{s, {pending, &pending->change}, {pending, &pending->terms}};
     prepare(self, std::move(asked), [self, pending, s](checks::prepared_change& prepared) {
       const auto active = s->version_of(cluster::configuration_key{});

@@ -5,7 +5,6 @@
 // Everybody who can open the socket may look. Who may do more is found out when he wants to (permission.hpp).
 #pragma once
 
-#include "actors/console/checks/change_plants.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
@@ -37,7 +36,6 @@ struct console_settings {
   agents::fence::installation fence_agents{};
   std::string build{}; // of this program
   std::size_t status_rows = max_rows; // limits the services, holders, failures and waits of a status; at most max_rows
-  checks::change_plants change_plants{};
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};

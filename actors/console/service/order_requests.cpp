@@ -15,9 +15,8 @@ namespace troupe::console::serving {
 template <class Use>
 void if_sound(caller_actor* self, const cluster::state_ptr& present, const config::cluster& next, Use use) {
   const auto& state = self->state;
-  auto check =
-      self->spawn(checks::change_check, state.env, state.directory, path_of(self) + "/inquiry",
-                  checks::installed_agents{state.set.resource_agents, state.set.fence_agents}, state.set.change_plants);
+  auto check = self->spawn(checks::change_check, state.env, state.directory, path_of(self) + "/inquiry",
+                           checks::installed_agents{state.set.resource_agents, state.set.fence_agents});
   self->request(check, inquiry_patience, inquire_faults{present, next})
       .then(
           [self, use](const found_faults& found) {

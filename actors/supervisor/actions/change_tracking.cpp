@@ -1,6 +1,7 @@
 // Finds the resources whose advice a change of the state may affect.
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
@@ -38,10 +39,8 @@ void readiness::note_replacements(const cluster::state& s) {
 void readiness::know(const config::cluster& c) {
   context_.replaced.reset();
   priorities_ = cluster::priorities(c);
-  if (!ignores_orders_) return void(known_.emplace(c));
-  auto without = c;
-  without.orders.clear();
-  known_.emplace(without);
+  const auto* hooks = context_.plants.hooks;
+  known_.emplace(hooks ? hooks->ordering_of(c) : ordering(c));
 }
 
 void readiness::begin(const cluster::state& s) {

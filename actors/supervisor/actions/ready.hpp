@@ -63,10 +63,8 @@ advice advise(situation& sees, const resource_name& resource);
 // The same for a whole state that changes: looks only at what a change concerns.
 class readiness {
 public:
-  // `ignores_orders` is a plant.
-  explicit readiness(bool ignores_orders = false, planner_plants plants = {})
-    : ignores_orders_(ignores_orders)
-    , context_{.plants = plants} {}
+  explicit readiness(planner_plants plants = {})
+    : context_{.plants = plants} {}
   void begin(const cluster::state& s);                               // everything is to be looked at
   void note(const cluster::state& s, const cluster::delta& changed); // `s` is the state after it
   void again(const resource_name& resource) { dirty_.insert(resource); }
@@ -104,7 +102,6 @@ private:
   void note_replacements(const cluster::state& s);
   void note_pauses(const advice& given);
   std::optional<stamp> pause_ends_;
-  bool ignores_orders_;
   bool skips_unaffected_ = false;
   answers<bool, instance_role> stays_; // kept only if it does
   std::size_t examined_ = 0;

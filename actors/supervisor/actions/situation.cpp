@@ -7,6 +7,7 @@
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/env/plant_hooks.hpp"
 
 #include <algorithm>
 
@@ -94,13 +95,6 @@ static std::optional<wait> storage_waits(const cluster::state& s, const cell& at
 static std::optional<wait> launch_waits(const cluster::state& s, const cell& at) {
   if (cluster::member_of(s, at.node)->host.launch_error.empty()) return std::nullopt;
   return wait{at, hold::launch_fault, {}, at.node};
-}
-
-// Only plants wait for a fenced node to rejoin.
-static std::optional<wait> fenced_node_waits(const cluster::state& s, const cell& at) {
-  for (auto& [key, found] : s.all<cluster::member_key>())
-    if (std::holds_alternative<cluster::down>(found.value.here)) return wait{at, hold::not_joined, {}, key.node};
-  return std::nullopt;
 }
 
 std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
@@ -277,8 +271,8 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
   if (auto w = lease_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
   if (auto w = lost_start_waits(at, action::start)) return w;
-  if (context_.plants.groups_wait_for_fenced && !known_.group_of(at.resource).empty())
-    if (auto w = fenced_node_waits(s_, at)) return w;
+  if (const auto* hooks = context_.plants.hooks)
+    if (auto w = hooks->delay_start(s_, known_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
@@ -303,8 +297,8 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};
   if (auto w = room_waits(at, true)) return w;
   if (auto w = lost_start_waits(at, action::promote)) return w;
-  if (context_.plants.primary_waits_for_fenced)
-    if (auto w = fenced_node_waits(s_, at)) return w;
+  if (const auto* hooks = context_.plants.hooks)
+    if (auto w = hooks->delay_promotion(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
   if (auto w = bereft_waits(at, action::promote)) return w;
   if (auto w = later_one_waits(at)) return w;

@@ -1,5 +1,8 @@
 #include "tools/sim/machines/daemon.hpp"
 
+#include "actors/env/plant_hooks.hpp"
+#include "tools/sim/plants/hooks.hpp"
+
 #include <fmt/format.h>
 
 namespace troupe::sim {
@@ -83,11 +86,13 @@ daemon::daemon(place where, const node_factory& make, const node::node_options& 
   , entropy_(std::make_unique<sim_entropy>(where.k.random_for("entropy", life_number(where.k, where.machine))))
   , calendar_(std::make_unique<sim_calendar>(where.k, where.machine))
   , log_(std::make_unique<sim_log>(where.k, where.machine))
+  , plants_(make_plant_hooks(where.plants, *calendar_))
   , card_(where.network, where.machine)
   , disk_(where.k, where.machine, where.disk, where.k.random_for("disk", life_number(where.k, where.machine)))
   , processes_(where.k, where.machine, where.processes)
   , env_{card_, disk_, processes_, *entropy_, *calendar_, *log_, identity_of(where.k, where.machine), where.watchdog} {
   env_.addresses = where.addresses;
+  env_.plants = plants_.get();
   if (where.addresses != nullptr) where.addresses->daemon_started();
   config_.module_factories.push_back([this](caf::actor_system& system) -> caf::actor_system::module* {
     return new node_scheduler(system, {[this] { return where_.k.hardware(where_.machine).clock.local(where_.k.now()); },

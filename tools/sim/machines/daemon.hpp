@@ -9,6 +9,7 @@
 #include "tools/sim/machines/sim_console.hpp"
 #include "tools/sim/machines/sim_disk.hpp"
 #include "tools/sim/machines/sim_network.hpp"
+#include "tools/sim/plants/plant_set.hpp"
 
 namespace troupe::sim {
 
@@ -27,6 +28,7 @@ public:
     machine_index machine;
     env::watchdog* watchdog = nullptr; // the machine's, if it has one
     address_table* addresses = nullptr; // only in a run that has addresses
+    plant_set plants{};
   };
   struct callbacks {
     std::function<void(daemon&)> on_ready; // an actor became ready
@@ -61,6 +63,7 @@ private:
   std::unique_ptr<sim_entropy> entropy_;
   std::unique_ptr<sim_calendar> calendar_;
   std::unique_ptr<sim_log> log_;
+  std::unique_ptr<env::plant_hooks> plants_;
   network_card card_;
   sim_disk disk_;
   sim_processes processes_;

@@ -1,7 +1,9 @@
 #include "tools/sim/machines/sim_console.hpp"
 
 #include "actors/console/service/console.hpp"
+#include "actors/env/plant.hpp"
 #include "messages/console/console_codec.hpp"
+#include "tools/sim/plants/hooks.hpp"
 
 namespace troupe::sim {
 
@@ -18,9 +20,7 @@ caf::actor sim_console::start(env::environment& env, const caf::actor& root, con
       [] { return env::pacemaker_presence{}; },
       options.resource_agents,
       options.fence_agents};
-  settings.survives = std::make_shared<console::survival_check>(options.plants.contains("promise-without-fencing"));
-  settings.change_plants = {options.plants.contains("accept-conflicts"), options.plants.contains("ignore-sharing"),
-                            options.plants.contains("overwrite-changes"), options.plants.contains("restore-blindly")};
+  settings.survives = make_survival_check(env.planted(plant::promise_without_fencing));
   settings.build = options.name.text;
   settings.status_rows = status_rows;
   return root->home_system().spawn(console::console, &env, options.directory, std::move(settings));

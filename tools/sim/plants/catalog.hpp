@@ -1,7 +1,8 @@
 // Bugs that can be planted in the product, to see that an observer finds them: a check that has never failed is not
-// yet a check. A plant is a name in node_options; the code it changes asks for it. The list is empty in trouped.
+// yet a check. This catalog is the only place that has their names.
 #pragma once
 
+#include "tools/sim/plants/plant_set.hpp"
 #include "tools/sim/scenarios/scenario.hpp"
 
 #include <span>
@@ -9,7 +10,8 @@
 
 namespace troupe::sim {
 
-struct plant {
+struct plant_row {
+  plant id;
   std::string_view name;
   std::string_view invariant; // whose observer finds it
   std::string_view does;      // the bug, in words
@@ -20,7 +22,7 @@ struct plant {
   std::string_view also{}; // a draw without which it has no effect
 };
 
-std::span<const plant> plants();
-const plant* plant_named(std::string_view name); // nullptr: there is none
+std::span<const plant_row> plants();
+const plant_row* plant_named(std::string_view name); // nullptr: there is none
 
 } // namespace troupe::sim

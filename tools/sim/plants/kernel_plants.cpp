@@ -1,11 +1,12 @@
-#include "actors/cluster/rules/plants.hpp"
+#include "tools/sim/plants/kernel_plants.hpp"
 
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/env/plant.hpp"
 
-namespace troupe::cluster {
+namespace troupe::cluster::kernel_plants {
 
 namespace {
 
@@ -74,12 +75,10 @@ void request_start_of_removed(transaction& t) {
 
 } // namespace
 
-plants::plants(const std::set<std::string>& names) {
-  for (auto& p : all_plants)
-    if (names.contains(std::string(p.name))) set_.insert(p.what);
-}
-
-void plants::after(state& s, const command::command& c, applied& done) const {
+void spoil_state(state& s, const command::command& c, applied& done, const plant_set& planted) {
+  // spoil_operations() stores records again, which must not affect a run with other plants.
+  if (planted.lower_bound(env::first_kernel_plant) == planted.end()) return;
+  auto has = [&](plant p) { return planted.contains(p); };
   transaction t(s, s.index(), s.now(), {c.from.why, done.answer.index});
   bool good = done.answer.refused == refusal::none && !done.repeated;
   if (auto* lost = std::get_if<command::node_lost>(&c.what); lost && good && has(plant::skip_fence_wait))
@@ -151,9 +150,9 @@ void plants::after(state& s, const command::command& c, applied& done) const {
   if (auto* round = std::get_if<command::notice_begun>(&c.what); round && good && has(plant::tell_nobody))
     t.update(notices_key{round->resource},
              [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
-  if (good) spoil_operations(t, set_);
+  if (good) spoil_operations(t, planted);
   auto touched = t.commit();
   done.touched.insert(done.touched.end(), touched.begin(), touched.end());
 }
 
-} // namespace troupe::cluster
+} // namespace troupe::cluster::kernel_plants

@@ -1,11 +1,12 @@
-// The plants that spoil operations. See plants.hpp.
+// The plants that spoil operations. See kernel_plants.hpp.
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/rules/plants.hpp"
+#include "actors/env/plant.hpp"
+#include "tools/sim/plants/kernel_plants.hpp"
 
 #include <algorithm>
 
-namespace troupe::cluster {
+namespace troupe::cluster::kernel_plants {
 
 namespace operation_plants {
 
@@ -34,7 +35,7 @@ void count_as_patched(record& r) {
     p->done.push_back(p->remaining.at(0));
 }
 
-void spoil_result(transaction& t, record& r, const std::set<plant>& planted) {
+void spoil_result(transaction& t, record& r, const plant_set& planted) {
   const bool succeeded = r.result->how == ending::succeeded;
   const auto* moved = succeeded ? std::get_if<operations::switchover_progress>(&r.step) : nullptr;
   if (planted.contains(plant::pin_after_switchover) && moved != nullptr)
@@ -51,7 +52,7 @@ void spoil_result(transaction& t, record& r, const std::set<plant>& planted) {
 
 } // namespace operation_plants
 
-void spoil_operations(transaction& t, const std::set<plant>& planted) {
+void spoil_operations(transaction& t, const plant_set& planted) {
   using namespace operation_plants;
   std::vector<operations::record> changed;
   for (const auto& [key, found] : t.now().all<operation_key>())
@@ -67,4 +68,4 @@ void spoil_operations(transaction& t, const std::set<plant>& planted) {
   }
 }
 
-} // namespace troupe::cluster
+} // namespace troupe::cluster::kernel_plants

@@ -1,6 +1,8 @@
 #include "tools/sim/scenarios/promised_loss.hpp"
 
 #include "actors/console/service/gathering.hpp"
+#include "actors/env/plant.hpp"
+#include "tools/sim/plants/hooks.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
 #include "tools/sim/world.hpp"
 
@@ -25,14 +27,14 @@ public:
   explicit promised_loss(world_options& options)
     : random_(options.seed)
     , machines_(options.plan.machines)
-    , check_(std::make_shared<console::survival_check>(options.plants.contains("promise-without-fencing"))) {
+    , check_(make_survival_check(options.plants.contains(plant::promise_without_fencing))) {
     std::ranges::sort(machines_);
     draw_cluster();
     if (options.drawn.has("promised-site-loss")) draw_sites();
     if (weakened())
       options.plan.plan.insert(options.plan.plan.begin(), {0s, options.plan.faults_for, faults::fence_fails{}});
     options.given = cluster_;
-    if (options.plants.contains("misplaced-fence-device")) options.given->devices.front().site = "elsewhere";
+    if (options.plants.contains(plant::misplaced_fence_device)) options.given->devices.front().site = "elsewhere";
     options.calm = true;
   }
 

@@ -1,7 +1,8 @@
 #include "tools/sim/judges/ownership.hpp"
 
-#include "actors/cluster/rules/plants.hpp"
+#include "actors/env/plant.hpp"
 #include "tools/sim/judges/testing/court.hpp"
+#include "tools/sim/plants/kernel_plants.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,17 +11,17 @@ namespace troupe::sim::ownership_test {
 using namespace judges_test;
 using command::directive_kind;
 
-void request(court& c, const command::body& what, const std::string& planted, bool by_operator = true) {
+void request(court& c, const command::body& what, const plant_set& planted, bool by_operator = true) {
   command::command sent{{.at = c.log.clock, .by = {node_name{"n1"}}}, what};
   if (by_operator) sent.from.by.user = "alice (1000)";
   c.log.last = cluster::apply(c.log.s, c.log.s.index().next(), sent);
   REQUIRE(c.log.last.answer.refused == refusal::none);
-  cluster::plants(std::set{planted}).after(c.log.s, sent, c.log.last);
+  cluster::kernel_plants::spoil_state(c.log.s, sent, c.log.last, planted);
   c.judge->applied(c.now, n1, {{}, c.log.last.answer.index, {}, {}, refusal::none, &sent, &c.log.s});
 }
 
 TEST_CASE("ownership: an operator's standby must not erase the node's own") {
-  for (const std::string planted : {"", "erase-other-claims"}) {
+  for (const auto& planted : {plant_set{}, plant_set{plant::erase_other_claims}}) {
     court c(claims_end_by_their_origin());
     const command::directive standby{.kind = directive_kind::standby, .subject = "n1"};
     request(c, standby, planted, false);
@@ -31,7 +32,7 @@ TEST_CASE("ownership: an operator's standby must not erase the node's own") {
 }
 
 TEST_CASE("ownership: a request must not outlive its resource") {
-  for (const std::string planted : {"", "keep-removed-requests"}) {
+  for (const auto& planted : {plant_set{}, plant_set{plant::keep_removed_requests}}) {
     court c(records_end_with_their_object());
     request(c, command::directive{.kind = directive_kind::target_role, .subject = "redis"}, planted);
     auto next = c.log.s.config().value;
