@@ -1,0 +1,258 @@
+// The bytes of each kind of record in a snapshot of level 10. See samples.hpp.
+#include "messages/command/record_codec.hpp"
+#include "messages/frozen/config_samples.hpp"
+#include "messages/frozen/operation_samples.hpp"
+
+namespace troupe::frozen::records_test {
+
+using namespace cluster;
+
+struct record_pins : pins {
+  template <class Key>
+  void pin(const char* pinned, const Key& key, const record_of_t<Key>& value) {
+    pin_view(pinned, key_and_record<Key>{&key, &value}, [](const record_view& a, const record_view& b) {
+      const auto &written = std::get<key_and_record<Key>>(a), &read = std::get<key_and_record<Key>>(b);
+      return *written.first == *read.first && *written.second == *read.second;
+    });
+  }
+
+  void pin_view(const std::string& pinned, const record_view& record,
+                bool (*equal)(const record_view&, const record_view&)) {
+    CAPTURE(pinned);
+    const auto bytes = canonical::encode_entries(
+        {.index = log_index{1}, .now = stamp{2s}, .content = {std::byte{3}}},
+        {{.record = record, .version = log_index{4}, .why = reason::recovery, .cause = log_index{5}}});
+    add(pinned, record.index(), bytes);
+    bool decoded = false;
+    const auto header =
+        canonical::decode_entries(bytes, [&](const snapshot_entry& e) { decoded = equal(record, e.record); });
+    CHECK_MESSAGE(decoded, (header ? "the record differs" : header.error().text));
+  }
+};
+
+void pin_configuration(record_pins& p, sample_round r) {
+  const standing of_db{.defined_at = log_index{1},
+                       .may = {.max = 5, .node_max = 4, .promoted_max = 3, .promoted_node_max = 2},
+                       .reloadable_from = r.maybe(log_index{6})};
+  p.pin("6af0a890", configuration_key{}, {.value = a_cluster(r), .resources = {{db, of_db}}});
+  p.pin("4a4984fc", definition_key{.resource = db, .defined_at = log_index{1}}, a_resource(r));
+  p.pin("b1a30859", kept_version_key{log_index{1}},
+        {.what = r.is(0) ? nullptr : std::make_shared<const config::cluster>(a_cluster(r)),
+         .at = r.maybe(stamp{2s}),
+         .node = n1,
+         .user = "user",
+         .note = "note",
+         .removed_requests = {a_directive(r)}});
+}
+
+void pin_membership(record_pins& p, sample_round r) {
+  static_assert(std::variant_size_v<presence> == 7, "Pin the new alternative.");
+  for (const auto& here :
+       std::initializer_list<presence>{never_seen{}, joined{}, detached{.until = stamp{1s}},
+                                       under_suspicion{.since = stamp{2s}, .evidence = "suspected"},
+                                       lost{.since = stamp{3s}, .evidence = "lost", .braked = r.is(2)},
+                                       down{.since = stamp{4s}}, left{.since = stamp{5s}}})
+    p.pin("29c85c26", member_key{n1},
+          {.configured = r.is(1),
+           .machine = filled<machine_id>(1),
+           .boot_mark = filled<boot_id>(2),
+           .boot = log_index{3},
+           .session = session_id{4},
+           .here = here,
+           .dead_up_to = r.maybe(log_index{5}),
+           .dead_marks = {filled<boot_id>(6)},
+           .reports = 7,
+           .acts_from = stamp{8s},
+           .max_level = 10,
+           .host = a_host_status()});
+  p.pin("2778cc80", charter_key{},
+        {.lineage = filled<lineage_id>(1),
+         .level = 10,
+         .voters = {{.node = n1, .journal = journal_id{2}}},
+         .recent_losses = {{.node = n2, .at = stamp{3s}}},
+         .last_change = {.at = log_index{4}, .fingerprint = 5}});
+  const auto key = filled<public_key>(1);
+  p.pin("cce639e8", token_key{command::id_of_token(key)},
+        {.key = key, .grant = a_grant(r), .expires = stamp{2s}, .created_by = "user", .uses = 3, .revoked = r.is(1)});
+  p.pin("71af6394", fork_key{n1}, {.journal = journal_id{1}});
+  p.pin("0b1de1c4", recovery_key{},
+        {.at = stamp{1s}, .user = "user", .node = n1, .gone = {{.node = n2, .why = "why"}}, .summary = "summary"});
+}
+
+void pin_instances(record_pins& p, sample_round r) {
+  const check_wait wait{.id = log_index{1}, .after = a_check_cause(r), .error = "error"};
+  const open_act open{
+      .id = log_index{2}, .action = an_action(r), .withdrawn = r.is(3), .since = stamp{3s}, .debug = a_debug_mode(r)};
+  static_assert(std::variant_size_v<phase> == 5, "Pin the new alternative.");
+  for (const auto& now : std::initializer_list<phase>{
+           starting{.arriving = r.is(1)},
+           running{.healthy = r.is(1), .exit_code = 4, .to_demote = r.is(2), .unready = r.maybe(wait)},
+           failed{.exit_code = 5, .demote = r.is(1)},
+           stop_failed{.exit_code = 6, .stuck = r.is(1), .instead = a_consequence(r), .retries = 7}, unknown{}})
+    p.pin("7ca63303", holder_key{.resource = db, .ordinal = 8, .node = n1, .boot = log_index{9}},
+          {.now = now,
+           .role = a_role(r),
+           .open = r.maybe(open),
+           .definition = log_index{10},
+           .found = r.is(4),
+           .doubtful = r.is(5),
+           .debug = r.is(6)});
+  p.pin("be2c9ee3", inventory_key{n1}, {.boot = log_index{1}, .pending = {db, web}});
+  p.pin("77513fc5", assignment_key{db}, {.places = places_on(n1)});
+  p.pin("d533472f", notices_key{db},
+        {.id = log_index{1},
+         .operation = an_action(r),
+         .what = a_plan(),
+         .active = places_on(n1),
+         .stage = a_stage(r),
+         .asked = {{n2, session_id{2}}}});
+  p.pin("af42d143", untold_key{db}, {.gone = {n1, n2}});
+  p.pin("33ade6c8", succession_key{db}, {.what = a_plan()});
+}
+
+void pin_failures(record_pins& p, sample_round r) {
+  using enum failed_operation;
+  p.pin("69d46225", failure_key{.resource = db, .node = n1},
+        {.count = 9,
+         .last = stamp{1s},
+         .exit_code = 2,
+         .note = "note",
+         .failed_starts = 3,
+         .died_with_it = r.maybe(std::chrono::sys_seconds{4s}),
+         .failed_promotes = 5,
+         .bygone = 6,
+         .operation = r.of({unknown, start, stop, promote, demote, monitor, probe, reload}),
+         .output = "output",
+         .unrecovered = r.is(1),
+         .lost_starts = 7,
+         .shared_loss = r.is(2)});
+  p.pin("e9462bc3", cleanup_key{}, {.at = log_index{1}, .resource = db});
+}
+
+void pin_fencing(record_pins& p, sample_round r) {
+  using end = attempt::end;
+  using enum cluster::access;
+  p.pin("a07e4276", attempt_key{n1},
+        {.id = log_index{1},
+         .boot = log_index{2},
+         .executor = n2,
+         .session = session_id{3},
+         .level = 4,
+         .opened_at = stamp{5s},
+         .ended = r.of({end::open, end::proved, end::failed, end::executor_lost}),
+         .note = "note",
+         .by_operator = r.is(1),
+         .failures = 6,
+         .last_error = "error",
+         .tests_plugs = r.is(2)});
+  p.pin("c508e52d", lease_key{n1}, {.session = session_id{1}, .seen = log_index{2}, .renewed = stamp{3s}, .lasts = 4s});
+  p.pin("9bd57a61", storage_key{n1},
+        {.boot = filled<boot_id>(1),
+         .status = {.is = r.of({needless, unasked, asked, early, again, failed, in, doubted, out}),
+                    .devices = "devices",
+                    .attempt = log_index{2},
+                    .note = "note"}});
+  const plug_distrust distrust{.since = log_index{1},
+                               .identity = 2,
+                               .survived_off = r.is(1),
+                               .victims_until = stamp{3s},
+                               .went_down_with = n2,
+                               .lost_boot = log_index{4}};
+  const pending_power_on power_on{.since = log_index{5}, .executor = n3, .failures = 6, .last_error = "error"};
+  p.pin("1360e9b9", plug_key{.target = n1, .device = pdu},
+        {.distrust = r.maybe(distrust), .power_on = r.maybe(power_on)});
+  p.pin("c7455b8f", evacuation_key{n1}, an_evacuation(r));
+}
+
+void pin_requests(record_pins& p, sample_round r) {
+  using enum command::origin_kind;
+  const auto origin =
+      r.of({operator_request, site, node_shutdown, failure_policy, shutdown_lock, ticket, operation, former_group});
+  p.pin("5bad0412", directive_key{.kind = a_directive_kind(r), .subject = "subject", .node = n1},
+        {.role = a_role(r),
+         .to = n2,
+         .owner = "owner",
+         .note = "note",
+         .expires = r.maybe(stamp{1s}),
+         .ticket = "ticket",
+         .restart = r.maybe(a_restart_progress(r)),
+         .rolling = r.maybe(a_rolling_progress(r)),
+         .origin = {.kind = origin, .name = "origin", .operation = log_index{2}},
+         .other_claims = {directive{.owner = "other"}}});
+  p.pin("21b048f4", client_key{client_id{1}},
+        {.sequence = 2, .answer = {.index = log_index{3}, .refused = refusal::attributes_full}});
+  p.pin("2b637ed5", ticket_key{"ticket"}, {.state = a_ticket_state(r)});
+  p.pin("2bfa7c42", attribute_key{.node = n1, .lasts = a_lifetime(r), .name = "name"}, {.value = "value"});
+  p.pin("ab6e4470", delayed_key{.node = n1, .name = "name"}, {.value = r.maybe("value"s), .delay = 1s});
+}
+
+void pin_alerts_and_clocks(record_pins& p, sample_round r) {
+  p.pin("a23f8fa5", news_key{log_index{1}},
+        {.kind = an_alert_event(r),
+         .what = {std::byte{2}},
+         .actions = {an_action(r)},
+         .after_gap = r.is(1),
+         .rests = r.is(2)});
+  p.pin("e8930c2a", alert_progress_key{"alert"}, an_alert_position(r));
+  p.pin("5767c5f3", findings_key{.node = n3, .source = a_source(r)}, {.items = {a_finding(r, "kind")}});
+  p.pin("04fb0dda", calendars_key{}, a_clock_skew());
+  p.pin("0c97c901", clock_history_key{}, {.periods = {{.until = stamp{1s}, .ahead = -2s}}});
+}
+
+void pin_operations(record_pins& p, sample_round r) {
+  const auto pin = [&](const char* pinned, const operation_sample& sample,
+                       const std::optional<operations::final_result>& result = {}) {
+    p.pin(pinned, operation_key{log_index{1}},
+          {.id = log_index{1},
+           .what = sample.what,
+           .step = sample.step,
+           .owner = "owner",
+           .origin = n1,
+           .note = "note",
+           .began = stamp{2s},
+           .step_began = stamp{3s},
+           .deadline = r.maybe(stamp{4s}),
+           .admitted = r.is(1),
+           .waits_for = r.maybe(a_cause("waiting")),
+           .waits_since = stamp{5s},
+           .reserved = {.nodes = {n2}, .resources = {db}},
+           .shutdown = r.maybe(operations::shut_down{.node = n3, .session = session_id{6}}),
+           .cancelled_by = "user",
+           .result = result,
+           .ended = stamp{7s}});
+  };
+  pin("bd5c528d", a_leave(r));
+  pin("f306fab5", a_removal(r));
+  pin("791f71de", a_rolling_update(r));
+  pin("4faa7ea9", a_restart(r));
+  pin("5d123eaa", a_switchover(r));
+  pin("1b936345", a_revocation(r));
+  pin("a7a716e8", a_leave(r), a_result(r));
+}
+
+void pin_addresses(record_pins& p, sample_round r) {
+  using enum address::protection;
+  const address::held_address held{.resource = vip,
+                                   .ip = {.ip = "192.0.2.1", .prefix = 24, .interface = "eth0"},
+                                   .how = r.of({guarded, unguarded, pinned, surplus})};
+  p.pin("17d6b944", address_lease_key{n1},
+        {.id = log_index{1},
+         .terms = {{.voters = {n2, n3}, .length = 2s}},
+         .addresses = {held},
+         .lapsed_at = {n4},
+         .revoked = r.is(1),
+         .expired = r.is(2),
+         .lapsed_since = stamp{3s}});
+  p.pin("0af8ebfc", tracking_key{n1}, a_tracking_result(r));
+}
+
+TEST_CASE("level 10: the bytes of every kind of record") {
+  record_pins p;
+  for (sample_round r; r.number < sample_round::count; ++r.number)
+    for (const auto pin : {pin_configuration, pin_membership, pin_instances, pin_failures, pin_fencing, pin_requests,
+                           pin_alerts_and_clocks, pin_operations, pin_addresses})
+      pin(p, r);
+  p.check(std::variant_size_v<record_view>);
+}
+
+} // namespace troupe::frozen::records_test
