@@ -1,12 +1,16 @@
 #include "agents/runner/clone_child.hpp"
 
+#include <array>
 #include <cerrno>
+#include <climits>
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
 #include <linux/sched.h>
 #include <memory>
+#include <sched.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 namespace troupe::agents {
@@ -77,10 +81,7 @@ long enter(clone_args& args, void (*body)(void*), void* what) {
 #endif
 }
 
-} // namespace clone_detail
-
-cloned clone_child(int cgroup, void (*body)(void*), void* what) {
-  using namespace clone_detail;
+cloned with_clone3(int cgroup, void (*body)(void*), void* what) {
   cloned made;
   clone_args args{};
   args.flags = CLONE_VFORK | CLONE_PIDFD;
@@ -101,6 +102,53 @@ cloned clone_child(int cgroup, void (*body)(void*), void* what) {
   args.stack_size = stack_size;
   made.pid = enter(args, body, what);
   return made;
+}
+
+struct child_task {
+  int cgroup;
+  void (*body)(void*);
+  void (*failed)(void*);
+  void* what;
+};
+
+bool join_cgroup(int cgroup) {
+  const int procs = ::openat(cgroup, "cgroup.procs", O_WRONLY | O_CLOEXEC);
+  return procs >= 0 && ::write(procs, "0", 1) == 1 && ::close(procs) == 0; // 0 stands for the writer
+}
+
+// The child joins before it closes its copies of the daemon's descriptors. If the daemon is killed meanwhile, their
+// locks keep the next daemon from starting and taking the cgroup for empty.
+int join_and_run(void* argument) {
+  const auto& task = *static_cast<const child_task*>(argument);
+  const bool confined = task.cgroup < 0 || join_cgroup(task.cgroup);
+  (confined ? task.body : task.failed)(task.what);
+  __builtin_trap();
+}
+
+// Needs Linux 5.4. Older kernels may ignore CLONE_PIDFD, and would start an agent that the runner cannot wait for.
+bool can_wait_for_pidfd() {
+  constexpr auto p_pidfd = static_cast<idtype_t>(3);
+  siginfo_t info{};
+  return ::waitid(p_pidfd, INT_MAX, &info, WEXITED | WNOHANG) != 0 && errno == EBADF;
+}
+
+cloned with_clone(child_task task) {
+  // Part of this thread's stack, because the address sanitizer warns of a stack on the heap.
+  alignas(16) std::array<std::byte, stack_size> stack;
+  const int flags = CLONE_VFORK | CLONE_PIDFD | SIGCHLD | (sanitized ? 0 : CLONE_VM);
+  cloned made;
+  made.pid = ::clone(join_and_run, stack.data() + stack.size(), flags, &task, &made.pidfd);
+  if (made.pid < 0) made.pid = -errno;
+  return made;
+}
+
+} // namespace clone_detail
+
+cloned clone_child(int cgroup, void (*body)(void*), void (*failed)(void*), void* what) {
+  using namespace clone_detail;
+  const auto made = with_clone3(cgroup, body, what);
+  const bool refused = made.pid == -ENOSYS || made.pid == -EPERM; // older seccomp profiles return EPERM
+  return refused && can_wait_for_pidfd() ? with_clone({cgroup, body, failed, what}) : made;
 }
 
 } // namespace troupe::agents

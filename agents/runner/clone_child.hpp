@@ -5,6 +5,9 @@
 // own, so that nothing of ours is written over, and must neither return nor allocate nor take a lock. Its descriptors,
 // signal handlers and folder are copies. A few lines of assembly, because a function that was entered once cannot return
 // twice on two stacks; where they are missing, and under the address sanitizer, the page tables are copied.
+//
+// Where a seccomp filter refuses clone3, as Docker's default profile does, clone() creates the child, which then moves
+// itself into the cgroup. That is only the fallback, because the move can wait for an RCU grace period (see spawn.hpp).
 #pragma once
 
 #include "agents/runner/descriptor.hpp"
@@ -17,6 +20,7 @@ struct cloned {
 };
 
 // `cgroup`: a folder's descriptor, in which the child is born; -1: ours. `body` does not return.
-cloned clone_child(int cgroup, void (*body)(void*), void* what);
+// A child that cannot enter the cgroup calls `failed` instead, with errno set. `failed` does not return either.
+cloned clone_child(int cgroup, void (*body)(void*), void (*failed)(void*), void* what);
 
 } // namespace troupe::agents

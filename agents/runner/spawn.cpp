@@ -49,8 +49,20 @@ struct wanted {
   const birth& how;
   char* const* arguments;
   char* const* environment;
-  int report; // a pipe: the error number, if it does not become the program
+  int report; // a pipe: a child_failure, if it does not become the program
 };
+
+enum class child_step : int { join_cgroup, execute };
+struct child_failure {
+  child_step step;
+  int error_number;
+};
+
+[[noreturn]] void report_failure(const wanted& child, child_step step) {
+  const child_failure why{step, errno};
+  [[maybe_unused]] auto told = ::write(child.report, &why, sizeof why); // atomic, because it is below PIPE_BUF
+  ::_exit(could_not_start);
+}
 
 void default_signals() {
   struct sigaction usual {};
@@ -110,9 +122,7 @@ void close_all_but(int one, int other) {
     take_limit(how.open_files);
     ::execve(child.arguments[0], child.arguments, child.environment);
   }
-  int why = errno;
-  [[maybe_unused]] auto told = ::write(child.report, &why, sizeof why); // a pipe takes so little at once
-  ::_exit(could_not_start);
+  report_failure(child, child_step::execute);
 }
 
 std::string reason_of(const std::string& path, int error_number) {
@@ -142,26 +152,32 @@ tl::expected<child, not_started> spawn(const birth& how) {
   cloned made;
   {
     quiet signals;
-    made = clone_child(how.cgroup, [](void* w) { become(*static_cast<const wanted*>(w)); }, &as);
+    made = clone_child(
+        how.cgroup, [](void* w) { become(*static_cast<const wanted*>(w)); },
+        [](void* w) { report_failure(*static_cast<const wanted*>(w), child_step::join_cgroup); }, &as);
   }
   if (made.pid < 0) {
     auto why_not = static_cast<int>(-made.pid);
     return tl::unexpected(not_started{why_not, std::string("cannot create a process: ") + std::strerror(why_not)});
   }
   child born{static_cast<int>(made.pid), descriptor{made.pidfd}};
-  int why = 0;
+  child_failure why{};
   if (::read(reading.get(), &why, sizeof why) != sizeof why) return born;
   ::waitpid(born.pid, nullptr, 0);
-  return tl::unexpected(not_started{why, reason_of(how.arguments[0], why)});
+  if (why.step == child_step::join_cgroup) // EIO, because callers take ENOENT and EACCES for a fault of the agent
+    return tl::unexpected(
+        not_started{EIO, std::string("cannot move a process into its cgroup: ") + std::strerror(why.error_number)});
+  return tl::unexpected(not_started{why.error_number, reason_of(how.arguments[0], why.error_number)});
 }
 
 int try_cgroup(int cgroup) {
   spawn_detail::quiet signals;
-  auto made = clone_child(cgroup, [](void*) { ::_exit(0); }, nullptr);
+  auto made = clone_child(cgroup, [](void*) { ::_exit(0); }, [](void*) { ::_exit(errno); }, nullptr);
   if (made.pid < 0) return static_cast<int>(-made.pid);
   descriptor ended{made.pidfd};
-  ::waitpid(static_cast<pid_t>(made.pid), nullptr, 0);
-  return 0;
+  int status = 0;
+  ::waitpid(static_cast<pid_t>(made.pid), &status, 0);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : 0;
 }
 
 } // namespace troupe::agents

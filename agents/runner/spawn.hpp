@@ -4,7 +4,8 @@
 // (Linux 5.7; Documentation/admin-guide/cgroup-v2.rst.) CLONE_VFORK: when the call returns, the child has become the
 // program or has failed. CLONE_PIDFD: there is no moment at which its number could already be someone else's.
 //
-// Rejected: posix_spawn (cannot place a child before glibc 2.39) and a child that writes itself into cgroup.procs
+// Rejected: posix_spawn (cannot place a child before glibc 2.39).
+// Only where clone3 is refused does the child write itself into cgroup.procs, before it does anything else
 // (measured: up to 26 ms, because the kernel waits for all its processors; and a VFORK stops the event loop as long).
 // clone_child.hpp says how the copy of our page tables is saved.
 #pragma once
