@@ -73,23 +73,47 @@ void add_alert(CLI::App& troupe, work& chosen);
 void add_completion(CLI::App& troupe, work& chosen);
 void add_manual(CLI::App& troupe, work& chosen);
 
+struct command_entry {
+  const char* name;
+  add_command add;
+  bool describes_all = false; // it reads the options of all other commands
+};
+
 struct command_group {
   const char* heading;
-  std::vector<add_command> commands;
+  std::vector<command_entry> commands;
 };
 
 inline std::vector<command_group> command_groups() {
   return {
-      {"Monitor the cluster", {add_status, add_why, add_history, add_wait, add_operation, add_console, add_rehearse, add_drill, add_alert}},
-      {"Manage resources", {add_start, add_stop, add_restart, add_switchover, add_move, add_unmove, add_ban, add_unban, add_cleanup, add_maintenance, add_ticket}},
-      {"Manage nodes", {add_standby, add_unstandby, add_rolling, add_fence, add_evacuation, add_leave, add_node, add_shutdown, add_attribute, add_attributes}},
+      {"Monitor the cluster",
+       {{"status", add_status}, {"why", add_why}, {"history", add_history}, {"wait", add_wait},
+        {"operation", add_operation}, {"console", add_console}, {"rehearse", add_rehearse}, {"drill", add_drill},
+        {"alert", add_alert}}},
+      {"Manage resources",
+       {{"start", add_start}, {"stop", add_stop}, {"restart", add_restart}, {"switchover", add_switchover},
+        {"move", add_move}, {"unmove", add_unmove}, {"ban", add_ban}, {"unban", add_unban}, {"cleanup", add_cleanup},
+        {"maintenance", add_maintenance}, {"ticket", add_ticket}}},
+      {"Manage nodes",
+       {{"standby", add_standby}, {"unstandby", add_unstandby}, {"rolling", add_rolling}, {"fence", add_fence},
+        {"evacuation", add_evacuation}, {"leave", add_leave}, {"node", add_node}, {"shutdown", add_shutdown},
+        {"attribute", add_attribute}, {"attributes", add_attributes}}},
       {"Change the configuration",
-       {add_resource, add_group, add_constraint, add_address, add_device, add_agent,
-        add_config, add_check, add_diff, add_plan, add_apply, add_edit, add_set, add_rollback, add_secret}},
-      {"Set up, upgrade and restore", {add_setup, add_join, add_token, add_keygen, add_init, add_raise_level, add_backup, add_restore, add_recover}},
-      {"Migrate from Pacemaker or Keepalived", {add_takeover, add_import_cib, add_simulate, add_import_keepalived}},
-      {"Troubleshoot", {add_debug_start, add_report, add_trace, add_actors, add_timers}},
-      {"Shell and editor support", {add_completion, add_manual, add_schema}},
+       {{"resource", add_resource}, {"group", add_group}, {"constraint", add_constraint}, {"address", add_address},
+        {"device", add_device}, {"agent", add_agent}, {"config", add_config}, {"check", add_check}, {"diff", add_diff},
+        {"plan", add_plan}, {"apply", add_apply}, {"edit", add_edit}, {"set", add_set}, {"rollback", add_rollback},
+        {"secret", add_secret}}},
+      {"Set up, upgrade and restore",
+       {{"setup", add_setup}, {"join", add_join}, {"token", add_token}, {"keygen", add_keygen}, {"init", add_init},
+        {"raise-level", add_raise_level}, {"backup", add_backup}, {"restore", add_restore}, {"recover", add_recover}}},
+      {"Migrate from Pacemaker or Keepalived",
+       {{"takeover", add_takeover}, {"import-cib", add_import_cib}, {"simulate", add_simulate},
+        {"import-keepalived", add_import_keepalived}}},
+      {"Troubleshoot",
+       {{"debug-start", add_debug_start}, {"report", add_report}, {"trace", add_trace}, {"actors", add_actors},
+        {"timers", add_timers}}},
+      {"Shell and editor support",
+       {{"completion", add_completion, true}, {"manual", add_manual, true}, {"schema", add_schema}}},
   };
 }
 

@@ -1,6 +1,7 @@
 // The `troupe` command. Everything it can do is listed in commands.hpp.
 #include "agents/alert/run_as.hpp"
 #include "conf/toml/nearest.hpp"
+#include "messages/types/assert.hpp"
 #include "tools/troupe/command_words.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -15,10 +16,24 @@
 
 namespace troupe::cli {
 
-static void add_commands(CLI::App& app, work& chosen) {
+static bool needs_all_commands(const std::vector<std::string>& words) {
+  if (words.empty()) return true;
+  for (const auto& group : command_groups())
+    for (const auto& entry : group.commands)
+      if (words.front() == entry.name) return entry.describes_all;
+  return true;
+}
+
+// Declaring every command would take half of the time of `troupe status`. Any word counts, because of `troupe node standby`.
+static void add_commands(CLI::App& app, work& chosen, const std::vector<std::string>& words) {
+  const bool all = needs_all_commands(words);
   for (const auto& group : command_groups()) {
     app.group(group.heading); // a new subcommand inherits the group
-    for (auto add : group.commands) add(app, chosen);
+    for (const auto& entry : group.commands) {
+      if (!all && std::ranges::count(words, entry.name) == 0) continue;
+      entry.add(app, chosen);
+      TROUPE_ASSERT(app.get_subcommands({}).back()->get_name() == entry.name, "commands.hpp has the command's name");
+    }
   }
   // Only the command list gets the narrow first column, so that it fits in 80 characters.
   auto list = std::make_shared<CLI::Formatter>();
@@ -56,8 +71,9 @@ int main(int argc, char** argv) {
              "Exit status: 0 success, 1 failure or problems found, 2 usage error,\n"
              "3 the daemon cannot be reached.");
   work chosen;
-  add_commands(app, chosen);
-  auto words = usual_spelling(troupe::manual::read(app), {argv + std::min(argc, 1), argv + argc});
+  const std::vector<std::string> typed(argv + std::min(argc, 1), argv + argc);
+  add_commands(app, chosen, typed);
+  auto words = usual_spelling(troupe::manual::read(app), typed);
   if (auto fault = unknown_command(app, words); !fault.empty()) {
     fail(fault);
     return bad_usage(fault, argc, argv);
