@@ -1,17 +1,17 @@
 # Troupe: a high-availability cluster resource manager.
-# One meson.build a room; each declares its libraries (NAME_dep) and adds its tests to `unit_tests`.
+# Each directory appends its files to NAME_sources, for a library of the table below, and its tests to `unit_tests`.
 project('troupe', 'cpp',
   version: '0.2.0',
   license: 'Apache-2.0',
   meson_version: '>=1.0',
   default_options: [
-    'cpp_std=c++20', 'warning_level=2', 'werror=true',
+    'cpp_std=c++20', 'warning_level=2',
     'optimization=s', 'debug=true', 'b_ndebug=false',
     'default_library=static',
-    'unity=on', 'unity_size=40',
+    'unity=on', 'unity_size=200',
   ])
 
-# name -> [sources, dependencies]; filled by tools/, linked in bin/
+# name -> its libraries; set below, linked in bin/
 programs = {}
 # Where `meson install` puts each of them.
 own_folder = get_option('libexecdir') / 'troupe' # programs that only programs call
@@ -37,11 +37,13 @@ add_project_link_arguments('-Wl,-z,relro', '-Wl,-z,now', language: 'cpp')
 # The daemon locks what it has read, and it reads its relocations: 0.7 MiB, unless they are packed.
 add_project_link_arguments(cxx.get_supported_link_arguments('-Wl,-z,pack-relative-relocs'), language: 'cpp')
 add_project_arguments(
-  '-Wconversion', '-Wshadow', '-Wnon-virtual-dtor', '-Woverloaded-virtual', '-Wold-style-cast',
-  '-D_GLIBCXX_ASSERTIONS', '-g1', language: 'cpp')
+  '-Wconversion', '-Wnon-virtual-dtor', '-Woverloaded-virtual', '-Wold-style-cast',
+  '-D_GLIBCXX_ASSERTIONS', '-DTROUPE_VERSION="' + meson.project_version() + '"', '-g1', language: 'cpp')
 # Object files do not contain the path of the checkout, so ccache shares them between clones (see tools/build).
 add_project_arguments('-ffile-prefix-map=' + meson.project_source_root() + '=.', language: 'cpp')
 if cxx.get_id() == 'gcc'
+  # Clang's version of this warning also reports the file-local names of other files in the same unit.
+  add_project_arguments('-Wshadow', language: 'cpp')
   # g++ 12 reports these in its own string and optional when it inlines at -O2 (GCC bugs 105329, 80635 and kin).
   add_project_arguments('-Wno-restrict', '-Wno-stringop-overread', '-Wno-dangling-pointer',
     '-Wno-maybe-uninitialized', language: 'cpp')
@@ -54,10 +56,10 @@ if get_option('b_sanitize').contains('undefined')
   add_project_arguments('-fno-sanitize=null,vptr', '-fno-sanitize-recover=undefined', language: 'cpp')
 endif
 
-# Most of the code runs seldom, and is optimized for size: that takes a third less to compile. Libraries that run all
-# the time, or whose speed is measured (docs/FIGURES.md), ask for this.
-for_speed = get_option('optimization') == 's' ? ['optimization=2'] : []
-# Not at any price: x86's short instructions for copying are slow.
+# Programs link whole libraries, and keep only the functions that they use.
+add_project_arguments('-ffunction-sections', '-fdata-sections', language: 'cpp')
+add_project_link_arguments('-Wl,--gc-sections', language: 'cpp')
+# At -Os, g++ would copy memory with x86's short but slow string instructions.
 add_project_arguments(cxx.get_supported_arguments('-mstringop-strategy=libcall'), language: 'cpp')
 
 # Meson compiles static libraries with -fPIC, under which g++ inlines no function with external linkage. All symbols are
@@ -98,9 +100,81 @@ tcmalloc_dep = get_option('b_sanitize') == 'none' ? dependency('libtcmalloc_mini
 # A room's headers are included as <room>/<file>.hpp from the root of the tree.
 root_inc = include_directories('.')
 
-# [program, sources, dependencies], added by each directory. Entries with the same name become one program,
-# test-NAME, because a program spends seconds on headers before it compiles its first test.
-unit_tests = []
+# Each library is one translation unit, because a unit spends 5 to 15 s on headers before it compiles its first line. Files
+# that use the same headers share a library. tests/source_rules.py checks the layers; libraries may call each other.
+#
+# Programs link their libraries in this order. The linker keeps the first copy of each inline function, so the faster
+# libraries must come first.
+libraries = {
+  # name: [optimization, external dependencies]
+  # -O2: runs for each packet, or computes placements.
+  'types': ['2', [sodium_dep, fmt_dep, threads_dep]],
+  'transport': ['2'],
+  'consensus': ['2'],
+  'engine': ['2'],
+  'planning': ['2'],
+  'pacemaker': ['2', [pugixml_dep, nettle_dep, json_dep]],
+  'sim_core': ['2'],
+  # -O1, which compiles a third faster: large, and runs for each log entry, but has no hot loop.
+  'log_codec': ['1'],
+  'kernel': ['1'],
+  'actor': ['1', [caf_dep]],
+  'sim': ['1', [caf_dep]],
+  # -Os: the rest of the daemon's regular work.
+  'schema': ['s', [capnp_dep]],
+  'values': ['s'],
+  'conf': ['s', [toml_dep, json_dep]],
+  'loop': ['s', [uv_dep]],
+  'host': ['s', [uv_dep, mnl_dep]],
+  'sbd': ['s'],
+  'agents': ['s', [pugixml_dep, json_dep]],
+  'env': ['s'],
+  'core': ['s'],
+  # -Og, which compiles fastest: runs once for each request of an operator.
+  'codec': ['g'],
+  'status': ['g'], # names the kinds of findings
+  'operation': ['g'], # names the causes of operations
+  'console': ['g', [caf_dep]], # actors that answer operators or name findings
+  'daemon': ['g', [caf_dep, cli11_dep]],
+  'import': ['g', [json_dep]],
+  'client': ['g', [json_dep]],
+  'curses': ['g', [ncurses_dep]], # alone, because curses.h defines common words as macros
+  'command_core': ['g', [json_dep, pugixml_dep]],
+  'command': ['g', [json_dep, cli11_dep]],
+  'operation_command': ['g', [json_dep, cli11_dep]],
+  'agent_command': ['g', [pugixml_dep]],
+  'agent_commands_main': ['g'],
+  'fence_sbd': ['g'],
+  'server': ['g', [json_dep]],
+  'metrics': ['g', [cli11_dep, prometheus_dep]],
+  'web': ['g', [cli11_dep, civetweb_dep]],
+  'simulate_main': ['g', [cli11_dep]],
+  'sim_command': ['g', [toml_dep, json_dep]],
+  'sim_main': ['g', [cli11_dep, tcmalloc_dep]],
+}
+config_libraries = ['types', 'values', 'conf']
+import_libraries = config_libraries + ['agents', 'engine', 'pacemaker', 'import']
+core_libraries = config_libraries + ['schema', 'codec', 'log_codec', 'transport', 'sbd', 'agents', 'env', 'consensus',
+  'kernel', 'engine', 'planning', 'core', 'status', 'operation']
+actor_libraries = core_libraries + ['loop', 'actor', 'console']
+client_libraries = core_libraries + ['client']
+sim_libraries = actor_libraries + ['client', 'sim_core', 'sim', 'sim_command']
+
+programs = {
+  'troupe': client_libraries + import_libraries + ['loop', 'curses', 'command_core', 'command', 'operation_command'],
+  'troupe-agent-commands': client_libraries + import_libraries + ['agent_command', 'agent_commands_main'],
+  'troupe-fence-sbd': ['types', 'sbd', 'fence_sbd'],
+  'troupe-metrics': client_libraries + ['server', 'metrics'],
+  'troupe-sim': sim_libraries + ['sim_main'],
+  'troupe-simulate': import_libraries + ['simulate_main'],
+  'troupe-web': client_libraries + ['server', 'web'],
+  'trouped': actor_libraries + ['host', 'daemon'],
+}
+
+foreach name, _ : libraries
+  set_variable(name + '_sources', [])
+endforeach
+unit_tests = [] # [NAME, sources], for a program test-NAME of tests/meson.build
 
 subdir('messages')
 subdir('conf')
@@ -108,26 +182,17 @@ subdir('transport')
 subdir('agents')
 subdir('actors')
 subdir('tools')
+
+schema_dep = declare_dependency(sources: schema_headers, include_directories: schema_directories)
+library_deps = {}
+foreach name, row : libraries
+  # Any other -Doptimization applies to all libraries.
+  options = get_option('optimization') == 's' ? ['optimization=' + row[0]] : []
+  archive = static_library(name, get_variable(name + '_sources'), include_directories: root_inc,
+    dependencies: [row.get(1, []), schema_dep, capnp_dep, fmt_dep, sodium_dep],
+    cpp_args: name == 'schema' ? ['-w'] : [], override_options: options)
+  library_deps += {name: declare_dependency(link_whole: archive, dependencies: row.get(1, []))}
+endforeach
+
 subdir('bin')
 subdir('tests')
-
-test_programs = {}
-foreach entry : unit_tests
-  before = test_programs.get(entry[0], [[], []])
-  test_programs += {entry[0]: [before[0] + entry[1], before[1] + entry[2]]}
-endforeach
-
-# The libraries under test are optimized as shipped. The tests are built for short compile times: no optimization, no
-# try block per check (an exception ends its test case), and line numbers only in a sanitized build.
-with_lines = get_option('b_sanitize') != 'none'
-# These run long simulations. The linker takes each inline function from the test's object file, also for the libraries,
-# so at -O0 they would lose more time running than they save compiling.
-long_running = ['consensus', 'detector', 'sim', 'supervisor']
-foreach name, t : test_programs
-  test(name,
-    executable('test-' + name, t[0], dependencies: [t[1], test_main_dep], include_directories: root_inc,
-      cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0']),
-      link_args: with_lines ? [] : ['-Wl,--strip-debug'],
-      override_options: [name in long_running ? 'optimization=1' : 'optimization=0']),
-    timeout: 900)
-endforeach

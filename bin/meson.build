@@ -1,4 +1,4 @@
-# build/bin: the programs that tools/ declared in `programs` (name -> [sources, dependencies]).
+# build/bin: links the `programs` of the root meson.build.
 built = {} # name -> executable, for tests that run them
 installed = []
 ready = get_option('built-programs')
@@ -7,7 +7,7 @@ reports = meson.project_build_root() / 'sanitizer-reports'
 if sanitized
   run_command('install', '-d', '-m', '1777', reports, check: true) # some tests run as other users
 endif
-foreach name, p : programs
+foreach name, needed : programs
   if name not in program_places
     error('program_places in the root meson.build does not say where ' + name + ' is installed')
   endif
@@ -21,11 +21,13 @@ foreach name, p : programs
       link_whole: static_library(name + '-options', '../tests/sanitizer_options.cpp',
         cpp_args: '-DTROUPE_SANITIZER_OPTIONS="log_path=@0@/report:log_exe_name=1@1@"'.format(reports, more)))
   endif
-  program = executable(name, p[0], dependencies: [p[1], sanitizer_dep], include_directories: root_inc,
-    cpp_args: '-DTROUPE_VERSION="' + meson.project_version() + '"',
+  linked = []
+  foreach library, dep : library_deps
+    linked += library in needed ? [dep] : []
+  endforeach
+  program = executable(name, dependencies: [linked, sanitizer_dep],
     link_with: name in programs_with_build_name ? [build_name_lib] : [],
-    install: true, install_dir: program_places[name],
-    override_options: ['unity_size=80']) # CLI11 costs more than a program's own code: once
+    install: true, install_dir: program_places[name])
   built += {name: program}
   installed += program
 endforeach

@@ -18,10 +18,10 @@ std::string beginning_of(const public_key& key) {
   return text.substr(text.find(':') + 1, key_shown) + ":";
 }
 
-const unsigned char* raw(const std::string& text) {
+const unsigned char* as_uchars(const std::string& text) {
   return reinterpret_cast<const unsigned char*>(text.data());
 }
-const unsigned char* raw(const std::byte* bytes) {
+const unsigned char* as_uchars(const std::byte* bytes) {
   return reinterpret_cast<const unsigned char*>(bytes);
 }
 
@@ -35,17 +35,17 @@ bool is_sealed_for(const public_key& node, const std::string& sealed) {
 
 bool can_seal_for(const public_key& key) {
   std::array<unsigned char, crypto_box_PUBLICKEYBYTES> converted{};
-  return crypto_sign_ed25519_pk_to_curve25519(converted.data(), raw(key.bytes.data())) == 0;
+  return crypto_sign_ed25519_pk_to_curve25519(converted.data(), as_uchars(key.bytes.data())) == 0;
 }
 
 std::string seal(const public_key& node, const std::string& name, const std::string& value) {
   TROUPE_ASSERT(sodium_init() >= 0, "libsodium could not start");
   std::array<unsigned char, crypto_box_PUBLICKEYBYTES> to{};
-  TROUPE_ASSERT(crypto_sign_ed25519_pk_to_curve25519(to.data(), raw(node.bytes.data())) == 0,
+  TROUPE_ASSERT(crypto_sign_ed25519_pk_to_curve25519(to.data(), as_uchars(node.bytes.data())) == 0,
                 "a configuration holds good keys only");
   auto text = name + "\n" + value;
   std::vector<unsigned char> box(text.size() + crypto_box_SEALBYTES);
-  crypto_box_seal(box.data(), raw(text), text.size(), to.data());
+  crypto_box_seal(box.data(), as_uchars(text), text.size(), to.data());
   std::string out(sodium_base64_encoded_len(box.size(), variant), '\0');
   sodium_bin2base64(out.data(), out.size(), box.data(), box.size(), variant);
   out.pop_back(); // its NUL
@@ -65,7 +65,7 @@ std::optional<std::string> open_sealed(const identity& node, const std::string& 
   std::array<unsigned char, crypto_box_SECRETKEYBYTES> secret{};
   std::array<unsigned char, crypto_box_PUBLICKEYBYTES> key{};
   std::string out(size - crypto_box_SEALBYTES, '\0');
-  bool good = crypto_sign_ed25519_sk_to_curve25519(secret.data(), raw(node.secret_key().data())) == 0 &&
+  bool good = crypto_sign_ed25519_sk_to_curve25519(secret.data(), as_uchars(node.secret_key().data())) == 0 &&
               crypto_scalarmult_base(key.data(), secret.data()) == 0 &&
               crypto_box_seal_open(reinterpret_cast<unsigned char*>(out.data()), box.data(), size, key.data(),
                                    secret.data()) == 0;

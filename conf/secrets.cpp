@@ -108,10 +108,10 @@ static void hide_address(std::string& url) {
 // Calls visit(section, key, name, value) for each text that may hold a password. `key` is unique in its section.
 template <class Cluster, class Visit>
 static void for_each_sensitive(Cluster& c, Visit visit) {
-  auto table = [&](std::string_view section, const std::string& owner, auto& params) {
+  auto visit_table = [&](std::string_view section, const std::string& owner, auto& params) {
     for (auto& [name, value] : params) visit(section, owner + "/" + name, name, value);
   };
-  auto list = [&](std::string_view section, const std::string& owner, auto& items) {
+  auto visit_list = [&](std::string_view section, const std::string& owner, auto& items) {
     std::string option; // the name of an argument is the option before it
     for (std::size_t i = 0; i < items.size(); ++i) {
       auto is_option = items[i].starts_with('-') && items[i].find('=') == std::string::npos;
@@ -119,24 +119,24 @@ static void for_each_sensitive(Cluster& c, Visit visit) {
       visit(section, owner + " " + std::to_string(i), name, items[i]);
     }
   };
-  table("cluster", "", c.attributes);
-  for (auto& n : c.nodes) table("node", n.name.text, n.attributes);
-  for (auto& d : c.devices) table("fence", d.name.text, d.params);
+  visit_table("cluster", "", c.attributes);
+  for (auto& n : c.nodes) visit_table("node", n.name.text, n.attributes);
+  for (auto& d : c.devices) visit_table("fence", d.name.text, d.params);
   for (auto& r : c.resources) {
-    table("resource", r.name.text, r.params);
+    visit_table("resource", r.name.text, r.params);
     for (std::size_t i = 0; i < r.tracks.size(); ++i) {
       const auto owner = r.name.text + " track " + std::to_string(i);
       visit("resource", owner + " http", "", r.tracks[i].http);
-      list("resource", owner, r.tracks[i].command);
+      visit_list("resource", owner, r.tracks[i].command);
     }
-    if (r.drill) list("resource", r.name.text + " drill", r.drill->command);
+    if (r.drill) visit_list("resource", r.name.text + " drill", r.drill->command);
     if (!r.check) continue;
     visit("resource", r.name.text + " http", "", r.check->http);
-    list("resource", r.name.text, r.check->command);
+    visit_list("resource", r.name.text, r.check->command);
   }
   for (auto& a : c.alerts) {
-    table("alert", a.name.text, a.params);
-    list("alert", a.name.text, a.recipients);
+    visit_table("alert", a.name.text, a.params);
+    visit_list("alert", a.name.text, a.recipients);
     visit("alert", a.name.text + " url", "", a.url);
     visit("alert", a.name.text + " proxy", "", a.proxy);
   }

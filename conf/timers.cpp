@@ -260,7 +260,7 @@ result<timers> derive(const timer_inputs& in) {
   out.restart_grace = in.restart_grace;
   out.boot_grace = in.boot_grace;
   out.late_margin = in.late_margin;
-  for (const auto& r : rows)
+  for (const auto& r : timer_table::rows)
     if (r.first.of) out.*r.value = value_of(r.first, out) + value_of(r.second, out);
   for (const auto& c : checks(out)) TROUPE_ASSERT(c.holds(), "the table of timers contradicts itself");
   return out;

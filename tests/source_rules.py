@@ -1,10 +1,11 @@
 """Rules of the source that no compiler checks. Each is a pattern, where it holds, and why."""
 import pathlib
 import re
+import subprocess
 
 import pytest
 
-from project import SOURCE
+from project import BUILD, SOURCE
 
 ROOMS = ("messages", "conf", "transport", "agents", "actors", "tools")
 # (name, pattern, path prefixes where it must not occur, path prefixes that are exempt, reason)
@@ -112,6 +113,15 @@ def test_dependencies_point_one_way(texts):
             if m and m.group(1).startswith(PACEMAKER) and not path.as_posix().startswith(USES_PACEMAKER):
                 wrong.append(f"{path}:{n}: only `troupe simulate` and `import-cib` know {m.group(1)}")
     assert not wrong, "\n".join(wrong)
+
+
+@pytest.mark.parametrize("header, libraries", [
+    ("messages/findings/kinds.hpp", {"status", "console"}),
+    ("messages/operations/causes.hpp", {"operation", "console", "operation_command", "sim_command"})])
+def test_a_list_that_changes_often_rebuilds_few_libraries(header, libraries):
+    listing = subprocess.check_output(["ninja", "-C", BUILD, "-t", "deps"], text=True)
+    users = {re.search(r"lib(\w+)\.a", unit)[1] for unit in listing.split("\n\n") if f"/{header}" in unit}
+    assert {name for name in users if not name.startswith("test_")} == libraries
 
 
 def test_headers_have_pragma_once(texts):

@@ -11,5 +11,4 @@ subdir('fence_sbd')
 subdir('sim')
 subdir('trouped')
 
-unit_tests += [['membership', files('troupe/compat/leave_check.test.cpp', 'troupe/compat/removal_steps.test.cpp'),
-  [cli_text_dep]]]
+unit_tests += [['tools', files('troupe/compat/leave_check.test.cpp', 'troupe/compat/removal_steps.test.cpp')]]

@@ -1,44 +1,38 @@
 # How it gets there: identities, handshake, sealed datagrams and streams, the event loop.
 
-# network.hpp is an interface; its real side is the loop, its simulated one lives in tools/sim.
-network_dep = declare_dependency(include_directories: root_inc, dependencies: types_dep)
-
-transport_lib = static_library('transport',
-    'cookie.cpp',
-    'datagram_link.cpp',
-    'doorman.cpp',
-    'endpoint.cpp',
-    'envelope.cpp',
-    'handshake.cpp',
-    'handshake_messages.cpp',
-    'identity.cpp',
-    'path_monitor.cpp',
-    'path_probe.cpp',
-    'peer_addresses.cpp',
-    'peer_link.cpp',
-    'refusal.cpp',
-    'sealed_datagrams.cpp',
-    'sealed_stream.cpp',
-    'stream_link.cpp',
-    'switchboard.cpp',
-  override_options: for_speed, include_directories: root_inc, dependencies: [types_dep, sodium_dep])
-transport_dep = declare_dependency(link_with: transport_lib, include_directories: root_inc,
-  dependencies: [types_dep, sodium_dep])
+transport_sources += files(
+  'cookie.cpp',
+  'datagram_link.cpp',
+  'doorman.cpp',
+  'endpoint.cpp',
+  'envelope.cpp',
+  'handshake.cpp',
+  'handshake_messages.cpp',
+  'identity.cpp',
+  'path_monitor.cpp',
+  'path_probe.cpp',
+  'peer_addresses.cpp',
+  'peer_link.cpp',
+  'refusal.cpp',
+  'sealed_datagrams.cpp',
+  'sealed_stream.cpp',
+  'stream_link.cpp',
+  'switchboard.cpp',
+)
 
 subdir('loop')
 subdir('enrollment')
 
-unit_tests += [['transport',
-  files(
-    'back_off.test.cpp',
-    'doorman.test.cpp',
-    'endpoint.test.cpp',
-    'handshake.test.cpp',
-    'sealed.test.cpp',
-    'switchboard.test.cpp',
-    'testing/switchboard_hostile.test.cpp',
-    'testing/switchboard_paths.test.cpp',
-    'path_monitor.test.cpp',
-    'testing/switchboard_failover.test.cpp',
-    'testing/test_world.cpp'),
-  [transport_dep]]]
+unit_tests += [['transport', files(
+  'back_off.test.cpp',
+  'doorman.test.cpp',
+  'endpoint.test.cpp',
+  'handshake.test.cpp',
+  'sealed.test.cpp',
+  'switchboard.test.cpp',
+  'testing/switchboard_hostile.test.cpp',
+  'testing/switchboard_paths.test.cpp',
+  'path_monitor.test.cpp',
+  'testing/switchboard_failover.test.cpp',
+  'testing/test_world.cpp',
+)]]

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/catalog.hpp"
 #include "messages/findings/published.hpp"
 
 #include <algorithm>

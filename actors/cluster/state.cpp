@@ -71,12 +71,7 @@ std::size_t state::size() const {
   return std::apply([](auto&... t) { return (t.size() + ...); }, tables_);
 }
 
-state::state() = default;
-state::state(const state& other) = default;
-state::state(state&& other) noexcept = default;
-state& state::operator=(const state& other) = default;
-state& state::operator=(state&& other) noexcept = default;
-state::~state() = default;
+TROUPE_DEFINE_SPECIAL_MEMBERS(state);
 
 digest state::content() const {
   return digest_of({sum_, number(index_.value), number(static_cast<std::uint64_t>(now_.time_since_epoch().count()))});

@@ -9,6 +9,7 @@
 
 #include "messages/command/records.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/compiled_once.hpp"
 #include "messages/types/digest.hpp"
 
 #include <functional>
@@ -51,13 +52,7 @@ class transaction;
 
 class state {
 public:
-  // In state.cpp: every source would make them again, for each kind of record.
-  state();
-  state(const state& other);
-  state(state&& other) noexcept;
-  state& operator=(const state& other);
-  state& operator=(state&& other) noexcept;
-  ~state();
+  TROUPE_DECLARE_SPECIAL_MEMBERS(state);
 
   template <class Key>
   [[nodiscard]] const table<Key>& all() const {

@@ -1,34 +1,31 @@
 # Fencing on a node: what it has to shoot, and an actor per device.
-fencing_core_lib = static_library('fencing_core',
-    'device_calls.cpp', 'device_health.cpp',
-    'device_work.cpp',
-    'duties.cpp',
-    'duties_steps.cpp',
-    'plug_health.cpp',
-    'power_on_retries.cpp',
-    'silence_check.cpp',
-    'precedence.cpp',
-    'obedience.cpp',
-    'split_duties.cpp',
-    'admission.cpp',
-    'shut_outs.cpp',
-    'slowest_off.cpp',
-    'power_readings.cpp',
-  include_directories: root_inc, dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
-fencing_core_dep = declare_dependency(link_with: fencing_core_lib, include_directories: root_inc,
-  dependencies: [cluster_core_dep, agents_dep, conf_dep, fmt_dep])
-
+core_sources += files(
+  'device_calls.cpp',
+  'device_health.cpp',
+  'device_work.cpp',
+  'duties.cpp',
+  'duties_steps.cpp',
+  'plug_health.cpp',
+  'power_on_retries.cpp',
+  'silence_check.cpp',
+  'precedence.cpp',
+  'obedience.cpp',
+  'split_duties.cpp',
+  'admission.cpp',
+  'shut_outs.cpp',
+  'slowest_off.cpp',
+  'power_readings.cpp',
+)
 actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_plugs.cpp', 'fencing_split.cpp')
 
-unit_tests += [['fencing',
-  files(
-    'device_work.test.cpp',
-    'duties.test.cpp',
-    'obedience.test.cpp',
-    'power_on_retries.test.cpp',
-    'silence_check.test.cpp',
-    'split_duties.test.cpp',
-    'storage.test.cpp',
-    'turn_schedule.test.cpp',
-    'turns.test.cpp'),
-  [fencing_core_dep]]]
+unit_tests += [['resource', files(
+  'device_work.test.cpp',
+  'duties.test.cpp',
+  'obedience.test.cpp',
+  'power_on_retries.test.cpp',
+  'silence_check.test.cpp',
+  'split_duties.test.cpp',
+  'storage.test.cpp',
+  'turn_schedule.test.cpp',
+  'turns.test.cpp',
+)]]

@@ -1,6 +1,7 @@
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/operations/testing.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations::admission_test {
 

@@ -1,6 +1,7 @@
 #include "actors/operations/core.hpp"
 
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations {
 

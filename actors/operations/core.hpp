@@ -10,7 +10,6 @@
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/supervisor/actions/plan.hpp"
 #include "messages/console/checks.hpp"
-#include "messages/operations/causes.hpp"
 
 #include <map>
 

@@ -5,6 +5,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/operations/copies.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,5 @@
 #include "actors/operations/testing.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations::drain_test {
 

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/rules/apply.hpp"
 #include "messages/events/text.hpp"
+#include "messages/operations/causes.hpp"
 #include "messages/operations/codec.hpp"
 #include "messages/operations/text.hpp"
 

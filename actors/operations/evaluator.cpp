@@ -10,6 +10,7 @@
 #include "actors/watching/observed.hpp"
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 namespace troupe::operations::evaluator_detail {

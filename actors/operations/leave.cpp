@@ -1,6 +1,7 @@
 // The core of `troupe leave`: admit, drain, admit again, shut down. The kernel ends the operation (leave_rules.cpp).
 #include "actors/cluster/holdings.hpp"
 #include "actors/operations/drain.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations {
 

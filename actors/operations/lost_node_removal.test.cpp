@@ -1,6 +1,7 @@
 // The removal of a failed node from a cluster without fence devices.
 #include "actors/cluster/testing/address_steps.hpp"
 #include "actors/operations/testing.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations::lost_node_removal_test {
 

@@ -1,5 +1,6 @@
 #include "actors/cluster/state_codec.hpp"
 #include "actors/operations/testing.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations::record_test {
 

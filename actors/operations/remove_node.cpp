@@ -9,6 +9,7 @@
 #include "conf/validate/known_findings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/events/text.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 

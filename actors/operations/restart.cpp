@@ -6,6 +6,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/operations/core.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 

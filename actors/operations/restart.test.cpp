@@ -1,6 +1,7 @@
 #include "actors/cluster/restarts.hpp"
 #include "actors/operations/testing.hpp"
 #include "actors/scheduler/native/random_cluster.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations::restart_test {
 

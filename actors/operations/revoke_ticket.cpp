@@ -3,6 +3,7 @@
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/operations/core.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 #include "actors/cluster/testing/plug_script.hpp"
 #include "actors/operations/testing.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,6 +4,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/operations/admission.hpp"
 #include "actors/operations/drain.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 

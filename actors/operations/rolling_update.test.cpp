@@ -2,6 +2,7 @@
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/operations/testing.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::operations::rolling_test {
 

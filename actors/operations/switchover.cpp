@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/operations/switchover_plan.hpp"
+#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>

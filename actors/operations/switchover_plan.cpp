@@ -4,6 +4,7 @@
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>

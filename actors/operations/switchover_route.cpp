@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
+#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>

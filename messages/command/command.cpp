@@ -2,12 +2,7 @@
 
 namespace troupe::command {
 
-body::body() = default;
-body::body(const body& other) = default;
-body::body(body&& other) noexcept = default;
-body& body::operator=(const body& other) = default;
-body& body::operator=(body&& other) noexcept = default;
-body::~body() = default;
+TROUPE_DEFINE_SPECIAL_MEMBERS(body);
 
 bool body::operator==(const body& other) const {
   return static_cast<const any_body&>(*this) == static_cast<const any_body&>(other);

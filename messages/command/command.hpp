@@ -19,6 +19,7 @@
 #include "messages/config/patch.hpp"
 #include "messages/level.hpp"
 #include "messages/operations/operation.hpp"
+#include "messages/types/compiled_once.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -438,12 +439,7 @@ using any_body =
 // source that touches a command.
 struct body : any_body {
   using any_body::any_body;
-  body();
-  body(const body& other);
-  body(body&& other) noexcept;
-  body& operator=(const body& other);
-  body& operator=(body&& other) noexcept;
-  ~body();
+  TROUPE_DECLARE_SPECIAL_MEMBERS(body);
   bool operator==(const body& other) const;
 };
 

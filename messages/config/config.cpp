@@ -7,12 +7,7 @@
 
 namespace troupe::config {
 
-cluster::cluster() = default;
-cluster::cluster(const cluster& other) = default;
-cluster::cluster(cluster&& other) noexcept = default;
-cluster& cluster::operator=(const cluster& other) = default;
-cluster& cluster::operator=(cluster&& other) noexcept = default;
-cluster::~cluster() = default;
+TROUPE_DEFINE_SPECIAL_MEMBERS(cluster);
 
 bool can_be_proved_dead(const cluster& c, const node_name& n) {
   return c.fencing == fencing_policy::devices && std::ranges::any_of(c.devices, [&](const fence_device& d) {

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "messages/public_limits.hpp"
+#include "messages/types/compiled_once.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/score.hpp"
 #include "messages/types/time.hpp"
@@ -399,13 +400,7 @@ struct cluster {
 
   static constexpr std::size_t member_count = 25; // for the codec, which can count only the members of an aggregate
 
-  // In config.cpp: every source would make them again.
-  cluster();
-  cluster(const cluster& other);
-  cluster(cluster&& other) noexcept;
-  cluster& operator=(const cluster& other);
-  cluster& operator=(cluster&& other) noexcept;
-  ~cluster();
+  TROUPE_DECLARE_SPECIAL_MEMBERS(cluster);
   bool operator==(const cluster&) const = default;
 };
 

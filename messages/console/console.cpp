@@ -4,6 +4,11 @@
 
 namespace troupe::console {
 
+TROUPE_DEFINE_SPECIAL_MEMBERS(request);
+TROUPE_DEFINE_SPECIAL_MEMBERS(answer);
+TROUPE_DEFINE_SPECIAL_MEMBERS(cluster_status);
+TROUPE_DEFINE_SPECIAL_MEMBERS(plan_answer);
+
 static bool within_character(const std::string& text, std::size_t at) {
   return at > 0 && at < text.size() && (static_cast<unsigned char>(text[at]) & 0xc0) == 0x80;
 }

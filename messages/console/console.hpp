@@ -11,6 +11,7 @@
 #include "messages/console/refusal_cause.hpp"
 #include "messages/console/requests.hpp"
 #include "messages/console/status.hpp"
+#include "messages/types/compiled_once.hpp"
 
 #include <string>
 #include <variant>
@@ -118,8 +119,13 @@ struct waiting {
   bool operator==(const waiting&) const = default;
 };
 
-using answer = std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
-                            attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
-                            evacuation_list, token_list, backup_data, operation_list, operation_preview>;
+using any_answer =
+    std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
+                 attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
+                 evacuation_list, token_list, backup_data, operation_list, operation_preview>;
+struct answer : any_answer {
+  using any_answer::any_answer;
+  TROUPE_DECLARE_SPECIAL_MEMBERS(answer);
+};
 
 } // namespace troupe::console

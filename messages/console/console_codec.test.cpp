@@ -108,18 +108,20 @@ explanation full_explanation() {
 }
 
 plan_answer full_plan() {
-  return {log_index{12},
-          "no",
-          config::fencing_policy::off,
-          {{change_kind::changed, "resource db", {"params.port: 1 -> 2"}, true}},
-          {{2, console::step_kind::act, resource_name{"db"}, node_name{"n2"}, "start db on n2", "recovery", console::step_action::start}},
-          {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db waits"}},
-          {"n1: no device"},
-          7,
-          true,
-          stamp{9s},
-          {{resource_name{"db"}, node_name{"n2"}, config::role::promoted}},
-          true};
+  plan_answer plan;
+  plan.version = log_index{12};
+  plan.refused = "no";
+  plan.fencing = config::fencing_policy::off;
+  plan.changes = {{change_kind::changed, "resource db", {"params.port: 1 -> 2"}, true}};
+  plan.steps = {{2, console::step_kind::act, resource_name{"db"}, node_name{"n2"}, "start db on n2", "recovery", console::step_action::start}};
+  plan.waits = {{resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::gated, "db waits"}};
+  plan.others = {"n1: no device"};
+  plan.left_out = 7;
+  plan.cut = true;
+  plan.unled = stamp{9s};
+  plan.after = {{resource_name{"db"}, node_name{"n2"}, config::role::promoted}};
+  plan.leaderless = true;
+  return plan;
 }
 
 // Every field differs from its default.

@@ -5,7 +5,7 @@
 
 namespace troupe::console {
 
-enum class urgency : std::uint8_t; // in messages/findings/kinds.hpp
+enum class urgency : std::uint8_t; // in messages/findings/catalog.hpp
 
 struct problem { // one cause
   finding cause;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/console/status.hpp"
+#include "messages/types/compiled_once.hpp"
 
 #include <string>
 #include <vector>
@@ -64,6 +65,7 @@ struct plan_answer {
   bool fails_over_by_lease = false;      // no failover would need fencing
   std::vector<resource_name> unserved{}; // if `leaderless`: addresses whose lease could not be renewed
   std::vector<ordered> tried{};          // one for each of ask_plan::tried
+  TROUPE_DECLARE_SPECIAL_MEMBERS(plan_answer);
   bool operator==(const plan_answer&) const = default;
 };
 

@@ -8,6 +8,7 @@
 #include "messages/console/site_confirmation.hpp"
 #include "messages/events/filter.hpp"
 #include "messages/operations/summary.hpp"
+#include "messages/types/compiled_once.hpp"
 
 #include <string>
 #include <variant>
@@ -169,9 +170,14 @@ struct watch {
   bool without_survival = false;  // omits the failover forecast; daemons up to level 9 ignore it
   bool operator==(const watch&) const = default;
 };
-using request = std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
-                             note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch,
-                             ask_evacuations, ask_tokens, ask_backup, reseal, debug_start, ask_operations, ask_preview>;
+using any_request =
+    std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
+                 note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch, ask_evacuations,
+                 ask_tokens, ask_backup, reseal, debug_start, ask_operations, ask_preview>;
+struct request : any_request {
+  using any_request::any_request;
+  TROUPE_DECLARE_SPECIAL_MEMBERS(request);
+};
 
 // So long the caller waits, as it says itself. An order whose time is over is void, and the caller is told so; before
 // it is, it may hear `waiting`. 0: it does not say, and waits until it hangs up.

@@ -9,7 +9,7 @@
 #include "messages/console/bound_fields.hpp"
 #include "messages/console/console_fields.hpp"
 #include "messages/events/event_fields.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/catalog.hpp"
 #include "messages/operations/codec.hpp"
 #include "messages/packed.hpp"
 

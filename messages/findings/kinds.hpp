@@ -2,12 +2,12 @@
 //
 // The names in the catalog are stable; the numbers are never sent or stored. The order matters: among findings about
 // the same subject, the first kind is shown as the problem and the others as its consequences.
+//
+// Only the libraries `status` and `console` include this file, so a new kind rebuilds little. Other code uses
+// catalog.hpp and queries.hpp.
 #pragma once
 
-#include "messages/findings/finding.hpp"
-
-#include <span>
-#include <string_view>
+#include "messages/findings/catalog.hpp"
 
 namespace troupe::console {
 
@@ -209,31 +209,5 @@ enum class finding_kind : std::uint8_t {
   alert_failing,
   clock_skew,
 };
-
-// How a finding is labelled for people, the worst first. The middle three have severity `pending`.
-enum class urgency : std::uint8_t { danger, critical, warning, progress, notice };
-
-// The subject that a finding shares with others of the same cause.
-enum class finding_scope : std::uint8_t { none, quorum, node, resource, device, network };
-
-enum class finding_area : std::uint8_t { general, fencing };
-
-// In the texts, {x} stands for a value of the finding (text.cpp). A part in <> is omitted if a value in it is empty.
-struct kind_entry {
-  finding_kind kind;
-  std::string_view name;
-  urgency label;
-  finding_scope scope;
-  finding_area area;
-  std::string_view what;
-  std::string_view impact{};
-  std::string_view way_out{};
-  std::string_view next_command{};
-};
-
-[[nodiscard]] std::span<const kind_entry> finding_catalog();
-[[nodiscard]] const kind_entry& entry_of(finding_kind kind);
-[[nodiscard]] finding_kind finding_kind_named(std::string_view name); // `other` if the name is unknown
-[[nodiscard]] urgency urgency_of(const finding& f);
 
 } // namespace troupe::console

@@ -7,16 +7,15 @@ foreach s : ['command', 'config', 'genesis', 'state']
 endforeach
 legacy_code = custom_target('legacy_schemas', input: legacy_schemas, output: legacy_generated,
   command: [capnp, 'compile', '-o', capnpc_cpp.full_path() + ':@OUTDIR@', '--src-prefix=@CURRENT_SOURCE_DIR@', '@INPUT@'])
-legacy_headers = []
 foreach generated : legacy_code.to_list()
   if generated.full_path().endswith('.h')
-    legacy_headers += generated
+    schema_headers += generated
   endif
 endforeach
-legacy_schema_lib = static_library('legacy_schema', legacy_code, dependencies: capnp_dep, cpp_args: '-w',
-  override_options: ['unity=off', 'warning_level=0'])
+schema_sources += legacy_code
+schema_directories += include_directories('.', is_system: true)
 
-legacy_lib = static_library('legacy', legacy_headers,
+codec_sources += files(
   'command_decode.cpp',
   'command_encode.cpp',
   'command_forms.cpp',
@@ -26,7 +25,4 @@ legacy_lib = static_library('legacy', legacy_headers,
   'genesis.cpp',
   'record_decode.cpp',
   'record_encode.cpp',
-  include_directories: [root_inc, include_directories('.', is_system: true)],
-  dependencies: [command_values_dep, capnp_guard_dep])
-legacy_dep = declare_dependency(link_with: [legacy_lib, legacy_schema_lib],
-  dependencies: [command_values_dep, capnp_guard_dep])
+)

@@ -5,13 +5,6 @@
 
 namespace troupe::operations {
 
-namespace leave_causes {
-inline constexpr const char* daemon_restarted = "daemon-restarted"; // node
-// Warnings: node, resource
-inline constexpr const char* stops_with_node = "stops-with-node";
-inline constexpr const char* dependent_stops = "dependent-stops";
-} // namespace leave_causes
-
 enum class leave_step : std::uint8_t { check, drain, shut_down };
 
 struct leave_progress {

@@ -23,14 +23,6 @@ struct remove_node {
   bool operator==(const remove_node&) const = default;
 };
 
-namespace causes {
-inline constexpr const char* only_node = "only-node";                         // node
-inline constexpr const char* own_node = "own-node";                           // node
-inline constexpr const char* node_unclean = "node-unclean";                   // node
-inline constexpr const char* invalid_configuration = "invalid-configuration"; // without node: detail
-inline constexpr const char* still_votes = "still-votes";                     // node
-} // namespace causes
-
 description describe(const remove_node& what, const removal_progress& p);
 std::string explain(const remove_node& what, const cause& c);
 

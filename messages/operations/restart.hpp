@@ -18,17 +18,6 @@ struct restart {
   bool operator==(const restart&) const = default;
 };
 
-namespace restart_causes {
-inline constexpr const char* not_running = "not-running";
-inline constexpr const char* in_progress = "restart-in-progress";
-inline constexpr const char* unmanaged = "unmanaged";
-inline constexpr const char* too_many_instances = "too-many-instances";
-inline constexpr const char* instance_failing = "instance-failing";           // resource, node
-inline constexpr const char* would_not_start = "would-not-start";             // resource; nodes: those in its way
-inline constexpr const char* no_promotable_replica = "no-promotable-replica"; // resource; node: of its primary
-inline constexpr const char* resource_failed = "resource-failed"; // resource, node, detail; count: not restarted
-} // namespace restart_causes
-
 description describe(const restart& what, const restart::progress& p);
 std::string explain(const restart& what, const cause& c);
 

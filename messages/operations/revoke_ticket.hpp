@@ -6,15 +6,6 @@
 
 namespace troupe::operations {
 
-namespace causes {
-inline constexpr const char* unknown_ticket = "unknown-ticket";                 // name
-inline constexpr const char* holder_not_fenced = "holder-not-fenced";           // node
-inline constexpr const char* holder_fencing_ended = "holder-fencing-cancelled"; // nodes
-inline constexpr const char* holder_being_fenced = "holder-being-fenced";       // node
-inline constexpr const char* holder_not_confirmed = "holder-not-confirmed";     // nodes
-inline constexpr const char* holder_unfenceable = "holder-unfenceable";         // nodes
-} // namespace causes
-
 // The nodes are those that held a resource with `on-loss = "fence"` at the revocation.
 struct revocation_progress {
   std::vector<node_name> fenced{}; // their fencing was requested
@@ -39,11 +30,7 @@ struct revoke_ticket {
 };
 
 // Why the policy `fence` was not applied to all nodes.
-inline std::optional<cause> unfenced_holders(const revocation_progress& p) {
-  if (!p.unconfirmed.empty()) return cause{.kind = causes::holder_not_confirmed, .nodes = p.unconfirmed};
-  if (!p.unfenceable.empty()) return cause{.kind = causes::holder_unfenceable, .nodes = p.unfenceable};
-  return std::nullopt;
-}
+std::optional<cause> unfenced_holders(const revocation_progress& p);
 
 description describe(const revoke_ticket& what, const revocation_progress& p);
 std::string explain(const revoke_ticket& what, const cause& c);

@@ -1,3 +1,4 @@
+#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 #include <fmt/format.h>

@@ -113,40 +113,7 @@ enum class rolling_task : std::uint8_t {
   check_shutdown, // report stays_up if no shutdown is scheduled or in progress
 };
 
-namespace rolling_causes {
-inline constexpr const char* unfinished = "update-unfinished"; // node: where it stands
-inline constexpr const char* nothing_to_resume = "nothing-to-resume";
-inline constexpr const char* no_node_left = "no-node-left";
-inline constexpr const char* not_begun = "not-begun"; // node
-inline constexpr const char* taken_over = "taken-over";
-inline constexpr const char* outage = "outage";           // a warning: node, resources
-inline constexpr const char* client = "client";           // waiting: node
-inline constexpr const char* client_gone = "client-gone"; // node
-inline constexpr const char* login_failed = "login-failed";
-inline constexpr const char* command_running = "command-running";
-inline constexpr const char* command_failed = "command-failed"; // node, detail
-inline constexpr const char* node_fenced = "node-fenced";
-inline constexpr const char* unclean_reboot = "unclean-reboot";
-inline constexpr const char* not_rebooted = "not-rebooted";
-inline constexpr const char* pausing = "pausing";
-inline constexpr const char* shutdown_check = "shutdown-check";
-inline constexpr const char* result_unknown = "result-unknown";
-inline constexpr const char* failed_after_command = "failed-after-command"; // resource, node, detail
-// Waiting, after the update has stopped: node
-inline constexpr const char* reserved_for_command = "reserved-for-command";
-inline constexpr const char* reserved_for_check = "reserved-for-shutdown-check";
-} // namespace rolling_causes
-
-inline rolling_task task_of(const rolling_update_progress& p, const std::optional<cause>& waits_for) {
-  using command::rolling_step;
-  if (p.fenced) return rolling_task::none;
-  if (p.step == rolling_step::check && p.client == command_state::none) return rolling_task::log_in;
-  if (p.step == rolling_step::command && p.client == command_state::logged_in) return rolling_task::start_command;
-  if (p.client == command_state::running && p.step == rolling_step::command) return rolling_task::run_command;
-  const bool asks = waits_for && (waits_for->kind == rolling_causes::shutdown_check ||
-                                  waits_for->kind == rolling_causes::reserved_for_check);
-  return asks && p.online_since && !p.stays_up ? rolling_task::check_shutdown : rolling_task::none;
-}
+rolling_task task_of(const rolling_update_progress& p, const std::optional<cause>& waits_for);
 
 description describe(const rolling_update& what, const rolling_update_progress& p);
 std::string explain(const rolling_update& what, const cause& c);

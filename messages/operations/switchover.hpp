@@ -9,34 +9,6 @@ namespace troupe::operations {
 inline constexpr std::size_t max_switchover_instances = 200; // that one switchover starts or promotes
 inline constexpr std::size_t max_switchover_warnings = 8;
 
-namespace causes {
-// `name` is the resource or group, unless `resource` is listed.
-inline constexpr const char* not_on_source = "not-on-source";           // name, node if one was named; it is on nodes
-inline constexpr const char* source_ambiguous = "source-ambiguous";     // name, nodes
-inline constexpr const char* already_on_target = "already-on-target";   // name, node
-inline constexpr const char* not_managed = "not-managed";               // resource: unmanaged, stopped or removed
-inline constexpr const char* action_pending = "action-pending";         // resource, node
-inline constexpr const char* no_target = "no-target";                   // name
-inline constexpr const char* node_unusable = "node-unusable";           // node: in standby or maintenance, or a witness
-inline constexpr const char* node_unresponsive = "node-unresponsive";   // node
-inline constexpr const char* not_allowed = "not-allowed";               // name, node
-inline constexpr const char* would_stop = "would-stop";                 // resource, node: the target
-inline constexpr const char* would_move_back = "would-move-back";       // resource, from node to nodes
-inline constexpr const char* pinned = "pinned";                         // name, node: by a move request
-inline constexpr const char* too_many_instances = "too-many-instances"; // count, total: the limit
-inline constexpr const char* no_replica = "no-replica";                 // resource, node
-inline constexpr const char* no_score = "no-score";                     // resource, node
-inline constexpr const char* replica_behind =
-    "replica-behind"; // resource, node; nodes: ahead of it; detail: the scores
-inline constexpr const char* checks_running = "checks-running";         // node
-inline constexpr const char* check_failed = "check-failed";             // resource, node; name: the check; detail
-inline constexpr const char* check_incomplete = "check-incomplete";     // likewise
-inline constexpr const char* check_inconclusive = "check-inconclusive"; // likewise; resources: the missing dependency
-inline constexpr const char* instance_failed = "instance-failed";       // resource, node; detail
-inline constexpr const char* source_not_stopped = "source-not-stopped"; // resource, node
-inline constexpr const char* moves_back = "moves-back";                 // resource, from node to nodes
-} // namespace causes
-
 enum class switchover_phase : std::uint8_t {
   checking,   // nothing has changed
   moving,     // to the target

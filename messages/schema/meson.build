@@ -1,5 +1,5 @@
 # Cap'n Proto schemas, one file a conversation. To add one: write NAME.capnp here, add 'NAME' to `schemas`, and include
-# <NAME.capnp.h> in the one .cpp that converts it (NAME_codec.cpp), whose library depends on schema_dep.
+# <NAME.capnp.h> in the one .cpp that converts it (NAME_codec.cpp).
 #
 # The generated code is a library of its own, built without our warnings; its headers are system headers. Rules of a
 # schema: a fixed file id and struct ids, namespace troupe::wire::NAME; fields are only ever appended, never retyped;
@@ -35,7 +35,6 @@ foreach s : schemas
   schema_files += files(s + '.capnp')
 endforeach
 
-schema_sources = []
 schema_headers = []
 foreach s : schemas
   # A custom_target rather than a generator(): the headers of a generator are private to one target.
@@ -46,8 +45,4 @@ foreach s : schemas
   schema_sources += made
   schema_headers += made[1]
 endforeach
-
-schema_lib = static_library('schema', schema_sources, dependencies: capnp_dep, cpp_args: '-w',
-  override_options: ['unity=off', 'warning_level=0'])
-schema_dep = declare_dependency(link_with: schema_lib, sources: schema_headers, dependencies: capnp_dep,
-  include_directories: include_directories('.', is_system: true))
+schema_directories = [include_directories('.', is_system: true)]

@@ -1,6 +1,10 @@
 # Benchmarks of single components. tools/bench runs the Python programs in this directory.
-executable('bench-scheduler', 'bench-scheduler.cpp', include_directories: root_inc,
-  dependencies: [supervisor_core_dep, fmt_dep])
-executable('bench-transport', 'bench_transport.cpp', include_directories: root_inc, dependencies: transport_dep)
-executable('bench-journal', 'bench-journal.cpp', include_directories: root_inc,
-  dependencies: [journal_core_dep, env_posix_dep, sodium_dep, fmt_dep])
+linked = []
+foreach library, dep : library_deps
+  linked += library in core_libraries ? [dep] : []
+endforeach
+foreach name, source : {'journal': 'bench-journal.cpp', 'scheduler': 'bench-scheduler.cpp', 'transport': 'bench_transport.cpp'}
+  driver = static_library('bench_' + name, source, include_directories: root_inc, dependencies: [fmt_dep, sodium_dep],
+    override_options: ['optimization=g'])
+  executable('bench-' + name, dependencies: [linked, declare_dependency(link_whole: driver)])
+endforeach

@@ -1,23 +1,25 @@
 # Each fuzzer is a function of targets.hpp, and with -Dfuzz=true (clang) also a program that tools/fuzz runs.
-# Each has its own library, so that its program needs only the code under test.
+# A program names few libraries, because that build is slow.
 fuzzers = {
-  'backup': [backup_core_dep, conf_sealed_dep],
-  'cib': [import_cib_dep],
-  'corosync': [import_cib_dep],
-  'join': [enrollment_dep],
-  'keepalived': [keepalived_dep],
-  'token': [enrollment_dep],
+  'backup': config_libraries,
+  'cib': import_libraries,
+  'corosync': import_libraries,
+  'join': ['types', 'transport'],
+  'keepalived': import_libraries,
+  'token': ['types', 'transport'],
 }
-fuzzer_deps = []
-foreach fuzzer, needs : fuzzers
-  fuzzer_dep = declare_dependency(dependencies: needs, link_with: static_library('any_' + fuzzer,
-    'any_' + fuzzer + '.cpp', include_directories: root_inc, dependencies: needs))
-  fuzzer_deps += fuzzer_dep
+foreach fuzzer, needed : fuzzers
+  target = files('any_' + fuzzer + '.cpp')
+  unit_tests += [['imports', target]]
   if get_option('fuzz')
-    executable('fuzz-' + fuzzer,
+    linked = []
+    foreach library : needed
+      linked += library_deps[library]
+    endforeach
+    executable('fuzz-' + fuzzer, target, fuzzer == 'backup' ? backup_format : [],
       configure_file(input: 'entry.cpp.in', output: 'entry_' + fuzzer + '.cpp', configuration: {'name': fuzzer}),
-      dependencies: fuzzer_dep, link_args: '-fsanitize=fuzzer', include_directories: root_inc)
+      dependencies: linked, link_args: '-fsanitize=fuzzer', include_directories: root_inc)
   endif
 endforeach
 
-unit_tests += [['pacemaker', files('kept_inputs.test.cpp'), fuzzer_deps]]
+unit_tests += [['imports', files('kept_inputs.test.cpp')]]

@@ -1,3 +1,2 @@
 # The fence agent that belongs to us: agents/fence/protocol.cpp looks for it beside the program that calls it.
-programs += {'troupe-fence-sbd': [
-  files('disks.cpp', 'errand.cpp', 'main.cpp', 'watchdog.cpp'), [sbd_dep]]}
+fence_sbd_sources += files('disks.cpp', 'errand.cpp', 'main.cpp', 'watchdog.cpp')

@@ -161,7 +161,7 @@ int with_current_configuration(const talk_options& o, const std::function<int(co
 void add_message(CLI::App& sub, std::string& note) {
   sub.add_option("-m,--message", note, "The reason, recorded in the history")->check([](const std::string& text) {
     if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
-    bool plain = std::ranges::none_of(text, [](char c) { return c == 127 || (c >= 0 && c < ' '); });
+    bool plain = std::ranges::none_of(text, [](unsigned char c) { return c == 127 || c < ' '; });
     return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
   });
 }

@@ -1,7 +1,7 @@
 #include "tools/troupe/unset_secrets.hpp"
 
 #include "messages/config/trust.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/queries.hpp"
 
 #include <algorithm>
 
@@ -14,7 +14,7 @@ void warn_of_unset_secrets(const talk_options& o, const config::cluster& applied
   const auto* status = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
   if (status == nullptr || !status->cluster) return; // the change was applied; only the warning is skipped
   for (const auto& f : status->cluster->findings)
-    if (f.kind == console::finding_kind::secret_not_set) fail("warning: " + text_of(f));
+    if (is_unset_secret(f.kind)) fail("warning: " + text_of(f));
 }
 
 } // namespace troupe::cli

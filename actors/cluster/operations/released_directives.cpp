@@ -3,6 +3,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "messages/operations/causes.hpp"
 
 namespace troupe::cluster {
 

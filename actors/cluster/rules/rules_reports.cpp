@@ -77,7 +77,8 @@ void note_whether_usable(transaction& t, const command::probed& p, const node_na
 }
 
 void item(reading& in, const command::act_done& done) {
-  auto& [t, r, _] = in;
+  auto& t = in.t;
+  const auto& r = in.r;
   auto* open = find_open(t.now(), r, done);
   if (!open) return; // an earlier item of this report closed it
   auto action = open->open->action;

@@ -3,6 +3,7 @@
 #include "actors/cluster/testing/claim_script.hpp"
 #include "actors/cluster/testing/plug_script.hpp"
 #include "messages/command/released_notes.hpp"
+#include "messages/operations/causes.hpp"
 
 #include <doctest/doctest.h>
 

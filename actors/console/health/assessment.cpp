@@ -3,6 +3,7 @@
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/problems.hpp"
 #include "actors/console/health/quorum.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <set>
 

@@ -1,5 +1,6 @@
 // Findings about fence attempts, and about nodes that still have to be fenced.
 #include "actors/console/health/finders.hpp"
+#include "messages/findings/kinds.hpp"
 
 namespace troupe::console {
 

@@ -15,10 +15,4 @@ void add_resource_findings(const cluster_status& c, finding_list& out);
 
 [[nodiscard]] finding_list policy_findings(config::fencing_policy policy, bool fails_over_by_lease);
 
-// A resource has at most one finding of these kinds. It names the node of the latest failure.
-inline bool is_failure(finding_kind kind) {
-  return kind == finding_kind::start_failed || kind == finding_kind::promote_failed ||
-         kind == finding_kind::resource_failed;
-}
-
 } // namespace troupe::console

@@ -2,6 +2,7 @@
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/quorum.hpp"
 #include "conf/timers.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/level.hpp"
 
 namespace troupe::console {

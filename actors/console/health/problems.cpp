@@ -3,6 +3,7 @@
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/quorum.hpp"
 #include "actors/console/health/sites.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <map>
 #include <set>

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "messages/console/console.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/catalog.hpp"
 
 namespace troupe::console {
 

@@ -1,6 +1,7 @@
 // Findings about the failures and actions of each resource. Resources that wait are handled in problems.cpp.
 #include "actors/console/health/finders.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <map>
 #include <set>

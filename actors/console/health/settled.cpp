@@ -7,6 +7,7 @@
 #include "actors/console/health/resource_text.hpp"
 #include "actors/console/health/sites.hpp"
 #include "messages/console/procedure_text.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <fmt/format.h>
 

@@ -2,6 +2,7 @@
 
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/quorum.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <map>
 #include <set>

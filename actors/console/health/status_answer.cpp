@@ -2,6 +2,7 @@
 
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/health/status_rows.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
 
 #include <map>

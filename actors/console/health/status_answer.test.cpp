@@ -2,6 +2,7 @@
 
 #include "actors/console/health/assessment.hpp"
 #include "messages/console/console_codec.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/findings/testing.hpp"
 
 #include <doctest/doctest.h>
@@ -15,7 +16,8 @@ const node_name n1{"n1"};
 
 // All run on n1.
 node_status with_resources(std::size_t count) {
-  cluster_status c{.fencing = config::fencing_policy::devices};
+  cluster_status c;
+  c.fencing = config::fencing_policy::devices;
   c.members = {{.node = n1, .here = presence::joined}};
   c.voters = {{n1, standing::votes}};
   for (std::size_t i = 0; i < count; ++i) {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/console/console.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/queries.hpp"
 
 #include <algorithm>
 
@@ -10,11 +10,6 @@ namespace troupe::console {
 
 // Every crash or restart of a peer causes a few such rejections.
 [[nodiscard]] bool is_routine(const refused_line& r);
-
-[[nodiscard]] inline bool is_stall(finding_kind kind) {
-  return kind == finding_kind::disk_stalled || kind == finding_kind::network_stalled ||
-         kind == finding_kind::node_replaying;
-}
 
 [[nodiscard]] inline const directive_line* find_directive(const cluster_status& c, command::directive_kind kind,
                                                           const std::string& subject) {

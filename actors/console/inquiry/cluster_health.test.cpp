@@ -4,6 +4,7 @@
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
+#include "messages/findings/kinds.hpp"
 #include "messages/findings/testing.hpp"
 
 #include <doctest/doctest.h>

@@ -2,6 +2,7 @@
 
 #include "actors/console/health/status_rows.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
+#include "messages/findings/kinds.hpp"
 
 #include <doctest/doctest.h>
 

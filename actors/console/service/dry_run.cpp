@@ -27,9 +27,11 @@ void finish(caller_actor* self, const progress_ptr& run, answer last) {
 // A refused command leaves the copy as it was, so the later ones can still be tried.
 void try_next(caller_actor* self, const progress_ptr& run) {
   if (run->outcomes.size() == run->asked.tried.size()) {
-    if (run->asked.only_outcomes)
-      return finish(self, run,
-                    plan_answer{.version = self->state.trial->copy->version_of(cluster::configuration_key{})});
+    if (run->asked.only_outcomes) {
+      plan_answer empty;
+      empty.version = self->state.trial->copy->version_of(cluster::configuration_key{});
+      return finish(self, run, std::move(empty));
+    }
     return carry_out_step(self, ask_plan{}, [self, run](answer plan) { finish(self, run, std::move(plan)); });
   }
   auto step = std::visit([](auto& one) { return request(std::move(one)); }, run->asked.tried[run->outcomes.size()]);

@@ -66,7 +66,7 @@ TEST_CASE("only root can make nodes run checks") {
 
 TEST_CASE("each kind of question needs what the table says, and none is missing") {
   auto all = one_of_each();
-  REQUIRE(all.size() == std::variant_size_v<request>);
+  REQUIRE(all.size() == std::variant_size_v<any_request>);
   for (std::size_t i = 0; i < all.size(); ++i) {
     CAPTURE(i);
     CHECK(all[i].first.index() == i);

@@ -1,7 +1,7 @@
 #include "tools/agent_commands/views/resource_tree.hpp"
 
 #include "messages/config/clone_id.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/queries.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 
 #include <algorithm>
@@ -163,10 +163,7 @@ private:
     resource_view v{
         .id = d.name.text, .name = d.name.text, .managed = !in_maintenance({}), .agent = {"stonith", "", d.agent}};
     auto fails_on = [&](const node_name& node) {
-      return std::ranges::any_of(state_.findings, [&](auto& f) {
-        return f.device == d.name && (f.kind == console::finding_kind::fence_device_unusable ||
-                                      (f.kind == console::finding_kind::fence_device_failing && f.node == node));
-      });
+      return std::ranges::any_of(state_.findings, [&](auto& f) { return rules_out_device(f, d.name, node); });
     };
     for (const auto& m : state_.members) {
       if (m.here != console::presence::joined || m.light || m.witness || fails_on(m.node)) continue;

@@ -1,5 +1,7 @@
 #include "tools/client/screens/judged.hpp"
 
+#include "messages/findings/queries.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -96,7 +98,7 @@ bool involves(const cli::problem& p, const std::string& node_or_resource) {
 
 std::string key_of(const cli::problem& p) {
   const auto& f = p.cause;
-  if (f.kind == console::finding_kind::other) return f.what; // it has no subjects
+  if (!has_subjects(f.kind)) return f.what;
   return fmt::format("{}/{}/{}/{}/{}", entry_of(f.kind).name, f.node.text, f.resource.text, f.device.text, f.name);
 }
 

@@ -23,7 +23,7 @@ std::size_t lines_in(const std::vector<row>& rows) {
 // Whole, if that leaves half of the page to the services; else as much of each as does.
 std::vector<row> wrong_rows(const cli::cluster_view& v, extent room) {
   std::vector<row> out;
-  for (std::size_t most : {10, 6, 4, 3, 2, 1}) {
+  for (std::size_t most : {10U, 6U, 4U, 3U, 2U, 1U}) {
     out.clear();
     for (const auto& each : v.problems)
       if (each.label != console::urgency::notice) out.push_back(problem_row(each, room.columns, most));

@@ -1,5 +1,6 @@
 #include "tools/client/views/view.hpp"
 
+#include "messages/findings/kinds.hpp"
 #include "tools/client/views/status/status_text.hpp"
 
 #include <doctest/doctest.h>

@@ -2,6 +2,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/env/plant.hpp"
+#include "messages/operations/causes.hpp"
 #include "tools/sim/plants/kernel_plants.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/virtual_ip.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/catalog.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/sim/alternatives.hpp"
@@ -235,7 +235,8 @@ void add_orders(std::vector<console::request>& kinds) {
 
 const std::vector<console::request>& request_kinds() {
   static const auto all = [] {
-    auto kinds = alternatives_of<console::request>();
+    auto kinds =
+        default_alternatives<console::request>(std::make_index_sequence<std::variant_size_v<console::any_request>>{});
     std::erase_if(kinds, [](const auto& r) { return std::holds_alternative<console::order>(r); });
     request_draws::add_orders(kinds);
     return kinds;

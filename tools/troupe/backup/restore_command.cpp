@@ -7,7 +7,7 @@
 #include "messages/command/command_pieces.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/trust.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/queries.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/client/settle/poll.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
@@ -216,7 +216,7 @@ std::string lost_journals(const options& o, console::node_status status) {
     why.clear();
     if (!status.cluster || !status.health || !status.replica.leader.empty()) return true;
     for (const auto& p : status.health->problems) {
-      if (p.cause.kind != console::finding_kind::quorum_journals_lost) continue;
+      if (!is_loss_of_journals(p.cause.kind)) continue;
       why = text_of(p.cause);
       if (!p.cause.node.empty()) return true; // it is named when all voters have answered
     }

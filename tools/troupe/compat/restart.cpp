@@ -2,6 +2,7 @@
 
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/status_rows.hpp"
+#include "messages/findings/queries.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli::compat {
@@ -12,8 +13,7 @@ static std::string failing_instance(const console::cluster_status& c, const std:
   add_resource_findings(c, found);
   for (const auto& s : c.services)
     for (const auto& f : found)
-      if (s.cloned && settle::is_named(s, subject) && f.resource == s.resource &&
-          f.kind == console::finding_kind::start_failed)
+      if (s.cloned && settle::is_named(s, subject) && f.resource == s.resource && is_failed_start(f.kind))
         return f.resource.text + " cannot start on " + f.node.text +
                ". Fix that first, or restart one instance with --node.";
   return {};

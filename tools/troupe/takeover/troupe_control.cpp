@@ -3,6 +3,7 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/ticket.hpp"
+#include "messages/findings/queries.hpp"
 #include "tools/client/settle/wait.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/takeover/cib_commands.hpp"
@@ -172,10 +173,7 @@ void request_fencing(const session& s, const std::string& node) {
 void await_end_of_warnings(const session& s) {
   constexpr std::chrono::seconds limit{30}; // the daemons look for Pacemaker every 10 s
   const auto warns = [](const std::vector<console::finding>& all) {
-    return std::ranges::any_of(all, [](const console::finding& f) {
-      using enum console::finding_kind;
-      return f.kind == pacemaker_running || f.kind == pacemaker_enabled || f.kind == takeover_unfinished;
-    });
+    return std::ranges::any_of(all, [](const console::finding& f) { return ends_with_takeover(f.kind); });
   };
   holds_within(limit, [&] {
     const auto status = answer_to<console::node_status>(troupe_control_detail::local_daemon(s), console::ask_status{});

@@ -1,6 +1,7 @@
 #include "tools/client/views/status/problem_text.hpp"
 
 #include "actors/console/health/quorum.hpp"
+#include "messages/findings/queries.hpp"
 
 #include <fmt/format.h>
 
@@ -10,34 +11,12 @@ namespace troupe::cli {
 
 namespace problem_detail {
 
-using console::finding, console::finding_kind, console::urgency;
+using console::finding, console::urgency;
 
 constexpr std::size_t max_consequences_shown = 8;
 
 std::string with_period(const std::string& text) {
   return text.ends_with('.') ? text : text + ".";
-}
-
-bool is_impact(const finding& f) {
-  return f.kind == finding_kind::resources_blocked || f.kind == finding_kind::resources_unknown ||
-         f.kind == finding_kind::resources_delayed;
-}
-
-// Each node reports a broken device, usually with the same error.
-bool is_repetition(const problem& p, const finding& f) {
-  const auto covers = [&](const finding& other) {
-    return other.kind == finding_kind::fence_device_unusable && other.device == f.device && other.cause == f.cause;
-  };
-  return f.kind == finding_kind::fence_device_failing &&
-         (covers(p.cause) || std::ranges::any_of(p.consequences, covers));
-}
-
-// One confirmation for a site replaces those for its nodes.
-bool needs_own_fix(const problem& p, const finding& f) {
-  using enum finding_kind;
-  bool of_site = p.cause.kind == site_unclean || p.cause.kind == quorum_needs_site;
-  return urgency_of(f) <= urgency::critical &&
-         !(of_site && (f.kind == fencing_failed || f.kind == fence_call_failed || f.kind == quorum_needs_fencing));
 }
 
 std::string quorum_text(const console::quorum_view& q) {

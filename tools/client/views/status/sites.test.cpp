@@ -1,5 +1,6 @@
 #include "tools/client/views/status/sites.hpp"
 
+#include "messages/findings/kinds.hpp"
 #include "tools/client/views/status/survival.hpp"
 #include "tools/client/views/status/testing.hpp"
 

@@ -1,3 +1,4 @@
+#include "messages/findings/kinds.hpp"
 #include "tools/client/views/status/testing.hpp"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,6 @@
 // I16: a device check does not blame the working plug of a node that has lost its power.
 #include "actors/cluster/node_findings.hpp"
-#include "messages/findings/kinds.hpp"
+#include "messages/findings/queries.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
 #include <fmt/format.h>
@@ -24,7 +24,7 @@ private:
     count_case();
     const auto since = std::max(instant{}, at - finding_ends_within);
     for (const auto& f : cluster::findings_of(after, changed->node)) {
-      if (f.kind != console::finding_kind::fence_target_failing || world_.health().has_power(f.node)) continue;
+      if (!blames_plug(f) || world_.health().has_power(f.node)) continue;
       if (fenced_at_.contains(f.node) && fenced_at_.at(f.node) > since) continue;
       if (!could_read(changed->node, f.node, since)) continue;
       report(at, "I16", fmt::format("{} blames the working plug of {}: {}", changed->node.text, f.node.text, f.cause),
