@@ -1,4 +1,5 @@
 """tools/release-check: what it records, what it runs again, and that its parts leave no test out."""
+import fnmatch
 import os
 import re
 import shutil
@@ -12,34 +13,31 @@ from migration.stories import ALL as MIGRATION_STORIES
 from openstack_lab.scenarios import FULL_FAULTS
 from project import SOURCE
 from release_check import parts, process
-from release_check.check import SAVED, Check, summary
+from release_check.check import Check, summary
 from release_check.step import Result, State, Step
-from release_check.subject import Tree
+from release_check.tree import Tree
 
 in_checkout = pytest.mark.skipif(not (SOURCE / ".git").exists(), reason="needs a git checkout")
 PASS = "echo 1 passed, 0 failed"
+COMMIT = "git -c user.name=a -c user.email=a@troupe.invalid commit -qam change --allow-empty --no-gpg-sign"
 
 
 @pytest.fixture
 def root(folder):
-    files = {"main.cpp": "", "docs/read": "", "docs/other": "", "tests/story.py": "from help import pages",
-             "tests/help/pages.py": "PAGE = 'docs/read'", "tests/unused.py": ""}
-    for name, text in files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(text)
-    subprocess.run("git init -q && git add .", shell=True, cwd=folder, check=True)
+    if not shutil.which("git"):
+        pytest.skip("needs git")
+    subprocess.run(f"touch main.cpp && git init -q && git add . && {COMMIT}", shell=True, cwd=folder, check=True)
     return folder
 
 
 def step(script, name="a", **options):
-    return Step(f"part/{name}", ("sh", "-c", f"echo {name} >>runs; {script}"),
-                **{"limit": 60, "subject": ("*.cpp", "!docs/*", "!tests/*", "tests/story.py"), **options})
+    return Step(f"part/{name}", ("sh", "-c", f"echo {name} >>runs; {script}"), **{"limit": 60, **options})
 
 
 def check(root, *steps):
     """Returns the states, and the steps that ran."""
     (root / "runs").write_text("")
-    running = Check(Tree(root), root / "records", list(steps))
+    running = Check(Tree(root), root / "records")
     for each in steps:
         running.complete(each)
     return [running.result(each).state for each in steps], (root / "runs").read_text().split()
@@ -55,51 +53,66 @@ def test_only_a_pass_is_not_repeated(root, script, state):
     assert check(root, step(script)) == ([state], [] if state is State.PASSED else ["a"])
 
 
-@pytest.mark.parametrize("change, runs", [
-    ("echo >>main.cpp", ["a"]), ("chmod +x main.cpp", ["a"]), ("rm main.cpp", ["a"]),
-    ("git mv main.cpp other.cpp", ["a"]), ("echo >>tests/help/pages.py", ["a"]), ("echo >>docs/read", ["a"]),
-    ("truncate -s 9 records/part/a.json", ["a"]),
-    ("echo >>docs/other", []), ("echo >>tests/unused.py", []), ("touch main.cpp untracked.cpp", [])])
-def test_a_step_runs_again_when_its_subject_changes(root, change, runs):
+@pytest.mark.parametrize("passed, state", [(3, State.PASSED), (0, State.SKIPPED)])
+def test_a_step_that_may_skip_must_still_pass_a_test(root, passed, state):
+    assert check(root, step(f"echo {passed} passed, 0 failed, 2 skipped", may_skip=True))[0] == [state]
+
+
+def test_a_damaged_record_is_no_pass(root):
     check(root, step(PASS))
-    subprocess.run(change, shell=True, cwd=root, check=True)
-    assert check(root, step(PASS)) == ([State.PASSED], runs)
+    os.truncate(root / "records/part/a.json", 9)
+    assert check(root, step(PASS)) == ([State.PASSED], ["a"])
 
 
-def save(root, *steps):
-    (root / SAVED).parent.mkdir(parents=True, exist_ok=True)
-    Check(Tree(root), root / "records", list(steps)).save()
+@pytest.fixture
+def command(root):
+    """Runs a copy of the script whose steps are a, b and extra. Returns its result, and the steps that ran."""
+    shutil.copytree(SOURCE / "tools/release_check", root / "tools/release_check")
+    script = shutil.copy(SOURCE / "tools/release-check", root / "tools")
+    steps = [step(f"test ! -e broken-{name} && {PASS}", name) for name in ("a", "b", "extra")]
+    with open(root / "tools/release_check/parts.py", "a") as file:
+        file.write(f"PARTS = {{'part': lambda tree: {steps!r}}}\nDEFAULT = ('part/?',)\n")
+
+    def run(*arguments):
+        (root / "runs").write_text("")
+        done = subprocess.run([script, *arguments], capture_output=True, text=True)
+        return done, (root / "runs").read_text().split()
+    return run
 
 
-def test_only_current_passes_reach_another_machine(root):
-    steps = step(PASS, "a"), step("false", "b")
-    check(root, *steps)
-    save(root, *steps)
-    shutil.rmtree(root / "records")
-    save(root, *steps)
-    assert check(root, *steps) == ([State.PASSED, State.FAILED], ["b"])
-    (root / "main.cpp").write_text("changed")
-    assert check(root, *steps)[1] == ["a", "b"]
+@pytest.mark.parametrize("arguments, status, runs", [
+    ("", 0, "a b"), ("part", 0, "a b"), ("--all", 0, "a b extra"), ("part/extra", 0, "extra"), ("--list", 1, ""),
+    ("part/none", 2, ""), ("--list --restart", 2, "")])
+def test_selection(command, arguments, status, runs):
+    done, ran = command(*arguments.split())
+    assert (done.returncode, ran) == (status, runs.split())
 
 
-def test_a_local_failure_overrides_a_saved_pass(root):
-    failing = step("false")
-    check(root, failing)
-    save(root)
-    (root / SAVED).write_text(f"{failing.name} {Tree(root).digest(failing)}\n")
-    assert check(root, failing) == ([State.FAILED], ["a"])
+def test_a_check_resumes_after_a_fix_and_prints_each_commit(root, command):
+    def head():
+        return subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=root, text=True)[:8]
+    first = head()
+    (root / "broken-b").touch()
+    assert command()[0].returncode == 1
+    subprocess.run(f"rm broken-b; echo >>main.cpp; {COMMIT}; echo >>main.cpp", shell=True, cwd=root, check=True)
+    done, ran = command()
+    assert (done.returncode, ran) == (0, ["b"])
+    assert re.findall(r"passed +(\S+) +\d+ s  part/(\w)", done.stdout) == [(first, "a"), (f"{head()}-dirty", "b")]
+    assert "2 of 2 steps passed, 1 at the current commit" in done.stdout
 
 
-def test_another_command_runs_again(root):
-    check(root, step(PASS))
-    assert check(root, step(f"true; {PASS}"))[1] == ["a"]
+def test_restart(command):
+    command("--all")
+    assert command("--restart", "part/b")[1] == ["b"]
+    assert command("--all")[1] == []
+    assert command("--restart")[1] == ["a", "b"]
+    assert command("--all")[1] == ["extra"]
 
 
-def test_an_edit_during_the_run_is_no_pass_of_either_version(root):
-    editing = step(f"echo >>main.cpp; {PASS}")
-    assert check(root, editing)[0] == [State.OUTDATED]
-    (root / "main.cpp").write_text("")
-    assert Check(Tree(root), root / "records", [editing]).result(editing).state is State.OUTDATED
+def test_a_commit_during_the_check_repeats_the_build(root):
+    needs = (step("true", "build", counts_tests=False),)
+    steps = step(f"{COMMIT}; {PASS}", "a", needs=needs), step(PASS, "b", needs=needs)
+    assert check(root, *steps)[1] == ["build", "a", "build", "b"]
 
 
 def test_a_build_runs_once_and_its_failure_stops_only_its_steps(root):
@@ -215,26 +228,12 @@ def test_every_script_and_each_of_its_cases_belongs_to_a_part(tree, steps):
 
 
 @in_checkout
-def test_names_are_unique_and_patterns_match(tree, steps):
+def test_names_are_unique(steps):
     assert len({each.name for each in steps}) == len(steps)
-    assert {pattern for each in steps for pattern in each.subject if not tree.matching(pattern.lstrip("!"))} == set()
 
 
 @in_checkout
-def test_subjects(tree, steps):
-    subjects = {each.name: tree.subject(each) for each in steps}
-
-    def steps_that_depend_on(file):
-        return {name for name, files in subjects.items() if file in files}
-    assert steps_that_depend_on("docs/CONCEPTS.md") == {"packages/this_machine"}
-    assert steps_that_depend_on("docs/DRBD.md") == {"packages/this_machine", "kernels/drbd",
-                                                    "sanitizers/loopback/manual_examples"}
-    assert "openstack/power" in steps_that_depend_on("docs/OPENSTACK.md")
-    assert "upgrade/apt_upgrade/" in " ".join(steps_that_depend_on("tests/package_machines.py"))
-    assert steps_that_depend_on("messages/level.hpp") == {each.name for each in steps} - {"model/even_split"}
-    emulated = steps_that_depend_on("tools/lab/guest.py")
-    assert {name for name in subjects if name.startswith("kernels/")} <= emulated and "torture/seed-1" not in emulated
-    assert "model/even_split" in steps_that_depend_on("tests/model/even_split.pml")
-    assert SAVED in tree.files and steps_that_depend_on(SAVED) == set()
-    demo = steps_that_depend_on("tools/demo")
-    assert {"debian13/demo", "sanitizers/install/demo"} <= demo and "torture/seed-1" not in demo
+def test_the_default_steps_exist_and_cover_every_part(steps):
+    names = [each.name for each in steps if parts.is_default(each)]
+    assert [pattern for pattern in parts.DEFAULT if not fnmatch.filter(names, pattern)] == []
+    assert {name.partition("/")[0] for name in names} == set(parts.PARTS)

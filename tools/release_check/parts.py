@@ -1,25 +1,30 @@
 """The parts of the release check, and their steps."""
 import dataclasses
+import fnmatch
 import re
 import subprocess
 from collections.abc import Callable
 from pathlib import PurePath
 
 from .step import HOUR, MINUTE, Step
-from .subject import Tree
+from .tree import Tree
 
-# Exclusions, so that a new directory belongs to every subject until someone decides otherwise.
-PROGRAMS = ("*", "!docs/*", "!README.md", "!LICENSE", "!.*", "!tests/*", "!*.test.cpp", "!debian/*", "!packaging/*",
-            "!tools/release?check*", "!tools/test-*", "!tools/torture", "!tools/fuzz", "!tools/lint", "!tools/sweep",
-            "!tools/bench", "!tools/package", "!tools/other-release", "!tools/lab/*", "!pytest.ini",
-            "!tools/install-packages", "!tools/demo", "packaging/pacemaker_commands/*")
-EMULATOR = "tools/lab/guest.py"  # a test that imports it depends on it; a script must name it
-LAB = (*PROGRAMS, "tools/lab/*", f"!{EMULATOR}", "tests/resource.d/*")
-NO_SIMULATOR = "!tools/sim/*"
-PYTEST = ("pytest.ini", "tests/conftest.py", "tests/suite_plugin.py")
-PACKAGING = ("debian/*", "packaging/*", "tools/package")
-ALL_PAGES = ("docs/*", "README.md")
-RECIPES = ("docs/services/*",)  # named by tests/services/manual.py, which also reads other pages
+# The steps that run without --all. They must cover every part, in about three hours on two cores with their builds.
+DEFAULT = (
+    "sanitizers/unit/agents", "sanitizers/unit/conf", "sanitizers/unit/messages", "sanitizers/unit/transport",
+    "sanitizers/machines/whole_cluster",
+    "fuzzers/join",
+    "platforms/*",
+    "model/even_split",
+    "debian13/demo",
+    "packages/portable_contents/*", "packages/first_cluster/*",
+    "upgrade/upgrade_operations/*",
+    "takeover/round_trip/test_takeover_failover_and_handback",
+    "services/postgresql", "services/migration/move",
+    "openstack/power",
+    "kernels/scsi",
+    "torture/seed-1",
+)
 
 SERVICES = ("web", "galera", "postgresql", "paf", "mariadb", "redis", "rabbitmq", "rabbitmq-mirrored", "examples")
 MIGRATIONS = ("move", "unreachable", "power", "group")
@@ -31,9 +36,13 @@ TORTURE_SEEDS, TORTURE_MINUTES = (1, 2, 3, 4), 5
 NOT_SANITIZED = ("tests/doc_links.py", "tests/even_split_model.py", "tests/source_rules.py", "tests/suite_plugin*.py",
                  "tests/release_check_test.py", "tests/install/tools_help.py", "tests/install/repository_tool.py",
                  "tests/bench/*", "tests/migration/*", "tests/model/*", "tests/services/*", "tests/storage/*",
-                 "tests/wording.py")
+                 "tests/wording.py", "tests/install/prerequisites.py", "tests/install/container.py")
 # Sweeps and planted bugs test the judges, and would take hours under the sanitizers.
 SEED_FILES, FEW_SEEDS = "tests/simulated/*_seeds.py", ("-m", "not slow", "-k", "test_seed or test_draw")
+
+
+def is_default(step: Step) -> bool:
+    return any(fnmatch.fnmatch(step.name, pattern) for pattern in DEFAULT)
 
 
 def build(name: str, command: str, *needs: Step, shares: str = "") -> Step:
@@ -46,7 +55,8 @@ def in_turn(shares: str, steps: list[Step]) -> list[Step]:
 
 TOOLS = build("tools", "tools/install-packages tools/dev/packages-tests tools/dev/packages-tests-optional "
                        "tools/dev/packages-repository tools/dev/packages-release")
-BUILD = build("programs", "tools/build --programs", TOOLS)
+BUILD = build("programs", "tools/build --programs", TOOLS, shares="build")
+TESTS = build("tests", "tools/build", TOOLS, shares="build")
 SANITIZED = build("sanitized", "tools/build --sanitized --programs", TOOLS, shares="sanitized")
 SANITIZED_TESTS = build("sanitized-tests", "tools/build --sanitized", TOOLS, shares="sanitized")
 PACKAGES = build("packages", "tools/package --built build", BUILD, shares="packages")
@@ -67,111 +77,99 @@ def test_names(tree: Tree, file: str) -> list[str]:
     return re.findall(r"^(?:def|class) ([Tt]est\w+)", tree.text(file), re.MULTILINE)
 
 
-def each_test(tree: Tree, part: str, pattern: str, needs: tuple[Step, ...],
-              subject: tuple[str, ...] = (), unread: tuple[str, ...] = ()) -> list[Step]:
+def each_test(tree: Tree, part: str, pattern: str, *needs: Step) -> list[Step]:
     """One step for each test function in the matching files."""
-    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}"), 90 * MINUTE,
-                 (*LAB, NO_SIMULATOR, *PYTEST, *subject, file), needs, unread=unread)
+    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}"), 90 * MINUTE, needs)
             for file in sorted(tree.matching(pattern)) for name in test_names(tree, file)]
 
 
-def script(name: str, command: str, limit: int, *subject: str, unread: tuple[str, ...] = ()) -> Step:
-    words = tuple(command.split())
-    return Step(name, words, limit, (*LAB, NO_SIMULATOR, words[0], *subject), (BUILD,), unread=unread)
+def script(name: str, command: str, limit: int) -> Step:
+    return Step(name, tuple(command.split()), limit, (BUILD,))
 
 
 def sanitizers(tree: Tree) -> list[Step]:
-    def step(name: str, selection: tuple[str, ...], subject: tuple[str, ...], needs: tuple[Step, ...] = ()) -> Step:
+    def step(name: str, selection: tuple[str, ...], needs: tuple[Step, ...]) -> Step:
         command = pytest("-n", "auto", "--timeout=5400", *selection, variables=("TROUPE_BUILD=build-sanitized",))
-        return Step(f"sanitizers/{name}", command, 4 * HOUR, (*LAB, *PYTEST, "tests/sanitizer_options.cpp", *subject),
-                    (SANITIZED, *needs))
+        return Step(f"sanitizers/{name}", command, 4 * HOUR, (SANITIZED, *needs))
 
-    steps = [step(f"unit/{top}", ("tests/unit.py", f"--name=[{top}/"),
-                  ("tests/unit.py", "tests/*.[ch]pp", "tests/*meson.build", "tests/fuzz/*", "!*.test.cpp",
-                   f"{top}/*.test.cpp"), (SANITIZED_TESTS,))
+    steps = [step(f"unit/{top}", ("tests/unit.py", f"--name=[{top}/"), (SANITIZED_TESTS,))
              for top in sorted({file.partition("/")[0] for file in tree.matching("*.test.cpp")})]
-    for file in sorted(tree.matching("tests/*.py", "!tests/unit.py", *(f"!{each}" for each in NOT_SANITIZED))):
+    for file in sorted(tree.matching("tests/*.py") - tree.matching("tests/unit.py", *NOT_SANITIZED)):
         if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
             needs = (LEVEL_8, LEVEL_9) if "upgrade" in file else ()
             selection = (file, *FEW_SEEDS) if file in tree.matching(SEED_FILES) else (file,)
-            steps.append(step(file.removeprefix("tests/").removesuffix(".py"), selection, (file,), needs))
+            steps.append(step(file.removeprefix("tests/").removesuffix(".py"), selection, needs))
     return steps
 
 
 def fuzzers(tree: Tree) -> list[Step]:
     names = subprocess.check_output([tree.root / "tools/fuzz", "--list"], text=True).split()
     return [Step(f"fuzzers/{name}", ("tools/fuzz", name, "--seconds", str(FUZZ_SECONDS)), 3 * HOUR,  # with its build
-                 (*PROGRAMS, NO_SIMULATOR, "tools/fuzz", "tests/fuzz/*"), counts_tests=False, shares="build-fuzz")
+                 counts_tests=False, shares="build-fuzz")
             for name in names]
 
 
+def platforms(tree: Tree) -> list[Step]:
+    return [*(Step(f"platforms/{name}", ("tools/test-platforms", name), 2 * HOUR, (TOOLS,), counts_tests=False)
+              for name in ("arm64", "clang")),
+            Step("platforms/container", ("tools/as-container", "tools/test"), HOUR, (TESTS,), may_skip=True,
+                 shares="build")]
+
+
 def model(tree: Tree) -> list[Step]:
-    return [Step("model/even_split", ("tests/model/check.py", "--full"), HOUR, ("tests/model/*",), (TOOLS,))]
+    return [Step("model/even_split", ("tests/model/check.py", "--full"), HOUR, (TOOLS,))]
 
 
 def debian13(tree: Tree) -> list[Step]:
-    def inside(name: str, *command: str, subject: tuple[str, ...], needs: Step = TRIXIE_TESTS,
-               counts_tests: bool = True) -> Step:
-        return Step(f"debian13/{name}", ("tools/other-release", "trixie", *command), HOUR,
-                    (*LAB, *PYTEST, "tools/other-release", *subject), (needs,), counts_tests, shares="trixie")
+    def inside(name: str, *command: str, needs: Step = TRIXIE_TESTS, counts_tests: bool = True) -> Step:
+        return Step(f"debian13/{name}", ("tools/other-release", "trixie", *command), HOUR, (needs,), counts_tests)
 
-    cluster, first = "tests/machines/whole_cluster.py", "tests/install/first_cluster.py"
-    return [inside("demo", "tools/demo", subject=("tools/demo",), needs=TRIXIE, counts_tests=False),
-            inside("unit", "tools/test", "tests/unit.py", "--", "-m", "not slow",
-                   subject=("tests/unit.py", "*.[ch]pp", "tests/fuzz/*")),
-            inside("cluster", "tools/test", cluster, subject=(cluster,)),
-            Step("debian13/first_cluster",
-                 pytest("--manual", first, variables=("TROUPE_RELEASE=trixie", "TROUPE_PACKAGES=build-package-trixie")),
-                 90 * MINUTE, (*LAB, *PYTEST, *PACKAGING, "tools/other-release", first), (TOOLS, TRIXIE_PACKAGES),
-                 shares="trixie")]
+    first_cluster = pytest("--manual", "tests/install/first_cluster.py",
+                           variables=("TROUPE_RELEASE=trixie", "TROUPE_PACKAGES=build-package-trixie"))
+    return in_turn("trixie", [inside("demo", "tools/demo", needs=TRIXIE, counts_tests=False),
+                              inside("unit", "tools/test", "tests/unit.py", "--", "-m", "not slow"),
+                              inside("cluster", "tools/test", "tests/machines/whole_cluster.py"),
+                              Step("debian13/first_cluster", first_cluster, 90 * MINUTE, (TOOLS, TRIXIE_PACKAGES))])
 
 
 def packages(tree: Tree) -> list[Step]:
-    on_this_machine = "tests/install/packages.py"  # its tests depend on each other, and one reads the installed pages
-    steps = [Step("packages/this_machine", pytest("--manual", on_this_machine), 30 * MINUTE,
-                  (*LAB, *PYTEST, *PACKAGING, *ALL_PAGES, on_this_machine), (PACKAGES,))]
+    on_this_machine = "tests/install/packages.py"  # its tests depend on each other
+    steps = [Step("packages/this_machine", pytest("--manual", on_this_machine), 30 * MINUTE, (PACKAGES,))]
     for name in ("portable_contents", "package_lifecycle", "repositories", "firewall_and_selinux", "ansible_role",
-                 "first_cluster"):
-        steps += each_test(tree, "packages", f"tests/install/{name}.py", (PACKAGES,), PACKAGING, RECIPES)
-    steps += each_test(tree, "packages", "tests/install/oldest_glibc.py", (PACKAGES,),
-                       (*PACKAGING, "tests/machines/whole_cluster.py"))
+                 "first_cluster", "oldest_glibc"):
+        steps += each_test(tree, "packages", f"tests/install/{name}.py", PACKAGES)
     return in_turn("packages", steps)
 
 
 def upgrade(tree: Tree) -> list[Step]:
-    return [*each_test(tree, "upgrade", "tests/install/rolling_upgrade.py", (BUILD, LEVEL_8)),
-            *each_test(tree, "upgrade", "tests/install/upgrade_*.py", (BUILD, LEVEL_9)),
-            *in_turn("packages", each_test(tree, "upgrade", "tests/install/apt_upgrade.py",
-                                           (PACKAGES, LEVEL_9_PACKAGES), PACKAGING, RECIPES))]
+    with_apt = each_test(tree, "upgrade", "tests/install/apt_upgrade.py", PACKAGES, LEVEL_9_PACKAGES)
+    return [*each_test(tree, "upgrade", "tests/install/rolling_upgrade.py", BUILD, LEVEL_8),
+            *each_test(tree, "upgrade", "tests/install/upgrade_*.py", BUILD, LEVEL_9),
+            *in_turn("packages", with_apt)]
 
 
 def takeover(tree: Tree) -> list[Step]:
-    return each_test(tree, "takeover", "tests/takeover/*.py", (BUILD,))
+    return each_test(tree, "takeover", "tests/takeover/*.py", BUILD)
 
 
 def services(tree: Tree) -> list[Step]:
-    return [*(script(f"services/{name}", f"tools/test-services --alone {name}", HOUR, "tests/services/*")
-              for name in SERVICES),
-            *(script(f"services/migration/{name}", f"tools/test-migration {name}", 30 * MINUTE, "tests/migration/*")
-              for name in MIGRATIONS),
-            *each_test(tree, "services", "tests/agents/real_containers.py", (BUILD,))]
+    return [*(script(f"services/{name}", f"tools/test-services --alone {name}", HOUR) for name in SERVICES),
+            *(script(f"services/migration/{name}", f"tools/test-migration {name}", 30 * MINUTE) for name in MIGRATIONS),
+            *each_test(tree, "services", "tests/agents/real_containers.py", BUILD)]
 
 
 def openstack(tree: Tree) -> list[Step]:
     def fault(name: str, options: str = "") -> Step:
-        return script(f"openstack/{name}", f"tools/test-services openstack {name} {options}", 3 * HOUR,
-                      "tests/openstack_lab/*", unread=RECIPES)
+        return script(f"openstack/{name}", f"tools/test-services openstack {name} {options}", 3 * HOUR)
 
     monitor = "tests/machines/compute_nodes.py"
     return [*in_turn("openstack", [*map(fault, OPENSTACK_FAULTS), fault("evacuate", "--full")]),
-            Step("openstack/masakari", pytest("--manual", "-m", "manual", monitor), 30 * MINUTE,
-                 (*LAB, NO_SIMULATOR, *PYTEST, monitor), (BUILD,))]
+            Step("openstack/masakari", pytest("--manual", "-m", "manual", monitor), 30 * MINUTE, (BUILD,))]
 
 
 def kernels(tree: Tree) -> list[Step]:
-    return [*(script(f"kernels/{story}", f"tools/test-storage {story}", HOUR, "tests/storage/*", EMULATOR,
-                     unread=() if story == "drbd" else ("docs/DRBD.md",)) for story in STORAGE_STORIES),
-            script("kernels/addresses", "tools/test-addresses", HOUR, EMULATOR)]
+    return [*(script(f"kernels/{story}", f"tools/test-storage {story}", HOUR) for story in STORAGE_STORIES),
+            script("kernels/addresses", "tools/test-addresses", HOUR)]
 
 
 def torture(tree: Tree) -> list[Step]:
@@ -181,5 +179,5 @@ def torture(tree: Tree) -> list[Step]:
 
 PARTS: dict[str, Callable[[Tree], list[Step]]] = {
     part.__name__: part
-    for part in (sanitizers, fuzzers, model, debian13, packages, upgrade, takeover, services, openstack, kernels,
-                 torture)}
+    for part in (sanitizers, fuzzers, platforms, model, debian13, packages, upgrade, takeover, services, openstack,
+                 kernels, torture)}

@@ -31,7 +31,9 @@ def judge(step: Step, status: int, output: str) -> tuple[State, str]:
     passed, failed, skipped = (int(number or 0) for number in counts[-1].groups())
     if failed or not passed + skipped:
         return State.FAILED, counts[-1][0]
-    return (State.SKIPPED, counts[-1][0]) if skipped else (State.PASSED, "")
+    if not passed or (skipped and not step.may_skip):
+        return State.SKIPPED, counts[-1][0]
+    return State.PASSED, ""
 
 
 def end(process: "subprocess.Popen[bytes]") -> None:
