@@ -21,10 +21,34 @@ def unshare(root):
             "--mount-proc"]
 
 
+def failure_of(command):
+    """The error of a command that probes for an ability; empty if it succeeds."""
+    try:
+        done = subprocess.run(command, capture_output=True, text=True)
+    except OSError as error:
+        return f"{command[0]}: {error.strerror}"
+    return (done.stderr.strip() or f"{command[0]}: exit status {done.returncode}") if done.returncode else ""
+
+
+def missing(root=True):
+    """Why this process cannot make machines; empty if it can. In a container, root cannot either."""
+    error = failure_of([*unshare(root), "mount", "-t", "tmpfs", "tmpfs", "/run"])
+    return error and f"cannot create {'PID and mount' if root else 'user'} namespaces ({error})"
+
+
+def can_change_user():
+    return os.geteuid() == 0 and not failure_of(["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "true"])
+
+
 def check_possible(root):
-    done = subprocess.run([*unshare(root), "mount", "-t", "tmpfs", "tmpfs", "/run"], capture_output=True, text=True)
-    if done.returncode != 0:
-        raise Refused(done.stderr.strip())
+    if reason := missing(root):
+        raise Refused(reason)
+
+
+def remove_cgroup(top):
+    if top and top.exists():
+        for path, _, _ in os.walk(top, topdown=False):
+            os.rmdir(path)
 
 
 class Machine:
@@ -109,9 +133,7 @@ class Machine:
 
     def clear_cgroup(self):
         """Nothing can be in it: it is called while the machine is off."""
-        if self.cgroup and self.cgroup.exists():
-            for path, _, _ in os.walk(self.cgroup, topdown=False):
-                os.rmdir(path)
+        remove_cgroup(self.cgroup)
 
     # --- the daemon on it ---
     def start_daemon(self):

@@ -8,6 +8,8 @@ import random
 import socket
 import subprocess
 
+from .machine import failure_of, missing
+
 
 class Loopback:
     """All machines share the host's loopback; told apart by their ports. A dead daemon's port refuses at once there."""
@@ -128,8 +130,7 @@ class Cable:
 
 
 def check_possible():
-    if os.geteuid() != 0:
-        return "network namespaces behind a switch need root"
-    done = subprocess.run(["unshare", "--net", "ip", "link", "add", "br0", "type", "bridge"], capture_output=True,
-                          text=True)
-    return done.stderr.strip() if done.returncode != 0 else None
+    """Why this process cannot make machines behind a switch; None if it can."""
+    if error := failure_of(["unshare", "--net", "ip", "link", "add", "br0", "type", "bridge"]):
+        return f"needs root with network namespaces ({error})"
+    return missing() or None

@@ -43,11 +43,11 @@ class Disks:
 
 def missing() -> str:
     """Why there can be none; empty: there can."""
-    if os.geteuid() != 0:
-        return "it needs root"
     for program in NEEDED:
         if shutil.which(program) is None:
             return f"{program} is not installed"
+    if subprocess.run(["unshare", "--mount", "--pid", "--fork", "true"], capture_output=True).returncode != 0:
+        return "sbd needs root with PID and mount namespaces"
     tried = subprocess.run(["losetup", "-f"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False)
     return "" if tried.returncode == 0 else "there are no loop devices"
 

@@ -8,6 +8,7 @@ import signal
 import subprocess
 
 from .cluster import cgroup2
+from .machine import missing
 from .waiting import wait_for
 
 SYSTEMD = "/usr/lib/systemd/systemd"
@@ -35,8 +36,8 @@ exec {SYSTEMD} --system --unit=machine.target --log-target=console' sh "$2"
 
 def check_possible():
     """Why there can be none; empty: there can."""
-    if os.geteuid() != 0:
-        return "needs root"
+    if reason := missing():
+        return reason
     if not os.path.exists(SYSTEMD):
         return f"{SYSTEMD} is missing: install systemd"
     return "" if cgroup2() else "cgroup2 cannot be written"
