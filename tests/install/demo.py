@@ -3,10 +3,12 @@
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 
 import pytest
 
+from lab import machine
 from lab.cluster import cgroup2
 from project import BIN, SOURCE
 
@@ -44,6 +46,7 @@ def test_it_ends_well():
     done = run()
     assert done.returncode == 0, done.stdout + done.stderr
     check_story(done.stdout)
+    assert ("stays off" if machine.missing(os.geteuid() == 0) else "has rejoined") in done.stdout
     assert left_behind(os.getuid()) == [], left_behind(os.getuid())
 
 
@@ -51,8 +54,7 @@ def test_kept_and_ended(request):
     done = run("--keep")
     assert done.returncode == 0, done.stdout + done.stderr
     request.addfinalizer(lambda: run("--stop"))
-    node = f"/tmp/troupe-demo-{os.getuid()}/n2/troupe"
-    assert node + " status" in done.stdout.replace("n1/", "n2/")
+    node = re.search(r"(/\S+/troupe) status", done.stdout)[1]
     assert "online" in subprocess.run([node, "status"], capture_output=True, text=True).stdout
     second = run()
     assert (second.returncode, "is already running" in second.stderr) == (1, True), second
@@ -69,8 +71,24 @@ def test_without_root():
                        BIN / "trouped"]).returncode != 0:
         pytest.skip(f"user {NOBODY} cannot run {BIN}/trouped")
     done = run(user=NOBODY)
-    if "refuses user namespaces" in done.stderr:
-        pytest.skip(done.stderr)
     assert done.returncode == 0, done.stdout + done.stderr
     check_story(done.stdout)
     assert left_behind(NOBODY) == [], left_behind(NOBODY)
+
+
+@pytest.mark.parametrize("user", ["root", pytest.param("nobody", marks=pytest.mark.slow)])
+def test_in_a_container(user):
+    container = [SOURCE / "tools/as-container", "--user", user]
+    if reason := machine.failure_of([*container, "ls", DEMO, BIN / "trouped"]):
+        pytest.skip(reason)
+    # The processes are listed inside, because the end of the container would remove any that are left.
+    script = f"""{shlex.join(map(str, [DEMO, "--bin", BIN, "--keep"]))}
+        for node in /tmp/troupe-demo-$(id -u)/n?; do $node/troupe actors >/dev/null && echo daemon answers; done
+        {shlex.quote(str(DEMO))} --stop
+        exec cat /proc/[0-9]*/stat"""
+    done = subprocess.run([*container, "sh", "-ec", script], capture_output=True, text=True, timeout=LIMIT)
+    assert done.returncode == 0, done.stdout + done.stderr
+    check_story(done.stdout)
+    assert "as plain processes" in done.stdout and done.stdout.count("daemon answers") == 2
+    assert re.findall(r"^(?!1 )\d+ \((.*)\) [^Z]", done.stdout, re.MULTILINE) == ["cat"]
+    assert left_behind(0 if user == "root" else NOBODY) == []

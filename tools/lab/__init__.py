@@ -11,6 +11,7 @@ that a cable can be cut; otherwise all share loopback. What keeps machines apart
     sbd.py       disks that they share, and sbd      torture/     the parts of tools/torture
     watchdog.py  resets a machine that is not fed    guest.py     a machine with a kernel of its own
     reservations.py, sg_persist   a disk that takes keys, and shuts out who has none
+    plain_machine.py, plain_init.py   a machine without namespaces, for the demo in a container
 
 Everything ends with the Python process that made it: a machine's process 1 goes when its standard input does.
 """

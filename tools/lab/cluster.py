@@ -13,6 +13,7 @@ import tempfile
 
 from . import machine, network, power, run_log, waiting, watchdog
 from .findings import select
+from .plain_machine import PlainMachine
 
 DEADLINE = 60  # seconds for anything that is awaited
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
@@ -42,8 +43,11 @@ class Node:
         base = cluster.cgroup / name if cluster.cgroup else None
         program = [*cluster.launcher(self.folder), str(cluster.bin / "trouped"), "--config", str(self.folder / "node.toml"),
                    *cluster.daemon_options]
-        self.machine = machine.Machine(name, self.folder, program, cluster.root, cable, base, cluster.disks,
-                                       cluster.watchdogs)
+        if cluster.plain:
+            self.machine = PlainMachine(name, self.folder, program, base)
+        else:
+            self.machine = machine.Machine(name, self.folder, program, cluster.root, cable, base, cluster.disks,
+                                           cluster.watchdogs)
         self.key = self.cluster.run("keygen", self.folder / "identity.key").out.strip()
 
     @property
@@ -62,6 +66,8 @@ class Node:
                 "fence-agents": [*self.cluster.fence_agents, FENCE_AGENTS, "/usr/sbin"]}
         if self.machine.cgroup:
             said["cgroup"] = self.machine.cgroup
+        if self.cluster.plain:
+            said |= {"control": self.control, "environment.TMPDIR": self.machine.path("/run")}
         text = "".join(f"{key} = {toml(value)}\n" for key, value in said.items())
         if self.cluster.watchdogs:
             text += f"[watchdog]\ndevice = {toml(watchdog.DEVICE)}\n"
@@ -112,14 +118,17 @@ class Cluster:
     poll_interval = 0.02  # seconds; short, because benchmarks measure with wait()
 
     def __init__(self, programs, folder=None, switched=False, root=None, names=("n1", "n2", "n3"), resource_agents=(),
-                 fence_agents=(), daemon_options=(), launcher=lambda folder: (), disks=(), watchdogs=False):
+                 fence_agents=(), daemon_options=(), launcher=lambda folder: (), disks=(), watchdogs=False, plain=False):
         """`switched`: a network namespace a machine (needs root). `root`: plain namespaces; by default if we are root.
         `launcher`: what a node's daemon is started with, by the node's folder: a program, by its path, and arguments.
         `disks`: paths of disks that all machines share; then sbd runs on each (sbd.py).
-        `watchdogs`: each machine has one, and its daemon uses it."""
+        `watchdogs`: each machine has one, and its daemon uses it.
+        `plain`: no namespaces (plain_machine.py). Agents must keep their state in $TMPDIR, and a fenced node stays off."""
         self.bin = pathlib.Path(programs).resolve()
         self.root = os.geteuid() == 0 if root is None else root
-        machine.check_possible(self.root)
+        self.plain = plain
+        if not plain:
+            machine.check_possible(self.root)
         self.resource_agents, self.fence_agents = list(resource_agents), list(fence_agents)
         self.daemon_options, self.launcher, self.disks = list(daemon_options), launcher, list(disks)
         self.watchdogs = watchdogs
@@ -176,7 +185,8 @@ class Cluster:
             text += f"[node.{n.name}]\naddresses = {toml([n.address])}\nkey = {toml(n.key)}\n"
         text += fencing if fencing is not None else (
             f'[fence.power]\nagent = "fence_pid"\ntargets = {toml(list(self.nodes))}\n'
-            f'params = {{ switch = {toml(self.power.path)} }}\ntimeout = "20s"\n')
+            f'params = {{ switch = {toml(self.power.path)} }}\ntimeout = "20s"\n'
+            + ('action = "off"\n' if self.plain else ""))
         path = self.folder / file
         path.write_text(text + services)
         return path

@@ -9,11 +9,12 @@ from .cluster import CONTROL, Cluster, toml
 
 GRACE = "1s"
 TOLERATE = "1s"
+WITHOUT_PROXY = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 @contextlib.contextmanager
-def stage(programs, folder):
-    with Cluster(programs, folder=folder) as c:
+def stage(programs, folder, plain=False):
+    with Cluster(programs, folder=folder, plain=plain) as c:
         yield c
 
 
@@ -22,6 +23,7 @@ def settings():
 
 
 def services(c, port):
+    run = "" if c.plain else ', run = "/run"'  # the default is the node's $TMPDIR
     return f"""
 [resource.nameplate]              # stands in for a virtual IP: a file with the name of the active node
 agent = "ocf:troupe:nameplate"
@@ -30,7 +32,7 @@ monitor = {{ interval = "2s" }}
 
 [resource.site]                   # a web server that answers with its node's name
 agent = "ocf:troupe:service"
-params = {{ port = {port}, log = {toml(c.run_log.path)}, run = "/run" }}
+params = {{ port = {port}, log = {toml(c.run_log.path)}{run} }}
 monitor = {{ interval = "2s" }}
 
 [group.web]                       # both on one node, in this order
@@ -38,7 +40,7 @@ members = ["nameplate", "site"]
 
 [resource.cache]                  # one on every node
 agent = "ocf:troupe:service"
-params = {{ log = {toml(c.run_log.path)}, run = "/run" }}
+params = {{ log = {toml(c.run_log.path)}{run} }}
 monitor = {{ interval = "2s" }}
 clone = {{}}
 """
@@ -61,7 +63,7 @@ def show(node, *words):
 def ask_site(port):
     """What the web server answers; None: nobody does."""
     try:
-        with urllib.request.urlopen(f"http://127.0.0.1:{port}/", timeout=2) as answer:
+        with WITHOUT_PROXY.open(f"http://127.0.0.1:{port}/", timeout=2) as answer:
             return answer.read().decode().strip()
     except OSError:
         return None
@@ -75,7 +77,8 @@ def all_run(c, whom):
 
 def play(c):
     port = c.port = network.free_ports(1)[0]
-    say(f"Starting three nodes on this computer, each in its own PID namespace. Their files are in {c.folder}\n")
+    kind = "as plain processes" if c.plain else "each in its own PID namespace"
+    say(f"Starting three nodes on this computer, {kind}. Their files are in {c.folder}\n")
     c.form(c.config("", file="empty.toml", **settings()))
     n1 = c["n1"]
     c.wait("all three have joined", lambda: all(m["state"] == "joined" for m in n1.status()["cluster"]["members"]))
@@ -101,7 +104,7 @@ def fail_over(c, port, serves):
     c[serves].machine.crash()
     now = c.wait("the site answers again", lambda: (a := ask_site(port)) != serves and a)
     answered = time.monotonic() - killed
-    c.wait("the machine is back, and everything runs", lambda: c[serves].machine.on() and all_run(c, other))
+    c.wait("the cluster has recovered", lambda: (c.plain or c[serves].machine.on()) and all_run(c, other))
     say(f"     seconds after {serves} lost power")
     for event in other.history():
         if event["index"] > before and event["outcome"] == "applied":
@@ -114,8 +117,9 @@ def fail_over(c, port, serves):
     show(other, "why", "site")
     faults = c.run_log.faults(clones=("cache",))
     assert not faults, faults
-    say(f"5. The services log their own starts and stops. In {len(c.run_log.lines())} lines, nothing ran twice. "
-        f"{serves} was powered on and has rejoined:\n")
+    outcome = "stays off, because plain processes cannot reboot" if c.plain else "was powered on and has rejoined"
+    say(f"5. The services log their own starts and stops. In {len(c.run_log.lines())} lines, nothing ran twice.\n"
+        f"   {serves} {outcome}:\n")
     show(other, "status")
 
 
@@ -125,17 +129,19 @@ def seconds(stamp):
 
 
 def what_to_try(c):
-    n1 = c["n1"]
+    first, second, *_ = c.up()
     for n in c:
         path = n.folder / "troupe"
-        path.write_text(f'#!/bin/sh\nTROUPE_SOCKET="/proc/$(cat {n.folder}/pid)/root{CONTROL}" exec "{c.bin}/troupe" "$@"\n')
+        control = n.control if c.plain else f"/proc/$(cat {n.folder}/pid)/root{CONTROL}"
+        path.write_text(f'#!/bin/sh\nTROUPE_SOCKET="{control}" exec "{c.bin}/troupe" "$@"\n')
         path.chmod(0o755)
+    effect = "; the cluster loses quorum" if c.plain else ""
     say(f"""The cluster keeps running until you run `tools/demo --stop`. Try:
 
-    {n1.folder}/troupe status              run on n1; n2 and n3 work the same way
-    {n1.folder}/troupe history
-    {n1.folder}/troupe standby n2          drain n2; undo with `unstandby n2`
-    {n1.folder}/troupe apply {c.folder}/cluster.toml    apply your edits
-    kill -9 $(cat {c["n2"].folder}/pid)                cut the power of n2
+    {first.folder}/troupe status              run on {first.name}; {second.name} works the same way
+    {first.folder}/troupe history
+    {first.folder}/troupe standby {second.name}          drain {second.name}; undo with `unstandby {second.name}`
+    {first.folder}/troupe apply {c.folder}/cluster.toml    apply your edits
+    kill -9 $(cat {second.folder}/pid)                cut the power of {second.name}{effect}
     curl http://127.0.0.1:{c.port}/                         show the active node
 """)

@@ -8,6 +8,8 @@ import socket
 import threading
 import time
 
+from .machine import Refused
+
 ON, FAILED, OFF = 0, 1, 2
 PATIENCE = 10.0
 MAX_LINE = 4096
@@ -62,10 +64,13 @@ class PowerStrip:
         with machine.lock:
             if self.ended:
                 return FAILED, "the power strip was removed"
-            if action == "off":
-                machine.crash()
-            elif not machine.on():
-                machine.boot()
+            try:
+                if action == "off":
+                    machine.crash()
+                elif not machine.on():
+                    machine.boot()
+            except Refused as reason:
+                return FAILED, str(reason)
         return ON, f"Success: {action}"
 
     def end(self):
