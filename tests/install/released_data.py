@@ -1,27 +1,22 @@
-"""This version opens, whole, what released ones have stored: journals, snapshots, history and genesis of real clusters,
-kept beside the project.
+"""This version opens the data that each release has stored, and keeps its flags and JSON fields.
 
-An archive holds the folder that a cluster of the lab had below /tmp, and was made while everything ran and n3 was on
-standby. Only where agents are is put right: what was stored stays as it was.
+released/README.md describes the data.
 """
 import datetime
-import fcntl
-import importlib.util
-import os
+import json
 import pathlib
 import re
 import tarfile
 
 import pytest
 
-from lab import cluster
+from lab import cluster, network
 from lab.events import events
-from project import BIN, SOURCE
+from release_lab import (CLONES, DATA, SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in,
+                         passphrase_option, reopen, wait_for_resources)
 
-KEPT = SOURCE.parent / "shared/released"
-pytestmark = pytest.mark.skipif(not KEPT.is_dir() or os.geteuid() != 0, reason="needs root and ../shared/released")
-
-CLONES = ("cache",)
+RELEASES = {"084a5d7": 8, "43a0489": 9, "1ec0c2d": 10}  # commit: level
+FIRST_LEVEL_WITH_BACKUPS = 9
 STANDBY_LASTS = datetime.timedelta(hours=100)
 MIGRATE_IN_SECONDS = """
 [resource.vm]
@@ -31,6 +26,12 @@ migrate = { timeout = "90s" }
 """
 
 
+@pytest.fixture
+def needs_lab():
+    if reason := network.check_possible():
+        pytest.skip(reason)
+
+
 def unpack(archive, c):
     with tarfile.open(archive) as stored:
         stored.extractall(c.folder.parent)
@@ -38,6 +39,8 @@ def unpack(archive, c):
         file = node.folder / "node.toml"
         for key, folder in (("resource-agents", cluster.AGENTS), ("fence-agents", cluster.FENCE_AGENTS)):
             file.write_text(re.sub(f"(?m)^{key} = .*", f"{key} = {cluster.toml([folder])}", file.read_text()))
+        cgroup = f"cgroup = {cluster.toml(node.machine.cgroup)}" if node.machine.cgroup else ""
+        file.write_text(re.sub("(?m)^cgroup = .*", cgroup, file.read_text()))
 
 
 def standby_stands(c):
@@ -47,15 +50,9 @@ def standby_stands(c):
     return datetime.datetime.now(datetime.timezone.utc) < stored + STANDBY_LASTS
 
 
-@pytest.mark.parametrize("name", ["822ad3b.tar.gz"])
-def test_opens(name):
-    archive = KEPT / name
-    with tarfile.open(archive) as stored:
-        folder = pathlib.Path("/tmp") / stored.getnames()[0].split("/")[0]
-    assert not folder.exists(), f"{folder} is in the way"
-    folder.mkdir()
-    with cluster.Cluster(BIN, folder=folder, switched=True) as c:
-        unpack(archive, c)
+def test_first_release_opens(needs_lab):
+    with lab_in(pathlib.Path("/tmp/troupe-compat")) as c:
+        unpack(DATA / "822ad3b.tar.gz", c)
         c.boot()
         c.settled()
         stands = standby_stands(c)
@@ -82,17 +79,41 @@ def test_opens(name):
         assert not c.run_log.faults(CLONES), c.run_log.faults(CLONES)
 
 
-@pytest.mark.parametrize("release", sorted(file.parent.name for file in KEPT.glob("*/flags.txt")))
-def test_data_and_interfaces(release):
-    spec = importlib.util.spec_from_file_location("release", KEPT / "release.py")
-    script = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(script)
-    script.BIN = BIN
-    # Only the probe results have an exit code, and timing decides whether they are among the last 20 entries.
-    # So the fields of `history` are collected from all entries that this build has written.
-    new_entries, fields = "history --since 1h --last 1000", script.fields
-    script.QUESTIONS += (new_entries,)
-    script.fields = lambda value, path: fields(value, "history" if path == new_entries else path)
-    with open(KEPT / "release.py") as lock:  # the data of every release names the same directory
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        assert not script.main("check", KEPT / release), "the captured output names what broke"
+def test_every_recorded_release_is_listed():
+    assert {path.name for path in DATA.iterdir() if path.is_dir()} == set(RELEASES)
+
+
+@pytest.mark.parametrize("shape", SHAPES)
+@pytest.mark.parametrize("release", RELEASES)
+def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
+    recorded = json.loads((DATA / release / f"{shape}.json").read_text())
+    level = RELEASES[release]
+    with lab_in(shape=shape) as c:
+        reopen(c, DATA / release / f"{shape}.tar.gz", recorded["keys"])
+        assert c["n1"].says()["cluster"]["level"] == level
+        answers = ask_questions(c)
+        for text, since in {"kept comment": 8, "kept reason": 8, "kept-rack": 8, "kept ban": 9}.items():
+            assert level < since or text in json.dumps(answers)
+        assert set(recorded["fields"]) - fields_of(answers) == set()
+        assert configuration_of(c) == recorded["config"]
+        assert c.run_log.faults(CLONES) == []
+
+
+@pytest.mark.parametrize("shape", SHAPES)
+@pytest.mark.parametrize("release", [commit for commit, level in RELEASES.items() if level >= FIRST_LEVEL_WITH_BACKUPS])
+def test_backup_restores_on_new_machines(needs_lab, release, shape):
+    with lab_in(shape=shape) as c:
+        c.form(c.config("", tolerate="3s"))
+        c["n1"].order("restore", DATA / release / f"{shape}.backup", "--yes", *passphrase_option(c))
+        c["n1"].troupe("ticket", "grant", "site")
+        wait_for_resources(c)
+        status = json.dumps(c["n1"].says())
+        assert "kept reason" in status
+        assert "kept ban" in status
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_flags_remain(release):
+    flags = [line.split() for line in (DATA / release / "flags.txt").read_text().splitlines()]
+    assert flags
+    assert [(command, flag) for command, flag in flags if not re.search(rf"{flag}(?![\w-])", help_of(command))] == []
