@@ -10,10 +10,12 @@ from project import BUILD
 PROCESSORS = len(os.sched_getaffinity(0))
 CLUSTERS_AT_ONCE = 5
 # These tests keep a processor busy, so they share one worker per processor. All others mostly wait.
-CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "sim_cli.py", "sim_seeds.py",
-             "source_rules.py", "unit.py"}
+CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "sim_cli.py", "sim_default_seeds.py",
+             "sim_seeds.py", "source_rules.py", "unit.py"}
 # The tests of each of these files share a path or installed packages, so they run one after another.
 SERIAL = {"demo.py", "packages.py", "released_data.py"}
+# The tests of each of these files share a cluster or another costly fixture, which every worker would set up again.
+SHARED_FIXTURE = {"key_reference.py", "section_commands.py", "source_rules.py", "wording.py"}
 SANITIZER_REPORTS = BUILD / "sanitizer-reports"  # see sanitizer_options.cpp
 STARTED = time.time()
 
@@ -26,9 +28,12 @@ class Scheduler(LoadScopeScheduling):
     def _split_scope(self, nodeid):
         """Tests with the same scope run on the same worker."""
         file = os.path.basename(nodeid.partition("::")[0])
+        scope = file if file in SERIAL | SHARED_FIXTURE else nodeid
+        if file == "unit.py":
+            scope = nodeid.partition(": ")[0]  # the cases of a source file share a process
         if file in CPU_BOUND:
-            return self.lanes.setdefault(nodeid, f"processor {len(self.lanes) % PROCESSORS}")
-        return file if file in SERIAL else nodeid
+            return self.lanes.setdefault(scope, f"processor {len(self.lanes) % PROCESSORS}")
+        return scope
 
 
 def pytest_xdist_make_scheduler(config, log):

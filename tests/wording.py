@@ -26,6 +26,7 @@ AVOID = {
     r"in the place of": "instead of",
     r"whoever": "the noun",
 }
+ANY_AVOIDED = re.compile(rf"\b(?:{'|'.join(AVOID)})\b", re.IGNORECASE)
 SEARCH_TERMS = ("quorum", "quorate", "failover", "failback", "switchover", "split brain", "stonith", "unclean", "bmc",
                 "online", "offline", "drain", "dry run", "fail count", "graceful", "rolling upgrade", "live migration",
                 "backup", "restore", "encrypt", "qdevice", "webhook", "health check", "affinity", "troubleshoot")
@@ -50,6 +51,8 @@ def messages_in(source):
 def faults_in(text):
     """Text in backticks is exempt, because released names do not change."""
     prose = re.sub(r"`[^`]*`", "`", text)
+    if not ANY_AVOIDED.search(prose):  # much faster than one search for each pattern
+        return []
     return [f"'{found[0]}' (write: {better})" for pattern, better in AVOID.items()
             if (found := re.search(rf"\b(?:{pattern})\b", prose, re.IGNORECASE))]
 
