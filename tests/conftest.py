@@ -7,12 +7,21 @@ import pytest
 
 import real_nodes
 from lab import network, sbd
-from lab.cluster import Cluster
+from lab.cluster import DEADLINE, Cluster
+from polling import with_backoff
 from project import BIN, TEST_AGENTS, TROUPE, TROUPED
 
 pytest_plugins = ["suite_plugin"]
 collect_ignore = ["readme_picture.py", "bench", "migration", "model", "services", "storage"]  # programs, not tests
 LABS = pytest.StashKey()
+
+
+class LabCluster(Cluster):
+    """Polls less often than a benchmark, because several clusters run at once."""
+    poll_interval = 0.1
+
+    def wait(self, what, so, limit=DEADLINE):
+        return super().wait(what, with_backoff(so), limit)
 
 
 @pytest.fixture
@@ -57,8 +66,7 @@ def make_lab(request, folder):  # the labs end before the folder is removed, bec
     with contextlib.ExitStack() as cleanup:
         def make(clones=(), **options):
             cluster = cleanup.enter_context(
-                Cluster(BIN, **{"switched": True, "resource_agents": [TEST_AGENTS], **options}))
-            cluster.poll_interval = 0.1  # each poll starts a process, and several clusters run at once
+                LabCluster(BIN, **{"switched": True, "resource_agents": [TEST_AGENTS], **options}))
             labs.append((cluster, clones))
             return cluster
         yield make

@@ -14,6 +14,7 @@ from lab.cluster import Answer
 from lab.findings import select
 from lab.network import free_ports
 from lab.waiting import wait_for
+from polling import with_backoff
 
 DEADLINE = 60  # seconds for anything that is awaited
 AGENTS = pathlib.Path(__file__).resolve().parent.parent / "agents"
@@ -76,7 +77,10 @@ class Node:
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen([self.cluster.trouped, "--config", self.folder / "node.toml"], stderr=log,
                                             stdout=log, stdin=subprocess.DEVNULL)
-        self.cluster.wait(f"{self.name} answers", lambda: self.troupe("actors").status == 0 or self.must_live())
+        self.cluster.wait(f"{self.name} answers", lambda: self.answers() or self.must_live())
+
+    def answers(self):
+        return self.control.exists() and self.troupe("actors").status == 0
 
     def must_live(self):
         assert self.process.poll() is None, f"{self.name} has ended:\n{self.log.read_text()[-2000:]}"
@@ -132,7 +136,7 @@ class Cluster:
         return self.nodes[name]
 
     def wait(self, what, so):
-        return wait_for(what, so, interval=0.05, details=lambda: "\n".join(
+        return wait_for(what, with_backoff(so), interval=0.05, details=lambda: "\n".join(
             f"--- {n.name}\n{n.troupe('status')}{n.log.read_text()[-1500:]}" for n in self))
 
     def add(self, name):
@@ -169,9 +173,12 @@ class Cluster:
     def settled(self):
         """All are joined and agree on a leader: its name."""
         def so():
-            if not all(n.session() for n in self):
-                return None
-            return self.leader_now()
+            leaders = set()
+            for n in self:
+                if not ((s := n.status()) and s["session"]):
+                    return None
+                leaders.add(s["leader"])
+            return leaders.pop() if len(leaders) == 1 else None
         return self.wait("all are joined and know one leader", so)
 
     def end(self):
