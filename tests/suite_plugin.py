@@ -63,7 +63,8 @@ def pytest_collection_modifyitems(config, items):
     config.hook.pytest_deselected(items=list(collected - set(items)))
     # Long work starts first, so that the workers finish together.
     items.sort(key=lambda item: (item.path.name not in CPU_BOUND, not item.get_closest_marker("slow"),
-                                 "make_lab" not in item.fixturenames))
+                                 item.path.name not in SERIAL | SHARED_FIXTURE, item.path.parent.name != "machines",
+                                 item.path.parent.name != "loopback"))
 
 
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
