@@ -87,6 +87,7 @@ def test_a_node_without_quorum_sends_the_alert_itself(loopback):
     assert events(c) == events(c, severity="critical")
 
 
+@pytest.mark.slow
 def test_device_health_follows_its_secret(loopback):
     c = loopback
     form(c, recorder(c) + '[fence.bmc]\nagent = "fence_guarded"\ntargets = ["n3"]\n'
@@ -126,6 +127,7 @@ def test_results_have_pacemakers_values(loopback):
     assert int(await_event(c, rsc="slow", task="start", interval="0", status="2", rc="1")["exec_time"]) >= 900
 
 
+@pytest.mark.slow
 def test_a_restart_loop_is_folded_and_visible_in_the_metrics(loopback):
     c = loopback
     form(c, recorder(c, 'min-severity = "warning"\nfold-repeats = "8s"') + frail("broken"))

@@ -86,6 +86,7 @@ def test_programs_and_hooks_are_told(cluster):
     hook.shutdown()
 
 
+@pytest.mark.slow
 def test_a_new_leader_tells_what_the_old_one_could_not(cluster):
     boss = cluster.folder / "boss"
     stubborn = script(cluster.folder, "stubborn", STUBBORN)

@@ -223,6 +223,7 @@ def test_changing_commands_have_the_common_options():
             if option not in help_of(name.split()[0])] == []
 
 
+@pytest.mark.slow
 def test_all_times_have_one_syntax(folder):
     options = {(command, option) for command in commands()
                for option in re.findall(r"^  (--\S+) (?:TIME|INTERVAL)\b", help_of(command), re.MULTILINE)}

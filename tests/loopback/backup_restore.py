@@ -70,6 +70,7 @@ def test_into_the_running_cluster(c, backup):
     restore_and_check(c, backup)
 
 
+@pytest.mark.slow
 def test_members_of_a_stopped_group_stay_stopped(c, backup):
     n1 = c["n1"]
     succeeds(n1, "start", "db")
@@ -95,6 +96,7 @@ def test_onto_new_machines(c, backup):
     restore_and_check(c, backup, "--passphrase-file", c.folder / "passphrase")
 
 
+@pytest.mark.slow
 def test_after_the_loss_of_all_data_directories(c, backup):
     wipe(c)
     for node in c:

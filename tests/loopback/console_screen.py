@@ -123,6 +123,7 @@ def test_readonly_without_colours_and_without_utf8(c):
         t.end()
 
 
+@pytest.mark.slow
 def test_a_hundred_services_fit(c):
     c.form()
     path = c.config()

@@ -180,6 +180,7 @@ def test_wait_does_not_trust_an_isolated_node(c, agent):
 
 
 @pytest.mark.parametrize("how", [signal.SIGKILL, signal.SIGSTOP], ids=["killed", "frozen"])
+@pytest.mark.slow
 def test_wait_notices_a_failure_before_the_cluster(c, agent, how):
     form(c, agent, resource("db", "clone = {}"))
     leader = c.leader()
@@ -187,6 +188,7 @@ def test_wait_notices_a_failure_before_the_cluster(c, agent, how):
     run(c, "wait", "db", "--timeout", "1", status=1, on=leader)
 
 
+@pytest.mark.slow
 def test_demotion_settles_without_its_dependents(c, agent):
     form(c, agent, PRIMARY + resource("ip") + '[[colocation]]\nresource = "ip"\nwith = { promoted = "db" }\n')
     run(c, "start", "db", "--role", "started", "--settle")
@@ -200,6 +202,7 @@ def test_a_stop_demotes_a_primary_after_its_dependents(c, agent):
     assert [call.rpartition(" ")[0] for call in agent.new_calls()] == ["stop ip", "demote db", "stop disk"]
 
 
+@pytest.mark.slow
 def test_demotion_settles_with_a_demoted_dependent(c, agent):
     form(c, agent, PRIMARY + resource("log", "promotable = { score = 5 }") +
          '[[colocation]]\nresource = { promoted = "log" }\nwith = { promoted = "db" }\n')
@@ -208,6 +211,7 @@ def test_demotion_settles_with_a_demoted_dependent(c, agent):
     assert c["n1"].findings("not-promoted") and not c["n1"].findings("primary-undecided")
 
 
+@pytest.mark.slow
 def test_settle_fails_if_a_new_dependency_stops_unpromoted_instances(c, agent):
     form(c, agent, PRIMARY + resource("disk", 'target = "stopped"'))
     run(c, "start", "db", "--role", "started", "--settle")

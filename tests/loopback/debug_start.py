@@ -2,6 +2,8 @@
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from catalog import add, agents_of, append_to_config, form, ok, runs_on
 from drill import actions
 from json_page import assert_documented
@@ -42,6 +44,7 @@ def test_a_trace_reaches_only_the_operator(c):
     assert "derived-from-a-secret" not in ok(c, "why", "db").out + ok(c, "history").out + c["n1"].log.read_text()
 
 
+@pytest.mark.slow
 def test_only_one_of_concurrent_requests_starts(c):
     form(c)
     add(c, "db", "--stopped")
@@ -51,6 +54,7 @@ def test_only_one_of_concurrent_requests_starts(c):
     assert (sorted(statuses), starts(c), len(runs_on(c, "db"))) == ([0, 1, 1], 1, 1)
 
 
+@pytest.mark.slow
 def test_an_interrupted_start_stays_under_control(c):
     form(c)
     add(c, "db", "--stopped")

@@ -73,6 +73,7 @@ def test_a_configured_command_tests_each_node(c):
     assert [action for n in c for action in actions(agents_of(n))].count("start") == 1
 
 
+@pytest.mark.slow
 def test_a_mount_on_another_node_is_no_failure(c):
     form(c)
     add(c, "disk", "--group", "g")
@@ -88,6 +89,7 @@ def test_a_mount_on_another_node_is_no_failure(c):
     assert drill(c) == (1, {("n3", "db", "validate-all", "failed")})
 
 
+@pytest.mark.slow
 def test_an_unreachable_node_is_unchecked(c):
     form(c)
     add(c, "db", "--stopped")
@@ -96,6 +98,7 @@ def test_an_unreachable_node_is_unchecked(c):
     assert drill(c) == (1, {(silent, None, "node", "unchecked")})
 
 
+@pytest.mark.slow
 def test_hanging_drills_are_bounded_and_starve_no_monitor(c):
     form(c)
     add(c, "db", "--clone", "--monitor", "100ms")

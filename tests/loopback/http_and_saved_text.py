@@ -73,6 +73,7 @@ def test_an_error_status_without_the_end_of_the_headers_fails_the_check(loopback
         c.wait("the check has failed", lambda: "failed: status 503" in c["n1"].troupe("why", "api").out)
 
 
+@pytest.mark.slow
 def test_secrets_passphrases_and_backups_in_every_form(loopback):
     c = loopback
     c.form()

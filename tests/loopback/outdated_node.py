@@ -2,6 +2,8 @@
 import concurrent.futures
 import subprocess
 
+import pytest
+
 from catalog import add, form, ok
 from project import TROUPE
 from real_nodes import DEADLINE
@@ -36,6 +38,7 @@ def test_nothing_to_do_needs_quorum(c):
     assert list(failures(n1, "--wait", 1)) == WITHOUT_EFFECT
 
 
+@pytest.mark.slow
 def test_a_listing_without_quorum_names_no_node(c):
     form(c)
     add(c, "a", "--group", "g")
@@ -49,6 +52,7 @@ def test_a_listing_without_quorum_names_no_node(c):
     assert group()["runs_on"] == []
 
 
+@pytest.mark.slow
 def test_a_preview_waits_for_an_election(c):
     form(c)
     add(c, "a", "--settle")

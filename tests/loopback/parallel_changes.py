@@ -76,6 +76,7 @@ def test_a_change_conflicts_only_with_what_it_read(n1):
 
 @pytest.mark.parametrize("departure, restriction", [("remove g", "stop g"), ("detach g db", "ban g n1"),
                                                     ("detach g db", "constraint add ticket billing g")])
+@pytest.mark.slow
 def test_a_member_does_not_escape_a_simultaneous_restriction(n1, departure, restriction):
     succeeds(n1, "resource", "add", "ip", "ocf:test:db", "--no-agents", "--stopped", "--group", "g")
     succeeds(n1, "group", "add", "g", "db", "--before", "ip")
@@ -85,6 +86,7 @@ def test_a_member_does_not_escape_a_simultaneous_restriction(n1, departure, rest
     assert configuration(n1)["group"]["g"]["members"] == ["db", "ip"]
 
 
+@pytest.mark.slow
 def test_a_member_leaves_beside_unrelated_changes(n1):
     succeeds(n1, "group", "add", "g", "db")
     with confirmed_afterwards(n1, "group", "remove", "g") as first:

@@ -7,6 +7,8 @@ import struct
 import subprocess
 import threading
 
+import pytest
+
 from project import TROUPE, TROUPED
 from real_nodes import DEADLINE
 from lab.events import events
@@ -104,6 +106,7 @@ def test_config_is_what_is_in_force(c):
     assert told["configuration"]["resource"]["note"]["params"] == {"state": 'a "b"\nc'}
 
 
+@pytest.mark.slow
 def test_configuration_far_larger_than_a_slot(c):
     """Two megabytes in a few resources. (Thousands of them: tools/sim/large_command.test.cpp; here they would all be
     probed, and this is no test of how many processes a machine can start.)"""
@@ -231,6 +234,7 @@ def test_a_node_is_added_and_replaced(c):
     c.wait("the new machine votes", lambda: all(votes(n, voter.name) for n in c))
 
 
+@pytest.mark.slow
 def test_all_founders_are_replaced(c):
     """Who comes then has a configuration to begin with that names machines which are gone, under the names of others."""
     c.form()
@@ -643,6 +647,7 @@ def test_a_device_that_proves_nothing_is_refused_where_it_is_new(c):
     assert "warning: fence.disks.agent: fence_scsi only cuts off storage or network access" in on.err, on
 
 
+@pytest.mark.slow
 def test_a_boot_that_was_proved_dead_says_so(c):
     c.form()
     other = next(n for n in c if n.name != c.leader())

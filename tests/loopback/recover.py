@@ -2,6 +2,8 @@
 import shutil
 import subprocess
 
+import pytest
+
 from real_nodes import DEADLINE
 from lab.events import events
 
@@ -47,6 +49,7 @@ def test_one_goes_on_and_who_returns_follows(c):
            and "joining the recovered cluster" in c["n3"].log.read_text())
 
 
+@pytest.mark.slow
 def test_who_follows_has_the_history_of_the_new_lineage(c):
     """The old one had gone further, so its commands have the numbers that those of the new one get."""
     c.form()
@@ -67,6 +70,7 @@ def test_who_follows_has_the_history_of_the_new_lineage(c):
     assert events(c["n3"], "cluster_recovered") and "lost 9" not in told, told
 
 
+@pytest.mark.slow
 def test_who_runs_something_does_not_follow(c):
     """The new lineage knows nothing of it: nobody would stop it."""
     for n in c:
@@ -87,6 +91,7 @@ def test_who_runs_something_does_not_follow(c):
     assert "checking whether" not in c["n3"].log.read_text()
 
 
+@pytest.mark.slow
 def test_given_twice(c):
     """Each side says that there is another one."""
     c.form()

@@ -4,6 +4,8 @@ import io
 import subprocess
 import tarfile
 
+import pytest
+
 from project import TROUPE
 from real_nodes import AGENTS, DEADLINE
 
@@ -122,6 +124,7 @@ def test_agents_get_them_and_nobody_else(c):
     c.wait("it is looked at with the new one", lambda: got(kept / "service-got", f"monitor {NEW}"))
 
 
+@pytest.mark.slow
 def test_a_value_that_was_replaced_stays_masked(c):
     """An agent has kept the password with which it started, and repeats it when it has another one."""
     kept = c.folder / "started-with"

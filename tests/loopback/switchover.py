@@ -1,6 +1,8 @@
 """`troupe switchover`, and the warnings of `troupe move`."""
 import subprocess
 
+import pytest
+
 from catalog import add, agents_of, append_to_config, form, ok, runs_on
 from json_page import assert_documented
 from project import SOURCE, TROUPE
@@ -120,6 +122,7 @@ def test_only_a_current_replica_is_promoted(c):
     assert primaries(c) == ["n2"]
 
 
+@pytest.mark.slow
 def test_a_replica_that_falls_behind_during_the_demotion_is_not_promoted(c):
     form_database(c)
     set_scores(c, 1001, 1000, 1)
@@ -129,6 +132,7 @@ def test_a_replica_that_falls_behind_during_the_demotion_is_not_promoted(c):
     assert {node for node, _ in calls(c, "promote")} == {"n1"} and primaries(c) == ["n1"]
 
 
+@pytest.mark.slow
 def test_a_switchover_outlives_its_command_and_the_leader(c):
     form_group(c)
     leader = c.leader()

@@ -6,6 +6,8 @@ import re
 import stat
 import subprocess
 
+import pytest
+
 from project import SOURCE, TROUPE
 
 EXAMPLES = SOURCE / "conf/examples"
@@ -90,6 +92,7 @@ def test_check_good(folder):
         assert out == f"{example}: {kind} file, 0 errors, 0 warnings\n"
 
 
+@pytest.mark.slow
 def test_check_with_the_agents_of_this_machine(folder):
     for example in EXAMPLES.iterdir():  # if it has them; else they are named
         assert run("check", example)[0] == 0

@@ -169,6 +169,7 @@ def test_one_holder_when_the_holder_is_cut_off_frozen_or_killed(c, start):
     assert len(wire.expected) == 4
 
 
+@pytest.mark.slow
 def test_no_gap_in_a_firewall_reload_a_daemon_restart_or_the_loss_of_the_leader(c, start):
     wire, holder = start()
     witness = peer(c, holder)

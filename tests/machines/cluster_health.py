@@ -48,6 +48,7 @@ def test_a_monitor_that_times_out_is_late(make_lab):
     assert len(c.run_log.starts("fs")) == 1
 
 
+@pytest.mark.slow
 def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
     c = make_lab()
     form(c, resource(c, "db"))

@@ -74,6 +74,7 @@ def test_host_returns_to_service_only_after_its_evacuation(c, nova):
     assert not nova.service["forced_down"]
 
 
+@pytest.mark.slow
 def test_evacuation_survives_an_api_outage_and_the_loss_of_leader_and_worker(c, nova):
     leader = c.settled()
     other = next(n for n in c if n.name != leader)
@@ -96,6 +97,7 @@ def test_evacuation_survives_an_api_outage_and_the_loss_of_leader_and_worker(c, 
     assert nova.requests == ["a", "b", "c"]
 
 
+@pytest.mark.slow
 def test_operator_abandons_instances_that_cannot_be_evacuated(c, nova):
     nova.add("a", task="migrating")
     nova.add("b", status="PAUSED")

@@ -97,7 +97,8 @@ def test_daemon_restart_during_a_cut(form):
     assert f"fencing of {survivor.name} started" not in lab[offs[0][0]].machine.log.read_text()
 
 
-@pytest.mark.parametrize("names", [pytest.param(TWO, marks=pytest.mark.slow), THREE], ids=len)
+@pytest.mark.parametrize("names", [TWO, THREE], ids=len)
+@pytest.mark.slow
 def test_power_only_resource_returns_after_a_power_cut(form, names):
     lab = form(names, [("db", "n1", 'accepts = ["power"]'), ("web", "n1")])
     lab["n1"].order("maintenance", "on", "db")

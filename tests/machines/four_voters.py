@@ -43,6 +43,7 @@ def c(make_lab):
     return make_lab(names=NAMES)
 
 
+@pytest.mark.slow
 def test_two_lose_their_power_and_return(c):
     start(c)
     for name in ("n1", "n4"):
@@ -82,6 +83,7 @@ def lose_with_board(c, name):
     c[name].machine.crash()
 
 
+@pytest.mark.slow
 def test_who_is_lost_with_its_board_does_not_stand_in_the_way_of_the_next_loss(c):
     start(c)
     lose_with_board(c, "n4")
@@ -91,6 +93,7 @@ def test_who_is_lost_with_its_board_does_not_stand_in_the_way_of_the_next_loss(c
     c.wait("the other two have it all", lambda: all_runs_on(c, "n2", "n3"))
 
 
+@pytest.mark.slow
 def test_words_for_two_add_up(c):
     """However long the operator takes for the second one. Each is asked for by name."""
     def asks_for(name):

@@ -82,6 +82,7 @@ def test_quorum_is_lost(make_lab):
     assert running_on(status, "n3") == []
 
 
+@pytest.mark.slow
 def test_fencing_fails(make_lab, folder):
     c = with_broken_fencing(make_lab, folder, ("n1", "n2", "n3"))
     for n in c.up():
@@ -120,6 +121,7 @@ def test_a_start_fails(make_lab):
     assert sorted(select(status, "resources-blocked", resource="db")[0]["resources"]) == ["backup", "site", "vip"]
 
 
+@pytest.mark.slow
 def test_a_stop_fails(make_lab):
     c = make_lab()
     form(c, resources(c, agent="troupe-test:stubborn"), fencing="")
@@ -142,6 +144,7 @@ def test_a_disk_hangs(make_lab):
         expect(c[name], "disk-stalled", "n3 is stalled", "data disk", "troupe fence n3")
 
 
+@pytest.mark.slow
 def test_resources_are_listed_under_the_node_or_dependency_they_need(make_lab):
     c = make_lab()
     bans = "".join(f'[[location]]\nresource = "db"\nnode = "{n}"\nscore = "-infinity"\n' for n in ("n1", "n2"))
@@ -154,9 +157,10 @@ def test_resources_are_listed_under_the_node_or_dependency_they_need(make_lab):
     assert sorted(select(status, "resources-blocked")[0]["resources"]) == ["backup", "db", "site", "vip"]
 
 
-@pytest.mark.parametrize("policy, kind, undo", [("stop", "stopped-after-failure", ("start", "db")),
-                                                ("stop", "stopped-after-failure", None),
-                                                ("standby", "standby-after-failure", ("unstandby", "n3"))])
+@pytest.mark.parametrize("policy, kind, undo", [
+    ("stop", "stopped-after-failure", ("start", "db")),
+    pytest.param("stop", "stopped-after-failure", None, marks=pytest.mark.slow),
+    pytest.param("standby", "standby-after-failure", ("unstandby", "n3"), marks=pytest.mark.slow)])
 def test_on_fail_is_a_problem_until_an_operator_acts(make_lab, policy, kind, undo):
     c = make_lab()
     form(c, '[resource.db]\nagent = "ocf:troupe:service"\n'
@@ -174,6 +178,7 @@ def test_on_fail_is_a_problem_until_an_operator_acts(make_lab, policy, kind, und
     c.wait("the cluster is healthy", lambda: c["n1"].says()["health"] == "ok")
 
 
+@pytest.mark.slow
 def test_a_minority_does_not_call_its_members_stalled(make_lab):
     c = make_lab(names=("n1", "n2", "n3", "n4", "n5"))
     form(c, "")

@@ -1,4 +1,6 @@
 """A configuration that is large enough for the daemon to apply it on its worker thread."""
+import pytest
+
 from lab.cluster import toml
 from machines.whole_cluster import service
 
@@ -15,6 +17,7 @@ def dormant():
     return text
 
 
+@pytest.mark.slow
 def test_small_changes_lead_to_a_snapshot_that_a_restart_reads(make_lab):
     c = make_lab()
     c.form(c.config("", tolerate="4s"))

@@ -114,6 +114,7 @@ def test_guest_is_emptied_fenced_and_dies_with_its_host(c):
     runs(c, db="x1")
 
 
+@pytest.mark.slow
 def test_guest_that_is_heard_is_not_started_again(c):
     """Somebody has started it by hand, where no agent sees it."""
     form_with_guest(c)

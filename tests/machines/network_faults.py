@@ -100,7 +100,8 @@ def test_mtu_black_hole(lab, mtu, severity):
     assert [each["severity"] for each in found] == [severity]
 
 
-@pytest.mark.parametrize("firewall", ["switch", pytest.param("hosts", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("firewall", ["switch", "hosts"])
+@pytest.mark.slow
 def test_tcp_blocked_on_the_first_network(lab, firewall):
     c = lab(names=TWO_NODES)
     form_on_two_networks(c)
@@ -137,6 +138,7 @@ def test_closed_port_withdraws_the_failover_promise(lab):
     c.wait("the promise returns", lambda: not reports(leader) and leader.says()["survival"]["tolerated_losses"] == 1)
 
 
+@pytest.mark.slow
 def test_dead_spare_network(lab):
     c = lab(names=TWO_NODES)
     form_on_two_networks(c)
@@ -213,6 +215,7 @@ def test_nearly_full_data_disk(lab):
     c.wait("the warning is cleared", lambda: not c["n1"].findings("disk-space-low"))
 
 
+@pytest.mark.slow
 def test_blocked_standard_error(lab):
     c = lab()
     fifo = c["n1"].folder / "stderr"

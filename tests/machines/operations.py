@@ -63,6 +63,7 @@ def test_a_removal_outlives_its_command_and_its_leader(form, agent):
     assert "[node.n4]" not in other.order("config").out
 
 
+@pytest.mark.slow
 def test_a_removal_reserves_its_node_until_it_is_cancelled(form, agent):
     c = form(resource("db", prefers="n3"))
     agent.hold("stop db n3")
@@ -83,6 +84,7 @@ def test_a_removal_reserves_its_node_until_it_is_cancelled(form, agent):
     c["n2"].order("leave", "--settle")
 
 
+@pytest.mark.slow
 def test_a_leave_fails_if_its_daemon_is_killed(form, agent):
     c = form(resource("db", prefers="n3"))
     agent.hold("stop db n3")
@@ -92,6 +94,7 @@ def test_a_leave_fails_if_its_daemon_is_killed(form, agent):
         assert leave.wait(60) == 1
 
 
+@pytest.mark.slow
 def test_a_leave_warns_of_a_resource_that_only_its_node_may_run(form):
     c = form(resource("db", prefers="n3"))
     for name in ("n1", "n2"):
@@ -116,6 +119,7 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     assert agent.nodes("db") in (["n1"], ["n2"])
 
 
+@pytest.mark.slow
 def test_the_only_primary_stays_and_a_local_resource_stops(form, agent):
     c = form(resource("db", 'promotable = {}\ntarget = "started"') + resource("local", prefers="n3"), clones=["db"])
     for name in ("n1", "n2"):

@@ -107,6 +107,7 @@ def c(make_lab):
     return make_lab()
 
 
+@pytest.mark.slow
 def test_one_is_promoted(c):
     c.form(settings(c, stateful(c)))
     one = wait_promoted(c, "db")
@@ -164,6 +165,7 @@ def test_holder_killed(c):
     assert word_of(c, gone) == "Unpromoted"
 
 
+@pytest.mark.slow
 def test_standby_demotes_first(c):
     c.form(settings(c, stateful(c)))
     one = wait_promoted(c, "db")
@@ -178,6 +180,7 @@ def test_standby_demotes_first(c):
     assert wait_promoted(c, "db") == other
 
 
+@pytest.mark.slow
 def test_daemon_restarted_keeps_the_scores(c):
     c.form(settings(c, stateful(c)))
     one = wait_promoted(c, "db")
@@ -188,6 +191,7 @@ def test_daemon_restarted_keeps_the_scores(c):
     assert len(actions(c[one], "demote", "db")) == acts
 
 
+@pytest.mark.slow
 def test_start_promotes(c):
     """After a stop one is promoted again; an operator's word for less has it demoted."""
     c.form(settings(c, stateful(c)))
@@ -200,6 +204,7 @@ def test_start_promotes(c):
     wait_promoted(c, "db")
 
 
+@pytest.mark.slow
 def test_higher_score_takes_over(c):
     """An operator's word, as an agent would say it; and with it goes what is colocated with the promoted one."""
     address = (f'[resource.address]\nagent = "ocf:troupe:service"\n'
@@ -292,6 +297,7 @@ def missing(needed):
 
 
 @pytest.mark.skipif(bool(missing(REDIS)), reason=str(missing(REDIS)))
+@pytest.mark.slow
 def test_redis(c):
     c.form(settings(c, redis(c)))
     one = wait_promoted(c, "redis")

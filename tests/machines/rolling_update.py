@@ -130,6 +130,7 @@ def test_stops_at_a_failure_and_resumes(form):
         assert not path.is_file() or b"lab-update" not in path.read_bytes(), path
 
 
+@pytest.mark.slow
 def test_refuses_before_it_changes_anything(form, agent):
     c, operator = form(DB)
     operator.file("closed", "n3").touch()
@@ -149,6 +150,7 @@ def test_refuses_before_it_changes_anything(form, agent):
     assert requests(c) == [("standby", "n3")]
 
 
+@pytest.mark.slow
 def test_stops_if_the_command_breaks_the_node(form, agent):
     c, operator = form(resource("db", "stickiness = 0", prefers="n2"))
     process = operator.start()
@@ -159,6 +161,7 @@ def test_stops_if_the_command_breaks_the_node(form, agent):
     assert requests(c) == []
 
 
+@pytest.mark.slow
 def test_a_resource_returns_if_the_patched_node_cannot_run_it(form, agent):
     c, operator = form(resource("db", prefers="n1"), names=("n1", "n2"))
     process = operator.start()
@@ -169,6 +172,7 @@ def test_a_resource_returns_if_the_patched_node_cannot_run_it(form, agent):
     assert not operator.file("asked", "n1").exists()
 
 
+@pytest.mark.slow
 def test_a_fenced_node_is_not_done(form):
     c, operator = form(DB)
     process = operator.start()
@@ -184,6 +188,7 @@ def test_a_fenced_node_is_not_done(form):
     assert outcome(resumed)["done"] == ["n2"]
 
 
+@pytest.mark.slow
 def test_outlives_the_leader_and_its_client(form):
     c, operator = form(DB, restart_grace="60s")
     first = operator.start("--node", "n2,n3")
@@ -205,6 +210,7 @@ def refusal_of_leave(node):
     return answer.json["kind"]
 
 
+@pytest.mark.slow
 def test_a_cancelled_update_reserves_its_node_until_the_reboot_is_over(form):
     c, operator = form(DB)
     process = operator.start("--expect-reboot")
@@ -222,6 +228,7 @@ def test_a_cancelled_update_reserves_its_node_until_the_reboot_is_over(form):
     assert not operator.file("asked", "n3").exists()
 
 
+@pytest.mark.slow
 def test_an_operator_frees_the_node_of_a_killed_client(form):
     c, operator = form(DB)
     process = operator.start()
@@ -236,6 +243,7 @@ def test_an_operator_frees_the_node_of_a_killed_client(form):
     c["n3"].order("leave", "--settle")
 
 
+@pytest.mark.slow
 def test_keeps_the_standby_of_an_operator(form):
     c, operator = form(DB)
     c["n1"].order("standby", "n3", "--expires", "1h")
@@ -249,6 +257,7 @@ def test_keeps_the_standby_of_an_operator(form):
     assert [(d["subject"], d["left_ms"] is None) for d in directives] == [("n2", True), ("n3", False)]
 
 
+@pytest.mark.slow
 def test_command_in_brackets_is_not_a_list(form):
     c, _ = form(DB)
     out = c.folder / "out"
@@ -263,7 +272,8 @@ def test_the_only_voter_cannot_be_spared(form):
     assert outcome(operator.start(), 1)["result"] == "blocked"
 
 
-@pytest.mark.parametrize("names", [("n1", "n2"), ("n1", "n2", "w")], ids=["two_nodes", "witness"])
+@pytest.mark.parametrize("names", [("n1", "n2"), pytest.param(("n1", "n2", "w"), marks=pytest.mark.slow)],
+                         ids=["two_nodes", "witness"])
 def test_reboots(form, agent, names):
     c, operator = form(DB, names=names, **({"fencing": ""} if "w" in names else {}))
     operator.start("--pause", "2m")

@@ -96,6 +96,7 @@ def test_dark_site_waits_for_one_confirmation(make_lab):
     assert b1.findings("site-offline", name="a")
 
 
+@pytest.mark.slow
 def test_standby_of_a_site(make_lab):
     c = form(make_lab, 2)
     c["b1"].order("standby", "a", "--settle")

@@ -109,6 +109,7 @@ def test_fence_without_leader(make_lab):
     assert fenced(c) == ["n1"]
 
 
+@pytest.mark.slow
 def test_deaf_node_is_fenced(make_lab):
     c = make_lab(names=TWO)
     before = form(c)
@@ -120,7 +121,8 @@ def test_deaf_node_is_fenced(make_lab):
     assert_db_untouched(c, before)
 
 
-@pytest.mark.parametrize("requested", [True, pytest.param(False, marks=pytest.mark.slow)], ids=["request", "automatic"])
+@pytest.mark.parametrize("requested", [True, False], ids=["request", "automatic"])
+@pytest.mark.slow
 def test_rebooted_node_fences_its_stalled_peer(make_lab, requested):
     c = make_lab(names=TWO)
     disk = data_disk(c["n2"])
@@ -137,6 +139,7 @@ def test_rebooted_node_fences_its_stalled_peer(make_lab, requested):
     assert fenced(c) == ["n2"]
 
 
+@pytest.mark.slow
 def test_wrong_plug_proves_nothing_while_the_peer_answers(make_lab):
     c = make_lab(names=TWO)
     form(c)

@@ -85,6 +85,7 @@ def test_is_shut_out_until_it_boots(c: Cluster, disk: Disk) -> None:
     c.wait("it is let in again, and gets the service back", lambda: disk.writers() == ["n1", "n2", "n1"])
 
 
+@pytest.mark.slow
 def test_by_multipath_and_the_address_waits(c: Cluster, disk: Disk) -> None:
     site = SITE.format(toml(c.run_log.path)) + '[[location]]\nresource = "site"\nnode = "n1"\nscore = 100\n'
     start(c, disk, "fence_mpath", site)
@@ -96,6 +97,7 @@ def test_by_multipath_and_the_address_waits(c: Cluster, disk: Disk) -> None:
     assert refused.status != 0 and "no fence device can power off n1" in refused.err, refused
 
 
+@pytest.mark.slow
 def test_a_disk_that_has_forgotten_its_keys_proves_nothing(c: Cluster, disk: Disk) -> None:
     start(c, disk)
     disk.forget()
@@ -104,6 +106,7 @@ def test_a_disk_that_has_forgotten_its_keys_proves_nothing(c: Cluster, disk: Dis
     assert disk.writers() == ["n1"], disk.story()
 
 
+@pytest.mark.slow
 def test_a_node_that_cannot_be_let_in_holds_nobody_up(c: Cluster, disk: Disk) -> None:
     disk.deaf("n1")
     c.form(config(c, disk))
@@ -113,6 +116,7 @@ def test_a_node_that_cannot_be_let_in_holds_nobody_up(c: Cluster, disk: Disk) ->
     c.wait("it gets the service", lambda: disk.writers() == ["n2", "n1"])
 
 
+@pytest.mark.slow
 def test_what_cannot_be_stopped_loses_its_disk(c: Cluster, disk: Disk) -> None:
     start(c, disk)
     c["n1"].machine.path("/run/refuse-stop").touch()

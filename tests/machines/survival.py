@@ -21,6 +21,7 @@ def rehearsed(c):
     return {loss["name"]: loss for loss in c["n2"].troupe("rehearse", "--json").json["losses"]}
 
 
+@pytest.mark.slow
 def test_no_promise_without_the_other_node(make_lab):
     c = make_lab(names=("n1", "n2"))
     c.form(c.config(database(c)))
@@ -57,6 +58,7 @@ def test_failover_depends_on_a_working_fence_device(make_lab):
 
 
 @pytest.mark.parametrize("sbd_disks", [1, 3], indirect=True)
+@pytest.mark.slow
 def test_the_only_sbd_disk_is_a_single_point_of_failure(sbd_disks, make_lab):
     c = make_lab(disks=sbd_disks.paths)
     device = (f'[fence.disk]\nagent = "sbd"\ntargets = {toml(list(c.nodes))}\n'
@@ -66,6 +68,7 @@ def test_the_only_sbd_disk_is_a_single_point_of_failure(sbd_disks, make_lab):
     assert rehearsed(c)["disk"]["resets"] == (len(c.disks) == 1)
 
 
+@pytest.mark.slow
 def test_failed_fencing_of_one_plug_leaves_the_device_usable(make_lab):
     c = make_lab()
     c.form(c.config(database(c)))

@@ -206,6 +206,7 @@ def test_stopped_and_started(n):
     assert n.show("web", "ActiveState") == "active"
 
 
+@pytest.mark.slow
 def test_what_a_unit_stands_for(n):
     """A stop ends it too, and what has started beside the cluster is found."""
     n.form(shell="")
@@ -255,6 +256,7 @@ def test_why_shows_the_journal_of_a_failed_unit(n):
     n.wait("why has the journal", lambda: "syntax error in line 7" in n.troupe("why", "picky").out)
 
 
+@pytest.mark.slow
 def test_systemd_is_executed_anew(n):
     """As by an upgrade: it does not answer meanwhile, and nothing is restarted for that."""
     n.form(web="")
@@ -280,6 +282,7 @@ def test_daemon_stopped(n):
     assert "shutdown complete" in log, log
 
 
+@pytest.mark.slow
 def test_a_stop_that_outlasts_the_timeout_of_the_daemons_unit(n):
     n.form(slow="")
     n.await_phase("slow", "running")
@@ -339,6 +342,7 @@ def test_service_of_another_user(n):
     assert not n.path(f"/proc/{service}").exists()
 
 
+@pytest.mark.slow
 def test_early_start(n):
     """Before its configuration can be used and one of its addresses is there: it does not give up, and ends for neither."""
     n.say("identity", "/run/none/identity.key")
@@ -413,6 +417,7 @@ def test_started_at_boot(n):
     n.wait("it is told no more", lambda: not enabled_units())
 
 
+@pytest.mark.slow
 def test_an_enabled_unit_is_shown_on_other_nodes(n):
     """n2 is a second daemon on the same machine."""
     folder, port = n.folder / "n2", n.port + 1

@@ -2,6 +2,8 @@
 import os
 import subprocess
 
+import pytest
+
 from lab.cluster import toml
 from lab.events import events
 from lab.findings import select
@@ -52,6 +54,7 @@ def test_hung_monitors_keep_no_slot(make_lab):
     c.wait("db is restarted", lambda: len(c.run_log.starts("db")) == 2)
 
 
+@pytest.mark.slow
 def test_monitors_beyond_the_hard_limit_are_reported(make_lab):
     c = hang_mounts(make_lab, max_operations=4)
     late, = c.wait("late monitors are reported", lambda: [
@@ -91,6 +94,7 @@ def test_a_failed_resource_is_a_problem_until_it_is_healthy(make_lab):
     c.wait("all is well", lambda: c["n1"].says()["health"] == "ok")
 
 
+@pytest.mark.slow
 def test_the_recipe_moves_a_resource_that_fails_its_check(make_lab):
     c = make_lab()
     recipe = 'monitor = { interval = "1s", tolerate-failures = 1 }\nfailure-threshold = 1\nfailure-timeout = "1h"\n'

@@ -95,6 +95,7 @@ def test_the_lock_manager_waits_for_the_proof(c):
     assert shots(c) == ["n2"] and not c["n2"].machine.on()
 
 
+@pytest.mark.slow
 def test_the_lock_manager_does_not_fence_the_next_boot(c):
     def run(*command, **options):
         environment = {"PATH": f"{c.folder}:{c.bin / 'agent-commands'}:/usr/bin",
@@ -140,6 +141,7 @@ def test_a_device_proves_what_a_word_could_not(c):
     c.wait("db is started", lambda: where(c, c["n1"]) == ["n1"])
 
 
+@pytest.mark.slow
 def test_an_operator_lets_a_service_accept_his_word(c):
     path = lose_what_accepts_only_power(c)
     c.wait("status names the way", lambda: c["n1"].findings("power-fencing-needed", node="n2"))
@@ -149,6 +151,7 @@ def test_an_operator_lets_a_service_accept_his_word(c):
     c.wait("db is started", lambda: where(c, c["n1"]) == ["n1"])
 
 
+@pytest.mark.slow
 def test_who_asks_for_a_death_gets_no_proof_that_its_resource_refuses(c):
     lose_what_accepts_only_power(c)
     for resource, dead in (("site", True), ("db", False)):
@@ -214,6 +217,7 @@ def test_the_link_is_cut(c):
     c.wait("how long that took is noted", lambda: "slowest-off" in c[rest].troupe("attributes").out)
 
 
+@pytest.mark.slow
 def test_a_daemon_that_starts_anew_gives_up_the_first_shot(c):
     """For it the maintenance ends later, so its turn might come in the same moment as that of the other one."""
     start(c, on="n1")
@@ -226,7 +230,8 @@ def test_a_daemon_that_starts_anew_gives_up_the_first_shot(c):
     assert shots(c) == ["n1"], shots(c)
 
 
-@pytest.mark.parametrize("boots_late", [False, pytest.param(True, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("boots_late", [False, True])
+@pytest.mark.slow
 def test_the_shot_lands_after_the_link_is_back(c, boots_late):
     """Its target gets nothing to do meanwhile, and not the only vote either: somebody has to switch it on again."""
     start(c, on="n1", action="off" if boots_late else "reboot", no_quorum="freeze", late_margin="3s")
@@ -307,6 +312,7 @@ def test_a_hung_power_on_does_not_delay_quorum(c):
             event.set()
 
 
+@pytest.mark.slow
 def test_work_on_the_network(c):
     """In maintenance nothing stops and nobody is switched off for a cut link, until that ends by itself."""
     rest = start(c, on="n1", action="reboot")
@@ -322,6 +328,7 @@ def test_work_on_the_network(c):
     assert ended == [], ended
 
 
+@pytest.mark.slow
 def test_fenced_by_order_in_maintenance(c):
     """The other one has no majority once the shot has landed. It goes on alone all the same."""
     rest = start(c, on="n1")
@@ -351,6 +358,7 @@ def test_its_board_is_lost_with_it(c):
     assert c.run_log.starts("site") == sites and where(c, c[rest], "site") == [rest]
 
 
+@pytest.mark.slow
 def test_an_operator_s_word_counts_in_maintenance(c):
     rest = start(c, on="n1")
     c[rest].order("maintenance", "on")
@@ -363,6 +371,7 @@ def test_an_operator_s_word_counts_in_maintenance(c):
     c.wait("db is started", lambda: where(c, c[rest]) == [rest])
 
 
+@pytest.mark.slow
 def test_a_daemon_that_starts_anew_waits_for_nobody_who_is_off(c):
     rest = start(c, on="n1", boot_grace="1h")
     assert "start db on n2" in c[rest].order("plan", "--fail", "n1").out
@@ -373,6 +382,7 @@ def test_a_daemon_that_starts_anew_waits_for_nobody_who_is_off(c):
     c.wait("db runs there", lambda: where(c, c[rest]) == [rest])
 
 
+@pytest.mark.slow
 def test_who_boots_alone_stops_what_its_system_has_started(c):
     start(c, on="n1", agent="ocf:troupe-test:enabled", no_quorum="freeze")
     c["n1"].machine.crash()
@@ -415,6 +425,7 @@ def test_leaves_in_order(c):
     c.wait("both vote again", lambda: all(voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
 
 
+@pytest.mark.slow
 def test_after_a_shutdown_the_first_daemon_waits_for_the_other(c):
     start(c, on="n1")
     for first, second in (c, reversed(list(c))):
@@ -451,6 +462,7 @@ def says_the_link_is_cut(node, one, other):
             and said["survival"] and said["survival"]["obstacle"]["kind"] == "cut-link")
 
 
+@pytest.mark.slow
 def test_witness_and_the_link_between_the_two_is_cut(c):
     """It passes on what both say: nothing stops, nobody is shot, and what is ordered on either side is done."""
     form_with_witness(c)
@@ -487,6 +499,7 @@ def test_witness_and_the_link_between_followers_is_cut(c):
     c.wait("it is mended", lambda: all(n.says()["survives"] == "survives the loss of any one node" for n in c))
 
 
+@pytest.mark.slow
 def test_witness_is_lost_and_then_a_node(c):
     """No service hangs on it, and the others need it no more; when it is back it votes again."""
     form_with_witness(c)
@@ -501,6 +514,7 @@ def test_witness_is_lost_and_then_a_node(c):
     c.wait("all vote again", lambda: all(voters(n) == {"n1", "n2", "w"} and n.says()["leader"] for n in c))
 
 
+@pytest.mark.slow
 def test_witness_has_the_log_for_who_was_lost_first(c):
     """Both nodes are down, and the one with the older log returns alone."""
     form_with_witness(c)

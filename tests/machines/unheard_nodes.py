@@ -89,6 +89,7 @@ def test_a_new_node_that_never_joins_is_fenced(grown):
     assert len(runs_on(c, "db")) == 1
 
 
+@pytest.mark.slow
 def test_a_new_node_that_joins_after_boot_grace_keeps_its_resource(grown):
     c = grown
     path = config(c, ["mail", "db"], boot_grace="2s")
@@ -117,6 +118,7 @@ def test_a_new_node_is_not_fenced_until_its_resource_is_started(grown):
     assert len(runs_on(c, "db")) == 1
 
 
+@pytest.mark.slow
 def test_a_restore_names_the_light_node_that_kept_the_old_cluster(make_lab):
     c = make_lab(names=("n1", "n2", "n3", "n4"))
     path = config(c, ["db"])
@@ -159,7 +161,8 @@ def test_no_cluster_is_founded_beside_a_live_node(make_lab):
     assert not c["n1"].says()["cluster"]
 
 
-@pytest.mark.parametrize("change", ["apply", pytest.param("stop", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("change", ["apply", "stop"])
+@pytest.mark.slow
 def test_the_only_log_with_operator_changes_is_kept(make_lab, change):
     c = make_lab(names=TWO)
     c.form(config(c, ["db"]))
@@ -193,7 +196,8 @@ def test_the_only_log_with_operator_changes_is_kept(make_lab, change):
         assert "db" in [d["subject"] for d in c["n1"].says()["cluster"]["directives"]]
 
 
-@pytest.mark.parametrize("peers_reboot", [False, pytest.param(True, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("peers_reboot", [False, True])
+@pytest.mark.slow
 def test_a_node_that_is_restored_to_before_the_joins_is_found(make_lab, peers_reboot):
     c = make_lab()
     forget_seeds(c["n1"])

@@ -40,6 +40,7 @@ def c(make_lab):
     return make_lab(watchdogs=True)
 
 
+@pytest.mark.slow
 def test_stops_in_time(c: Cluster) -> None:
     """Its machine lives on, and is welcome again."""
     start(c)
@@ -64,6 +65,7 @@ def test_dies_with_what_does_not_stop(c: Cluster) -> None:
     c.wait("n3 has joined again, and both run", lambda: (c.holders(c["n1"]) or {}).keys() == {"db", "site"})
 
 
+@pytest.mark.slow
 def test_what_was_stopped_in_maintenance_is_pending(c: Cluster) -> None:
     start(c)
     c["n1"].order("maintenance", "on")

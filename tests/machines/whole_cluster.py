@@ -102,6 +102,7 @@ def test_holder_killed(c):
     lost_and_fenced(c, gone)
 
 
+@pytest.mark.slow
 def test_holder_that_leads_killed(c):
     start(c)
     gone = place_db(c, leads=True)
@@ -109,6 +110,7 @@ def test_holder_that_leads_killed(c):
     lost_and_fenced(c, gone)
 
 
+@pytest.mark.slow
 def test_leader_killed_that_does_not_hold_it(c):
     start(c)
     while place_db(c, leads=False) == (leader := c.leader()):
@@ -121,6 +123,7 @@ def test_leader_killed_that_does_not_hold_it(c):
     assert len(c.run_log.starts("db")) == starts
 
 
+@pytest.mark.slow
 def test_holder_cut_off(c):
     """It lives, and its services with it, until it is switched off; nothing starts elsewhere before."""
     start(c)
@@ -136,6 +139,7 @@ def test_leader_cut_off(c):
     lost_and_fenced(c, gone)
 
 
+@pytest.mark.slow
 def test_apply_where_the_news_has_not_come(c):
     """What is in force there is not so elsewhere: it is no success to apply that."""
     old = c.config(services(c), **PATIENT)
@@ -182,6 +186,7 @@ def test_started_elsewhere_in_maintenance(c):
     c.wait("it runs once", lambda: (w := where(c)) and c.run_log.running().get("db") == [w])
 
 
+@pytest.mark.slow
 def test_started_after_the_first_look(c):
     """By systemd a moment later, or by hand at any time: it is found and ended, soon by itself, at once by a cleanup."""
     start(c)
@@ -196,6 +201,7 @@ def test_started_after_the_first_look(c):
     assert (c.run_log.starts("db"), shots(c)) == ([holder], [])
 
 
+@pytest.mark.slow
 def test_all_down_and_one_stays_away(c):
     """Nothing speaks of it as if it were there, and an operator's word ends the wait for it."""
     start(c, db_on="n3")
@@ -236,6 +242,7 @@ def test_all_down_and_up(c):
     assert shots(c) == []
 
 
+@pytest.mark.slow
 def test_apply_from_any_node(c):
     start(c)
     extra = ""
@@ -262,6 +269,7 @@ def test_failed_stop_is_fenced(c):
     all_run(c)
 
 
+@pytest.mark.slow
 def test_process_dies(c):
     """It is started again where it was."""
     start(c)
@@ -286,6 +294,7 @@ def test_process_dies_long_before_its_monitor(c):
         c.wait("it runs", lambda: where(c) == node)
 
 
+@pytest.mark.slow
 def test_standby_moves(c):
     start(c)
     node = where(c)
@@ -364,6 +373,7 @@ def test_released_and_taken_up_again(c):
     assert c.run_log.starts("db") == [node]
 
 
+@pytest.mark.slow
 def test_leaves_although_its_standby_is_lifted(c):
     """A node that an operator has on standby is asked to end; then the standby is lifted, while a stop is under way."""
     start(c)
@@ -389,6 +399,7 @@ def test_leaves_although_its_standby_is_lifted(c):
     all_run(c)
 
 
+@pytest.mark.slow
 def test_found_lost_while_it_leaves(c):
     """Its last word is refused, for its session is over: it takes another one, instead of saying it again and again."""
     start(c)
@@ -411,6 +422,7 @@ def test_found_lost_while_it_leaves(c):
     assert shots(c) == []
 
 
+@pytest.mark.slow
 def test_daemon_exchanged_in_maintenance(c):
     """In maintenance SIGTERM leaves the services running, and the next daemon has them again: nothing is started, stopped
     or fenced. Who is still away when maintenance ends is lost like others: its services are wanted again."""
@@ -456,6 +468,7 @@ def grow_journals(c, node):
         c[node].order("apply", config(c, more=more), "--no-agents")  # none has such a parameter
 
 
+@pytest.mark.slow
 def test_agents_have_their_folder(c):
     """/run is empty when a machine has booted, and agents expect the cluster to make their folder there."""
     start(c)
@@ -521,6 +534,7 @@ def test_broken_configuration(c):
     c.wait("it was fenced", lambda: shots(c)[1:] == [stopped])
 
 
+@pytest.mark.slow
 def test_agent_gone(c):
     """What could be started and cannot be stopped any more, anywhere, has one node fenced, and not all."""
     start(c)
@@ -543,6 +557,7 @@ def test_agent_gone(c):
     assert len(shots(c)) == 1
 
 
+@pytest.mark.slow
 def test_agent_broken(c):
     """What no call of its agent can be asked about, on any node and after any boot: one node is fenced for it, once,
     however soon its failures are forgotten."""
@@ -569,6 +584,7 @@ def test_agent_broken(c):
     assert len(shots(c)) == 1
 
 
+@pytest.mark.slow
 def test_started_by_its_system(c):
     """A node that held nothing crashes, and is switched on again. Its system has started what runs elsewhere: that ends at
     once, though a late shot may still land, and nothing else does."""
@@ -586,6 +602,7 @@ def test_started_by_its_system(c):
     assert shots(c) == [back.name]
 
 
+@pytest.mark.slow
 def test_short_partition(c):
     """Cut off for less than `tolerate`: nobody is lost, and the leader's stream, which TCP would try again only much
     later, is dialled anew at once. Whether it is stuck at that moment is chance: so more than once. With 16s silence

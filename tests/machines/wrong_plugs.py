@@ -88,6 +88,7 @@ def test_a_node_that_answers_after_its_power_off_is_not_fenced(form):
     assert switched(lab, "off") == ["n3"]
 
 
+@pytest.mark.slow
 def test_both_of_two_swapped_plugs_are_distrusted(form):
     lab = form()
     tested = next(name for name in ("n1", "n2") if name != lab.leader())
@@ -102,7 +103,8 @@ def test_both_of_two_swapped_plugs_are_distrusted(form):
     assert not events(asked, "fenced")
 
 
-@pytest.mark.parametrize("names", [("n1", "n2", "n3"), pytest.param(("n1", "n2"), marks=pytest.mark.slow)], ids=len)
+@pytest.mark.parametrize("names", [("n1", "n2", "n3"), ("n1", "n2")], ids=len)
+@pytest.mark.slow
 def test_a_plug_that_reads_off_proves_nothing_until_it_reads_on(form, names):
     lab, target, unused = form(names), names[-1], [True]
     intercept(lab, lambda action, plug: (2, "Status: OFF") if unused and (action, plug) == ("status", target) else None)
@@ -127,6 +129,7 @@ def test_a_power_on_outlives_its_executor(form):
     lab.wait("n3 is on", lab["n3"].machine.on, 60)
 
 
+@pytest.mark.slow
 def test_the_first_failed_call_is_shown_at_once(form):
     lab, calls, shown = form(), [], threading.Event()
 
@@ -143,6 +146,7 @@ def test_the_first_failed_call_is_shown_at_once(form):
     lab.wait("db fails over", lambda: hosts_of_db(lab))
 
 
+@pytest.mark.slow
 def test_a_debug_start_does_not_fence_its_node(form):
     lab = form()
     lab["n3"].machine.path("/run/broken").touch()
