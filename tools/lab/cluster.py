@@ -229,9 +229,12 @@ class Cluster:
     def settled(self, among=None):
         """These are joined and agree on a leader: its name."""
         def so():
-            if not all((s := n.status()) and s["session"] for n in (among or self)):
-                return None
-            return self.leader_now(among)
+            leaders = set()
+            for n in among or self:
+                if not ((s := n.status()) and s["session"]):
+                    return None
+                leaders.add(s["leader"])
+            return leaders.pop() if len(leaders) == 1 else None
         return self.wait("all are joined and know one leader", so)
 
     def holders(self, node=None):

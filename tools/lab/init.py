@@ -20,7 +20,6 @@ import sys
 sys.dont_write_bytecode = True  # into the sources, as root
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import sbd  # noqa: E402
-import watchdog  # noqa: E402
 
 READ = 4096
 PLUGGED = b"plugged\n"
@@ -35,8 +34,8 @@ def set_up(address, hosts, disks):
     if os.read(0, len(PLUGGED)) != PLUGGED:
         sys.exit(1)
     if address != "-":
-        for what in ("addr add {} dev eth0".format(address), "link set eth0 up", "link set lo up"):
-            subprocess.run(["ip", *what.split()], check=True)
+        subprocess.run(["ip", "-batch", "-"], text=True, check=True,
+                       input=f"addr add {address} dev eth0\nlink set eth0 up\nlink set lo up\n")
     sbd.hide_triggers()
     if disks != "-":
         name, _, paths = disks.partition(":")
@@ -72,6 +71,7 @@ def main():
     address, hosts, disks, dog, *program = sys.argv[1:]
     set_up(address, hosts, disks)
     if dog != "-":
+        import watchdog  # slow to import, and most machines have none
         watchdog.Watchdog(lambda: os._exit(1))
     wake, woken = os.pipe2(os.O_NONBLOCK | os.O_CLOEXEC)
     signal.set_wakeup_fd(woken)
