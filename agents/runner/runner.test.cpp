@@ -309,7 +309,7 @@ TEST_CASE("two hundred at once") {
 }
 
 TEST_CASE("whoever watches a service hears when one of its processes ends, and when all have gone meanwhile") {
-  if (!no_cgroups().empty()) return; // who may leave is not watched
+  if (skipped_without_cgroups()) return; // who may leave is not watched
   bench b{confinement::cgroups};
   std::vector<std::shared_ptr<std::promise<void>>> kept; // who lets go of one breaks it
   auto watch = [&] {
@@ -337,7 +337,7 @@ TEST_CASE("whoever watches a service hears when one of its processes ends, and w
 }
 
 TEST_CASE("who was there at the start is told from who came later, also when it ends while nobody watches") {
-  if (!no_cgroups().empty()) return;
+  if (skipped_without_cgroups()) return;
   bench b{confinement::cgroups};
   std::vector<std::shared_ptr<std::promise<generation>>> kept;
   auto watch = [&](const watched& what) {

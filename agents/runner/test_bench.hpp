@@ -73,12 +73,16 @@ inline const std::string& no_cgroups() {
   return why;
 }
 
+inline bool skipped_without_cgroups() {
+  if (no_cgroups().empty()) return false;
+  std::printf("skipped: the runner with cgroups: %s\n", no_cgroups().c_str());
+  return true;
+}
+
 // The kinds that can be tested here.
 inline std::vector<confinement> kinds() {
-  if (no_cgroups().empty()) return {confinement::cgroups, confinement::sessions};
-  static const bool said = std::printf("skipped: the runner with cgroups: %s\n", no_cgroups().c_str()) > 0;
-  (void)said;
-  return {confinement::sessions};
+  if (skipped_without_cgroups()) return {confinement::sessions};
+  return {confinement::cgroups, confinement::sessions};
 }
 
 inline bool lives(int pid) {

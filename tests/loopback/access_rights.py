@@ -1,7 +1,6 @@
 """Who may do what, with three real daemons on loopback: commands are given by a user who may only look, by one who has
 single rights, and by one who may not even look.
 """
-import os
 import pathlib
 import subprocess
 
@@ -9,10 +8,11 @@ import pytest
 
 from lab.cluster import Answer
 from lab.events import events
+from lab.machine import can_change_user
 from project import TROUPE
 from real_nodes import DEADLINE
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to become another user")
+pytestmark = pytest.mark.skipif(not can_change_user(), reason="needs root, to become another user")
 
 GROUP = "nogroup"  # every machine has it
 NOBODY = ["setpriv", "--reuid", "nobody", "--clear-groups", "--regid"]

@@ -35,7 +35,7 @@ def test_set_diff_and_rollback(c):
     assert_documented("versions", versions[0])
     assert_documented("versions.changes", versions[0]["changes"][0])
     assert_documented("history", two.troupe("history", "--json").json[-1])
-    assert versions[0]["user"].startswith("root"), versions
+    assert versions[0]["user"].startswith(c.folder.owner()), versions
     assert versions[1]["at"] and versions[1]["at"] <= versions[0]["at"], versions
     assert "version 0, from `troupe init`, 2" in two.troupe("history", "--versions").out
     assert "a slow switch" in two.troupe("history").out

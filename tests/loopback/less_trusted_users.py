@@ -1,7 +1,6 @@
 """Read-only users, users with single rights, alert users and HTTP clients, with a real daemon on loopback."""
 import contextlib
 import http.client
-import os
 import re
 import socket
 import subprocess
@@ -9,13 +8,14 @@ import subprocess
 import pytest
 
 from access_rights import GROUP, as_nobody
+from lab.machine import can_change_user
 from project import BIN, TROUPE, TROUPED
 from real_nodes import cluster_run, own_cluster
 from restricted_nodes import apply, succeeds
 from secret_values import executable
 from web_client import Web
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to become another user")
+pytestmark = pytest.mark.skipif(not can_change_user(), reason="needs root, to become another user")
 
 AGENT = """#!/bin/sh
 case $1 in

@@ -1,5 +1,4 @@
 """Pacemaker's commands from a plain shell. tests/takeover/same_answers.py compares their output with Pacemaker's."""
-import os
 import shlex
 import signal
 import subprocess
@@ -8,6 +7,7 @@ import xml.etree.ElementTree as tree
 import pytest
 
 from lab.cluster import Answer
+from lab.machine import can_change_user
 from project import BIN
 from real_nodes import DEADLINE
 
@@ -124,7 +124,7 @@ def test_without_quorum(c):
     assert tree.fromstring(out(c, "crm_mon -X")).find("summary/current_dc").get("with_quorum") == "false"
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to become another user")
+@pytest.mark.skipif(not can_change_user(), reason="needs root, to become another user")
 def test_a_viewer_gets_no_password_and_changes_nothing(c):
     viewer = ["setpriv", "--reuid", "nobody", "--clear-groups", "--regid", "nogroup"]
     c["n1"].write_config(viewers='"nogroup"')

@@ -439,7 +439,8 @@ def test_tickets(c):
     c.wait("both wait for it", lambda: c["n1"].findings("ticket-not-granted", name="berlin", resources=["frozen", "plate"]))
     assert "did you mean 'berlin'" in c["n1"].troupe("ticket", "grant", "berlim").err
     assert c["n1"].troupe("ticket", "grant", "berlin").out == "ticket berlin is granted\n"
-    assert any((e["user"] or "").startswith("root") for e in events(c["n1"], "ticket_changed", name="berlin"))
+    user = c.folder.owner()
+    assert any((e["user"] or "").startswith(user) for e in events(c["n1"], "ticket_changed", name="berlin"))
     c.wait("both run", lambda: all(f.exists() for f in files.values()))
     c.wait("all know", lambda: "frozen runs on" in c["n3"].troupe("why", "frozen").out)
     assert c["n3"].troupe("ticket", "revoke", "berlin", "--json").json["left_alone"] == ["frozen"]

@@ -12,6 +12,7 @@ import pytest
 
 import real_nodes
 from lab.cluster import Answer
+from lab.machine import missing
 from lab.network import free_ports
 from lab.waiting import wait_for
 from project import TROUPE, TROUPED
@@ -282,7 +283,7 @@ def test_a_node_is_replaced_and_keeps_its_device_and_locations(machines):
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(os.geteuid() != 0, reason="a PID namespace needs root")
+@pytest.mark.skipif(bool(missing()), reason="needs root with PID namespaces")
 def test_a_dead_node_is_replaced_only_after_fencing_and_its_machine_stays_out(machines, folder):
     n1, n2, n3, spare = machines("n1", "n2", "n3", "n3")
     ordinary = grow(n1, n2, n3)
