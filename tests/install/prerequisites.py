@@ -1,4 +1,5 @@
 """What the scripts do before and during a build, with mocks for the build and the package manager."""
+import fcntl
 import os
 import shutil
 import subprocess
@@ -105,3 +106,54 @@ def test_progress_continues_during_a_silent_step(channel):
             output += data
     os.close(reader)
     assert (b"\x1b" in output) == (channel is os.openpty)
+
+
+@pytest.fixture
+def builder(system):
+    shutil.copy(SOURCE / "tools/build", system.root / "tools")
+    for program in ("awk", "cat", "nproc", "rm"):
+        (system.root / "bin" / program).symlink_to(shutil.which(program))
+    for program in ("meson", "ninja"):
+        system.mock(f"bin/{program}", f'echo {program} "$@"')
+    return system
+
+
+def test_a_build_keeps_the_files_in_its_directory(builder):
+    (builder.root / "mine").mkdir()
+    (builder.root / "mine/notes").touch()
+    status, output = builder.run("tools/build", "--dir", "mine", "--sanitized")
+    assert status == 0 and "meson setup mine " in output and "ninja -C mine " in output
+    assert (builder.root / "mine/notes").exists()
+
+
+@pytest.mark.parametrize("option", ["--dir", "--only"])
+def test_a_build_option_needs_its_value(builder, option):
+    status, output = builder.run("tools/build", option)
+    assert status == 2 and option in output
+
+
+def test_a_demo_that_began_during_the_build_is_left_alone(system):
+    for program in ("meson", "ninja", "pkg-config"):
+        system.mock(f"bin/{program}", "")
+    system.mock("tools/build", "read line")
+    other = system.root / f"demo-{os.getuid()}"
+    with subprocess.Popen([sys.executable, "tools/demo"], cwd=system.root, env={"PATH": str(system.root / "bin")},
+                          text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as late:
+        assert any(line.startswith("Building") for line in late.stdout)
+        (other / "n1").mkdir(parents=True)
+        lock = os.open(other, os.O_RDONLY)
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        assert "already running" in late.communicate("\n")[0]
+    assert late.returncode == 1 and (other / "n1").exists()
+    status, output = system.run(sys.executable, "tools/demo", "--stop")
+    os.close(lock)
+    assert status == 1 and "another container" in output
+
+
+def test_stop_reports_a_cleanup_that_failed(system):
+    files = system.root / f"demo-{os.getuid()}"
+    files.mkdir()
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as keeper, open(f"/proc/{keeper.pid}/stat") as stat:
+        (files / "keeper").write_text(f"{keeper.pid} {stat.read().rpartition(')')[2].split()[19]}")
+        status, output = system.run(sys.executable, "tools/demo", "--stop")
+    assert status == 1 and str(files) in output
