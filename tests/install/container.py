@@ -11,7 +11,7 @@ import pytest
 from lab import machine, power
 from lab.plain_machine import PlainMachine
 from lab.waiting import wait_for
-from project import SOURCE
+from project import SOURCE, TROUPED
 
 LAUNCHER = SOURCE / "tools/as-container"
 RESTRICTIONS = """
@@ -85,3 +85,22 @@ def test_a_machine_whose_init_was_killed_is_not_reported_off(strip):
             os.kill(pid, signal.SIGKILL)
     assert (strip.act("off", "a")[0], strip.act("status", "a")[0]) == (power.FAILED, power.ON)
     del strip.machines["a"]
+
+
+def test_the_daemon_names_a_filter_that_refuses_threads(folder):
+    refuse_clones = """
+import ctypes, errno, os, sys
+seccomp = ctypes.CDLL("libseccomp.so.2")
+seccomp.seccomp_init.restype = ctypes.c_void_p
+ALLOW, ERRNO = 0x7fff0000, 0x50000
+rules = ctypes.c_void_p(seccomp.seccomp_init(ALLOW))
+for call in (b"clone", b"clone3"):
+    assert seccomp.seccomp_rule_add(rules, ERRNO | errno.EPERM, seccomp.seccomp_syscall_resolve_name(call), 0) == 0
+assert seccomp.seccomp_load(rules) == 0
+os.execvp(sys.argv[1], sys.argv[1:])
+"""
+    launcher = [sys.executable, "-c", refuse_clones]
+    if reason := machine.failure_of([*launcher, "true"]):
+        pytest.skip(reason)
+    done = subprocess.run([*launcher, TROUPED, "--config", folder / "node.toml"], capture_output=True, text=True)
+    assert done.returncode == 1 and "seccomp" in done.stderr, done

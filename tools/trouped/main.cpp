@@ -13,6 +13,8 @@
 #include <cstdio>
 #include <exception>
 #include <system_error>
+#include <system_error>
+#include <thread>
 
 namespace troupe::daemon {
 
@@ -48,6 +50,17 @@ static int write_manual(const CLI::App& app) {
   return std::fputs(text.c_str(), stdout) < 0 ? failed : ended;
 }
 
+// glibc falls back from clone3 only after ENOSYS. Older seccomp profiles return EPERM.
+static std::optional<std::string> thread_error() {
+  try {
+    std::thread([] {}).join();
+    return std::nullopt;
+  } catch (const std::system_error& e) {
+    return "cannot create a thread: " + e.code().message() +
+           ". Check the limit of processes. In a container, use a seccomp profile that allows clone3 or returns ENOSYS for it.";
+  }
+}
+
 } // namespace troupe::daemon
 
 int main(int argc, char** argv) {
@@ -76,6 +89,7 @@ int main(int argc, char** argv) {
   }
   try {
     if (manual) return write_manual(app);
+    if (const auto error = thread_error()) return say(failed, *error);
     return start(file, verbose);
   } catch (const std::exception& e) {
     return say(failed, std::string("internal error (this is a bug, please report it): ") + e.what());
