@@ -8,14 +8,14 @@ from xdist.scheduler import LoadScopeScheduling
 from project import BUILD
 
 PROCESSORS = len(os.sched_getaffinity(0))
-CLUSTERS_AT_ONCE = 5
+CLUSTERS_AT_ONCE = 7
 # These tests keep a processor busy, so they share one worker per processor. All others mostly wait.
 CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "sim_cli.py", "sim_default_seeds.py",
              "sim_seeds.py", "source_rules.py", "unit.py"}
 # The tests of each of these files share a path or installed packages, so they run one after another.
 SERIAL = {"demo.py", "packages.py", "released_data.py"}
 # The tests of each of these files share a cluster or another costly fixture, which every worker would set up again.
-SHARED_FIXTURE = {"key_reference.py", "section_commands.py", "source_rules.py", "wording.py"}
+SHARED_FIXTURE = {"key_reference.py", "no_plants.py", "section_commands.py", "source_rules.py", "wording.py"}
 SANITIZER_REPORTS = BUILD / "sanitizer-reports"  # see sanitizer_options.cpp
 STARTED = time.time()
 

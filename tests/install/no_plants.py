@@ -1,7 +1,6 @@
 """trouped contains neither the names nor the code of the simulator's planted bugs.
 
 Each search must succeed in troupe-sim, so that a rename cannot make a test pass."""
-import pathlib
 import re
 import subprocess
 
@@ -15,8 +14,8 @@ def output(*command):
 
 
 def names_in(program, names):
-    content = pathlib.Path(program).read_bytes()
-    return [name for name in names if name.encode() in content]
+    content = output("strings", "--data", program)  # without the debug information, which is ten times as large
+    return [name for name in names if name in content]
 
 
 @pytest.fixture(scope="module")

@@ -26,6 +26,12 @@ migrate = { timeout = "90s" }
 """
 
 
+def releases_since(first_level):
+    """The default tier opens the data of the first and the latest release."""
+    return [pytest.param(commit, marks=pytest.mark.slow if level < max(RELEASES.values()) else ())
+            for commit, level in RELEASES.items() if level >= first_level]
+
+
 @pytest.fixture
 def needs_lab():
     if reason := network.check_possible():
@@ -84,7 +90,7 @@ def test_every_recorded_release_is_listed():
 
 
 @pytest.mark.parametrize("shape", SHAPES)
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", releases_since(0))
 def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
     recorded = json.loads((DATA / release / f"{shape}.json").read_text())
     level = RELEASES[release]
@@ -100,7 +106,7 @@ def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
 
 
 @pytest.mark.parametrize("shape", SHAPES)
-@pytest.mark.parametrize("release", [commit for commit, level in RELEASES.items() if level >= FIRST_LEVEL_WITH_BACKUPS])
+@pytest.mark.parametrize("release", releases_since(FIRST_LEVEL_WITH_BACKUPS))
 def test_backup_restores_on_new_machines(needs_lab, release, shape):
     with lab_in(shape=shape) as c:
         c.form(c.config("", tolerate="3s"))

@@ -61,6 +61,7 @@ def test_known_failures():
         assert run("run", "--seed", seed, "--strict")[0] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PLANTS)
 def test_plant(name):
     code, out = run("sweep", "--seeds", "1..40", "--plant", name)
