@@ -43,11 +43,11 @@ class Node:
         base = cluster.cgroup / name if cluster.cgroup else None
         program = [*cluster.launcher(self.folder), str(cluster.bin / "trouped"), "--config", str(self.folder / "node.toml"),
                    *cluster.daemon_options]
-        if cluster.plain:
-            self.machine = PlainMachine(name, self.folder, program, base)
-        else:
+        if not cluster.plain:
             self.machine = machine.Machine(name, self.folder, program, cluster.root, cable, base, cluster.disks,
                                            cluster.watchdogs)
+        else:
+            self.machine = PlainMachine(name, self.folder, program, base)
         self.key = self.cluster.run("keygen", self.folder / "identity.key").out.strip()
 
     @property
