@@ -47,7 +47,8 @@ def test_tells_what_changes_as_it_changes(c):
         text = '<img src=x onerror="alert(1)">'
         assert c["n2"].troupe("standby", "n3", "--reason", text).status == 0
         events = stream.await_event("events", lambda told: any("standby" in e["what"] for e in told["events"]))
-        assert events["events"][0]["what"] == f"standby requested for n3: {text}"
+        # On a busy machine, an entry about the clocks can follow.
+        assert [e["what"] for e in events["events"] if "standby" in e["what"]] == [f"standby requested for n3: {text}"]
         of_node.await_event("why", lambda told: any("standby" in line for line in told["now"]))
         assert c["n2"].troupe("unstandby", "n3").status == 0
         c["n1"].kill()
