@@ -9,7 +9,7 @@
 
 namespace troupe {
 
-inline constexpr std::uint32_t known_level = 10; // the highest level that this program supports
+inline constexpr std::uint32_t known_level = 11; // the highest level that this program supports
 
 // The value of a feature is the level that introduced it, so features of the same level compare equal.
 enum class feature : std::uint32_t {
@@ -145,6 +145,9 @@ enum class feature : std::uint32_t {
   plain_inventory_hash = 10, // the list of pending probes is hashed without being encoded
   addresses = 10, // the agent troupe:address, its lease, and the resource key `track`
   drill_tests = 10, // resource key `drill`
+
+  placement_repair = 11, // a healthy resource moves or stops if that lets another one run
+  kept_stop_orders = 11, // a configuration is kept while a removed resource has to stop by its orders
 };
 
 constexpr std::uint32_t level_for(feature f) {
