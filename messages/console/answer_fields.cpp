@@ -67,6 +67,11 @@ static void fields(wire_fields& w, running_line& x) {
   w("node", x.node);
   w("role", x.role);
 }
+static void fields(wire_fields& w, conflict_line& x) {
+  w("resource", x.resource);
+  w("role", x.role);
+  w("rules", x.rules);
+}
 static void fields(wire_fields& w, ordered& x) {
   troupe::fields(w, x.what);
   w("conflicts", x.conflicts, max_named_conflicts);
@@ -94,6 +99,7 @@ static void fields(wire_fields& w, plan_answer& x) {
   w("failsOverByLease", x.fails_over_by_lease);
   w("unserved", x.unserved);
   if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
+  if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);

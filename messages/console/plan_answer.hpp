@@ -43,6 +43,14 @@ struct running_line {
   config::role role{};
   bool operator==(const running_line&) const = default;
 };
+// Why a resource could not run, or could not be promoted: these rules cannot all hold if it does.
+struct conflict_line {
+  resource_name resource{};
+  config::role role = config::role::started;
+  std::vector<std::string> rules{};
+  bool operator==(const conflict_line&) const = default;
+};
+
 struct plan_answer {
   log_index version{};              // of the configuration that it starts from
   std::string refused{};            // the question cannot be: why
@@ -65,6 +73,7 @@ struct plan_answer {
   bool fails_over_by_lease = false;      // no failover would need fencing
   std::vector<resource_name> unserved{}; // if `leaderless`: addresses whose lease could not be renewed
   std::vector<ordered> tried{};          // one for each of ask_plan::tried
+  std::vector<conflict_line> conflicts{}; // for the first resources that stay down
   TROUPE_DECLARE_SPECIAL_MEMBERS(plan_answer);
   bool operator==(const plan_answer&) const = default;
 };

@@ -132,6 +132,8 @@ enum class finding_kind : std::uint8_t {
   dependency_stopped,
   not_promoted,
   no_eligible_node,
+  placement_search_limit,
+  constraint_broken,
   move_target_offline,
   move_target_standby,
   move_blocked,

@@ -529,6 +529,13 @@ struct Plan @0x8d62a493fb47ec01 {
   failsOverByLease @20 :Bool;
   unserved @21 :List(Text);
   tried @22 :List(TriedChange);
+  conflicts @23 :List(RuleConflict);
+}
+
+struct RuleConflict {
+  resource @0 :Text;
+  role @1 :UInt8;
+  rules @2 :List(Text);
 }
 
 struct TriedChange {
