@@ -13,3 +13,15 @@ engine_sources += files(
   'engine/capacity.cpp',
   'engine/circles.cpp',
 )
+
+# The mandatory rules, their verifier, and the search for a better placement.
+engine_sources += files(
+  'repair/rules.cpp',
+  'repair/pruning.cpp',
+  'repair/costs.cpp',
+  'repair/search.cpp',
+  'repair/goals.cpp',
+  'repair/waiting.cpp',
+  'repair/repair.cpp',
+  'repair/conflict.cpp',
+)

@@ -2,7 +2,7 @@
 planning_sources += files(
   'placement/adoption.cpp',
   'actions/handover_waits.cpp',
-  'actions/colocation_waits.cpp',
+  'actions/company_waits.cpp',
   'actions/probe_waits.cpp',
   'actions/replacements.cpp',
   'actions/ordering.cpp',
@@ -69,7 +69,7 @@ unit_tests += [['supervisor', files(
   'actions/plan_work.test.cpp',
   'placement/pace.test.cpp',
   'node_loss/unclean_holders.test.cpp',
-  'actions/colocation_waits.test.cpp',
+  'testing/colocated_orders.test.cpp',
   'actions/promotion_orders.test.cpp',
   'actions/ready.test.cpp',
   'testing/random_constraints.test.cpp',

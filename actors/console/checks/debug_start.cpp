@@ -44,8 +44,8 @@ std::string refusal_by_other_resources(const cluster::state& s, const eligibilit
           d.resource.text, d.promoted ? "promoted" : "running", at.node.text);
   }
   supervisor::situation planner(s, where.order());
-  for (const auto& other : where.order().apart(at.resource))
-    if (planner.place(other, at.node) != nullptr)
+  for (const auto& [other, own_role, other_role, by] : where.order().apart(at.resource))
+    if (!own_role && !other_role && planner.place(other, at.node) != nullptr)
       return fmt::format("{} must not run with {}, which is placed on {}. Choose another node with --node.", name,
                          other.text, at.node.text);
   auto wait = planner.start_waits(at.resource, at.node);
@@ -81,7 +81,7 @@ std::vector<command::relies_on> preconditions(const cluster::state& s, const eli
                                               const command::cell& at) {
   using kind = command::relies_on::what;
   std::vector<command::relies_on> out{{kind::standby, {}, 0, at.node}};
-  for (const auto& other : where.order().apart(at.resource)) out.push_back({kind::cell, other, 0, at.node});
+  for (const auto& rule : where.order().apart(at.resource)) out.push_back({kind::cell, rule.other, 0, at.node});
   for (const auto& e : where.order().predecessors(at.resource))
     cluster::for_each_holder_of(s, e.other, [&](const auto& key, const auto&) {
       if (e.mandatory && (!e.same_node || key.node == at.node)) out.push_back({kind::cell, e.other, 0, key.node});

@@ -6,6 +6,7 @@ status_sources += files(
   'cleanup_orders.cpp',
   'cluster_health.cpp',
   'conflict_findings.cpp',
+  'placement_findings.cpp',
   'secret_removal.cpp',
   'operation_view.cpp',
   'excerpt.cpp',

@@ -3,8 +3,10 @@
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
+#include "actors/scheduler/native/conflicts.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/survival/failover.hpp"
@@ -75,6 +77,22 @@ void add_deferred_stops(plan_answer& out, const cluster::state& before, const co
   }
 }
 
+// For the resources that lack an instance or a primary when the plan ends.
+void add_rule_conflicts(plan_answer& out, const cluster::state& after) {
+  const cluster::group_index groups(after.config().value);
+  std::map<resource_name, config::role> reached;
+  for (auto& line : out.after) reached[line.resource] = std::max(reached[line.resource], line.role);
+  std::vector<resource_name> down;
+  for (auto& r : after.config().value.resources)
+    if (reached[r.name] < cluster::wanted_role(after, r, groups.of(r.name))) down.push_back(r.name);
+  if (down.empty()) return;
+  const auto how = scheduler::outlook::all_goes_well;
+  for (auto& each : scheduler::find_conflicts(after, scheduler::place_cluster(after, how), how, down)) {
+    for (auto& rule : each.rules) rule = cut(std::move(rule), max_noted);
+    if (!each.is_expected) out.conflicts.push_back({each.resource, each.role, std::move(each.rules)});
+  }
+}
+
 } // namespace plan_detail
 
 void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const config::cluster& before,
@@ -125,6 +143,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   runs_after(out, made.after, made.lost);
   std::erase_if(out.after, [&](const running_line& line) { return made.unserved.contains(line.resource); });
   for (const auto& name : made.unserved) append(out.unserved, out.left_out, name);
+  if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after);
   out.fails_over_by_lease = cluster::fails_over_by_lease(made.after);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
   return out;

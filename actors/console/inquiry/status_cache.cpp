@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/status_cache.hpp"
 
 #include "actors/console/inquiry/conflict_findings.hpp"
+#include "actors/console/inquiry/placement_findings.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 
 #include <algorithm>
@@ -10,6 +11,7 @@ namespace troupe::console {
 state_analysis analyze_state(const cluster::state& s, stamp now) {
   state_analysis out{services_of(s, now), {}};
   add_conflicts(out.conflicts, s.config().value);
+  add_placement_findings(out.conflicts, s, out.services);
   return out;
 }
 

@@ -12,12 +12,14 @@
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/failure_outputs.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
+#include "actors/scheduler/native/conflicts.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/console/conflict_text.hpp"
 #include "messages/console/procedure_text.hpp"
 
 #include <fmt/chrono.h>
@@ -151,6 +153,7 @@ public:
       about(r, sees);
       if (auto why = scheduler::explain(placed, r)) add_lines(*why);
     }
+    add_conflicts(placed, g->members);
     directives({"", subject_});
     back_.follow(out_);
     return std::move(out_);
@@ -369,10 +372,25 @@ private:
       if (out_.placement.size() < max_rows) out_.placement.push_back(cut(std::move(line), max_shown));
   }
 
+  void add_conflicts(const scheduler::placement_result& placed, const std::vector<resource_name>& resources) {
+    auto add = [&](std::string line) {
+      if (out_.placement.size() < max_rows) out_.placement.push_back(cut(std::move(line), max_shown));
+    };
+    for (auto r : placed.repairs.undecided)
+      if (auto& name = s_.config().value.resources[r].name; std::ranges::count(resources, name) > 0)
+        add(fmt::format("The search for a node for {} has reached its limit. A placement may exist.", name.text));
+    for (auto& each : scheduler::find_conflicts(s_, placed, scheduler::outlook::as_it_is, resources)) {
+      add(conflict_heading(each));
+      for (auto& rule : each.rules) add("  " + rule);
+    }
+  }
+
   void placement(const resource_name& r) {
-    auto why = scheduler::explain(scheduler::place_cluster(s_), r);
+    auto placed = scheduler::place_cluster(s_);
+    auto why = scheduler::explain(placed, r);
     if (!why) return;
     add_lines(*why);
+    add_conflicts(placed, {r});
     for (auto& n : why->nodes) {
       node_score score{
           n.node, std::string(name_of(n.use)), n.out != scheduler::ruled_out::no, n.total, n.failed_starts, n.chosen,

@@ -12,6 +12,10 @@
 // What must be together moves together: the failed starts of a whole group, and of all that are colocated with
 // infinity, are one sum. Rejected: a score. Below zero it forbids, above zero it may not come near; and a preference of
 // the configuration would outweigh it, or be outweighed together with what the configuration forbids.
+//
+// Where a repair follows, it moves other resources for one that has an untried node. The levels then only rotate the
+// retries of one that has failed everywhere, and do so slowly if that disturbs others. An optional resource moves
+// nothing.
 #include "actors/scheduler/engine/scores.hpp"
 
 #include <algorithm>
@@ -23,6 +27,8 @@
 namespace troupe::scheduler {
 
 namespace {
+
+constexpr std::uint32_t slow_rotation = 16; // failed starts that count as one
 
 class avoidance_finder {
 public:
@@ -36,10 +42,12 @@ public:
     for (auto& c : f_.colocations)
       if (c.weight.must() && c.dependent_role == role::unknown && c.primary_role == role::unknown) join(c);
     std::vector<std::vector<std::uint64_t>> sums(f_.units.size());
+    const auto entangled = f_.how.is_repaired ? entangled_resources() : std::set<resource_id>{};
     for (auto& f : f_.failed_starts) {
+      if (is_optional_member(f.what)) continue;
       auto& sum = sums[set_of(outermost(f_, f_.unit_of[f.what], true))];
       if (sum.empty()) sum.assign(f_.nodes.size(), 0);
-      sum[f.where.at()] += f.count;
+      sum[f.where.at()] += entangled.contains(f.what) ? 1 + f.count / slow_rotation : f.count;
     }
     std::vector<avoidance_row> levels(f_.units.size()); // by set
     for (std::size_t set = 0; set < sums.size(); ++set)
@@ -49,6 +57,7 @@ public:
     auto at_rest = resting();
     for (auto& d : f_.drawbacks) {
       if (d.why == drawback::node_rests && !at_rest.contains({set_of_resource(d.what), d.where.at()})) continue;
+      if (d.why != drawback::node_rests && is_optional_member(d.what)) continue;
       auto& level = levels[set_of_resource(d.what)];
       if (level.empty()) level.assign(f_.nodes.size(), 0);
       auto& there = level[d.where.at()];
@@ -61,6 +70,34 @@ public:
 
 private:
   std::size_t set_of_resource(resource_id r) { return set_of(outermost(f_, f_.unit_of[r], true)); }
+
+  // It is not critical, or comes after such a member. The first member has no member to move.
+  [[nodiscard]] bool is_optional_member(resource_id r) const {
+    const auto u = f_.unit_of[r];
+    const auto group = f_.units[u].parent;
+    if (!f_.how.is_repaired || !group.valid() || f_.units[group].kind != resource_kind::group) return false;
+    const auto& members = f_.units[group].children;
+    return std::any_of(members.begin() + 1, std::ranges::find(members, u) + 1,
+                       [&](unit_id m) { return !f_.resources[f_.units[m].what].critical; });
+  }
+
+  // The primitives that cannot change their node without moving a resource that may be healthy.
+  [[nodiscard]] std::set<resource_id> entangled_resources() const {
+    std::set<resource_id> out;
+    const auto add = [&](resource_id whole) {
+      for_each_of(f_, f_.unit_of[whole], [&](unit_id u, bool) { out.insert(f_.units[u].what); });
+    };
+    for (const auto& c : f_.colocations) {
+      if (c.weight.must_not()) add(c.primary);
+      if (c.weight.must_not() || (c.weight.must() && !f_.units[f_.unit_of[c.primary]].clone.valid())) add(c.dependent);
+    }
+    for (auto r : ids_of(f_.resources)) {
+      const auto& it = f_.resources[r];
+      if (!it.uses.empty()) out.insert(r);
+      if (it.kind == resource_kind::group) out.insert(it.children.begin() + 1, it.children.end());
+    }
+    return out;
+  }
 
   // Sets and nodes. That a node rests counts for all that must be together, or for none: else what runs there would be
   // moved for the sake of what is added to it.
@@ -80,6 +117,10 @@ private:
 
   // Of a clone, "with" means with one of its instances: each stands for itself.
   void join(const colocation& c) {
+    const auto& dependent = f_.resources[c.dependent];
+    const auto& first = dependent.kind == resource_kind::group ? f_.resources[dependent.children.front()] : dependent;
+    if (f_.how.is_repaired && !c.influence.value_or(first.critical)) return;
+    if (is_optional_member(c.dependent) || is_optional_member(c.primary)) return;
     auto a = outermost(f_, f_.unit_of[c.dependent], true), b = outermost(f_, f_.unit_of[c.primary], true);
     if (!is_clone_like(f_.units[a].kind) && !is_clone_like(f_.units[b].kind)) joined_[set_of(a)] = set_of(b);
   }

@@ -1,4 +1,5 @@
-// A primary leaves a node on which a resource that must run with it cannot start.
+// A primary leaves a node on which a resource that must run with it cannot start. This is the rule of level 10. From
+// feature::placement_repair on, the repair covers it.
 //
 // Failed starts are no score (avoidance.cpp), so they do not reach the primary through its dependents' scores. Unlike
 // there, only the first failure on a node counts: a dependent that starts nowhere must not demote a primary again and
@@ -50,7 +51,7 @@ resource_id placer::first_failing(const std::set<unit_id>& dependents, node_id n
 
 // `ranking` has the best instance first. With several primaries, the dependents move to another one instead.
 unit_id placer::primary_for_dependents(unit_id clone, const std::vector<unit_id>& ranking) {
-  if (f_.failed_starts.empty() && f_.drawbacks.empty()) return {};
+  if (f_.how.is_repaired || (f_.failed_starts.empty() && f_.drawbacks.empty())) return {};
   const auto is_managed = [&](unit_id i) { return out_.units[i].managed; };
   if (f_.resources[f_.units[clone].what].promoted_max != 1 || !std::ranges::all_of(ranking, is_managed)) return {};
   const auto can_be_promoted = [&](unit_id i) {

@@ -16,6 +16,7 @@ public:
     units_.push_back(r.known.unit_of[what]);
     TROUPE_ASSERT(units_.front().valid(), "each resource has a unit");
     clone_ = r.known.units[units_.front()].clone;
+    if (auto found = r.repairs.changed.find(what.at()); found != r.repairs.changed.end()) repaired_ = &found->second;
   }
 
   [[nodiscard]] decided_by rule_alone(const command::assignment& item) const { return rule(item); }
@@ -24,6 +25,7 @@ public:
     for (auto u : ids_of(r_.known.units))
       if (r_.known.units[u].what == what_ && u != units_.front()) units_.push_back(u);
     placement_reasons why{.resource = item.resource, .places = item.places, .rule = rule(item), .nodes = {}};
+    if (why.rule == decided_by::repair) why.gained = repaired_->gained;
     for (auto n : ids_of(r_.known.nodes)) why.nodes.push_back(reasons_of(n, item));
     std::sort(why.nodes.begin(), why.nodes.end(), [](auto& a, auto& b) { return a.node < b.node; });
     return why;
@@ -31,7 +33,7 @@ public:
 
 private:
   [[nodiscard]] std::int32_t score_at(unit_id u, node_id n) const {
-    return r_.chosen.considered.scores[u.at()][n.at()];
+    return repaired_ ? repaired_->scores[n.at()] : r_.chosen.considered.scores[u.at()][n.at()];
   }
   [[nodiscard]] std::uint32_t avoided_at(unit_id u, node_id n) const {
     auto& row = r_.chosen.considered.avoided[u.at()];
@@ -53,6 +55,7 @@ private:
     if (r_.unmanaged[what_.at()]) return decided_by::unmanaged;
     if (r_.known.now[u].next == role::stopped) return decided_by::told_to_stop;
     if (item.places.empty()) return decided_by::no_node;
+    if (repaired_) return decided_by::repair;
     if (clone_.valid() && !r_.known.units[clone_].unique) return decided_by::instances;
     auto here = r_.chosen.units[u].node;
     if (!usable(u, here)) return decided_by::unmanaged; // its node is in maintenance
@@ -107,6 +110,7 @@ private:
         why.parts.push_back({text_of(reason.origin, reason.rule), reason.value});
         known += score{reason.value};
       }
+    if (repaired_) return why; // the engine's reasons are those of another placement
     if (auto lacks = lacking(u, n); !lacks.empty() && why.total < 0 && known.value() >= 0) {
       why.parts.push_back({"not enough capacity: " + lacks, -score::limit});
       return why;
@@ -161,39 +165,13 @@ private:
   resource_id what_;
   std::vector<unit_id> units_; // one, or the instances of a clone
   unit_id clone_;
+  const repair_report::change* repaired_ = nullptr;
 };
 
 std::string score_text(std::int64_t value) {
   if (value >= score::limit) return "infinity";
   if (value <= -score::limit) return "-infinity";
   return std::to_string(value);
-}
-
-std::string_view state_text(node_use u) {
-  switch (u) {
-  case node_use::candidate: return "online";
-  case node_use::keeps_only: return "expected to rejoin, takes no new resources";
-  case node_use::resting: return "flapping, used only as a last resort";
-  case node_use::gated: return "takes no new resources while a fence action may take effect";
-  case node_use::faulty: return "cannot launch agents, takes no new resources";
-  case node_use::standby: return "in standby";
-  case node_use::emptied: return "its virtual machine is stopping or stopped";
-  case node_use::maintenance: return "in maintenance";
-  case node_use::condemned: return "about to be fenced";
-  case node_use::never_seen: return "never joined";
-  case node_use::lost: return "unclean";
-  case node_use::down: return "offline (fenced)";
-  case node_use::left: return "offline";
-  case node_use::witness: return "witness, runs no resources";
-  }
-  return "";
-}
-
-// JSON keeps the engine's own names for these rules.
-std::string rule_text(const std::string& rule) {
-  if (rule == "migration-threshold") return "failure-threshold reached";
-  if (rule == "not_managed_default") return "unmanaged";
-  return rule == "keeps-only" ? "not running there yet" : rule;
 }
 
 std::string line_of(const node_reasons& n) {
@@ -221,6 +199,33 @@ std::string line_of(const node_reasons& n) {
 }
 
 } // namespace
+
+std::string_view state_text(node_use u) {
+  switch (u) {
+  case node_use::candidate: return "online";
+  case node_use::keeps_only: return "expected to rejoin, takes no new resources";
+  case node_use::resting: return "flapping, used only as a last resort";
+  case node_use::gated: return "takes no new resources while a fence action may take effect";
+  case node_use::faulty: return "cannot launch agents, takes no new resources";
+  case node_use::standby: return "in standby";
+  case node_use::emptied: return "its virtual machine is stopping or stopped";
+  case node_use::maintenance: return "in maintenance";
+  case node_use::condemned: return "about to be fenced";
+  case node_use::never_seen: return "never joined";
+  case node_use::lost: return "unclean";
+  case node_use::down: return "offline (fenced)";
+  case node_use::left: return "offline";
+  case node_use::witness: return "witness, runs no resources";
+  }
+  return "";
+}
+
+// JSON keeps the engine's own names for these rules.
+std::string rule_text(const std::string& rule) {
+  if (rule == "migration-threshold") return "failure-threshold reached";
+  if (rule == "not_managed_default") return "unmanaged";
+  return rule == "keeps-only" ? "not running there yet" : rule;
+}
 
 std::optional<placement_reasons> explain(const placement_result& r, const resource_name& resource) {
   auto item = std::lower_bound(r.items.begin(), r.items.end(), resource,
@@ -251,6 +256,7 @@ std::string_view name_of(decided_by d) {
   switch (d) {
   case decided_by::unmanaged: return "unmanaged, so it is not moved";
   case decided_by::told_to_stop: return "stop requested";
+  case decided_by::repair: return "fewest moves that satisfy the mandatory rules";
   case decided_by::no_node: return "no node is allowed to run it";
   case decided_by::only_node: return "only allowed node";
   case decided_by::drawback: return "other nodes cannot run it now";
@@ -291,6 +297,8 @@ std::vector<std::string> lines_of(const placement_reasons& why) {
     where += (where.empty() ? "" : ", ") + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
   std::vector<std::string> lines{
       fmt::format("{}: {}: {}", why.resource.text, where.empty() ? "not placed" : "on " + where, name_of(why.rule))};
+  for (auto& name : why.gained)
+    lines.front() += (&name == &why.gained.front() ? ", for the sake of " : ", ") + name.text;
   for (auto& n : why.nodes) lines.push_back(line_of(n));
   return lines;
 }

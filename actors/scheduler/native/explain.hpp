@@ -13,6 +13,7 @@ namespace troupe::scheduler {
 enum class decided_by : std::uint8_t {
   unmanaged,     // nothing is to be done to it
   told_to_stop,  // its target role, or an operator's
+  repair,        // the engine's proposal broke a mandatory rule, or left a resource down
   no_node,       // there is none where it may run
   only_node,     // there is one
   drawback,      // elsewhere it cannot run now: what it needs there is down, or its agent has said so
@@ -53,6 +54,7 @@ struct placement_reasons {
   std::vector<command::placement> places{};
   decided_by rule = decided_by::no_node;
   std::vector<node_reasons> nodes{}; // by name
+  std::vector<resource_name> gained{}; // by the repair
 };
 
 // nullopt: no such resource.
@@ -62,6 +64,8 @@ std::vector<decided_by> deciding_rules(const placement_result& r, const std::vec
 
 std::string_view name_of(decided_by d);
 std::string_view name_of(node_use u); // the released values of `use` in JSON
+std::string_view state_text(node_use u); // for people
+std::string rule_text(const std::string& rule); // the same of score_part::rule
 // "on n2 (score): ...", then a line a node.
 std::vector<std::string> lines_of(const placement_reasons& why);
 

@@ -42,8 +42,8 @@ inline config::cluster cluster_of(std::size_t nodes, std::vector<config::resourc
 
 class world {
 public:
-  explicit world(config::cluster c)
-    : log(std::move(c)) {
+  explicit world(config::cluster c, std::uint32_t level = known_level)
+    : log(std::move(c), level) {
     for (auto& n : log.s.config().value.nodes) {
       log.join(n.name.text.c_str());
       std::vector<command::report_item> found;

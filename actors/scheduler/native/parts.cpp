@@ -1,5 +1,6 @@
 #include "actors/scheduler/native/parts.hpp"
 
+#include "actors/scheduler/native/hard_rules.hpp"
 #include "actors/scheduler/native/node_facts.hpp"
 #include "messages/types/assert.hpp"
 
@@ -15,7 +16,7 @@ namespace {
 // Disjoint sets of resources and groups, under the names by which constraints know them.
 class ties {
 public:
-  explicit ties(const config::cluster& c)
+  ties(const config::cluster& c, configuration_parts::orders with)
     : parent_(c.resources.size() + c.groups.size()) {
     std::iota(parent_.begin(), parent_.end(), std::size_t{0});
     for (std::size_t i = 0; i < c.resources.size(); ++i) known_.emplace(c.resources[i].name.text, i);
@@ -24,6 +25,11 @@ public:
       for (auto& m : c.groups[i].members) join(c.resources.size() + i, find(m.text));
     }
     for (auto& l : c.colocations) join(find(l.what), find(l.with));
+    for (auto& o : c.orders) {
+      if (with == configuration_parts::orders::separate || !binds_placement(o)) continue;
+      join(find(o.first), find(o.then));
+      for (auto& other : o.or_first) join(find(other), find(o.then));
+    }
     if (capacity_counts(c))
       for (std::size_t i = 1; i < c.resources.size(); ++i) join(0, i);
   }
@@ -46,9 +52,9 @@ private:
 
 } // namespace
 
-configuration_parts::configuration_parts(const config::cluster& c)
+configuration_parts::configuration_parts(const config::cluster& c, orders with)
   : part_of_(c.resources.size()) {
-  ties tied(c);
+  ties tied(c, with);
   std::map<std::size_t, std::size_t> number; // of each set
   for (std::size_t i = 0; i < c.resources.size(); ++i) {
     auto [at, fresh] = number.emplace(tied.set_of(i), members_.size());

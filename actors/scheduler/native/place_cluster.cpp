@@ -7,31 +7,7 @@
 
 namespace troupe::scheduler {
 
-std::vector<command::assignment> placements(const facts& known, const assignment& chosen, const situation& now) {
-  auto& resources = now.config().resources;
-  auto& nodes = now.config().nodes;
-  std::vector<command::assignment> items(resources.size());
-  for (std::size_t i = 0; i < resources.size(); ++i) {
-    items[i].resource = resources[i].name;
-    if (!now.unmanaged(i)) continue;
-    for (auto& p : now.present(i)) items[i].places.push_back({nodes[p.node].name, 0, p.role});
-  }
-  for (auto u : ids_of(known.units)) {
-    auto& unit = known.units[u];
-    auto& to = chosen.units[u];
-    if (unit.kind != resource_kind::primitive || !to.node.valid() || now.unmanaged(unit.what.at())) continue;
-    bool promoted = to.next == role::promoted && resources[unit.what.at()].promotable; // with its group, if it can be
-    auto role = promoted ? config::role::promoted : config::role::started;
-    items[unit.what.at()].places.push_back({nodes[to.node.at()].name, 0, role});
-  }
-  for (auto& item : items) std::sort(item.places.begin(), item.places.end());
-  std::sort(items.begin(), items.end(), [](auto& a, auto& b) { return a.resource < b.resource; });
-  return items;
-}
-
 namespace {
-
-constexpr std::size_t max_circle_runs = 3; // more after the first, each for the colocations that the last one has torn
 
 using answer = std::vector<command::assignment>;
 
@@ -48,18 +24,12 @@ std::vector<settlement> settlements_of(const facts& known, const assignment& cho
 
 placement_result place_once(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
                             const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere) {
+  auto proposed = propose(s, now, down, addresses, elsewhere);
   placement_result r;
-  auto made = facts_of(s, now, down, addresses, elsewhere);
-  r.known = std::move(made.known);
-  r.chosen = place(r.known, std::move(made.scores));
-  std::set<unit_id> torn;
-  for (std::size_t again = 0; again < max_circle_runs && !std::ranges::includes(torn, r.chosen.torn); ++again) {
-    torn.merge(r.chosen.torn);
-    r.chosen = place(r.known, facts_of(s, now, down, addresses, elsewhere).scores, torn);
-  }
-  for (auto u : ids_of(r.known.units)) // a count may have decided in a run that was given up
-    if (torn.contains(u) || torn.contains(r.known.units[u].parent)) r.chosen.units[u].by_count = true;
-  r.items = placements(r.known, r.chosen, now);
+  r.repairs = repair_proposal(s, now, proposed);
+  r.items = assignments_of(proposed.places, now.config());
+  r.known = std::move(proposed.known);
+  r.chosen = std::move(proposed.chosen);
   r.settlements = settlements_of(r.known, r.chosen, now.config().resources.size());
   return r;
 }

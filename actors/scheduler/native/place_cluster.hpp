@@ -7,7 +7,8 @@
 // Its inputs are: configuration, members and which of them may act yet [K7], directives, failures, assignments, fence
 // attempts (an open one's target is no candidate), and of the holders those whose stop failed, those without an
 // assignment, those of what is unmanaged, and those of clones whose instances others must be with and come after.
-// For addresses also their holders, expired leases and tracking results.
+// For addresses also their holders, expired leases and tracking results. The repair also reads the feature level, the
+// age of failures, and the holders of resources with a failure or an asymmetrical order.
 // Cost, 100 nodes x 5,000 resources: 20 ms, twice that when something moves (tools/bench scheduler).
 //
 // Applying what it answered and asking again answers the same, whatever part of it has been carried out. The rules
@@ -17,8 +18,7 @@
 // are worse than any of the places.
 #pragma once
 
-#include "actors/scheduler/engine/assignment.hpp"
-#include "actors/scheduler/native/placement_facts.hpp"
+#include "actors/scheduler/native/proposal.hpp"
 #include "messages/command/command.hpp"
 
 namespace troupe::scheduler {
@@ -35,8 +35,9 @@ struct settlement {
 };
 
 struct placement_result {
-  facts known; // these two: of the first round that gave the answer, so that reasons tell of the change
-  assignment chosen;
+  facts known; // these three: of the first round that gave the answer, so that reasons tell of the change
+  assignment chosen; // the engine's proposal
+  repair_report repairs;
   std::vector<node_use> uses;             // by node_id
   std::vector<bool> unmanaged{};          // by position in the configuration
   std::vector<command::assignment> items; // one a resource, sorted by name; places sorted; nowhere: no places
@@ -49,9 +50,6 @@ placement_result place_cluster(const cluster::state& s, outlook how = outlook::a
 // The same for a part of its configuration; `elsewhere`: what of the rest is placed already.
 placement_result place_part(const cluster::state& s, const config::cluster& part,
                             const std::vector<placed_elsewhere>& elsewhere, outlook how = outlook::as_it_is);
-
-// The wanted places of every configured resource, sorted. What is unmanaged stays where it may be active.
-std::vector<command::assignment> placements(const facts& known, const assignment& chosen, const situation& now);
 
 // Those that are news to the state.
 std::vector<command::assignment> changed(const std::vector<command::assignment>& items, const cluster::state& s);

@@ -50,6 +50,7 @@ public:
     outer_.sort();
     f_.how.counts_sticky = true;
     f_.how.strict_colocations = true;
+    f_.how.is_repaired = state_.has(feature::placement_repair);
     add_capacity(f_, c_);
     add_units();
     for (std::size_t i = 0; i < c_.resources.size(); ++i)

@@ -14,7 +14,7 @@
 //   what is down    Where a resource must be beside a clone's instance, and after it, nodes without one that is up come
 //                   last.
 //   wishes          A colocation that is not binding never takes a node out.
-// Not among them: orders, which do not influence places: holders of resources that are no longer configured (they have
+// Not among them: orders, which only the repair reads (hard_rules.hpp), holders of resources that are no longer configured (they have
 // no place, and are stopped), ageing (Tick erases failures and directives; what is in the state counts).
 #pragma once
 

@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/standing_placement.hpp"
 
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/config/ticket.hpp"
@@ -13,7 +14,7 @@ namespace troupe::scheduler {
 
 standing_placement::knowledge::knowledge(const cluster::state& s)
   : version(s.version_of(cluster::configuration_key{}))
-  , split(s.config().value)
+  , split(s.config().value, configuration_parts::orders::connect)
   , parts(split.size()) {
   auto& c = s.config().value;
   for (std::size_t i = 0; i < c.resources.size(); ++i) part_named.emplace(c.resources[i].name.text, split.part_of(i));
@@ -63,6 +64,7 @@ void standing_placement::note(const cluster::delta& changed) {
       if (auto at = to.known_->spoken_of.find(row.key.name); at != to.known_->spoken_of.end())
         for (auto part : at->second) to.known_->parts[part].stale = true;
     }
+    void operator()(const cluster::row_change<cluster::charter_key>&) { to.mark_all(); } // the feature level
     void operator()(const cluster::row_change<cluster::storage_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::ticket_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::evacuation_key>&) { to.mark_all(); }
@@ -78,7 +80,6 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::client_key>&) {}
     void operator()(const cluster::row_change<cluster::token_key>&) {}
     void operator()(const cluster::row_change<cluster::operation_key>&) {}
-    void operator()(const cluster::row_change<cluster::charter_key>&) {}
     void operator()(const cluster::row_change<cluster::notices_key>&) {}
     void operator()(const cluster::row_change<cluster::calendars_key>&) { // people's clocks show something else
       if (to.known_ && to.known_->turns_at) to.known_->turns_at = stamp{};
@@ -115,6 +116,8 @@ std::vector<command::assignment> standing_placement::place(const cluster::state&
     known_->turns_at = cluster::locations_change_at(s);
     mark_all();
   }
+  const auto pause_end = std::exchange(known_->pause_ends_at, cluster::next_failure_pause_end(s));
+  if (pause_end && *pause_end <= s.now()) mark_all();
   std::vector<std::size_t> stale;
   for (std::size_t p = 0; p < known_->parts.size(); ++p)
     if (known_->parts[p].stale) stale.push_back(p);

@@ -57,6 +57,7 @@ private:
     std::vector<node_use> uses;                   // by node
     std::map<std::string, std::set<std::size_t>, std::less<>> spoken_of; // attribute in conditions -> parts
     std::optional<stamp> turns_at; // when a date makes a location count otherwise; none: never
+    std::optional<stamp> pause_ends_at; // of a failure
   };
   void mark(const std::string& name);
   void mark_all();

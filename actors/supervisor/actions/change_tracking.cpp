@@ -102,9 +102,6 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
           if constexpr (is_any<Key, configuration_key, directive_key, attempt_key, storage_key>) all_of(s);
           if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
           if constexpr (is_any<Key, holder_key, assignment_key, failure_key>) changed_.insert(row.key.resource);
-          if constexpr (is_any<Key, assignment_key>) reassigned_.insert(row.key.resource);
-          if constexpr (is_any<Key, holder_key>) // until its first assignment, its instances count instead
-            if (!s.find(assignment_key{row.key.resource})) reassigned_.insert(row.key.resource);
           if constexpr (is_any<Key, address_lease_key>) note_leases(s);
           if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
         },
@@ -155,7 +152,6 @@ void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<w
 
 std::vector<advice> readiness::take(const cluster::state& s) {
   std::vector<advice> out;
-  changed_.merge(known_->colocated_dependents(std::exchange(reassigned_, {})));
   note_replacements(s);
   // These wait for something to which no order leads.
   auto aside = [](const wait& w) {

@@ -173,18 +173,16 @@ ordering::ordering(const config::cluster& c) {
     // As in the scheduler, an incomplete instance of a cloned group is enough.
     bool any_member = named.instances_of(targets.front()).many && k.with_role != config::role::promoted;
     auto& target = any_member ? targets.front() : targets.back();
-    for (auto& dependent : dependents) {
+    for (auto& dependent : dependents)
       links_[dependent].with.push_back({target, action_for(k.with_role), action_for(k.what_role)});
-      links_[target].colocated.push_back(dependent);
-    }
   }
   for (auto& k : c.colocations) {
-    bool whole = !k.what_role && !k.with_role && k.by.empty();
-    if (!k.weight.must_not() || !whole) continue;
-    for (auto& a : named.members_of(k.what))
-      for (auto& b : named.members_of(k.with)) {
-        links_[a].apart.push_back(b);
-        links_[b].apart.push_back(a);
+    if (!k.weight.must_not()) continue;
+    auto role_of = [](auto role) { return role == config::role::started ? std::nullopt : role; };
+    for (auto& a : named.in_role(k.what, k.what_role))
+      for (auto& b : named.in_role(k.with, k.with_role)) {
+        links_[a].apart.push_back({b, role_of(k.what_role), role_of(k.with_role), k.by});
+        links_[b].apart.push_back({a, role_of(k.with_role), role_of(k.what_role), k.by});
       }
   }
 }
@@ -219,21 +217,6 @@ bool ordering::precedes_promotion(const resource_name& first, const resource_nam
   return seen.contains(first);
 }
 
-std::set<resource_name> ordering::colocated_dependents(std::set<resource_name> of) const {
-  std::set<resource_name> out;
-  for (std::vector open(of.begin(), of.end()); !open.empty();) {
-    auto& its = at(open.back());
-    open.pop_back();
-    for (auto& e : its.after)
-      if (of.insert(e.other).second) open.push_back(e.other);
-    for (auto& other : its.colocated) {
-      out.insert(other);
-      if (of.insert(other).second) open.push_back(other);
-    }
-  }
-  return out;
-}
-
 const ordering::links& ordering::at(const resource_name& of) const {
   static const links nothing; // of what is not configured any more
   auto found = links_.find(of);
@@ -262,7 +245,7 @@ std::vector<resource_name> ordering::concerned(const std::set<resource_name>& ch
   for (std::size_t i = 0; i < may_stay_or_not; ++i)
     for (auto& e : at(out[i]).before) add(e.other);
   for (auto& each : changed)
-    for (auto& other : at(each).apart) add(other);
+    for (auto& rule : at(each).apart) add(rule.other);
   std::set<const void*> clones;
   for (std::size_t i = 0; i < out.size(); ++i) {
     auto* parts = in_turn(out[i]);

@@ -40,12 +40,15 @@ public:
   [[nodiscard]] const std::vector<edge>& before_going(const resource_name& of) const { return at(of).before_going; }
   // The targets of its mandatory colocations. The actions stand for the roles, and imply no order.
   [[nodiscard]] const std::vector<edge>& colocated_with(const resource_name& of) const { return at(of).with; }
-  // The resources that are colocated with one of these, or with one of their dependents.
-  [[nodiscard]] std::set<resource_name> colocated_dependents(std::set<resource_name> of) const;
   // A chain of symmetrical orders leads from `first` to the promotion of `then`.
   [[nodiscard]] bool precedes_promotion(const resource_name& first, const resource_name& then) const;
   // What must never be on the same node.
-  [[nodiscard]] const std::vector<resource_name>& apart(const resource_name& of) const { return at(of).apart; }
+  struct rival {
+    resource_name other;
+    std::optional<config::role> own_role{}, other_role{}; // unset: any
+    std::string by{};                                     // an attribute whose value stands for the node
+  };
+  [[nodiscard]] const std::vector<rival>& apart(const resource_name& of) const { return at(of).apart; }
   // What is never started or stopped at the same time: `goes_first` where both are due.
   struct serial_with {
     resource_name other;
@@ -77,7 +80,7 @@ public:
 private:
   struct links {
     std::vector<edge> before, after, before_going, with;
-    std::vector<resource_name> apart, colocated;
+    std::vector<rival> apart;
     std::vector<serial_with> serial;
     node_name guest;
     std::string group;

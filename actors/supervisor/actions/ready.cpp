@@ -255,9 +255,9 @@ private:
         if (matters) rely_on_cells(ifs, e.other, p.node);
       }
     }
-    if (what == action::start) // one that was assigned there before, and has not been placed anew yet
-      for (auto& other : sees_.known().apart(r_))
-        if (sees_.place(other, at.node)) rely_on_cells(ifs, other, at.node);
+    if (up) // one that was assigned there before, and has not been placed anew yet
+      for (auto& rule : sees_.known().apart(r_))
+        if (sees_.place(rule.other, at.node)) rely_on_cells(ifs, rule.other, at.node);
     rely_on_turns(ifs, at, what);
     for (auto& with : sees_.known().serial(r_)) { // an act for it may be on its way to the log
       for (auto& p : sees_.places(with.other)) rely_on_cells(ifs, with.other, p.node);

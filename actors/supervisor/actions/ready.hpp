@@ -111,7 +111,6 @@ private:
   std::map<node_name, seen> nodes_;
   std::map<node_name, std::vector<resource_name>> unprobed_;
   std::set<resource_name> changed_; // it, and whatever it concerns, is to be looked at
-  std::set<resource_name> reassigned_;
   std::set<resource_name> dirty_;
   std::set<resource_name> hopeful_; // that wait for what comes
   std::map<resource_name, std::vector<wait>> waiting_;

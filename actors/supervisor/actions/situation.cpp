@@ -128,7 +128,6 @@ std::optional<wait> situation::order_waits(const cell& at, action then) {
                               : on_its_way(e, at.node);
     if (held) return wait{at, hold::predecessor, e.other, {}};
   }
-  if (auto* e = unmet_colocation(at.resource, then, true)) return wait{at, hold::predecessor, e->other, {}};
   return std::nullopt;
 }
 
@@ -183,21 +182,13 @@ std::optional<wait> situation::start_waits(const resource_name& r, const node_na
   return known ? *known : wait{{r, 0, n}, hold::predecessor, r, {}}; // so that nobody waits for a circle
 }
 
-std::optional<wait> situation::company_waits(const cell& at) const {
-  for (auto& other : known_.apart(at.resource)) {
-    if (holder(other, at.node)) return wait{at, hold::kept_apart, other, {}};
-    if (cluster::not_inventoried(s_, other, at.node)) return wait{at, hold::not_probed, other, at.node}; // say by its system
-  }
-  return std::nullopt;
-}
-
 std::optional<wait> situation::arrival_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
   if (auto w = lease_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
-  if (auto w = company_waits(at)) return w;
+  if (auto w = company_waits(at, action::start)) return w;
   if (auto w = capacity_waits(at)) return w;
   return order_waits(at, action::start);
 }
@@ -239,8 +230,9 @@ bool situation::passes_soon(const wait& first) {
     open.pop_back();
     if (w.why == hold::not_probed) return true;
     bool in_the_way = w.why == hold::kept_apart || w.why == hold::no_room;
-    if (in_the_way && makes_way(w.resource, w.at.node, first.at.resource)) return true;
+    if (in_the_way && makes_way(w.resource, w.other.empty() ? w.at.node : w.other, first.at.resource)) return true;
     if (w.why == hold::active_elsewhere && makes_way(w.at.resource, w.other, first.at.resource)) return true;
+    if (w.why == hold::kept_apart && steps_down(w.resource, w.other.empty() ? w.at.node : w.other)) return true;
     if (w.why == hold::active_elsewhere && steps_down(w.at.resource, w.other)) return true;
     if (w.why != hold::predecessor || !seen.insert(w.resource).second) continue;
     for (auto& p : places(w.resource)) {
@@ -276,7 +268,7 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
   if (auto w = replacement_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
-  if (auto w = company_waits(at)) return w;
+  if (auto w = company_waits(at, action::start)) return w;
   if (auto w = capacity_waits(at)) return w;
   if (auto& guest = known_.guest_in(at.resource); !guest.empty() && !cluster::may_boot(s_, guest))
     return wait{at, hold::guest_alive, {}, guest};
@@ -296,6 +288,7 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = launch_waits(s_, at)) return w;
   if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};
   if (auto w = room_waits(at, true)) return w;
+  if (auto w = company_waits(at, action::promote)) return w;
   if (auto w = lost_start_waits(at, action::promote)) return w;
   if (const auto* hooks = context_.plants.hooks)
     if (auto w = hooks->delay_promotion(s_, at)) return w;

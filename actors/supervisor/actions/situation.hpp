@@ -115,7 +115,8 @@ private:
   [[nodiscard]] bool on_its_way(const edge& e, const node_name& n);
   [[nodiscard]] bool concerns(const edge& e, const command::placement& p, const node_name& n) const;
   [[nodiscard]] bool untried(const resource_name& r, const node_name& n) const;
-  [[nodiscard]] std::optional<wait> company_waits(const command::cell& at) const; // what must not be beside it
+  // company_waits.cpp: an instance that must not be beside it after this start or promotion.
+  [[nodiscard]] std::optional<wait> company_waits(const command::cell& at, config::action what) const;
   [[nodiscard]] std::optional<wait> room_waits(const command::cell& at, bool promoted) const;
   [[nodiscard]] std::optional<wait> order_waits(const command::cell& at, config::action then);
   // What ran on it has to stop first, so that it starts anew whatever comes first: the log or the agents.
@@ -154,11 +155,6 @@ private:
   [[nodiscard]] std::optional<node_name> may_be_found(const edge& e, const command::cell& at) const;
   [[nodiscard]] bool support_is_unknown(const edge& e, const command::cell& at) const;
 
-  // colocation_waits.cpp: the first mandatory colocation whose target cannot run anywhere; nullptr: none.
-  using resource_action = std::pair<resource_name, config::action>; // a start or a promotion
-  [[nodiscard]] const edge* unmet_colocation(const resource_name& r, config::action then, bool for_start);
-  [[nodiscard]] bool is_kept_down(const resource_action& asked, bool for_start);
-
   // handover_waits.cpp
   enum class alias : std::uint8_t { none, of_changed, of_removed };
   [[nodiscard]] alias alias_on(const resource_name& r, const node_name& n);
@@ -180,7 +176,6 @@ private:
   standstill migrations_;
   answers<bool, instance_role> stays_;
   answers<delay> starts_;
-  std::map<resource_action, bool> kept_down_, kept_from_starting_; // caches of is_kept_down()
   std::map<resource_name, turn> turns_; // by the first part of an instance
   bool asks_what_comes_ = false; // going_waits() does, further up
 };

@@ -67,7 +67,7 @@ const edge* situation::lost_support(const resource_name& r, const node_name& n, 
     if (supports(e, then) && !(e.choice != 0 ? has_enough(r, e, false) : keeps_up(e, n)) &&
         !support_is_unknown(e, {r, 0, n}))
       return &e;
-  return unmet_colocation(r, then, false);
+  return nullptr;
 }
 
 bool situation::forfeits_role(const cell& at) {

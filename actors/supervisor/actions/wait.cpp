@@ -30,7 +30,7 @@ std::string text_of(const wait& w) {
   case hold::replaces:
     return subject + " waits: " + w.resource.text + " must stop on " + w.other.text +
            " first, because it was started with matching parameters and may be the same service";
-  case hold::kept_apart: return subject + " waits: " + w.resource.text + " must leave the node first (colocation)";
+  case hold::kept_apart: return subject + " waits: " + w.resource.text + " must leave " + (w.other.empty() ? "the node" : w.other.text) + " first (colocation)";
   case hold::failed_stop:
     return subject + " failed to stop: blocked until the node is fenced or you run `troupe cleanup`";
   case hold::not_touched:

@@ -46,7 +46,7 @@ bool is_awaited(const cluster::state& s, const node_name& node) {
     in_orders.insert({o.first, o.then});
     in_orders.insert(o.or_first.begin(), o.or_first.end());
   }
-  const scheduler::configuration_parts parts(c);
+  const scheduler::configuration_parts parts(c, scheduler::configuration_parts::orders::separate);
   std::set<std::size_t> examined;
   return std::ranges::any_of(unprobed, [&](std::size_t i) {
     const auto& name = c.resources[i].name;
@@ -77,7 +77,7 @@ void adoption::learn(const cluster::state& s) {
   if (parts_ && version_ == version) return;
   const auto& c = s.config().value;
   version_ = version;
-  parts_.emplace(c);
+  parts_.emplace(c, scheduler::configuration_parts::orders::separate);
   by_name_.resize(c.resources.size());
   std::iota(by_name_.begin(), by_name_.end(), std::size_t{0});
   std::ranges::sort(by_name_, {}, [&](std::size_t i) -> const resource_name& { return c.resources[i].name; });

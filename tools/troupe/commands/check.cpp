@@ -1,9 +1,12 @@
 // troupe check FILE: everything that is wrong with a node.toml or cluster.toml, at once. Talks to no daemon.
 #include "conf/check.hpp"
 
+#include "actors/scheduler/native/conflicts.hpp"
 #include "agents/ocf/cluster_commands.hpp"
 #include "conf/node_file.hpp"
 #include "conf/saved_text.hpp"
+#include "messages/config/numbered.hpp"
+#include "messages/console/conflict_text.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -82,6 +85,18 @@ void check_watchdog(const std::string& text, conf::diagnostics& found) {
              "fence it through its host (for example with fence_virsh), or never pause it"});
 }
 
+void check_placement(const std::string& text, const config::cluster& c, conf::diagnostics& found) {
+  conf::diagnostics said_already;
+  auto root = conf::parse(text, said_already);
+  if (!root) return;
+  for (auto& each : scheduler::conflicts_in_configuration(c)) {
+    const conf::key_path key{"resource",
+                             config::written_name(*std::ranges::find(c.resources, each.resource, &config::resource::name))};
+    found.add(conf::place_of(*root, key),
+              {conf::severity::warning, key, console::conflict_text(each), "change or remove one of them"});
+  }
+}
+
 int run(const options& o) {
   auto file = conf::read_text_file(o.file, conf::max_file);
   conf::checked answer;
@@ -99,6 +114,7 @@ int run(const options& o) {
     if (!o.as.empty()) told = o.as == "node" ? conf::file_kind::node : conf::file_kind::cluster;
     answer = conf::check_text(file->text, told, {}, more);
     check_size(answer.cluster, answer.found);
+    if (answer.cluster && answer.found.good()) check_placement(file->text, *answer.cluster, answer.found);
     if (answer.kind == conf::file_kind::node) check_watchdog(file->text, answer.found);
     if (answer.kind == conf::file_kind::node && !o.no_agents) check_paths(file->text, answer.found);
   } else if (!o.json) {

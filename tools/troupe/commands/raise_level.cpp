@@ -1,5 +1,6 @@
 // troupe raise-level: from now on commands mean what the present programs of all members take them for.
 #include "messages/level.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -9,11 +10,21 @@
 
 namespace troupe::cli {
 
+// The new level may place resources differently. A trial that fails is left to the request itself to report.
+static bool accepts_plan(const talk_options& o) {
+  if (o.dry_run || o.json) return true;
+  const auto plan = try_changes(o, {console::order{command::level_set{known_level}}}, true);
+  if (!plan || plan->tried.front().what.refused != refusal::none || plan->steps.empty()) return true;
+  std::puts(plan_text(*plan).c_str());
+  return confirmed(o, "Type yes to raise the feature level: ");
+}
+
 static int raise_feature_level(const talk_options& o) {
   if (o.if_needed)
     if (const auto s = answer_to<console::node_status>(o, console::ask_status{});
         s && s->cluster && s->cluster->level == known_level)
       return unchanged(o, fmt::format("the feature level is already {}", known_level));
+  if (!accepts_plan(o)) return fail_unconfirmed(o);
   const auto done = fmt::format("Feature level raised to {}", known_level);
   return with_settle(o, {}, [&] { return give_order(o, command::level_set{known_level}, done); });
 }
@@ -24,7 +35,8 @@ void add_raise_level(CLI::App& troupe, work& chosen) {
               "  troupe raise-level\n\n"
               "A cluster keeps its feature level while you upgrade the nodes one at a time. Run\n"
               "this command when every node runs the new version. You cannot lower the level\n"
-              "afterwards, and older versions of trouped can no longer join.");
+              "afterwards, and older versions of trouped can no longer join. If resources\n"
+              "would start or move at the new level, the command shows the plan first.");
   auto o = std::make_shared<talk_options>();
   add_change_flags(sub, *o);
   add_settle_options(sub, *o);

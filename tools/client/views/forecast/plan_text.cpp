@@ -1,5 +1,6 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 
+#include "messages/console/conflict_text.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -27,11 +28,12 @@ std::string undone_text(const console::plan_answer& p) {
   std::string out = "Not resolved by this plan\n";
   for (auto& w : p.waits) out += "  " + w.what + "\n";
   for (auto& o : p.others) out += "  " + o + "\n";
+  for (auto& c : p.conflicts) out += "  " + console::conflict_text(c) + "\n";
   return out;
 }
 
 bool nothing_stays_undone(const console::plan_answer& p) {
-  return p.refused.empty() && p.waits.empty() && p.others.empty() && !p.cut && !p.obstacle;
+  return p.refused.empty() && p.waits.empty() && p.others.empty() && p.conflicts.empty() && !p.cut && !p.obstacle;
 }
 
 } // namespace plan_detail
@@ -72,7 +74,7 @@ std::string plan_text(const console::plan_answer& p) {
     out += fmt::format("Changes to configuration version {}\n", p.version.value) + changes_text(p.changes) + "\n";
   if (!p.refused.empty()) return out + p.refused + "\n";
   if (!p.steps.empty()) out += steps_text(p) + "\n";
-  if (!p.waits.empty() || !p.others.empty()) out += undone_text(p) + "\n";
+  if (!p.waits.empty() || !p.others.empty() || !p.conflicts.empty()) out += undone_text(p) + "\n";
   if (p.obstacle) out += obstacle_text(*p.obstacle, words_of(*p.obstacle)) + "\n";
   if (p.left_out > 0) out += fmt::format("{} lines are not shown\n", p.left_out);
   if (p.cut) out += "The plan is too long and was cut short.\n";
@@ -90,6 +92,12 @@ nlohmann::ordered_json wait_json(const console::wait_line& w) {
           {"what", w.what},
           {"blocking_node", w.blocking_node.empty() ? ordered_json() : ordered_json(w.blocking_node.text)},
           {"blocking_resource", w.blocking_resource.empty() ? ordered_json() : ordered_json(w.blocking_resource.text)}};
+}
+
+nlohmann::ordered_json conflicts_json(const std::vector<console::conflict_line>& conflicts) {
+  auto out = nlohmann::ordered_json::array();
+  for (auto& c : conflicts) out.push_back({{"resource", c.resource.text}, {"role", name_of(c.role)}, {"rules", c.rules}});
+  return out;
 }
 
 nlohmann::ordered_json plan_json(const console::plan_answer& p) {
@@ -115,6 +123,7 @@ nlohmann::ordered_json plan_json(const console::plan_answer& p) {
           {"steps", steps},
           {"waits", waits},
           {"others", p.others},
+          {"conflicts", conflicts_json(p.conflicts)},
           {"left_out", p.left_out},
           {"cut", p.cut},
           {"leaderless", p.leaderless},

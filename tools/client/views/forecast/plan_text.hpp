@@ -17,5 +17,6 @@ nlohmann::ordered_json changes_json(const std::vector<console::change_line>& cha
 std::string plan_text(const console::plan_answer& p);
 nlohmann::ordered_json plan_json(const console::plan_answer& p);
 nlohmann::ordered_json wait_json(const console::wait_line& w);
+nlohmann::ordered_json conflicts_json(const std::vector<console::conflict_line>& conflicts);
 
 } // namespace troupe::cli

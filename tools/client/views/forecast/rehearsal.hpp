@@ -36,6 +36,7 @@ struct loss {
   std::string not_rehearsed{};      // why not; then there is nothing else
   std::optional<console::failover_obstacle> obstacle{};
   std::string remedy{};
+  std::vector<console::conflict_line> conflicts{}; // of the resources that stay down
   bool resets = false; // of an SBD device: the loss of one disk resets its targets
 };
 

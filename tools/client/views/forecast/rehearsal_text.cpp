@@ -1,6 +1,8 @@
 #include "tools/client/views/forecast/rehearsal_text.hpp"
 
+#include "messages/console/conflict_text.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -152,6 +154,11 @@ std::string rehearsal_text(const std::vector<loss>& all) {
       if (l.kind == kind) rows.push_back({l.name, meaning_of(l)});
     if (!rows.empty()) out += fmt::format("\n{}\n", title) + table_of(rows, "  ");
   }
+  std::string conflicts;
+  for (const auto& l : all)
+    for (const auto& c : l.kind == lost_thing::node || l.kind == lost_thing::site ? l.conflicts : decltype(l.conflicts){})
+      conflicts += fmt::format("  Without {}: {}\n", l.name, console::conflict_text(c));
+  if (!conflicts.empty()) out += "\nRules in conflict\n" + conflicts;
   if (any_assumed(all))
     out += "\n\"at most\": this node's history has no such start or fencing, so its timeout is used.\n";
   return out;
@@ -183,6 +190,7 @@ nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all) {
                       {"why", l.why.empty() ? ordered_json() : ordered_json(l.why)},
                       {"waiting", texts(l.waiting)},
                       {"obstacle", obstacle_json(l.obstacle)},
+                      {"conflicts", conflicts_json(l.conflicts)},
                       {"resets", l.resets},
                       {"not_rehearsed", l.not_rehearsed.empty() ? ordered_json() : ordered_json(l.not_rehearsed)}});
   }

@@ -1,0 +1,242 @@
+#include "actors/scheduler/native/verification.hpp"
+
+#include "actors/cluster/failure_pauses.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/scheduler/native/hard_rules.hpp"
+
+#include <numeric>
+
+namespace troupe::scheduler {
+
+namespace verification_detail {
+
+using namespace repair;
+
+rule_set rules_of(const connected_part& part, const rule_set& all) {
+  const auto renumber = [&](term& t) {
+    t.resource =
+        static_cast<std::size_t>(std::ranges::lower_bound(part.resources, t.resource) - part.resources.begin());
+  };
+  rule_set out;
+  for (const auto rule : part.rules) {
+    if (const auto* r = all.relation_at(rule)) {
+      auto& copy = out.relations.emplace_back(*r);
+      renumber(copy.subject);
+      std::ranges::for_each(copy.others, renumber);
+    } else {
+      std::ranges::for_each(out.limits.emplace_back(all.limit_at(rule)).terms, renumber);
+    }
+  }
+  return out;
+}
+
+void mark_optional_and_avoided(problem& p) {
+  for (const auto& r : p.rules.relations) {
+    if (!r.apart && !r.influence) p.resources[r.subject.resource].optional = true;
+    if (r.apart)
+      for (const auto& other : r.others) p.resources[other.resource].avoided = true;
+  }
+}
+
+// Released versions let a healthy instance break these rules, and an upgrade must not stop it.
+void waive_for_healthy_instances(problem& p) {
+  const auto proposal = p.grid_of(&option::proposed);
+  for (const auto c : violations(p.rules, proposal))
+    if (const auto* r = p.rules.relation_at(c.rule);
+        r != nullptr && !r->is_order() && (p.options[{r->subject.resource, c.node}].healthy & r->subject.roles) != 0)
+      waive(p.rules, c, proposal);
+}
+
+retry retry_of(const cluster::state& s, const cluster::failures& f, role_set roles, bool is_refusal) {
+  if (is_refusal && cluster::failed_tries(f) == 0) return retry::not_yet; // only a probe can change that
+  const bool pause_is_over = cluster::failure_pause_end(f) <= s.now();
+  const bool has_served_since = s.has(feature::recovery_tracking) && !f.unrecovered && f.lost_starts == 0 &&
+                                !f.died_with_it && roles == active && !is_refusal;
+  if (has_served_since) return pause_is_over ? retry::always : retry::if_down;
+  return pause_is_over || cluster::failed_tries(f) < cluster::tries_before_giving_way ? retry::if_unplaced
+                                                                                      : retry::not_yet;
+}
+
+} // namespace verification_detail
+
+verification::verification(const cluster::state& s, const situation& now, const facts& known,
+                           const allowed_nodes& allowed, const repair::grid& proposal)
+  : state_(s)
+  , now_(now)
+  , allowed_(allowed)
+  , proposal_(proposal)
+  , rules_(hard_rules(s, now))
+  , domain_(allowed.domain(now, proposal)) {
+  for (const auto& f : known.failed_promotes) note_failure({f.what.at(), f.where.at()}, repair::promoted, false);
+  for (const auto& f : known.failed_starts) note_failure({f.what.at(), f.where.at()}, repair::active, false);
+  for (const auto& d : known.drawbacks) {
+    const repair::position at{d.what.at(), d.where.at()};
+    if (d.why == drawback::agent_refuses)
+      note_failure(at, repair::active, true);
+    else
+      drawbacks_[at] |= static_cast<std::uint16_t>(d.why);
+  }
+}
+
+void verification::note_failure(repair::position at, repair::role_set roles, bool is_refusal) {
+  if ((domain_[at] & repair::absent) == 0 || (domain_[at] & roles) == 0) return; // unmanaged, or not allowed
+  const auto& resource = now_.config().resources[at.resource].name;
+  const auto& node = now_.config().nodes[at.node].name;
+  const auto* held = state_.find(cluster::holder_key{resource, 0, node, cluster::member_of(state_, node)->boot});
+  if (held != nullptr && cluster::is_ready(held->value) && !held->value.open &&
+      (role_set_of(held->value.role) & roles) != 0)
+    return; // it works there now
+  const auto* record = state_.find(cluster::failure_key{resource, node});
+  TROUPE_ASSERT(record != nullptr, "the engine's failures are those of the state");
+  failures_[at] = {roles, verification_detail::retry_of(state_, record->value, roles, is_refusal)};
+}
+
+std::vector<std::size_t> verification::troubled() const {
+  using namespace repair;
+  std::vector<std::size_t> out;
+  for (const auto c : violations(rules_, proposal_)) {
+    const auto* r = rules_.relation_at(c.rule);
+    out.push_back(r != nullptr ? r->subject.resource : rules_.limit_at(c.rule).terms.front().resource);
+  }
+  for (const auto& [at, failed] : failures_)
+    if ((proposal_[at] & failed.roles) != 0) out.push_back(at.resource);
+  for (std::size_t r = 0; r < proposal_.resources(); ++r) {
+    const auto *proposed = proposal_.row(r).data(), *allowed = domain_.row(r).data();
+    std::size_t instances = 0, forbidden = 0;
+    for (std::size_t n = 0, end = proposal_.nodes(); n < end; ++n) {
+      if (proposed[n] == absent) continue;
+      ++instances;
+      forbidden += (proposed[n] & allowed[n]) == 0 ? 1 : 0;
+    }
+    const auto most_primaries = max_primaries_of(now_, r);
+    const bool lacks_instance = instances < max_instances_of(now_, r) && instances < count_of(domain_, r, active);
+    const bool lacks_primary = most_primaries > 0 && count_of(proposal_, r, promoted) <
+                                                         std::min(most_primaries, count_of(domain_, r, promoted));
+    if (forbidden > 0 || lacks_instance || lacks_primary) out.push_back(r);
+  }
+  return out;
+}
+
+std::vector<connected_part> verification::parts_of(const std::vector<std::size_t>& resources) const {
+  if (resources.empty()) return {};
+  std::vector<std::size_t> parent(proposal_.resources()), first_named(rules_.size());
+  std::iota(parent.begin(), parent.end(), std::size_t{0});
+  const auto root_of = [&](std::size_t r) {
+    while (parent[r] != r) r = parent[r] = parent[parent[r]];
+    return r;
+  };
+  for (std::size_t rule = 0; rule < rules_.size(); ++rule) {
+    std::optional<std::size_t> first;
+    repair::for_each_resource(rules_, rule, [&](std::size_t r) {
+      first = first.value_or(r);
+      parent[root_of(r)] = root_of(*first);
+    });
+    first_named[rule] = first.value();
+  }
+  std::vector<connected_part> out;
+  std::vector<std::optional<std::size_t>> part_of(parent.size()); // by root
+  for (const auto r : resources)
+    if (auto& part = part_of[root_of(r)]; !part) {
+      part = out.size();
+      out.emplace_back();
+    }
+  for (std::size_t r = 0; r < parent.size(); ++r)
+    if (const auto part = part_of[root_of(r)]) out[*part].resources.push_back(r);
+  for (std::size_t rule = 0; rule < rules_.size(); ++rule)
+    if (const auto part = part_of[root_of(first_named[rule])]) out[*part].rules.push_back(rule);
+  return out;
+}
+
+void verification::add_options(std::size_t resource, std::span<repair::option> row) const {
+  for (std::size_t n = 0; n < row.size(); ++n) {
+    const repair::position at{resource, n};
+    auto& o = row[n];
+    o.allowed = domain_[at];
+    o.proposed = proposal_[at];
+    o.score = allowed_.score_at(at);
+    if ((o.allowed & repair::promoted) == 0) continue;
+    const auto promotion = allowed_.promotion_at(at);
+    o.promotion_score = promotion.by_agent.value_or(0);
+    o.promotion_rank = add_scores(o.promotion_score, promotion.by_locations);
+  }
+  for (auto f = failures_.lower_bound({resource, 0}); f != failures_.end() && f->first.resource == resource; ++f) {
+    row[f->first.node].failed = f->second.roles;
+    row[f->first.node].again = f->second.again;
+  }
+  for (auto d = drawbacks_.lower_bound({resource, 0}); d != drawbacks_.end() && d->first.resource == resource; ++d)
+    row[d->first.node].drawbacks = d->second;
+  for (const auto& p : now_.present(resource)) row[p.node].present = role_set_of(p.role);
+
+  const auto* group = now_.group_of(resource);
+  for (const auto& subject : {now_.config().resources[resource].name.text, group ? group->name.text : std::string{}})
+    if (const auto* move = state_.find(cluster::directive_key{command::directive_kind::move, subject}))
+      if (const auto n = now_.node(move->value.to)) row[*n].held = row[*n].proposed;
+}
+
+void verification::add_instances(std::size_t resource, std::span<repair::option> row) const {
+  bool is_blocked = false;
+  const auto look = [&](const cluster::holder_key& key, const cluster::holder& h) {
+    const auto n = now_.node(key.node);
+    const auto* m = cluster::member_of(state_, key.node);
+    if (!n || m == nullptr || m->boot != key.boot || !cluster::is_present(*m)) return;
+    is_blocked =
+        is_blocked || (std::holds_alternative<cluster::stop_failed>(h.now) && row[*n].proposed != repair::absent);
+    const auto* up = std::get_if<cluster::running>(&h.now);
+    if (!state_.has(feature::placement_repair) && up != nullptr && up->healthy) row[*n].healthy = role_set_of(h.role);
+  };
+  cluster::for_each_holder_of(state_, now_.config().resources[resource].name, look);
+  if (!is_blocked || max_instances_of(now_, resource) > 1) return;
+  for (auto& o : row) // it cannot be stopped, so it cannot start elsewhere
+    if (o.proposed == repair::absent) o.allowed = repair::absent;
+}
+
+// A finite colocation counts as a score for the node that its target has now.
+void verification::add_preferences(const connected_part& part, repair::problem& to) const {
+  const auto& c = now_.config();
+  if (!preferences_) {
+    preferences_.emplace();
+    for (const auto& k : c.colocations)
+      if (!k.weight.must() && !k.weight.must_not() && k.by.empty()) preferences_->emplace(k.what, &k);
+  }
+  const auto add = [&](std::size_t i, const std::string& name) {
+    for (auto [at, end] = preferences_->equal_range(name); at != end; ++at) {
+      const auto& k = *at->second;
+      const auto group = std::ranges::find(c.groups, k.with, [](const config::group& g) { return g.name.text; });
+      const auto target = now_.resource(group != c.groups.end() ? group->members.front() : resource_name{k.with});
+      for (const auto& p : now_.present(target.value())) {
+        if (k.with_role == (p.role == config::role::promoted ? config::role::unpromoted : config::role::promoted))
+          continue;
+        auto& o = to.options[{i, p.node}];
+        auto& sum = k.what_role == config::role::promoted ? o.promotion_rank : o.score;
+        sum = add_scores(sum, k.weight.value());
+      }
+    }
+  };
+  for (std::size_t i = 0; i < part.resources.size() && !preferences_->empty(); ++i) {
+    const auto& name = c.resources[part.resources[i]].name;
+    add(i, name.text);
+    if (const auto* g = now_.group_of(part.resources[i]); g != nullptr && g->members.front() == name)
+      add(i, g->name.text);
+  }
+}
+
+repair::problem verification::problem_of(const connected_part& part) const {
+  repair::problem out{verification_detail::rules_of(part, rules_), {}, {part.resources.size(), proposal_.nodes()}};
+  for (std::size_t i = 0; i < part.resources.size(); ++i) {
+    const auto r = part.resources[i];
+    const auto& configured = now_.config().resources[r];
+    out.resources.push_back({.priority = configured.priority,
+                             .optional = !configured.critical,
+                             .max = max_instances_of(now_, r),
+                             .max_promoted = max_primaries_of(now_, r)});
+    add_options(r, out.options.row(i));
+    add_instances(r, out.options.row(i));
+  }
+  add_preferences(part, out);
+  verification_detail::mark_optional_and_avoided(out);
+  if (!state_.has(feature::placement_repair)) verification_detail::waive_for_healthy_instances(out);
+  return out;
+}
+
+} // namespace troupe::scheduler

@@ -1,0 +1,47 @@
+// Verifies the engine's proposal for a cluster, and states the problem of each connected part that needs a repair.
+#pragma once
+
+#include "actors/scheduler/native/allowed_nodes.hpp"
+#include "actors/scheduler/repair/problem.hpp"
+
+namespace troupe::scheduler {
+
+// Resources that mandatory rules connect, and the numbers of those rules. Both are ascending.
+struct connected_part {
+  std::vector<std::size_t> resources, rules;
+};
+
+// Refers to its arguments.
+class verification {
+public:
+  verification(const cluster::state& s, const situation& now, const facts& known, const allowed_nodes& allowed,
+               const repair::grid& proposal);
+
+  // The resources that break a rule, have fewer instances than they might, or are to be retried.
+  [[nodiscard]] std::vector<std::size_t> troubled() const;
+  [[nodiscard]] std::vector<connected_part> parts_of(const std::vector<std::size_t>& resources) const;
+  // Its resources are numbered as in the part.
+  [[nodiscard]] repair::problem problem_of(const connected_part& part) const;
+
+private:
+  struct failure {
+    repair::role_set roles = 0;
+    repair::retry again{};
+  };
+  void note_failure(repair::position at, repair::role_set roles, bool is_refusal);
+  void add_options(std::size_t resource, std::span<repair::option> row) const;
+  void add_instances(std::size_t resource, std::span<repair::option> row) const;
+  void add_preferences(const connected_part& part, repair::problem& to) const;
+
+  const cluster::state& state_;
+  const situation& now_;
+  const allowed_nodes& allowed_;
+  const repair::grid& proposal_;
+  repair::rule_set rules_;
+  repair::grid domain_;
+  std::map<repair::position, failure> failures_;
+  std::map<repair::position, std::uint16_t> drawbacks_;
+  mutable std::optional<std::multimap<std::string_view, const config::colocation*>> preferences_; // by `what`
+};
+
+} // namespace troupe::scheduler

@@ -1,0 +1,176 @@
+#include "actors/scheduler/repair/goals.hpp"
+
+#include "actors/scheduler/repair/costs.hpp"
+#include "actors/scheduler/repair/pruning.hpp"
+
+#include <numeric>
+
+namespace troupe::scheduler::repair {
+
+namespace goal_detail {
+
+grid restricted(grid domain, const std::vector<literal>& to) {
+  for (const auto& [at, roles] : to) domain[at] &= roles;
+  return domain;
+}
+
+bool is_within(const grid& placement, const grid& domain) {
+  bool within = true;
+  placement.for_each_position([&](position at) { within = within && (placement[at] & domain[at]) != 0; });
+  return within;
+}
+
+} // namespace goal_detail
+
+std::vector<literal> beyond_influence(const problem& p, const rule_index& index, const grid& placement,
+                                      const std::vector<std::size_t>& resources) {
+  std::set<std::size_t> needed(resources.begin(), resources.end()), shielded;
+  for (auto open = resources; !open.empty();) {
+    const auto subject = open.back();
+    open.pop_back();
+    for (const auto rule : index.rules_of(subject)) {
+      const auto* r = p.rules.relation_at(rule);
+      if (r == nullptr || r->subject.resource != subject) continue;
+      for (const auto& other : r->others) {
+        if (!r->influence) shielded.insert(other.resource);
+        if (!r->apart && needed.insert(other.resource).second) open.push_back(other.resource);
+      }
+    }
+  }
+  std::vector<literal> out;
+  for (const auto r : shielded) {
+    if (std::ranges::none_of(p.options.row(r), &option::can_stay)) continue; // it has to move anyway
+    for (std::size_t n = 0; n < placement.nodes(); ++n)
+      if (const auto role = std::min(placement[{r, n}], p.options[{r, n}].proposed); role != absent)
+        out.push_back({{r, n}, roles_from(role)});
+  }
+  return out;
+}
+
+goal_seeker::goal_seeker(const problem& p, const rule_set& rules, const rule_index& index, searcher& search, grid start,
+                         grid domain)
+  : problem_(p)
+  , rules_(rules)
+  , index_(index)
+  , search_(search)
+  , start_(std::move(start))
+  , domain_(std::move(domain))
+  , best_(start_)
+  , counts_(counts_in(start_))
+  , kept_(counts_.size()) {}
+
+// At equal rank, nothing that the engine proposes is traded for another resource. The exception is a new instance of a
+// clone, unless the other resource has to keep apart from the clone.
+std::vector<goal_seeker::goal> goal_seeker::goals_in_order(const quotas& proposed, const quotas& present) const {
+  constexpr std::size_t stages = 6;
+  std::vector<goal> all;
+  for (std::size_t stage = 0; stage < stages; ++stage)
+    for (std::size_t r = 0; r < proposed.size(); ++r)
+      for (const auto roles : {active, promoted}) {
+        const auto& d = problem_.resources[r];
+        const auto by_engine = proposed[r].of(roles), now = present[r].of(roles);
+        const std::size_t one = 1;
+        const std::size_t counts[stages] = {std::min(by_engine, one),
+                                            d.avoided ? by_engine : std::min(by_engine, now),
+                                            std::min(now, one),
+                                            std::min(d.most(roles), one),
+                                            by_engine,
+                                            now};
+        const auto is_less = [&](std::size_t earlier) { return earlier < counts[stage]; };
+        if (counts[stage] > 0 && std::all_of(counts, counts + stage, is_less)) all.push_back({r, roles, counts[stage]});
+      }
+  std::ranges::stable_sort(all, std::greater{}, [&](const goal& g) { return problem_.resources[g.resource].rank(); });
+  return all;
+}
+
+bool goal_seeker::is_possible(const goal& g) const {
+  return g.count <= problem_.resources[g.resource].most(g.roles) && g.count <= count_of(domain_, g.resource, g.roles);
+}
+
+bool goal_seeker::adopt(search_result found) {
+  if (!found.placement) return false;
+  best_ = std::move(*found.placement);
+  counts_ = counts_in(best_);
+  return true;
+}
+
+bool goal_seeker::reach(const goal& g, const grid& present) {
+  using namespace goal_detail;
+  if (counts_[g.resource].of(g.roles) >= g.count) return true;
+  if (!is_possible(g)) return false;
+  const auto domain = restricted(domain_, beyond_influence(problem_, index_, best_, {g.resource}));
+  auto everything = counts_, essential = kept_;
+  everything[g.resource].of(g.roles) = essential[g.resource].of(g.roles) = g.count;
+
+  auto found = search_.run(rules_, index_, best_, domain, everything);
+  if (!found.placement && count_of(present, g.resource, g.roles) >= g.count && is_within(present, domain) &&
+      !any_exceeds(essential, counts_in(present)) && violations(rules_, present).empty())
+    found.placement = present;
+  if (!found.placement && essential != everything) found = search_.run(rules_, index_, best_, domain, essential);
+
+  if (!found.placement && g.count == 1) {
+    if (found.limit_reached) undecided_.insert(g.resource);
+    rule_out(rules_, index_, domain_, g.resource, g.roles); // its dependents then need no search
+  }
+  return adopt(std::move(found));
+}
+
+void goal_seeker::serve(const grid& proposed, const grid& present) {
+  for (const auto& g : goals_in_order(counts_in(proposed), counts_in(present)))
+    if (reach(g, present)) kept_[g.resource].of(g.roles) = g.count;
+}
+
+void goal_seeker::minimize_moves() {
+  if (best_ == start_) return;
+  const auto before = counts_in(start_);
+  std::vector<std::size_t> gained;
+  for (std::size_t r = 0; r < before.size(); ++r)
+    if (counts_[r].exceeds(before[r])) gained.push_back(r);
+  const auto domain = goal_detail::restricted(domain_, beyond_influence(problem_, index_, best_, gained));
+  adopt(search_.run(rules_, index_, start_, domain, counts_, &best_));
+  undo_needless_moves(domain);
+}
+
+grid goal_seeker::keeping_present(grid domain) const {
+  domain.for_each_position(
+      [&](position at) { domain[at] &= roles_from(std::min(best_[at], problem_.options[at].present)); });
+  return domain;
+}
+
+// The engine may have moved a resource to make room for, or to follow, one that the repair has placed elsewhere.
+void goal_seeker::undo_needless_moves(const grid& domain) {
+  for (std::size_t r = 0; r < best_.resources(); ++r) {
+    std::vector<literal> back;
+    for (std::size_t n = 0; n < best_.nodes(); ++n)
+      if (const auto now = problem_.options[{r, n}].present; now > best_[{r, n}] && (domain[{r, n}] & now) != 0)
+        back.push_back({{r, n}, roles_from(now)});
+    if (back.empty() || counts_[r].instances == 0) continue;
+    auto found = search_.run(rules_, index_, best_, goal_detail::restricted(keeping_present(domain), back), counts_);
+    if (found.placement && merit_of(problem_, *found.placement) >= merit_of(problem_, best_)) adopt(std::move(found));
+  }
+}
+
+void goal_seeker::fill_clones() {
+  std::vector<std::size_t> clones(counts_.size());
+  std::iota(clones.begin(), clones.end(), std::size_t{0});
+  std::erase_if(clones, [&](std::size_t r) { return problem_.resources[r].max < 2; });
+  std::ranges::stable_sort(clones, std::greater{}, [&](std::size_t r) { return problem_.resources[r].rank(); });
+
+  domain_ = keeping_present(std::move(domain_));
+  best_.for_each_position([&](position at) { // and no worse replica is promoted for it
+    if (best_[at] != promoted || counts_[at.resource].primaries < problem_.resources[at.resource].max_promoted) return;
+    for (std::size_t n = 0; n < best_.nodes(); ++n)
+      if (const position other{at.resource, n};
+          best_[other] != promoted && problem_.options[other].promotion_score < problem_.options[at].promotion_score)
+        domain_[other] = without(domain_[other], promoted);
+  });
+  for (const auto r : clones)
+    for (const auto roles : {active, promoted})
+      while (counts_[r].of(roles) > 0 && is_possible({r, roles, counts_[r].of(roles) + 1})) {
+        auto wanted = counts_;
+        ++wanted[r].of(roles);
+        if (!adopt(search_.run(rules_, index_, best_, domain_, wanted))) break;
+      }
+}
+
+} // namespace troupe::scheduler::repair

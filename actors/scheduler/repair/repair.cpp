@@ -1,0 +1,113 @@
+#include "actors/scheduler/repair/repair.hpp"
+
+#include "actors/scheduler/repair/goals.hpp"
+#include "actors/scheduler/repair/pruning.hpp"
+#include "actors/scheduler/repair/waiting.hpp"
+#include "messages/types/assert.hpp"
+
+namespace troupe::scheduler::repair {
+
+namespace repair_detail {
+
+class repairer {
+public:
+  explicit repairer(const problem& p)
+    : problem_(p)
+    , index_(p.rules, p.options.resources(), p.options.nodes())
+    , search_(p)
+    , proposal_(p.grid_of(&option::proposed))
+    , present_(p.grid_of(&option::present))
+    , allowed_(p.grid_of(&option::allowed))
+    , usable_(p.grid_of(&option::usable))
+    , legal_(pruned(p.rules, index_, proposal_, allowed_)) {}
+
+  outcome run() {
+    auto out = attempt(usable_);
+    if (const auto wider = with_old_failures(out); wider != usable_)
+      if (auto second = attempt(wider); any_exceeds(counts_in(second.serving), counts_in(out.serving)))
+        out = std::move(second);
+    out.placement = without_stuck_instances(problem_, index_, out.placement, out.serving);
+    out.placement = with_waiting_resources(problem_, index_, out.placement);
+    return out;
+  }
+
+private:
+  outcome attempt(grid domain) {
+    auto rules = problem_.rules;
+    const auto base = pruned(rules, index_, proposal_, domain);
+    for (const auto c : violations(rules, base)) waive(rules, c, base); // by unmanaged instances
+    narrow(rules, index_, domain);
+    const auto present = pruned(rules, index_, present_, domain);
+    domain.for_each_position([&](position at) {
+      const auto& o = problem_.options[at];
+      domain[at] &= roles_from(std::min(base[at], std::max(o.held, o.healthy)));
+    });
+
+    goal_seeker seeker(problem_, rules, index_, search_, base, std::move(domain));
+    seeker.serve(base, present);
+    seeker.minimize_moves();
+    seeker.fill_clones();
+    outcome out{with_retries(rules, seeker.result()), seeker.result()};
+    TROUPE_ASSERT(violations(rules, out.placement).empty(), "a repaired placement obeys the rules");
+
+    const auto serving = counts_in(out.serving), placed = counts_in(out.placement);
+    const auto served_before = counts_in(base), placed_before = counts_in(legal_);
+    for (std::size_t r = 0; r < serving.size(); ++r)
+      if (serving[r].exceeds(served_before[r]) || placed[r].exceeds(placed_before[r])) out.gained.push_back(r);
+    if (out.gained.empty() || disturbs_healthy_instance(out.placement)) out = {legal_, base};
+    out.undecided.assign(seeker.undecided().begin(), seeker.undecided().end());
+    return out;
+  }
+
+  grid with_retries(const rule_set& rules, const grid& serving) {
+    if (usable_ == allowed_) return serving;
+    auto domain = allowed_;
+    domain.for_each_position([&](position at) { domain[at] &= roles_from(serving[at]); });
+    narrow(rules, index_, domain);
+    goal_seeker seeker(problem_, rules, index_, search_, serving, std::move(domain));
+    seeker.serve(legal_, legal_);
+    seeker.fill_clones();
+    return seeker.result();
+  }
+
+  [[nodiscard]] bool disturbs_healthy_instance(const grid& placement) const {
+    bool disturbs = false;
+    placement.for_each_position([&](position at) {
+      disturbs = disturbs || placement[at] < std::min(legal_[at], problem_.options[at].healthy);
+    });
+    return disturbs;
+  }
+
+  [[nodiscard]] grid with_old_failures(const outcome& so_far) const {
+    auto domain = usable_;
+    if (usable_ == allowed_) return domain;
+    const auto serving = counts_in(so_far.serving), placed = counts_in(so_far.placement);
+    const auto lacks = [&](const quotas& counts, std::size_t r) {
+      const auto top = count_of(allowed_, r, promoted) > 0 ? promoted : active;
+      return counts[r].of(top) == 0 && count_of(allowed_, r, top) > 0;
+    };
+    bool any_down = false;
+    for (std::size_t r = 0; r < serving.size(); ++r) any_down = any_down || lacks(serving, r);
+    domain.for_each_position([&](position at) {
+      const auto again = problem_.options[at].again;
+      if ((again == retry::always && any_down) || (again == retry::if_down && lacks(serving, at.resource)) ||
+          (again == retry::if_unplaced && lacks(placed, at.resource)))
+        domain[at] = allowed_[at];
+    });
+    return domain;
+  }
+
+  const problem& problem_;
+  rule_index index_;
+  searcher search_;
+  grid proposal_, present_, allowed_, usable_;
+  grid legal_; // the proposal without the instances that break a rule
+};
+
+} // namespace repair_detail
+
+outcome repaired(const problem& p) {
+  return repair_detail::repairer(p).run();
+}
+
+} // namespace troupe::scheduler::repair

@@ -1,0 +1,54 @@
+#include "actors/scheduler/repair/waiting.hpp"
+
+#include "actors/scheduler/repair/pruning.hpp"
+
+#include <utility>
+
+namespace troupe::scheduler::repair {
+
+namespace waiting_detail {
+
+// Whether an order would keep this cell from taking the role. `placement` is unchanged afterwards.
+bool would_wait(const problem& p, const rule_index& index, grid& placement, position at, role_set role) {
+  const auto before = std::exchange(placement[at], role);
+  const bool waits = std::ranges::any_of(index.rules_of(at.resource), [&](std::size_t rule) {
+    const auto* r = p.rules.relation_at(rule);
+    return r != nullptr && r->is_order() && r->subject.resource == at.resource &&
+           is_broken(p.rules, {rule, at.node}, placement);
+  });
+  placement[at] = before;
+  return waits;
+}
+
+} // namespace waiting_detail
+
+grid without_stuck_instances(const problem& p, const rule_index& index, const grid& placement, const grid& serving) {
+  if (placement == serving) return placement;
+  auto startable = pruned(p.rules, index, placement, p.grid_of(&option::usable), enforced::only_orders);
+  const auto served = counts_in(serving);
+  auto domain = p.grid_of(&option::allowed);
+  domain.for_each_position([&](position at) {
+    if (serving[at] != absent)
+      domain[at] = placement[at] | serving[at];
+    else if (placement[at] != absent && served[at.resource].instances > 0 &&
+             waiting_detail::would_wait(p, index, startable, at, unpromoted))
+      domain[at] = absent;
+  });
+  return pruned(p.rules, index, placement, domain);
+}
+
+grid with_waiting_resources(const problem& p, const rule_index& index, const grid& placement) {
+  const auto counts = counts_in(placement);
+  auto running = placement, assigned = placement, domain = placement;
+  placement.for_each_position([&](position at) {
+    const auto& o = p.options[at];
+    const bool starts = placement[at] == absent;
+    if (o.proposed <= placement[at] || counts[at.resource].of(starts ? active : promoted) > 0) return;
+    if (!waiting_detail::would_wait(p, index, running, at, starts ? unpromoted : promoted)) return;
+    assigned[at] = o.proposed;
+    domain[at] |= static_cast<role_set>(o.allowed & roles_from(placement[at]));
+  });
+  return pruned(p.rules, index, assigned, domain, enforced::all_but_orders);
+}
+
+} // namespace troupe::scheduler::repair
