@@ -63,6 +63,7 @@ enum class plant : std::uint8_t {
   ignore_replacements,
   unprobed_is_stopped,
   trust_late_nodes,
+  skip_repair,
   wait_for_any_dependent,
   accept_conflicts,
   ignore_sharing,

@@ -135,6 +135,7 @@ caf::actor spawn_director(root_actor* self) {
                 .unprobed_is_stopped = state.env->planted(plant::unprobed_is_stopped),
                 .trusts_late_nodes = state.env->planted(plant::trust_late_nodes),
                 .waits_for_any_dependent = state.env->planted(plant::wait_for_any_dependent),
+                .skips_repair = state.env->planted(plant::skip_repair),
                 .hooks = state.env->plants};
   s.ignores_hosts = state.env->planted(plant::needless_fence);
   s.fence_bugs = {.ignores_conflicts = state.env->planted(plant::fence_each_other),

@@ -11,7 +11,8 @@ KNOWN: dict[str, int] = {}
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
-          "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17"}
+          "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
+          "skip-repair": "I8"}
 # These need rarer faults: (invariant, seed, options).
 RARE_PLANTS = {"forget-power-on": ("I7", 4, "--also failing-on"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}

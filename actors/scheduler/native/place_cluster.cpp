@@ -23,10 +23,11 @@ std::vector<settlement> settlements_of(const facts& known, const assignment& cho
 }
 
 placement_result place_once(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
-                            const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere) {
+                            const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere,
+                            bool skips_repair) {
   auto proposed = propose(s, now, down, addresses, elsewhere);
   placement_result r;
-  r.repairs = repair_proposal(s, now, proposed);
+  if (!skips_repair) r.repairs = repair_proposal(s, now, proposed);
   r.items = assignments_of(proposed.places, now.config());
   r.known = std::move(proposed.known);
   r.chosen = std::move(proposed.chosen);
@@ -53,11 +54,11 @@ std::vector<bool> confirmed_by(const answer& items, const situation& now) {
 } // namespace
 
 placement_result place_part(const cluster::state& s, const config::cluster& part,
-                            const std::vector<placed_elsewhere>& elsewhere, outlook how) {
+                            const std::vector<placed_elsewhere>& elsewhere, outlook how, bool skips_repair) {
   situation now{s, part};
   auto down = find_down(s, now, how);
   auto addresses = find_address_facts(s, now, how);
-  auto result = place_once(s, now, down, addresses, elsewhere);
+  auto result = place_once(s, now, down, addresses, elsewhere, skips_repair);
   std::vector<answer> earlier;
   auto newest = result.items;
   std::size_t rounds = 1;
@@ -65,7 +66,7 @@ placement_result place_part(const cluster::state& s, const config::cluster& part
   for (; !settled && rounds < max_rounds; ++rounds) {
     earlier.push_back(std::move(newest));
     now.assume(earlier.back());
-    auto next = place_once(s, now, down, addresses, elsewhere);
+    auto next = place_once(s, now, down, addresses, elsewhere, skips_repair);
     newest = next.items;
     settled = given_before(earlier, newest, s);
     if (newest != result.items)

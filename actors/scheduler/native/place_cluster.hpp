@@ -49,7 +49,8 @@ struct placement_result {
 placement_result place_cluster(const cluster::state& s, outlook how = outlook::as_it_is);
 // The same for a part of its configuration; `elsewhere`: what of the rest is placed already.
 placement_result place_part(const cluster::state& s, const config::cluster& part,
-                            const std::vector<placed_elsewhere>& elsewhere, outlook how = outlook::as_it_is);
+                            const std::vector<placed_elsewhere>& elsewhere, outlook how = outlook::as_it_is,
+                            bool skips_repair = false); // a planted bug
 
 // Those that are news to the state.
 std::vector<command::assignment> changed(const std::vector<command::assignment>& items, const cluster::state& s);

@@ -29,6 +29,8 @@ namespace troupe::scheduler {
 
 class standing_placement {
 public:
+  explicit standing_placement(bool skips_repair = false) // a planted bug
+    : skips_repair_(skips_repair) {}
   void forget() { known_.reset(); } // what comes next is not the state that was followed
   void note(const cluster::delta& changed);
   // Those that differ from the assignments in the state, sorted by name.
@@ -69,6 +71,7 @@ private:
 
   std::optional<knowledge> known_;
   effort last_;
+  bool skips_repair_;
 };
 
 } // namespace troupe::scheduler

@@ -159,6 +159,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "a resource whose probe has not answered counts as stopped", 3, {}, "adoption"},
     {plant::trust_late_nodes, "trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {},
      "late-node"},
+    {plant::skip_repair, "skip-repair", "I8", "the engine's proposal is committed without a repair", 0},
     {plant::wait_for_any_dependent, "wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere",
      3, {}, "slow-dependent"},
 

@@ -73,6 +73,28 @@ void add_constraints(config::cluster& c, random_source& random) {
       for (const auto& target : d.targets) d.plugs[target] = std::string(outlet_prefix) + target.text;
 }
 
+// Shapes in which placing one resource after the other leaves a service down.
+void add_hard_placement(config::cluster& c, random_source& random) {
+  const auto depends = [&](const char* what, const char* target, std::optional<config::role> role = {}) {
+    c.colocations.push_back({what, {}, target, role});
+    if (!one_in(random, 3)) c.orders.push_back({target, role ? config::action::promote : config::action::start, what});
+  };
+  for (const auto* name : {"left", "right", "span"}) add_resource(c, name, random);
+  depends("span", "left");
+  depends("span", "right");
+  c.locations.push_back({"left", c.nodes[0].name, score{300}});
+  c.locations.push_back({"right", c.nodes[1].name, score{300}});
+  if (one_in(random, 2)) return;
+  auto& ledger = add_resource(c, "ledger", random);
+  ledger.clone.emplace();
+  ledger.promotable.emplace().score = 1;
+  ledger.target = config::role::promoted;
+  for (const auto* name : {"teller1", "teller2"}) {
+    add_resource(c, name, random);
+    depends(name, "ledger", config::role::promoted);
+  }
+}
+
 // The last node is opt-in, and everything except "office" is assigned to it.
 void add_compute_node(config::cluster& c, random_source& random) {
   auto& node = c.nodes.back();
@@ -119,6 +141,7 @@ void add_cluster_layers(config::cluster& c, const draws& drawn, random_source ra
   if (drawn.has("raise-level")) return; // the rest needs the newest level
   if (drawn.has("checks")) add_checks(c, random);
   if (drawn.has("constraints")) add_constraints(c, random);
+  if (drawn.has("hard-placement")) add_hard_placement(c, random);
   if (drawn.has("compute-nodes")) add_compute_node(c, random);
   if (!drawn.has("keys")) return;
   // The cluster takes resources with equal parameters for one service under two names.

@@ -72,6 +72,7 @@ const std::vector<row>& rows() {
       {"node-removal", feature, 6, nullptr, 3},
       // Resources
       {"constraints", feature, 4},
+      {"hard-placement", feature, 5, nullptr, 2},
       {"convoys", feature, 8},
       {"migration-lands", feature, 8},
       {"shutdown-lock", feature, 8},

@@ -37,7 +37,7 @@ struct loss {
   std::optional<console::failover_obstacle> obstacle{};
   std::string remedy{};
   std::vector<console::conflict_line> conflicts{}; // of the resources that stay down
-  bool resets = false; // of an SBD device: the loss of one disk resets its targets
+  bool resets = false;                             // of an SBD device: the loss of one disk resets its targets
 };
 
 std::size_t count_of(const loss& l, fate f);

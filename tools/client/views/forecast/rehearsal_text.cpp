@@ -156,7 +156,8 @@ std::string rehearsal_text(const std::vector<loss>& all) {
   }
   std::string conflicts;
   for (const auto& l : all)
-    for (const auto& c : l.kind == lost_thing::node || l.kind == lost_thing::site ? l.conflicts : decltype(l.conflicts){})
+    for (const auto& c :
+         l.kind == lost_thing::node || l.kind == lost_thing::site ? l.conflicts : decltype(l.conflicts){})
       conflicts += fmt::format("  Without {}: {}\n", l.name, console::conflict_text(c));
   if (!conflicts.empty()) out += "\nRules in conflict\n" + conflicts;
   if (any_assumed(all))

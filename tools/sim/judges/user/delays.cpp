@@ -246,9 +246,13 @@ bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (pauses_after_losses(w, resource)) return true;
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
-  if (std::ranges::any_of(assigned_nodes(w, resource),
-                          [&](const auto& n) { return is_left_alone(w, resource, n) || backs_off(w, resource, n); }))
-    return true;
+  // An instance of a clone that cannot start holds nothing in place.
+  const auto holds_up = [&](const node_name& n) {
+    const bool is_bypassed =
+        repairs_placements(w) && most_instances(w.config(), resource) > 1 && !w.health().agent_ok(resource, n, w.now());
+    return is_left_alone(w, resource, n) || (backs_off(w, resource, n) && !is_bypassed);
+  };
+  if (std::ranges::any_of(assigned_nodes(w, resource), holds_up)) return true;
   // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.
   if (const auto* guest = config::guest_in(w.config(), r.name); guest != nullptr && w.log().is<cluster::joined>(*guest))
     return true;

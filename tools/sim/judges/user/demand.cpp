@@ -146,7 +146,7 @@ bool is_unfit(const situation& w, const config::resource& r, const node_name& no
   return colour != nullptr && colour->value == "red";
 }
 
-nodes hosts_for(const situation& w, const service& s) {
+static nodes allowed_hosts(const situation& w, const service& s) {
   using namespace demand_detail;
   const auto& r = *w.log().resource(s.resource);
   const auto& relations = w.relations(s.resource);
@@ -156,6 +156,32 @@ nodes hosts_for(const situation& w, const service& s) {
         std::ranges::all_of(relations.together, [&](const auto& each) { return is_allowed_on(w, each, n); }))
       hosts.push_back(n.name);
   if (!has_room(w.config(), r, hosts) || hosts.size() <= relations.rivals) return {}; // each rival can take one node
+  return hosts;
+}
+
+bool repairs_placements(const situation& w) {
+  return has(w.log().find(cluster::charter_key{})->level, feature::placement_repair);
+}
+
+nodes hosts_after_moves(const situation& w, const service& s) {
+  const auto& together = w.relations(s.resource).together;
+  const auto may_move = [&](const std::string& name) {
+    const auto& r = *w.log().resource(name);
+    return r.critical && !r.promotable && most_instances(w.config(), name) == 1 &&
+           demand_detail::directive_for(w, command::directive_kind::move, name) == nullptr;
+  };
+  const auto lacks_influence = [&](const config::colocation& k) {
+    return k.influence == false && together.contains(members_of(w.config(), k.what).front());
+  };
+  const bool all_may_move = repairs_placements(w) && std::ranges::all_of(together, may_move) &&
+                            std::ranges::none_of(w.config().colocations, lacks_influence);
+  return all_may_move ? allowed_hosts(w, s) : hosts_for(w, s);
+}
+
+nodes hosts_for(const situation& w, const service& s) {
+  using namespace demand_detail;
+  const auto& r = *w.log().resource(s.resource);
+  auto hosts = allowed_hosts(w, s);
   std::erase_if(hosts, [&](const auto& n) {
     return !has_its_needs_on(w, s.resource, n) || (s.promoted && !can_be_promoted(w, r, n));
   });

@@ -26,8 +26,12 @@ struct service {
 // `#health` keeps the resource off the node.
 [[nodiscard]] bool is_unfit(const situation& w, const config::resource& r, const node_name& node);
 
+// The cluster's level lets it move healthy resources for one that is down.
+[[nodiscard]] bool repairs_placements(const situation& w);
 // The healthy nodes on which the service could run now.
 [[nodiscard]] nodes hosts_for(const situation& w, const service& s);
+// Those on which it could run if the resources that it must run with moved there.
+[[nodiscard]] nodes hosts_after_moves(const situation& w, const service& s);
 // The instances that clients can use.
 [[nodiscard]] std::size_t serving_count(const situation& w, const service& s);
 // It is down, or has fewer instances than it could have.

@@ -33,7 +33,7 @@ public:
         report(at, "I8",
                fmt::format("{} {} {}; {} could run it", s.name(),
                            serving_count(world_, s) == 0 ? "is down" : "lacks an instance", clock.text(),
-                           hosts_for(world_, s).front().text),
+                           hosts_after_moves(world_, s).front().text),
                {symptom::stays_down, s.resource, {}, clock.since()});
     }
   }
@@ -42,7 +42,7 @@ private:
   // A needed service that is down is judged by itself.
   [[nodiscard]] bool could_run(const service& s) const {
     return world_.quorum().exists() && is_wanted(world_, s) && has_its_needs(world_, s.resource) &&
-           !hosts_for(world_, s).empty() && !is_blocked(world_, s.resource);
+           !hosts_after_moves(world_, s).empty() && !is_blocked(world_, s.resource);
   }
 
   std::map<service, outage_clock> outages_;
