@@ -12,7 +12,7 @@
 
 namespace troupe::scheduler {
 
-namespace conflict_detail {
+namespace conflict_listing {
 
 using namespace repair;
 
@@ -50,7 +50,7 @@ public:
     add_restrictions(all, i);
     add_rules(all);
     const auto found =
-        minimal_conflict(problem_, result_.serving, widest_domain(), all.conditions, i, runs ? promoted : active);
+        minimal_conflict(problem_, result_.serving, widest_domain(), all.premises, i, runs ? promoted : active);
     if (!found) return std::nullopt;
     conflict out{resource_name{name_at(i)}, runs ? config::role::promoted : config::role::started};
     for (auto at = found->rbegin(); at != found->rend(); ++at) {
@@ -71,10 +71,10 @@ public:
 
 private:
   struct listing {
-    std::vector<condition> conditions;
+    std::vector<premise> premises;
     std::vector<reason> reasons;
-    void add(condition c, reason why) {
-      conditions.push_back(std::move(c));
+    void add(premise c, reason why) {
+      premises.push_back(std::move(c));
       reasons.push_back(std::move(why));
     }
   };
@@ -189,7 +189,7 @@ bool runs_in_role(const cluster::state& s, const resource_name& r, const node_na
          (role_set_of(h->value.role) & roles) != 0;
 }
 
-} // namespace conflict_detail
+} // namespace conflict_listing
 
 std::vector<conflict> find_conflicts(const cluster::state& s, const placement_result& placed, outlook how,
                                      const std::vector<resource_name>& among) {
@@ -214,7 +214,7 @@ std::vector<conflict> find_conflicts(const cluster::state& s, const placement_re
   for (const auto& part : verified.parts_of(suspects)) {
     if (out.size() == max_conflicts || std::ranges::none_of(part.resources, [&](auto r) { return asked.contains(r); }))
       continue;
-    const conflict_detail::part_explainer explainer(now, proposed, part, verified.problem_of(part));
+    const conflict_listing::part_explainer explainer(now, proposed, part, verified.problem_of(part));
     for (std::size_t i = 0; i < part.resources.size() && out.size() < max_conflicts; ++i)
       if (asked.contains(part.resources[i]) && !placed.repairs.undecided.contains(part.resources[i]))
         if (auto found = explainer.of(i)) out.push_back(std::move(*found));
@@ -228,7 +228,7 @@ std::vector<broken_rule> broken_rules(const cluster::state& s) {
   situation now{s};
   const auto& c = now.config();
   const auto rules = hard_rules(s, now);
-  const auto assigned = [&] { return conflict_detail::grid_of(now, [&](std::size_t r) { return now.assigned(r); }); };
+  const auto assigned = [&] { return conflict_listing::grid_of(now, [&](std::size_t r) { return now.assigned(r); }); };
   const auto committed = assigned();
   auto broken = repair::violations(rules, committed);
   std::erase_if(broken, [&](repair::check each) {
@@ -245,7 +245,7 @@ std::vector<broken_rule> broken_rules(const cluster::state& s) {
     const auto [at, remedy] = repair::remedies(rules, each, next).front();
     const auto& resource = c.resources[at.resource].name;
     const auto& node = c.nodes[at.node].name;
-    if (conflict_detail::runs_in_role(s, resource, node, repair::without(repair::active, remedy)))
+    if (conflict_listing::runs_in_role(s, resource, node, repair::without(repair::active, remedy)))
       out.push_back({resource, node, text_of(rules.source_of(each.rule), c)});
   }
   return out;

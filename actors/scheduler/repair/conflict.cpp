@@ -13,15 +13,15 @@ namespace conflict_detail {
 struct question {
   const problem& p;
   const grid &start, &domain;
-  const std::vector<condition>& conditions;
+  const std::vector<premise>& premises;
   term wanted;
 
   [[nodiscard]] rule_set rules_with(const std::vector<std::size_t>& chosen) const {
     std::set<source> dropped;
-    for (const auto& each : conditions)
+    for (const auto& each : premises)
       if (const auto* from = std::get_if<source>(&each)) dropped.insert(*from);
     for (const auto i : chosen)
-      if (const auto* from = std::get_if<source>(&conditions[i])) dropped.erase(*from);
+      if (const auto* from = std::get_if<source>(&premises[i])) dropped.erase(*from);
     auto rules = p.rules;
     std::erase_if(rules.relations, [&](const relation& r) { return dropped.contains(r.from); });
     std::erase_if(rules.limits, [&](const limit& l) { return dropped.contains(l.from); });
@@ -33,8 +33,8 @@ struct question {
     auto allowed = domain;
     quotas least(start.resources());
     for (const auto i : chosen) {
-      if (const auto* kept = std::get_if<keeps_running>(&conditions[i])) least[kept->resource] = kept->least;
-      if (const auto* cells = std::get_if<restriction>(&conditions[i]))
+      if (const auto* kept = std::get_if<keeps_running>(&premises[i])) least[kept->resource] = kept->least;
+      if (const auto* cells = std::get_if<restriction>(&premises[i]))
         for (const auto& [at, roles] : *cells) allowed[at] &= roles;
     }
     least[wanted.resource].of(wanted.roles) = 1;
@@ -50,12 +50,12 @@ struct question {
 
 // Leaves out blocks of decreasing size, which needs few searches if the conflict is small.
 std::optional<std::vector<std::size_t>> minimal_conflict(const problem& p, const grid& start, const grid& domain,
-                                                         const std::vector<condition>& conditions, std::size_t resource,
+                                                         const std::vector<premise>& premises, std::size_t resource,
                                                          role_set roles) {
   constexpr std::size_t max_searches = 400;
-  const conflict_detail::question asked{p, start, domain, conditions, {resource, roles}};
+  const conflict_detail::question asked{p, start, domain, premises, {resource, roles}};
   searcher search(p);
-  std::vector<std::size_t> chosen(conditions.size());
+  std::vector<std::size_t> chosen(premises.size());
   std::iota(chosen.begin(), chosen.end(), std::size_t{0});
   if (!asked.is_conflict(search, chosen)) return std::nullopt;
   std::size_t searches = 0;
