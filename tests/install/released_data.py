@@ -105,6 +105,32 @@ def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
         assert c.run_log.faults(CLONES) == []
 
 
+def test_a_healthy_resource_moves_for_another_only_after_raise_level(needs_lab):
+    def dummy(name):
+        return f'[resource.{name}]\nagent = "ocf:heartbeat:Dummy"\nstickiness = 100\n'
+
+    def apply(text):
+        (c.folder / "more.toml").write_text(c["n1"].troupe("config").out + text)
+        c["n1"].troupe("apply", c.folder / "more.toml", "--yes")
+
+    def nodes(*names):
+        holders = c.holders(c["n1"]) or {}
+        return [holders.get(name) for name in names]
+
+    with lab_in() as c:
+        reopen(c, DATA / "1ec0c2d/three.tar.gz", json.loads((DATA / "1ec0c2d/three.json").read_text())["keys"])
+        apply("".join(dummy(name) + f'[[location]]\nresource = "{name}"\nnode = "{node}"\nscore = 10\n'
+                      for name, node in (("left", "n1"), ("right", "n2"))))
+        c.wait("both run", lambda: nodes("left", "right") == [["n1"], ["n2"]])
+        apply(dummy("span") + "".join(f'[[colocation]]\nresource = "span"\nwith = "{name}"\n'
+                                      for name in ("left", "right")))
+        c.wait("span has no node", lambda: c["n1"].findings("no-eligible-node"))
+        assert "until `troupe raise-level`" in c["n1"].troupe("why", "span").out
+        assert nodes("left", "right", "span") == [["n1"], ["n2"], None]
+        assert "start span on " in c["n1"].troupe("raise-level").out
+        c.wait("all run on one node", lambda: nodes("left", "right", "span") in (3 * [["n1"]], 3 * [["n2"]]))
+
+
 @pytest.mark.parametrize("shape", SHAPES)
 @pytest.mark.parametrize("release", releases_since(FIRST_LEVEL_WITH_BACKUPS))
 def test_backup_restores_on_new_machines(needs_lab, release, shape):

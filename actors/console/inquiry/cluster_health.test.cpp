@@ -2,7 +2,9 @@
 
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/console/health/assessment.hpp"
+#include "actors/console/inquiry/placement_findings.hpp"
 #include "actors/console/inquiry/weakness.hpp"
+#include "actors/scheduler/native/fixture.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/testing.hpp"
@@ -94,6 +96,33 @@ TEST_CASE("health: an unmanaged resource is down after a reboot") {
           refusal::none);
   c.reboot("n1");
   CHECK(c.found() == "down-unmanaged db; down-unmanaged n1 redis");
+}
+
+TEST_CASE("health: instances in maintenance that break a new colocation") {
+  shop c;
+  c.direct(directive_kind::maintenance, "");
+  auto apart = with_devices();
+  apart.colocations = {{"db", {}, "redis", {}, score::minus_infinity()}};
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), apart}) == refusal::none);
+  CHECK(c.found() == "constraint-broken n1 db");
+}
+
+TEST_CASE("health: a search that has reached its limit") {
+  constexpr std::size_t nodes = 12;
+  auto configuration = scheduler::native_fixture::cluster_of(nodes, {});
+  for (std::size_t i = 0; i <= nodes; ++i) {
+    const std::string name(1, static_cast<char>('a' + i));
+    for (const auto& other : configuration.resources)
+      configuration.colocations.push_back({name, {}, other.name.text, {}, score::minus_infinity()});
+    configuration.resources.push_back(scheduler::native_fixture::plain(name));
+  }
+  scheduler::native_fixture::world w(configuration);
+  w.commit();
+  std::vector<finding> found;
+  add_placement_findings(found, w.log.s, services_of(w.log.s, w.log.clock));
+  REQUIRE(found.size() == 1);
+  CHECK(found[0].kind == finding_kind::placement_search_limit);
+  CHECK(w.at(found[0].resource.text.c_str()) == "-");
 }
 
 TEST_CASE("health: a stop that cannot be launched is not overdue") {

@@ -95,7 +95,7 @@ TEST_CASE("broken rules: an instance that is tolerated below level 11 is reporte
   REQUIRE(broken.size() == 1);
   CHECK(broken[0].node == node_name{"n2"});
   CHECK(broken[0].rule == "agent must run with address");
-  REQUIRE(w.log.operator_says(command::level_set{11}) == refusal::none);
+  raise_level(w);
   CHECK(broken_rules(w.log.s).empty());
   CHECK(committed(w, "agent") == "n1");
 }

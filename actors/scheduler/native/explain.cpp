@@ -93,6 +93,10 @@ private:
       if (d.where == n && d.what == what_) why.drawbacks.push_back(text_of(d.origin, ""));
     if (auto failing = r_.chosen.units[u].failing_dependent; failing.valid())
       why.drawbacks.push_back(r_.known.resources[failing].name + " failed to start there");
+    for (auto& f : r_.known.failed_starts)
+      if (auto& name = r_.known.resources[f.what].name;
+          repaired_ && f.where == n && f.what != what_ && contains(repaired_->gained, resource_name{name}))
+        why.drawbacks.push_back(name + " failed to start there");
     why.chosen = std::any_of(item.places.begin(), item.places.end(), [&](auto& p) { return p.node == why.node; });
     why.promotable = clone_.valid() && r_.known.resources[what_].promotable;
     for (auto& p : r_.known.promotion_scores)

@@ -160,7 +160,7 @@ TEST_CASE("repair: below level 11, it moves and stops no healthy resource") {
   for (const auto& [resource, node] : {std::pair{"disk", "n1"}, {"vip", "n2"}, {"zone", "n1"}})
     w.log.run(resource, node);
   CHECK(committed(w, "web disk vip") == "-, n1, n2");
-  REQUIRE(w.log.operator_says(command::level_set{11}) == refusal::none);
+  raise_level(w);
   CHECK(committed(w, "web disk vip zone") == "n1, n1, n1, n1");
 }
 

@@ -38,9 +38,9 @@ TEST_CASE("failed start: the best replica replaces a primary that cannot restart
     w.log.say(command::attributes{{{node_name{node}, command::lifetime::forever, "master-db", value}}});
   REQUIRE(committed(w, "db vip") == "n1* n2 n3, n1");
   starts_fail(w, "db", "n1", 1);
-  CHECK(committed(w, "db vip") == "n1 n2 n3*, n3");
   CHECK(w.why("db").rule == decided_by::repair);
   CHECK(w.why("db").gained == std::vector{resource_name{"db"}, resource_name{"vip"}});
+  CHECK(committed(w, "db vip") == "n1 n2 n3*, n3");
 }
 
 TEST_CASE("failed start: an address leaves an incomplete instance of a clone") {

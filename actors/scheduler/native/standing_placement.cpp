@@ -64,7 +64,6 @@ void standing_placement::note(const cluster::delta& changed) {
       if (auto at = to.known_->spoken_of.find(row.key.name); at != to.known_->spoken_of.end())
         for (auto part : at->second) to.known_->parts[part].stale = true;
     }
-    void operator()(const cluster::row_change<cluster::charter_key>&) { to.mark_all(); } // the feature level
     void operator()(const cluster::row_change<cluster::storage_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::ticket_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::evacuation_key>&) { to.mark_all(); }
@@ -80,6 +79,7 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::client_key>&) {}
     void operator()(const cluster::row_change<cluster::token_key>&) {}
     void operator()(const cluster::row_change<cluster::operation_key>&) {}
+    void operator()(const cluster::row_change<cluster::charter_key>&) {} // place() compares the level
     void operator()(const cluster::row_change<cluster::notices_key>&) {}
     void operator()(const cluster::row_change<cluster::calendars_key>&) { // people's clocks show something else
       if (to.known_ && to.known_->turns_at) to.known_->turns_at = stamp{};
@@ -116,6 +116,7 @@ std::vector<command::assignment> standing_placement::place(const cluster::state&
     known_->turns_at = cluster::locations_change_at(s);
     mark_all();
   }
+  if (std::exchange(known_->level, s.constitution().level) != s.constitution().level) mark_all();
   const auto pause_end = std::exchange(known_->pause_ends_at, cluster::next_failure_pause_end(s));
   if (pause_end && *pause_end <= s.now()) mark_all();
   std::vector<std::size_t> stale;

@@ -49,6 +49,7 @@ private:
   struct knowledge { // of one configuration
     explicit knowledge(const cluster::state& s);
     log_index version;
+    std::uint32_t level = 0;
     configuration_parts split;
     std::vector<part> parts;
     std::map<std::string, std::size_t, std::less<>> part_named; // of each resource and group

@@ -81,6 +81,7 @@ void placing::begin(const cluster::state& s) {
   know(s);
   drains_at_ = cluster::next_power_cycle_retry(s);
   pause_ends_at_ = cluster::next_failure_pause_end(s);
+  level_ = s.constitution().level;
   nodes_.clear();
   for (auto& [key, m] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, key.node, m.value);
   expired_leases_.clear();
@@ -154,7 +155,6 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
     } else if (auto* probes = std::get_if<cluster::row_change<cluster::inventory_key>>(&one)) {
       dirty(changed.at, !probes->now); // the last probe of a node ends the burst
     } else if (std::holds_alternative<cluster::row_change<cluster::directive_key>>(one) ||
-               std::holds_alternative<cluster::row_change<cluster::charter_key>>(one) || // the feature level
                std::holds_alternative<cluster::row_change<cluster::attempt_key>>(one) ||
                std::holds_alternative<cluster::row_change<cluster::plug_key>>(one)) {
       dirty(changed.at);
@@ -162,6 +162,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
   }
   if (drains_at_ && *drains_at_ <= s.now()) dirty(changed.at);
   drains_at_ = cluster::next_power_cycle_retry(s);
+  if (std::exchange(level_, s.constitution().level) != s.constitution().level) dirty(changed.at);
   if (pause_ends_at_ && *pause_ends_at_ <= s.now()) dirty(changed.at);
   pause_ends_at_ = cluster::next_failure_pause_end(s);
   if (turns_at_ && *turns_at_ <= s.now()) {

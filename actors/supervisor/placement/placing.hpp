@@ -76,6 +76,7 @@ private:
   std::optional<stamp> turns_at_;    // when a date makes one of these count otherwise; none: never
   std::optional<stamp> drains_at_;   // when a failed power cycle is tried again
   std::optional<stamp> pause_ends_at_; // of a failure
+  std::uint32_t level_ = 0;
   bool promotion_waited(const cluster::state& s, const resource_name& r); // and does not any more
   std::set<resource_name> promotions_wait_;                               // for starts
 };
