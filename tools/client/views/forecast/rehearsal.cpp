@@ -163,8 +163,9 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
       ++out.unharmed;
     }
   }
-  for (const auto& c : planned.conflicts)
-    if (std::ranges::count(out.harmed, service_fate{c.resource, fate::down}) > 0) out.conflicts.push_back(c);
+  for (const auto& conflict : planned.conflicts)
+    if (std::ranges::count(out.harmed, service_fate{conflict.resource, fate::down}) > 0)
+      out.conflicts.push_back(conflict);
   std::ranges::stable_sort(out.harmed, [](const service_fate& a, const service_fate& b) {
     return std::tie(a.is, b.away.is) < std::tie(b.is, a.away.is);
   });
