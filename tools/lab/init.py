@@ -27,10 +27,10 @@ PLUGGED = b"plugged\n"
 
 def set_up(address, hosts, disks):
     """A /run that is empty at each boot, as on a real machine; the cable's end and the others' names, where there are."""
-    subprocess.run(["mount", "-t", "tmpfs", "tmpfs", "/run"], check=True)
+    subprocess.run(["mount", "--no-mtab", "-t", "tmpfs", "tmpfs", "/run"], check=True)
     os.mkdir("/run/troupe")
     if hosts != "-":
-        subprocess.run(["mount", "--bind", hosts, "/etc/hosts"], check=True)
+        subprocess.run(["mount", "--no-mtab", "--bind", hosts, "/etc/hosts"], check=True)
     if os.read(0, len(PLUGGED)) != PLUGGED:
         sys.exit(1)
     if address != "-":

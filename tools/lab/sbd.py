@@ -59,7 +59,7 @@ def hide_triggers() -> None:
     for path in TRIGGERS:
         if not os.path.exists(path):
             continue
-        subprocess.run(["mount", "--bind", "/dev/null", path], check=True)
+        subprocess.run(["mount", "--no-mtab", "--bind", "/dev/null", path], check=True)
         if os.stat(path).st_rdev != os.makedev(1, 3):
             sys.exit(f"{path} cannot be hidden")
 
@@ -67,14 +67,14 @@ def hide_triggers() -> None:
 def own_devices(disks: list[str]) -> None:
     """A /dev with nothing in it that belongs to this computer, but for the disks."""
     os.makedirs("/mnt", exist_ok=True)
-    subprocess.run(["mount", "-t", "tmpfs", "none", "/mnt"], check=True)
+    subprocess.run(["mount", "--no-mtab", "-t", "tmpfs", "none", "/mnt"], check=True)
     named = [f"/dev/{name}" for name in HARMLESS if os.path.exists(f"/dev/{name}")]
     subprocess.run(["cp", "-a", *named, *disks, "/mnt/"], check=True)
     os.mknod("/mnt/watchdog", 0o600 | stat.S_IFCHR, os.makedev(1, 3))  # one that never strikes
     os.mkdir("/mnt/shm")
     for name, target in (("fd", "/proc/self/fd"), ("stdin", "fd/0"), ("stdout", "fd/1"), ("stderr", "fd/2")):
         os.symlink(target, f"/mnt/{name}")
-    subprocess.run(["mount", "--move", "/mnt", "/dev"], check=True)
+    subprocess.run(["mount", "--no-mtab", "--move", "/mnt", "/dev"], check=True)
 
 
 def start(name: str, disks: list[str]) -> None:
