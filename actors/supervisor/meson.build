@@ -44,6 +44,21 @@ core_sources += files(
 )
 actor_sources += files('supervisor.cpp', 'placement/planner.cpp', 'director.cpp')
 
+# The placement check. tests/bench uses these files too.
+brute_force_sources = files(
+  'testing/brute_force/scenario.cpp',
+  'testing/brute_force/generator.cpp',
+  'testing/brute_force/rules.cpp',
+  'testing/brute_force/search.cpp',
+  'testing/brute_force/judge.cpp',
+  'testing/brute_force/driver.cpp',
+)
+unit_tests += [['supervisor', brute_force_sources + files(
+  'testing/brute_force/trial.cpp',
+  'testing/brute_force/shrink.cpp',
+  'testing/brute_force/placement.test.cpp',
+)]]
+
 unit_tests += [['supervisor', files(
   'node_loss/election.test.cpp',
   'node_loss/fence_on_fail.test.cpp',

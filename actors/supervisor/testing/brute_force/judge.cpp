@@ -1,0 +1,157 @@
+#include "actors/supervisor/testing/brute_force/judge.hpp"
+
+#include "actors/supervisor/testing/brute_force/search.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace troupe::supervisor::brute_force {
+
+std::string_view name_of(defect_kind kind) {
+  static constexpr std::string_view names[] = {"broken rule", "outage",           "wrong priority", "missing instance",
+                                               "endless",     "disruptive retry", "error"};
+  return names[static_cast<std::size_t>(kind)];
+}
+
+class placement_judge {
+public:
+  placement_judge(const config::cluster& c, const std::vector<event>& in_effect, const observation& seen)
+    : c_(c)
+    , in_effect_(in_effect)
+    , seen_(seen)
+    , lenient_(c, in_effect, seen.before, reading::lenient)
+    , strict_(c, in_effect, seen.before, reading::strict)
+    , serving_(serving())
+    , pinned_(pinned()) {}
+
+  std::optional<defect> verdict() const {
+    if (const auto rule = broken_rule()) return defect{defect_kind::broken_rule, *rule};
+    for (const auto kind : {defect_kind::outage, defect_kind::wrong_priority, defect_kind::missing_instance})
+      for (std::size_t r = 0; r < serving_.size(); ++r)
+        if (const auto better = improve(r, kind))
+          return defect{kind, fmt::format("{} gains from {}", c_.resources[r].name.text, text_of(c_, *better))};
+    return std::nullopt;
+  }
+
+private:
+  // The resources whose start fails, and those that wait for one of them.
+  std::set<std::size_t> delayed() const {
+    std::set<std::size_t> found;
+    for (const auto& e : in_effect_)
+      if (e.kind == event_kind::failing_start) found.insert(members_of(c_, e.subject).front());
+    for (std::size_t round = 0; round < c_.resources.size(); ++round)
+      for (const auto& rule : lenient_.relations)
+        if (rule.kind != relation_kind::apart &&
+            std::ranges::any_of(rule.others, [&](term t) { return found.contains(t.resource); }))
+          found.insert(rule.dependent.resource);
+    return found;
+  }
+
+  node_set offenders(const relation& rule, const layout& others) const {
+    if (!rule.only_to_start) return lenient_.offenders(rule, seen_.running, others);
+    return lenient_.offenders(rule, seen_.running, seen_.since) & ~rule.dependent.nodes_in(seen_.before);
+  }
+
+  std::optional<std::string> broken_rule() const {
+    const auto& running = seen_.running;
+    for (std::size_t r = 0; r < running.size(); ++r)
+      if (!lenient_.resources[r].permit(running[r])) return "allowed nodes or counts of " + c_.resources[r].name.text;
+    auto expected = running; // a colocated resource may run while its `with` retries a start
+    for (const auto r : delayed()) expected[r] = seen_.assigned[r];
+    for (const auto& rule : lenient_.relations)
+      if (offenders(rule, running) & (rule.kind == relation_kind::with ? offenders(rule, expected) : ~0U))
+        return rule.text;
+    for (const auto& rule : lenient_.limits)
+      if (lenient_.exceeds(rule, running)) return rule.text;
+    return std::nullopt;
+  }
+
+  // The running instances, except those that lack a dependency: a virtual IP beside a dead proxy serves nobody.
+  layout serving() const {
+    auto left = seen_.running;
+    for (layout previous; std::exchange(previous, left) != left;)
+      for (const auto& rule : lenient_.relations) {
+        if (rule.kind == relation_kind::apart || rule.only_to_start) continue;
+        const auto lacking = lenient_.offenders(rule, left, left);
+        left[rule.dependent.resource].promoted &= ~lacking;
+        if (rule.dependent.role != config::role::promoted) left[rule.dependent.resource].active &= ~lacking;
+      }
+    return left;
+  }
+
+  bool has_influence(const config::colocation& k) const {
+    const auto is_critical = [&](std::size_t r) { return c_.resources[r].critical; };
+    return k.influence.value_or(std::ranges::all_of(members_of(c_, k.what), is_critical));
+  }
+
+  // The instances that never move for another resource. One that has just moved for another reason had a free choice,
+  // unless the failure of a start became known only afterwards.
+  layout pinned() const {
+    layout pins(serving_.size());
+    const bool starts_fail = !delayed().empty();
+    const auto pin = [&](std::size_t r) { pins[r] = starts_fail ? serving_[r] : serving_[r] & seen_.before[r]; };
+    for (const auto& k : c_.colocations)
+      if (!has_influence(k)) std::ranges::for_each(members_of(c_, k.with), pin);
+    for (const auto& g : c_.groups) {
+      const auto members = members_of(c_, g.name.text);
+      for (auto member = members.begin(); member != members.end() && !g.numbered; ++member)
+        if (!c_.resources[*member].critical) std::for_each(members.begin(), member, pin);
+    }
+    for (const auto& e : in_effect_)
+      if (e.kind == event_kind::move)
+        for (const auto r : members_of(c_, e.subject)) pins[r] = pins[r] | serving_[r].on(e.nodes);
+    return pins;
+  }
+
+  bool is_optional(std::size_t r) const {
+    return !c_.resources[r].critical || std::ranges::any_of(c_.colocations, [&](const config::colocation& k) {
+      return k.weight.must() && k.influence == false && std::ranges::count(members_of(c_, k.what), r) > 0;
+    });
+  }
+  std::pair<std::int32_t, bool> rank(std::size_t r) const { return {c_.resources[r].priority, !is_optional(r)}; }
+
+  bool is_down(std::size_t r) const {
+    if (!c_.resources[r].numbered) return serving_[r].active == 0;
+    return std::ranges::none_of(members_of(c_, group_of(c_, r)->name.text), [&](auto i) { return serving_[i].active; });
+  }
+
+  bool is_no_less(std::size_t r, instances where) const {
+    return size_of(where.active) >= size_of(serving_[r].active) &&
+           size_of(where.promoted) >= size_of(serving_[r].promoted);
+  }
+
+  // A placement that is better for the resource, and proves a defect of that kind.
+  std::optional<layout> improve(std::size_t gaining, defect_kind kind) const {
+    const auto now = serving_[gaining];
+    if (kind == defect_kind::missing_instance) {
+      const auto grows = [&](std::size_t r, instances where) {
+        return where.includes(serving_[r]) && (r != gaining || where != now);
+      };
+      return find_layout(strict_, grows, gaining, serving_);
+    }
+    const bool down = is_down(gaining);
+    if (!down && (now.promoted != 0 || !c_.resources[gaining].promotable)) return std::nullopt;
+    std::vector<bool> yields;
+    for (std::size_t r = 0; r < serving_.size(); ++r)
+      yields.push_back(kind == defect_kind::wrong_priority && rank(r) < rank(gaining));
+    const auto comes_up = [&](std::size_t r, instances where) {
+      if (r == gaining && (down ? where.active : where.promoted) == 0) return false;
+      return where.includes(pinned_[r]) && (yields[r] || is_no_less(r, where));
+    };
+    return find_layout(strict_, comes_up, gaining, serving_);
+  }
+
+  const config::cluster& c_;
+  const std::vector<event>& in_effect_;
+  const observation& seen_;
+  rules lenient_, strict_;
+  layout serving_, pinned_;
+};
+
+std::optional<defect> judge(const config::cluster& c, const std::vector<event>& in_effect, const observation& seen) {
+  return placement_judge(c, in_effect, seen).verdict();
+}
+
+} // namespace troupe::supervisor::brute_force
