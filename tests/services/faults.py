@@ -46,6 +46,19 @@ def hang(t: Trial, node: Any) -> float:
     return signalled(t, node, signal.SIGSTOP)
 
 
+def broken(t: Trial, node: Any) -> float:
+    """it cannot restart"""
+    since = time.monotonic()
+    with t.service.broken(node):
+        wait("its start has failed", lambda: node.name in t.status().failed_with(t.service.resource, "failed to start"))
+        wait("a replica is promoted", lambda: [n for n in t.primary.nodes() if n is not node])
+        t.writes()
+        assert node.machine.on(), f"{node.name} was fenced"
+    t.manager.cleanup(node, t.service.resource)
+    t.did("fix the server, and clean up")
+    return since
+
+
 def standby(t: Trial, node: Any) -> float:
     """standby"""
     since = time.monotonic()
@@ -147,7 +160,7 @@ def rested(t: Trial, node: Any) -> float:
 
 
 ALL: dict[str, Callable[[Trial, Any], float]] = {
-    f.__name__: f for f in (power, kill, hang, standby, link, outage, behind, deposed, missing, rested)}
+    f.__name__: f for f in (power, kill, hang, broken, standby, link, outage, behind, deposed, missing, rested)}
 
 
 class Verdict(NamedTuple):

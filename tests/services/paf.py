@@ -1,17 +1,19 @@
 """PostgreSQL under ocf:heartbeat:pgsqlms, of PostgreSQL Automatic Failover."""
+import contextlib
 import pathlib
 import subprocess
 import tempfile
-from typing import Any
+from typing import Any, Iterator
 
 from . import advice, machines
-from .postgres import BIN, HOME, Postgres
+from .postgres import AS_OWNER, BIN, HOME, Postgres
 
 INSTALLED = pathlib.Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")
 
 
 class Paf(Postgres):
     page, resource = "postgresql-paf", "pgsqlms"
+    left_out: dict[str, str] = {}
 
     def __init__(self) -> None:
         super().__init__()
@@ -35,6 +37,18 @@ class Paf(Postgres):
     def begin(self, c: Any) -> None:
         node, name, value = self.files[2].removeprefix("troupe attribute set ").split()
         self.manager.set_attribute(c[node], name, value)
+
+    @contextlib.contextmanager
+    def broken(self, node: Any) -> Iterator[None]:
+        """A library is missing, as after a bad upgrade. The server shuts down cleanly: after a crash, the agent's stop
+        would fail too, and fencing would cause the failover."""
+        settings = machines.disk(node, f"{HOME}/node.conf")
+        working = settings.read_text()
+        settings.write_text(f"{working}\nshared_preload_libraries = 'missing'\n")
+        inside = machines.beside(node.machine.first)
+        machines.say(*inside, *AS_OWNER, f"{BIN}/pg_ctl", "stop", "--mode=fast", "--no-wait", f"--pgdata={HOME}/data")
+        yield
+        settings.write_text(working)
 
     def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""

@@ -9,7 +9,7 @@ WIPED = "the agent begins with empty queues"
 class RabbitmqMirrored(Rabbit):
     page = "rabbitmq-cluster"
     queue = {"destination": "/queue/written"}
-    left_out = {"outage": WIPED, "behind": WIPED, "deposed": WIPED, "missing": WIPED, "rested": WIPED}
+    left_out = Rabbit.left_out | dict.fromkeys(("outage", "behind", "deposed", "missing", "rested"), WIPED)
 
     def is_whole(self, nodes: list[Any]) -> bool:
         told = self.ask(nodes[0], "rabbitmqctl", "list_queues", "synchronised_slave_pids")

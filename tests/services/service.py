@@ -1,5 +1,6 @@
 """What the lab must know of a service."""
 import abc
+import contextlib
 from typing import Any
 
 from lab import network
@@ -16,7 +17,7 @@ class Service(abc.ABC):
     program: str                       # the processes that are killed, or hang
     needs: list[str]                   # files of its packages
     folders: dict[str, str]            # that each machine has of its own, with their owners
-    left_out: dict[str, str] = {}      # faults that are not tried, and why
+    left_out = {"broken": "the test cannot make its start fail"}  # faults that are not tried, and why
     manager: Manager                   # once its machines are there
 
     def __init__(self) -> None:
@@ -39,6 +40,10 @@ class Service(abc.ABC):
 
     def write_alone(self, node: Any) -> None:
         """One that is cut off gets a write which nobody else hears of, as by chance it may."""
+
+    def broken(self, node: Any) -> contextlib.AbstractContextManager[None]:
+        """Ends the server on the node. Its start fails there until the context ends."""
+        raise NotImplementedError
 
     @abc.abstractmethod
     def is_whole(self, nodes: list[Any]) -> bool:

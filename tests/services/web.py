@@ -15,7 +15,7 @@ class Web(Service):
     page, resource, program = "haproxy", "proxy", "haproxy"
     needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl", systemd_machine.SYSTEMD]
     folders = {"/etc/haproxy": "root", "/srv": "root"}
-    left_out = dict.fromkeys(("behind", "deposed", "missing", "rested"), NOTHING_STORED)
+    left_out = Service.left_out | dict.fromkeys(("behind", "deposed", "missing", "rested"), NOTHING_STORED)
 
     def prepare(self, c: Any) -> None:
         proxy, stop, site = self.files
