@@ -152,7 +152,8 @@ static bool undoes(const event& later, const event& earlier) {
   return later.kind == earlier.kind && (later.nodes == earlier.nodes || later.kind == event_kind::move);
 }
 
-// Failed instances in maintenance are left out: they are neither running nor stopped.
+// Failures in maintenance are left out. The manual does not say what a failed instance, or a lost node in maintenance,
+// holds in place.
 bool driver::is_possible(const event& e) const {
   const bool is_in_effect = std::ranges::any_of(in_effect_, [&](const event& earlier) { return undoes(e, earlier); });
   if (e.ends) return is_in_effect;
@@ -162,7 +163,8 @@ bool driver::is_possible(const event& e) const {
     return e.nodes != 0 && (e.nodes & frozen) == 0;
   }
   if (is_in_effect) return false;
-  if (e.kind == event_kind::node_loss) return nodes_with(event_kind::node_loss) == 0;
+  if (e.kind == event_kind::node_loss)
+    return nodes_with(event_kind::node_loss) == 0 && (nodes_with(event_kind::node_maintenance) & e.nodes) == 0;
   const bool freezes = e.kind == event_kind::maintenance || e.kind == event_kind::node_maintenance ||
                        (e.kind == event_kind::revoked_ticket && c_.tickets[0].on_loss == config::ticket_loss::freeze);
   return !freezes || std::ranges::count(in_effect_, event_kind::failing_start, &event::kind) == 0;

@@ -52,6 +52,11 @@ private:
     rule_out(group && group->clone ? group->name.text : name, nodes, only_promotion);
   }
 
+  // The manual does not say whether a location or a failure counts as such a ban.
+  void exclude(const std::string& name, node_set nodes, bool only_promotion = false) {
+    strict_ ? ban(name, nodes, only_promotion) : rule_out(name, nodes, only_promotion);
+  }
+
   void freeze(const std::string& name) {
     for (const auto r : members_of(c_, name)) result[r].frozen = all_nodes(c_);
   }
@@ -60,7 +65,7 @@ private:
   void add_location(const config::location& l) {
     if (!l.weight.must_not() && !(strict_ && l.weight.value() < 0)) return;
     for (std::size_t n = 0; n < c_.nodes.size(); ++n)
-      if (c_.nodes[n].name == l.node) ban(l.what, only(n), l.promoted);
+      if (c_.nodes[n].name == l.node) exclude(l.what, only(n), l.promoted);
   }
 
   void revoke(const std::string& ticket) {
@@ -73,7 +78,7 @@ private:
 
   void count_failure(const event& e) {
     const auto threshold = c_.resources[members_of(c_, e.subject).front()].failure_threshold;
-    if (++fail_counts_[{e.subject, e.nodes}] == threshold) rule_out(e.subject, e.nodes);
+    if (++fail_counts_[{e.subject, e.nodes}] == threshold) exclude(e.subject, e.nodes);
   }
 
   void add_event(const event& e) {
@@ -92,7 +97,7 @@ private:
     case event_kind::revoked_ticket: return revoke(e.subject);
     case event_kind::negative_promotion_score: return rule_out(e.subject, e.nodes, true);
     case event_kind::monitor_failure: return count_failure(e);
-    case event_kind::failing_start: return rule_out(e.subject, e.nodes);
+    case event_kind::failing_start: return exclude(e.subject, e.nodes);
     }
   }
 

@@ -47,11 +47,12 @@ private:
   }
 
   // Healthy resources may move once for each node, once when the failing resource gives way, and after 16, 48, 112, ...
-  // failures.
+  // failures. A `failure-threshold` then forces it off each node again.
   unsigned allowed_disruptions() const {
     unsigned allowed = 0;
     for (const auto& name : failing_resources()) {
-      allowed += size_of(all_nodes(c_)) + 1;
+      const bool has_threshold = c_.resources[members_of(c_, name).front()].failure_threshold > 0;
+      allowed += size_of(all_nodes(c_)) * (has_threshold ? 2 : 1) + 1;
       for (unsigned failures = 16; failures <= cluster_.failed_starts(name); failures = 2 * failures + 16) ++allowed;
     }
     return allowed;
