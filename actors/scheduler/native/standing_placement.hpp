@@ -29,6 +29,8 @@ namespace troupe::scheduler {
 
 class standing_placement {
 public:
+  explicit standing_placement(bool skips_repair = false) // a planted bug
+    : skips_repair_(skips_repair) {}
   void forget() { known_.reset(); } // what comes next is not the state that was followed
   void note(const cluster::delta& changed);
   // Those that differ from the assignments in the state, sorted by name.
@@ -57,6 +59,7 @@ private:
     std::vector<node_use> uses;                   // by node
     std::map<std::string, std::set<std::size_t>, std::less<>> spoken_of; // attribute in conditions -> parts
     std::optional<stamp> turns_at; // when a date makes a location count otherwise; none: never
+    std::optional<stamp> pause_ends_at; // of a failure
   };
   void mark(const std::string& name);
   void mark_all();
@@ -68,6 +71,7 @@ private:
 
   std::optional<knowledge> known_;
   effort last_;
+  bool skips_repair_;
 };
 
 } // namespace troupe::scheduler
