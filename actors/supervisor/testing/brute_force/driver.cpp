@@ -10,7 +10,7 @@
 
 namespace troupe::supervisor::brute_force {
 
-inline constexpr int max_settle_rounds = 400;
+inline constexpr int max_settle_rounds = 200;
 inline constexpr int exit_error = 1, exit_not_running = 7;
 
 driver::driver(const config::cluster& c, const layout& found, bool staggered)
@@ -104,9 +104,15 @@ void driver::probe(const layout& found) {
 void driver::lose(std::size_t node) {
   const auto* name = node_at(node);
   expect(log_.say(command::node_lost{node_name{name}, log_.session(name), "silent"}, online_node()), "a node loss");
-  if (!cluster::needs_proof(log_.s, node_name{name})) return;
-  expect(log_.attempt(name, online_node()), "a fencing attempt");
-  expect(log_.prove(name, online_node()), "a fencing result");
+}
+
+// A lost node that held nothing needs fencing only later, when a resource must be probed again.
+void driver::fence_unclean_nodes() {
+  for (const auto& node : c_.nodes) {
+    if (!cluster::needs_proof(log_.s, node.name)) continue;
+    expect(log_.attempt(node.name.text.c_str(), online_node()), "a fencing attempt");
+    expect(log_.prove(node.name.text.c_str(), online_node()), "a fencing result");
+  }
 }
 
 void driver::fail_monitors(const event& e) {
@@ -182,6 +188,7 @@ std::optional<event> driver::apply(event e) {
   else
     in_effect_.push_back(e);
   carry_out(e);
+  fence_unclean_nodes();
   pass_time();
   probe(running());
   before_ = since_ = running();
@@ -194,7 +201,7 @@ bool driver::place() {
   return !changes.empty();
 }
 
-bool driver::begin_actions(disruptions& count) {
+bool driver::begin_actions(disruptions& caused) {
   bool any = false;
   for (const auto& due : ready_.take(log_.s))
     for (const auto& next : due.steps) {
@@ -208,8 +215,9 @@ bool driver::begin_actions(disruptions& count) {
       }
       expect(answer, "an action");
       if (const auto* act = std::get_if<command::act>(&next.what); act && was_healthy) {
-        count.stops += act->action == config::action::stop;
-        count.demotions += act->action == config::action::demote;
+        const auto r = members_of(c_, next.at.resource.text).front();
+        if (act->action == config::action::stop) caused.stopped.insert(r);
+        if (act->action == config::action::demote) caused.demoted.insert(r);
       }
     }
   return any;
@@ -226,16 +234,19 @@ std::vector<cluster::holder_key> driver::open_actions(bool failing) const {
   return keys;
 }
 
+bool driver::advance(disruptions& caused) {
+  const bool placed = place(), begun = begin_actions(caused);
+  auto open = open_actions(false);
+  if (staggered_ && !open.empty()) open = {open[rounds_++ % open.size()]};
+  for (const auto& key : open) expect(log_.done(key.resource.text.c_str(), key.node.text.c_str()), "a result");
+  std::ranges::transform(since_, running(), since_.begin(), std::bit_or<>{});
+  return placed || begun || !open.empty();
+}
+
 std::optional<disruptions> driver::settle() {
-  disruptions count;
-  for (int round = 0; round < max_settle_rounds; ++round) {
-    const bool placed = place(), begun = begin_actions(count);
-    auto open = open_actions(false);
-    if (!placed && !begun && open.empty()) return count;
-    if (staggered_ && !open.empty()) open = {open[static_cast<std::size_t>(round) % open.size()]};
-    for (const auto& key : open) expect(log_.done(key.resource.text.c_str(), key.node.text.c_str()), "a result");
-    std::ranges::transform(since_, running(), since_.begin(), std::bit_or<>{});
-  }
+  disruptions caused;
+  for (int round = 0; round < max_settle_rounds; ++round)
+    if (!advance(caused)) return caused;
   return std::nullopt;
 }
 

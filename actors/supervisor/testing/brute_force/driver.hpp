@@ -7,8 +7,8 @@
 
 namespace troupe::supervisor::brute_force {
 
-struct disruptions { // of healthy instances
-  unsigned stops = 0, demotions = 0;
+struct disruptions { // the resources with a healthy instance that was stopped or demoted
+  std::set<std::size_t> stopped, demoted;
 };
 
 // Throws std::runtime_error if the kernel refuses a command.
@@ -21,6 +21,8 @@ public:
   std::optional<event> apply(event e);
   // Places and acts until only failing starts are in progress. Returns nothing if that does not end.
   std::optional<disruptions> settle();
+  // One round of that. Returns false if there was nothing to do.
+  bool advance(disruptions& caused);
   // Reports the failure of these starts. Returns false if there are none.
   bool fail_starts();
 
@@ -42,10 +44,11 @@ private:
   void pass_time();
   void probe(const layout& found);
   void lose(std::size_t node);
+  void fence_unclean_nodes();
   void fail_monitors(const event& e);
   void carry_out(const event& e);
   bool place();
-  bool begin_actions(disruptions& count);
+  bool begin_actions(disruptions& caused);
 
   config::cluster c_;
   bool staggered_;
@@ -55,6 +58,7 @@ private:
   layout before_, since_;
   std::map<std::string, unsigned> failed_starts_;
   unsigned boots_ = 1;
+  std::size_t rounds_ = 0;
 };
 
 } // namespace troupe::supervisor::brute_force

@@ -23,6 +23,7 @@ public:
     , seen_(seen)
     , lenient_(c, in_effect, seen.before, reading::lenient)
     , strict_(c, in_effect, seen.before, reading::strict)
+    , unyielding_(unyielding())
     , serving_(serving())
     , pinned_(pinned()) {}
 
@@ -36,19 +37,6 @@ public:
   }
 
 private:
-  // The resources whose start fails, and those that wait for one of them.
-  std::set<std::size_t> delayed() const {
-    std::set<std::size_t> found;
-    for (const auto& e : in_effect_)
-      if (e.kind == event_kind::failing_start) found.insert(members_of(c_, e.subject).front());
-    for (std::size_t round = 0; round < c_.resources.size(); ++round)
-      for (const auto& rule : lenient_.relations)
-        if (rule.kind != relation_kind::apart &&
-            std::ranges::any_of(rule.others, [&](term t) { return found.contains(t.resource); }))
-          found.insert(rule.dependent.resource);
-    return found;
-  }
-
   node_set offenders(const relation& rule, const layout& others) const {
     if (!rule.only_to_start) return lenient_.offenders(rule, seen_.running, others);
     return lenient_.offenders(rule, seen_.running, seen_.since) & ~rule.dependent.nodes_in(seen_.before);
@@ -59,7 +47,7 @@ private:
     for (std::size_t r = 0; r < running.size(); ++r)
       if (!lenient_.resources[r].permit(running[r])) return "allowed nodes or counts of " + c_.resources[r].name.text;
     auto expected = running; // a colocated resource may run while its `with` retries a start
-    for (const auto r : delayed()) expected[r] = seen_.assigned[r];
+    for (const auto r : lenient_.delayed()) expected[r] = seen_.assigned[r];
     for (const auto& rule : lenient_.relations)
       if (offenders(rule, running) & (rule.kind == relation_kind::with ? offenders(rule, expected) : ~0U))
         return rule.text;
@@ -86,19 +74,25 @@ private:
     return k.influence.value_or(std::ranges::all_of(members_of(c_, k.what), is_critical));
   }
 
-  // The instances that never move for another resource. One that has just moved for another reason had a free choice,
-  // unless the failure of a start became known only afterwards.
-  layout pinned() const {
-    layout pins(serving_.size());
-    const bool starts_fail = !delayed().empty();
-    const auto pin = [&](std::size_t r) { pins[r] = starts_fail ? serving_[r] : serving_[r] & seen_.before[r]; };
+  // The resources that never move or stop for another one.
+  std::set<std::size_t> unyielding() const {
+    std::set<std::size_t> found;
     for (const auto& k : c_.colocations)
-      if (!has_influence(k)) std::ranges::for_each(members_of(c_, k.with), pin);
+      if (!has_influence(k))
+        for (const auto r : members_of(c_, k.with)) found.insert(r);
     for (const auto& g : c_.groups) {
       const auto members = members_of(c_, g.name.text);
       for (auto member = members.begin(); member != members.end() && !g.numbered; ++member)
-        if (!c_.resources[*member].critical) std::for_each(members.begin(), member, pin);
+        if (!c_.resources[*member].critical) found.insert(members.begin(), member);
     }
+    return found;
+  }
+
+  // The instances that a better placement must keep. One that has just moved for another reason had a free choice,
+  // unless the failure of a start became known only afterwards.
+  layout pinned() const {
+    layout pins(serving_.size());
+    for (const auto r : unyielding_) pins[r] = lenient_.failing.empty() ? serving_[r] & seen_.before[r] : serving_[r];
     for (const auto& e : in_effect_)
       if (e.kind == event_kind::move)
         for (const auto r : members_of(c_, e.subject)) pins[r] = pins[r] | serving_[r].on(e.nodes);
@@ -135,7 +129,7 @@ private:
     if (!down && (now.promoted != 0 || !c_.resources[gaining].promotable)) return std::nullopt;
     std::vector<bool> yields;
     for (std::size_t r = 0; r < serving_.size(); ++r)
-      yields.push_back(kind == defect_kind::wrong_priority && rank(r) < rank(gaining));
+      yields.push_back(kind == defect_kind::wrong_priority && rank(r) < rank(gaining) && !unyielding_.contains(r));
     const auto comes_up = [&](std::size_t r, instances where) {
       if (r == gaining && (down ? where.active : where.promoted) == 0) return false;
       return where.includes(pinned_[r]) && (yields[r] || is_no_less(r, where));
@@ -147,6 +141,7 @@ private:
   const std::vector<event>& in_effect_;
   const observation& seen_;
   rules lenient_, strict_;
+  std::set<std::size_t> unyielding_;
   layout serving_, pinned_;
 };
 

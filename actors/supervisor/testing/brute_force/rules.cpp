@@ -115,6 +115,7 @@ public:
     for (const auto& e : in_effect)
       if (e.kind == event_kind::stop)
         for (const auto r : members_of(c, e.subject)) stopped_.insert(r);
+    has_maintenance_ = std::ranges::count(in_effect, event_kind::maintenance, &event::kind) > 0;
     for (const auto& g : c.groups)
       if (!g.numbered) add_group(g.name.text);
     for (const auto& k : c.colocations) add_colocation(k);
@@ -171,7 +172,8 @@ private:
     for (std::size_t i = 1; i < primaries.size(); ++i) {
       const auto text = "joint promotion of group " + name;
       result.push_back({after_on_node, primaries[i], {primaries[i - 1]}, text});
-      result.push_back({apart, {primaries[i].resource, role::unpromoted}, {primaries[i - 1]}, text});
+      if (strict_ || !has_maintenance_) // a member in maintenance stays promoted when the others are demoted
+        result.push_back({apart, {primaries[i].resource, role::unpromoted}, {primaries[i - 1]}, text});
       // The manual does not say whether a member is promoted while a later one is down.
       if (strict_) result.push_back({with, primaries[i - 1], {primaries[i]}, text});
     }
@@ -188,8 +190,12 @@ private:
     return places;
   }
 
+  // A primary starts in the unpromoted role, so a better placement must allow that role on its node too.
+  role passing(role in) const { return strict_ && in == role::unpromoted ? role::started : in; }
+
   void add_colocation(const config::colocation& k) {
-    const auto own_role = k.what_role.value_or(role::started), other_role = k.with_role.value_or(role::started);
+    const auto own_role = passing(k.what_role.value_or(role::started));
+    const auto other_role = k.with_role.value_or(role::started);
     relation rule{.text = fmt::format("colocation of {} with {}", k.what, k.with), .places = places_by(k.by)};
     if (k.weight.must()) {
       rule.kind = with;
@@ -200,7 +206,7 @@ private:
       add(rule, as_dependent(k.what, own_role));
     } else if (k.weight.must_not() || (strict_ && k.weight.value() < 0)) { // a negative total score rules a node out
       rule.kind = apart;
-      rule.others = each(k.with, other_role);
+      rule.others = each(k.with, passing(other_role));
       add(rule, each(k.what, own_role));
     }
   }
@@ -228,6 +234,7 @@ private:
 
   const config::cluster& c_;
   bool strict_;
+  bool has_maintenance_ = false;
   std::set<std::size_t> stopped_;
 };
 
@@ -258,6 +265,18 @@ rules::rules(const config::cluster& c, const std::vector<event>& in_effect, cons
   , relations(relation_reader(c, in_effect, how).result)
   , limits(limits_of(c)) {
   for (std::size_t r = 0; r < resources.size(); ++r) resources[r].kept = before[r].on(resources[r].frozen);
+  for (const auto& e : in_effect)
+    if (e.kind == event_kind::failing_start) failing.insert(members_of(c, e.subject).front());
+}
+
+std::set<std::size_t> rules::delayed() const {
+  auto found = failing;
+  for (std::size_t round = 0; round < resources.size(); ++round)
+    for (const auto& rule : relations)
+      if (rule.kind != relation_kind::apart &&
+          std::ranges::any_of(rule.others, [&](term t) { return found.contains(t.resource); }))
+        found.insert(rule.dependent.resource);
+  return found;
 }
 
 static node_set widened(node_set nodes, const std::vector<node_set>& places) {

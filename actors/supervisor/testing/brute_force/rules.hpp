@@ -49,11 +49,14 @@ struct rules {
   // The nodes on which the dependent breaks the relation. Its counterparts are taken from `others`.
   [[nodiscard]] node_set offenders(const relation& rule, const layout& l, const layout& others) const;
   [[nodiscard]] bool exceeds(const limit& rule, const layout& l) const;
+  // The resources whose start fails, and those that depend on one of them.
+  [[nodiscard]] std::set<std::size_t> delayed() const;
 
   reading taken_as;
   std::vector<resource_rules> resources;
   std::vector<relation> relations;
   std::vector<limit> limits;
+  std::set<std::size_t> failing; // resources whose start fails on some node
 };
 
 } // namespace troupe::supervisor::brute_force

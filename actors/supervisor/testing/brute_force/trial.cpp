@@ -1,14 +1,18 @@
 #include "actors/supervisor/testing/brute_force/trial.hpp"
 
 #include "actors/supervisor/testing/brute_force/driver.hpp"
+#include "actors/supervisor/testing/brute_force/rules.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace troupe::supervisor::brute_force {
 
 // In one retry, all failing starts fail, and the cluster settles again.
 inline constexpr unsigned max_retries = 26;
 inline constexpr unsigned judged_retries = 4; // one of the last must be free of defects: a resource has three tries
+inline constexpr unsigned shown_rounds = 8;   // of actions that do not end
 
 class trial {
 public:
@@ -28,13 +32,25 @@ public:
   }
 
 private:
+  std::string state_text() const {
+    const auto seen = cluster_.observe();
+    const auto running = text_of(c_, seen.running);
+    return seen.assigned == seen.running ? running
+                                         : fmt::format("{} (assigned: {})", running, text_of(c_, seen.assigned));
+  }
+
   void judge_after(const std::string& cause, trial_result& result) {
     result.history += cause + ": ";
     result.found = settle_and_judge(result);
-    const auto seen = cluster_.observe();
-    result.history += text_of(c_, seen.running);
-    result.history +=
-        seen.assigned == seen.running ? "\n" : fmt::format(" (assigned: {})\n", text_of(c_, seen.assigned));
+    result.history += state_text() + "\n";
+  }
+
+  defect endless() {
+    defect found{defect_kind::endless, "the cluster does not come to rest"};
+    disruptions ignored;
+    for (unsigned round = 1; round <= shown_rounds && cluster_.advance(ignored); ++round)
+      found.text += fmt::format("\nround {}: {}", round, state_text());
+    return found;
   }
 
   std::optional<defect> judge_now() const { return judge(c_, cluster_.in_effect(), cluster_.observe()); }
@@ -58,22 +74,35 @@ private:
     return allowed;
   }
 
+  // Leaves out the resources that depend on a failing one, and have to follow it. A resource without stickiness moves
+  // for any reason and takes others along, so nothing counts if one has moved.
+  disruptions of_bystanders(disruptions caused) const {
+    if (caused.stopped.empty() && caused.demoted.empty()) return {};
+    for (const auto r : rules(c_, cluster_.in_effect(), layout(c_.resources.size()), reading::lenient).delayed()) {
+      caused.stopped.erase(r);
+      caused.demoted.erase(r);
+    }
+    const auto is_loose = [&](std::size_t r) { return c_.resources[r].stickiness.value_or(c_.stickiness) == score{0}; };
+    if (std::ranges::any_of(caused.stopped, is_loose) || std::ranges::any_of(caused.demoted, is_loose)) return {};
+    return caused;
+  }
+
   std::optional<defect> settle_and_judge(trial_result& result) {
-    const defect endless{defect_kind::endless, "the cluster does not come to rest"};
-    if (!cluster_.settle()) return endless;
-    unsigned disruptive = 0;
+    if (!cluster_.settle()) return endless();
+    std::vector<std::string> disruptive;
     std::optional<defect> found;
     for (unsigned retry = 1; retry <= max_retries; ++retry) {
       if (!cluster_.fail_starts()) return judge_now();
       const auto caused = cluster_.settle();
-      if (!caused) return endless;
-      disruptive += caused->stops + caused->demotions > 0;
-      if (disruptive > allowed_disruptions())
+      if (!caused) return endless();
+      const auto counted = of_bystanders(*caused);
+      const bool demotes = !counted.demoted.empty();
+      if (demotes || !counted.stopped.empty()) disruptive.push_back(fmt::format("\nretry {}: {}", retry, state_text()));
+      // In the second half, a single resource has failed on every node that it can reach.
+      const bool demotes_late = demotes && retry > max_retries / 2 && failing_resources().size() == 1;
+      if (demotes_late || disruptive.size() > allowed_disruptions())
         return defect{defect_kind::disruptive_retry,
-                      fmt::format("{} of {} retries stop a healthy instance", disruptive, retry)};
-      // By then, a single resource has failed on every node that it can reach.
-      if (caused->demotions > 0 && retry > max_retries / 2 && failing_resources().size() == 1)
-        return defect{defect_kind::disruptive_retry, fmt::format("retry {} demotes a healthy primary", retry)};
+                      fmt::format("retries stop or demote healthy instances{}", fmt::join(disruptive, ""))};
       if (found || retry == max_retries - judged_retries + 1) found = judge_now();
     }
     result.retried = true;
