@@ -21,6 +21,7 @@ engine_sources += files(
   'repair/costs.cpp',
   'repair/search.cpp',
   'repair/goals.cpp',
+  'repair/staying.cpp',
   'repair/waiting.cpp',
   'repair/repair.cpp',
   'repair/conflict.cpp',

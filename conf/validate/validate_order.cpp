@@ -12,7 +12,7 @@ namespace troupe::conf::validation {
 
 namespace order_graph {
 
-enum step : std::size_t { begins, started, promoted, demoted, stopped, steps };
+enum step : std::size_t { begins, started, promotion_begins, promoted, demoted, stopped, steps };
 
 struct edge {
   std::size_t to;
@@ -42,21 +42,28 @@ private:
     link(vertex(e, started), vertex(e, promoted));
     link(vertex(e, demoted), vertex(e, stopped));
     const auto* g = s_.group_of(e);
-    auto last = vertex(e, begins);
+    auto last = vertex(e, begins), last_promotion = vertex(e, promotion_begins);
+    if (!g) link(vertex(e, started), last_promotion);
     if (g)
       for (const auto& member : g->members)
         if (auto m = s_.find(member.text); m && s_.resource_of(*m)) {
           link(last, vertex(*m, begins));
           last = vertex(*m, started);
+          if (!s_.resource_of(*m)->promotable) continue;
+          link(last_promotion, vertex(*m, promotion_begins));
+          last_promotion = vertex(*m, promoted);
         }
     link(last, vertex(e, started));
+    link(last_promotion, vertex(e, promoted));
   }
 
   static step end_of(config::action a) {
     static constexpr step ends[] = {started, stopped, promoted, demoted};
     return ends[static_cast<std::size_t>(a)];
   }
-  static step start_of(config::action a) { return a == config::action::start ? begins : end_of(a); }
+  static step start_of(config::action a) {
+    return a == config::action::start ? begins : a == config::action::promote ? promotion_begins : end_of(a);
+  }
 
   void add_order(std::size_t i) {
     const auto& o = s_.c.orders[i];

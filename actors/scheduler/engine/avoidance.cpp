@@ -45,7 +45,7 @@ public:
     const auto entangled = f_.how.is_repaired ? entangled_resources() : std::set<resource_id>{};
     for (auto& f : f_.failed_starts) {
       if (is_optional_member(f.what)) continue;
-      auto& sum = sums[set_of(outermost(f_, f_.unit_of[f.what], true))];
+      auto& sum = sums[set_of_resource(f.what)];
       if (sum.empty()) sum.assign(f_.nodes.size(), 0);
       sum[f.where.at()] += entangled.contains(f.what) ? 1 + f.count / slow_rotation : f.count;
     }
@@ -64,12 +64,16 @@ public:
       there = static_cast<std::uint16_t>(there | static_cast<std::uint16_t>(d.why));
     }
     std::vector<avoidance_row> rows(f_.units.size());
-    for (auto u : ids_of(f_.units)) rows[u.at()] = levels[set_of(outermost(f_, u, true))];
+    for (auto u : ids_of(f_.units)) rows[u.at()] = levels[set_of(whole_of(u))];
     return rows;
   }
 
 private:
-  std::size_t set_of_resource(resource_id r) { return set_of(outermost(f_, f_.unit_of[r], true)); }
+  // The instances of a numbered clone move independently.
+  [[nodiscard]] unit_id whole_of(unit_id u) const {
+    return f_.how.is_repaired && f_.units[u].unique ? u : outermost(f_, u, true);
+  }
+  std::size_t set_of_resource(resource_id r) { return set_of(whole_of(f_.unit_of[r])); }
 
   // It is not critical, or comes after such a member. The first member has no member to move.
   [[nodiscard]] bool is_optional_member(resource_id r) const {
@@ -94,6 +98,7 @@ private:
     for (auto r : ids_of(f_.resources)) {
       const auto& it = f_.resources[r];
       if (!it.uses.empty()) out.insert(r);
+      if (it.unique) out.insert(it.children.begin(), it.children.end());
       if (it.kind == resource_kind::group) out.insert(it.children.begin() + 1, it.children.end());
     }
     return out;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -81,6 +82,7 @@ companions::companions(const config::cluster& c)
   }
   for (auto& k : c.colocations) {
     if (!k.weight.must() || k.what_role == config::role::started || !k.by.empty()) continue;
+    if (k.what_role == config::role::unpromoted) continue; // the primary need not be there
     bool if_promoted = k.what_role == config::role::promoted, promoted = k.with_role == config::role::promoted;
     auto what = if_promoted ? named.promotable_of(k.what) : named.members_of(k.what);
     auto with = named.members_of(k.with);
@@ -128,6 +130,9 @@ public:
     , before_of_(beside_of_) {
     for (auto& o : c.orders)
       if (binds(o)) before_[o.then].push_back(&o);
+    for (auto& k : c.colocations)
+      if (k.weight.must() && k.with_role == config::role::unpromoted)
+        for (auto r : named_.members_of(k.with)) followed_unpromoted_.insert(r);
   }
 
   // One by which it starts after the other one is up. Whether it stops with it, too, does not matter to its clients.
@@ -148,7 +153,7 @@ public:
     for (auto& one : beside) beside_of_[one.resource] = who;
     auto add = [&](std::size_t first, bool promoted) {
       if (beside_of_[first] != who) return;
-      if (named_.many(first)) need(f, {first, promoted});
+      if (named_.many(first)) need(f, {first, promoted && !followed_unpromoted_.contains(first)});
       if (std::exchange(before_of_[first], who) != who) before.push_back(first);
     };
     std::map<const config::group*, std::size_t> members_added;
@@ -182,6 +187,7 @@ private:
 
   subjects named_;
   companions with_;
+  std::set<std::size_t> followed_unpromoted_;      // the node of its primary may be the wrong one for a follower
   std::vector<std::size_t> beside_of_, before_of_; // by resource: the last `who` for which it was in that list
   std::map<std::string_view, std::vector<const config::order*>> before_; // by who comes after
 };

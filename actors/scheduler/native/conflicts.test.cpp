@@ -56,7 +56,9 @@ TEST_CASE("conflict: it names the resource that has the capacity") {
 TEST_CASE("conflict: of a promotion") {
   auto c = cluster_of(2, {cloned("backup"), promotable("db")});
   c.colocations = {{"db", role::promoted, "backup", {}, score{never}}};
-  const auto found = conflicts_of(world(c), "db");
+  world w(c);
+  assign(w, "backup=n1 backup=n2");
+  const auto found = conflicts_of(w, "db");
   REQUIRE(found.size() == 1);
   CHECK(found[0].role == role::promoted);
   CHECK(found[0].rules == texts{"db (promoted) must not run with backup", "backup keeps running on 2 nodes"});

@@ -121,6 +121,19 @@ TEST_CASE("repair: the primary keeps apart from a clone") {
   CHECK(committed(w, "db backup") == "n2 n3*, n2");
 }
 
+TEST_CASE("repair: a resource wins over a new instance of a clone, unless the clone has a maximum to reach") {
+  auto c = cluster_of(3, {plain("a"), cloned("z")});
+  c.colocations = {with("a", "z", never)};
+  world everywhere(c);
+  assign(everywhere, "z=n1 z=n2");
+  CHECK(committed(everywhere, "a z") == "n3, n1 n2");
+  c.resources[1].clone->max = 2;
+  world two(c);
+  assign(two, "a=n3 z=n1 z=n2");
+  two.direct(directive_kind::standby, "n1");
+  CHECK(committed(two, "a z") == "-, n2 n3");
+}
+
 TEST_CASE("repair: a cycle of colocations through a clone holds on every node") {
   auto c = cluster_of(2, {plain("address"), cloned("agent")});
   c.colocations = {with("agent", "address"), with("address", "agent")};

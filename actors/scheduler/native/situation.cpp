@@ -158,6 +158,10 @@ std::vector<present_place> situation::present(std::size_t r) const {
   if (target(r) == config::role::stopped) return {};
   if (!assigned_[r]) return held(r);
   std::vector<present_place> places;
+  if (assigned_[r]->empty()) { // a stop request has ended, and could not stop what is on a node in maintenance
+    places = held(r);
+    std::erase_if(places, [&](auto& p) { return uses_[p.node] != node_use::maintenance; });
+  }
   // A suspected node keeps what it holds, but not what was only on its way there.
   auto never_arrived = [&](std::size_t n) {
     if (uses_[n] != node_use::keeps_only || std::ranges::count(held_[r], n, &present_place::node) > 0) return false;

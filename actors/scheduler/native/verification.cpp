@@ -3,6 +3,7 @@
 #include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/same_place.hpp"
 #include "actors/scheduler/native/hard_rules.hpp"
 
 #include <numeric>
@@ -134,6 +135,7 @@ std::vector<connected_part> verification::parts_of(const std::vector<std::size_t
     });
     first_named[rule] = first.value();
   }
+  for (const auto& [resource, wish] : preferences()) parent[root_of(resource)] = root_of(wish.target);
   std::vector<connected_part> out;
   std::vector<std::optional<std::size_t>> part_of(parent.size()); // by root
   for (const auto r : resources)
@@ -191,33 +193,38 @@ void verification::add_instances(std::size_t resource, std::span<repair::option>
     if (o.proposed == repair::absent) o.allowed = repair::absent;
 }
 
-// A finite colocation counts as a score for the node that its target has now.
-void verification::add_preferences(const connected_part& part, repair::problem& to) const {
-  const auto& c = now_.config();
-  if (!preferences_) {
-    preferences_.emplace();
-    for (const auto& k : c.colocations)
-      if (!k.weight.must() && !k.weight.must_not() && k.by.empty()) preferences_->emplace(k.what, &k);
-  }
-  const auto add = [&](std::size_t i, const std::string& name) {
-    for (auto [at, end] = preferences_->equal_range(name); at != end; ++at) {
-      const auto& k = *at->second;
-      const auto group = std::ranges::find(c.groups, k.with, [](const config::group& g) { return g.name.text; });
-      const auto target = now_.resource(group != c.groups.end() ? group->members.front() : resource_name{k.with});
-      for (const auto& p : now_.present(target.value())) {
-        if (k.with_role == (p.role == config::role::promoted ? config::role::unpromoted : config::role::promoted))
-          continue;
-        auto& o = to.options[{i, p.node}];
-        auto& sum = k.what_role == config::role::promoted ? o.promotion_rank : o.score;
+// A group's first member stands for it.
+const std::multimap<std::size_t, verification::preference>& verification::preferences() const {
+  if (preferences_) return *preferences_;
+  std::map<std::string_view, const resource_name*> first_members;
+  for (const auto& g : now_.config().groups) first_members.emplace(g.name.text, &g.members.front());
+  const auto position_of = [&](const std::string& name) {
+    const auto group = first_members.find(name);
+    return now_.resource(group != first_members.end() ? *group->second : resource_name{name}).value();
+  };
+  preferences_.emplace();
+  for (const auto& k : now_.config().colocations)
+    if (!k.weight.must() && !k.weight.must_not())
+      preferences_->emplace(position_of(k.what), preference{position_of(k.with), &k});
+  return *preferences_;
+}
+
+// A finite colocation counts as a score for the nodes on which its target is now, and has not failed.
+void verification::add_preferences(std::size_t resource, std::span<repair::option> row) const {
+  const auto& nodes = now_.config().nodes;
+  for (auto [at, end] = preferences().equal_range(resource); at != end; ++at) {
+    const auto& k = *at->second.rule;
+    const auto other_role = k.with_role == config::role::promoted ? repair::unpromoted : repair::promoted;
+    for (const auto& p : now_.present(at->second.target)) {
+      const bool names_role = k.with_role == config::role::promoted || k.with_role == config::role::unpromoted;
+      if ((names_role && role_set_of(p.role) == other_role) || failures_.contains({at->second.target, p.node}))
+        continue;
+      for (std::size_t n = 0; n < row.size(); ++n) {
+        if (!cluster::count_as_one(state_, nodes[n].name, nodes[p.node].name, k.by)) continue;
+        auto& sum = k.what_role == config::role::promoted ? row[n].promotion_rank : row[n].score;
         sum = add_scores(sum, k.weight.value());
       }
     }
-  };
-  for (std::size_t i = 0; i < part.resources.size() && !preferences_->empty(); ++i) {
-    const auto& name = c.resources[part.resources[i]].name;
-    add(i, name.text);
-    if (const auto* g = now_.group_of(part.resources[i]); g != nullptr && g->members.front() == name)
-      add(i, g->name.text);
   }
 }
 
@@ -232,8 +239,8 @@ repair::problem verification::problem_of(const connected_part& part) const {
                              .max_promoted = max_primaries_of(now_, r)});
     add_options(r, out.options.row(i));
     add_instances(r, out.options.row(i));
+    add_preferences(r, out.options.row(i));
   }
-  add_preferences(part, out);
   verification_detail::mark_optional_and_avoided(out);
   if (!state_.has(feature::placement_repair)) verification_detail::waive_for_healthy_instances(out);
   return out;

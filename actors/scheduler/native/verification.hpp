@@ -6,7 +6,7 @@
 
 namespace troupe::scheduler {
 
-// Resources that mandatory rules connect, and the numbers of those rules. Both are ascending.
+// Resources that mandatory rules or colocations connect, and the numbers of the rules. Both are ascending.
 struct connected_part {
   std::vector<std::size_t> resources, rules;
 };
@@ -28,10 +28,15 @@ private:
     repair::role_set roles = 0;
     repair::retry again{};
   };
+  struct preference { // a colocation with a finite score
+    std::size_t target = 0;
+    const config::colocation* rule = nullptr;
+  };
+  [[nodiscard]] const std::multimap<std::size_t, preference>& preferences() const;
   void note_failure(repair::position at, repair::role_set roles, bool is_refusal);
   void add_options(std::size_t resource, std::span<repair::option> row) const;
   void add_instances(std::size_t resource, std::span<repair::option> row) const;
-  void add_preferences(const connected_part& part, repair::problem& to) const;
+  void add_preferences(std::size_t resource, std::span<repair::option> row) const;
 
   const cluster::state& state_;
   const situation& now_;
@@ -41,7 +46,7 @@ private:
   repair::grid domain_;
   std::map<repair::position, failure> failures_;
   std::map<repair::position, std::uint16_t> drawbacks_;
-  mutable std::optional<std::multimap<std::string_view, const config::colocation*>> preferences_; // by `what`
+  mutable std::optional<std::multimap<std::size_t, preference>> preferences_; // by resource; made when needed
 };
 
 } // namespace troupe::scheduler

@@ -70,7 +70,7 @@ std::pair<std::int64_t, std::int64_t> merit_of(const problem& p, const grid& pla
     if (placement[at] == absent) return;
     const auto& o = p.options[at];
     sum.first -= o.drawbacks;
-    sum.second += std::int64_t{o.score} + (placement[at] == promoted ? o.promotion_rank : 0);
+    sum.second += o.merit_as(placement[at]);
   });
   return sum;
 }

@@ -1,6 +1,5 @@
 #include "actors/scheduler/repair/goals.hpp"
 
-#include "actors/scheduler/repair/costs.hpp"
 #include "actors/scheduler/repair/pruning.hpp"
 
 #include <numeric>
@@ -18,6 +17,14 @@ bool is_within(const grid& placement, const grid& domain) {
   bool within = true;
   placement.for_each_position([&](position at) { within = within && (placement[at] & domain[at]) != 0; });
   return within;
+}
+
+// It could keep the role on another node, but has a reason of its own to take it on this one.
+bool prefers_to_move(std::span<const option> row, std::size_t to, role_set role) {
+  const auto appeal = [&](const option& o) { return std::pair{-o.drawbacks, o.merit_as(role)}; };
+  return std::ranges::any_of(row, [&](const option& o) {
+    return (o.usable() & o.present & roles_from(role)) != 0 && o.proposed < role && appeal(o) < appeal(row[to]);
+  });
 }
 
 } // namespace goal_detail
@@ -38,12 +45,13 @@ std::vector<literal> beyond_influence(const problem& p, const rule_index& index,
     }
   }
   std::vector<literal> out;
-  for (const auto r : shielded) {
-    if (std::ranges::none_of(p.options.row(r), &option::can_stay)) continue; // it has to move anyway
-    for (std::size_t n = 0; n < placement.nodes(); ++n)
-      if (const auto role = std::min(placement[{r, n}], p.options[{r, n}].proposed); role != absent)
-        out.push_back({{r, n}, roles_from(role)});
-  }
+  for (const auto r : shielded)
+    for (std::size_t n = 0; n < placement.nodes(); ++n) {
+      const auto row = p.options.row(r);
+      auto role = std::min(placement[{r, n}], row[n].proposed);
+      if (role > row[n].present && !goal_detail::prefers_to_move(row, n, role)) role = row[n].present;
+      if (role != absent) out.push_back({{r, n}, roles_from(role)});
+    }
   return out;
 }
 
@@ -60,7 +68,7 @@ goal_seeker::goal_seeker(const problem& p, const rule_set& rules, const rule_ind
   , kept_(counts_.size()) {}
 
 // At equal rank, nothing that the engine proposes is traded for another resource. The exception is a new instance of a
-// clone, unless the other resource has to keep apart from the clone.
+// clone, unless the clone has a `max` to reach and the other resource has to keep apart from it.
 std::vector<goal_seeker::goal> goal_seeker::goals_in_order(const quotas& proposed, const quotas& present) const {
   constexpr std::size_t stages = 6;
   std::vector<goal> all;
@@ -71,7 +79,7 @@ std::vector<goal_seeker::goal> goal_seeker::goals_in_order(const quotas& propose
         const auto by_engine = proposed[r].of(roles), now = present[r].of(roles);
         const std::size_t one = 1;
         const std::size_t counts[stages] = {std::min(by_engine, one),
-                                            d.avoided ? by_engine : std::min(by_engine, now),
+                                            d.avoided && d.max < domain_.nodes() ? by_engine : std::min(by_engine, now),
                                             std::min(now, one),
                                             std::min(d.most(roles), one),
                                             by_engine,
@@ -128,26 +136,6 @@ void goal_seeker::minimize_moves() {
     if (counts_[r].exceeds(before[r])) gained.push_back(r);
   const auto domain = goal_detail::restricted(domain_, beyond_influence(problem_, index_, best_, gained));
   adopt(search_.run(rules_, index_, start_, domain, counts_, &best_));
-  undo_needless_moves(domain);
-}
-
-grid goal_seeker::keeping_present(grid domain) const {
-  domain.for_each_position(
-      [&](position at) { domain[at] &= roles_from(std::min(best_[at], problem_.options[at].present)); });
-  return domain;
-}
-
-// The engine may have moved a resource to make room for, or to follow, one that the repair has placed elsewhere.
-void goal_seeker::undo_needless_moves(const grid& domain) {
-  for (std::size_t r = 0; r < best_.resources(); ++r) {
-    std::vector<literal> back;
-    for (std::size_t n = 0; n < best_.nodes(); ++n)
-      if (const auto now = problem_.options[{r, n}].present; now > best_[{r, n}] && (domain[{r, n}] & now) != 0)
-        back.push_back({{r, n}, roles_from(now)});
-    if (back.empty() || counts_[r].instances == 0) continue;
-    auto found = search_.run(rules_, index_, best_, goal_detail::restricted(keeping_present(domain), back), counts_);
-    if (found.placement && merit_of(problem_, *found.placement) >= merit_of(problem_, best_)) adopt(std::move(found));
-  }
 }
 
 void goal_seeker::fill_clones() {
@@ -156,7 +144,8 @@ void goal_seeker::fill_clones() {
   std::erase_if(clones, [&](std::size_t r) { return problem_.resources[r].max < 2; });
   std::ranges::stable_sort(clones, std::greater{}, [&](std::size_t r) { return problem_.resources[r].rank(); });
 
-  domain_ = keeping_present(std::move(domain_));
+  domain_.for_each_position(
+      [&](position at) { domain_[at] &= roles_from(std::min(best_[at], problem_.options[at].present)); });
   best_.for_each_position([&](position at) { // and no worse replica is promoted for it
     if (best_[at] != promoted || counts_[at.resource].primaries < problem_.resources[at.resource].max_promoted) return;
     for (std::size_t n = 0; n < best_.nodes(); ++n)

@@ -40,8 +40,6 @@ private:
   [[nodiscard]] std::vector<goal> goals_in_order(const quotas& proposed, const quotas& present) const;
   [[nodiscard]] bool is_possible(const goal& g) const;
   bool reach(const goal& g, const grid& present);
-  void undo_needless_moves(const grid& domain);
-  [[nodiscard]] grid keeping_present(grid domain) const;
   bool adopt(search_result found);
 
   const problem& problem_;

@@ -28,6 +28,10 @@ struct option {
   std::int32_t promotion_rank = 0;  // the same with the locations
 
   [[nodiscard]] role_set usable() const { return without(allowed, failed); }
+  // As in the engine, the node's score counts for a promotion too.
+  [[nodiscard]] std::int64_t merit_as(role_set role) const {
+    return role == promoted ? std::int64_t{2} * score + promotion_rank : score;
+  }
   [[nodiscard]] bool can_stay() const { return present != absent && (usable() & active) != 0; }
 };
 

@@ -2,6 +2,7 @@
 
 #include "actors/scheduler/repair/goals.hpp"
 #include "actors/scheduler/repair/pruning.hpp"
+#include "actors/scheduler/repair/staying.hpp"
 #include "actors/scheduler/repair/waiting.hpp"
 #include "messages/types/assert.hpp"
 
@@ -43,7 +44,7 @@ private:
       domain[at] &= roles_from(std::min(base[at], std::max(o.held, o.healthy)));
     });
 
-    goal_seeker seeker(problem_, rules, index_, search_, base, std::move(domain));
+    goal_seeker seeker(problem_, rules, index_, search_, base, domain);
     seeker.serve(base, present);
     seeker.minimize_moves();
     seeker.fill_clones();
@@ -55,6 +56,8 @@ private:
     for (std::size_t r = 0; r < serving.size(); ++r)
       if (serving[r].exceeds(served_before[r]) || placed[r].exceeds(placed_before[r])) out.gained.push_back(r);
     if (out.gained.empty() || disturbs_healthy_instance(out.placement)) out = {legal_, base};
+    if (!out.gained.empty() || out.serving != out.placement || any_down(out.serving))
+      undo_needless_moves(problem_, rules, index_, search_, domain, present, out);
     out.undecided.assign(seeker.undecided().begin(), seeker.undecided().end());
     return out;
   }
@@ -78,20 +81,25 @@ private:
     return disturbs;
   }
 
+  // It has no instance, or no primary, although one is allowed.
+  [[nodiscard]] bool is_down(const grid& placement, std::size_t r) const {
+    const auto top = count_of(allowed_, r, promoted) > 0 ? promoted : active;
+    return count_of(placement, r, top) == 0 && count_of(allowed_, r, top) > 0;
+  }
+
+  [[nodiscard]] bool any_down(const grid& placement) const {
+    for (std::size_t r = 0; r < placement.resources(); ++r)
+      if (is_down(placement, r)) return true;
+    return false;
+  }
+
   [[nodiscard]] grid with_old_failures(const outcome& so_far) const {
     auto domain = usable_;
-    if (usable_ == allowed_) return domain;
-    const auto serving = counts_in(so_far.serving), placed = counts_in(so_far.placement);
-    const auto lacks = [&](const quotas& counts, std::size_t r) {
-      const auto top = count_of(allowed_, r, promoted) > 0 ? promoted : active;
-      return counts[r].of(top) == 0 && count_of(allowed_, r, top) > 0;
-    };
-    bool any_down = false;
-    for (std::size_t r = 0; r < serving.size(); ++r) any_down = any_down || lacks(serving, r);
+    if (usable_ == allowed_ || !any_down(so_far.serving)) return domain;
     domain.for_each_position([&](position at) {
       const auto again = problem_.options[at].again;
-      if ((again == retry::always && any_down) || (again == retry::if_down && lacks(serving, at.resource)) ||
-          (again == retry::if_unplaced && lacks(placed, at.resource)))
+      if (again == retry::always || (again == retry::if_down && count_of(so_far.serving, at.resource, active) == 0) ||
+          (again == retry::if_unplaced && is_down(so_far.placement, at.resource)))
         domain[at] = allowed_[at];
     });
     return domain;

@@ -5,7 +5,7 @@
 // 2. That placement is improved without the nodes on which starts have failed (goals.hpp).
 // 3. Retries are added where they disturb nothing.
 // 4. If a resource is still down and an old failure is in its way, steps 1 to 3 are repeated without that failure.
-// Without a gain, the proposal stands as far as it is legal.
+// Without a gain, the proposal stands as far as it is legal and moves nothing in vain (staying.hpp).
 #pragma once
 
 #include "actors/scheduler/repair/problem.hpp"

@@ -1,5 +1,5 @@
 // A start or promotion waits until the instances that it must avoid have left, or have been demoted.
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/same_place.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
 #include <algorithm>
@@ -9,16 +9,6 @@ namespace troupe::supervisor {
 namespace company_detail {
 
 using config::role;
-
-std::vector<node_name> nodes_like(const cluster::state& s, const node_name& node, const std::string& attribute) {
-  if (attribute.empty()) return {node};
-  const auto* own = cluster::known_of(s, node, attribute);
-  std::vector<node_name> out;
-  for (const auto& n : s.config().value.nodes)
-    if (const auto* value = cluster::known_of(s, n.name, attribute); value && own ? *value == *own : value == own)
-      out.push_back(n.name);
-  return out;
-}
 
 // An instance is unpromoted on its way to a promotion. That cannot be avoided, so it does not count.
 bool is_in_the_way(const situation& sees, const ordering::rival& rule, const node_name& node) {
@@ -37,8 +27,8 @@ std::optional<wait> situation::company_waits(const command::cell& at, config::ac
     if ((rule.own_role == role::promoted) != (what == config::action::promote)) continue;
     const auto* own = place(at.resource, at.node);
     if (rule.own_role == role::unpromoted && own != nullptr && own->role == role::promoted) continue;
-    for (const auto& node : nodes_like(s_, at.node, rule.by))
-      if (is_in_the_way(*this, rule, node))
+    for (const auto& node : held_on(rule.other))
+      if (cluster::count_as_one(s_, node, at.node, rule.by) && is_in_the_way(*this, rule, node))
         return wait{at, hold::kept_apart, rule.other, node == at.node ? node_name{} : node};
     if (cluster::not_inventoried(s_, rule.other, at.node)) // its system may have started it
       return wait{at, hold::not_probed, rule.other, at.node};

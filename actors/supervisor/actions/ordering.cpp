@@ -45,7 +45,7 @@ public:
   // The members to which a colocation with this role applies.
   [[nodiscard]] std::vector<resource_name> in_role(const std::string& name, std::optional<config::role> role) const {
     auto all = members_of(name);
-    if (role == config::role::promoted) std::erase_if(all, [&](auto& r) { return !instances_of(r).promotable; });
+    if (role >= config::role::promoted) std::erase_if(all, [&](auto& r) { return !instances_of(r).promotable; });
     return all;
   }
 

@@ -126,10 +126,23 @@ private:
     hold_on(at, hold::act_open);
   }
 
+  // The steps of this advice take the room that is left.
+  [[nodiscard]] bool is_full(action what) const {
+    auto due = std::ranges::count_if(out_.steps, [&](const step& one) {
+      auto* act = std::get_if<command::act>(&one.what);
+      return act && act->action == what;
+    });
+    if (due == 0) return false;
+    auto all = cluster::may_be_active(s_, r_);
+    auto& may = cluster::standing_of(s_, r_)->may;
+    return what == action::start ? all.active + due >= may.max : all.promoted + due >= may.promoted_max;
+  }
+
   void change_role(const cell& at, const cluster::holder& h) {
     if (h.role == role::promoted) return bring_down(at, h, false);
     if (auto w = sees_.promote_waits(r_, at.node)) return rises_after(*w);
     if (auto w = sees_.turn_waits(at, action::promote)) return out_.waits.push_back(*w);
+    if (is_full(action::promote)) return hold_on(at, hold::active_elsewhere, at.node);
     act(at, action::promote, reason::placement);
   }
 
@@ -219,6 +232,7 @@ private:
     if (auto w = sees_.start_waits(r_, p.node)) return rises_after(*w);
     if (auto w = sees_.turn_waits(at, action::start)) return out_.waits.push_back(*w);
     if (auto w = sees_.serial_waits(at)) return out_.waits.push_back(*w);
+    if (is_full(action::start)) return hold_on(at, hold::active_elsewhere, at.node);
     act(at, action::start, sees_.failures(r_, p.node) > 0 ? reason::recovery : reason::placement);
   }
 

@@ -89,10 +89,14 @@ private:
   }
 
   // The instances that a better placement must keep. One that has just moved for another reason had a free choice,
-  // unless the failure of a start became known only afterwards.
+  // unless the failure of a start became known only afterwards, or scores have decided.
   layout pinned() const {
     layout pins(serving_.size());
-    for (const auto r : unyielding_) pins[r] = lenient_.failing.empty() ? serving_[r] & seen_.before[r] : serving_[r];
+    const auto is_finite = [](const auto& rule) { return !rule.weight.must() && !rule.weight.must_not(); };
+    const auto prefers = [&](const config::location& l) { return l.weight > score{} || (l.promoted && is_finite(l)); };
+    const bool had_choice = lenient_.failing.empty() && std::ranges::none_of(c_.locations, prefers) &&
+                            std::ranges::none_of(c_.colocations, is_finite);
+    for (const auto r : unyielding_) pins[r] = had_choice ? serving_[r] & seen_.before[r] : serving_[r];
     for (const auto& e : in_effect_)
       if (e.kind == event_kind::move)
         for (const auto r : members_of(c_, e.subject)) pins[r] = pins[r] | serving_[r].on(e.nodes);

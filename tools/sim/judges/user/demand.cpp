@@ -160,7 +160,7 @@ static nodes allowed_hosts(const situation& w, const service& s) {
 }
 
 bool repairs_placements(const situation& w) {
-  return has(w.log().find(cluster::charter_key{})->level, feature::placement_repair);
+  return has(w.log().level(), feature::placement_repair);
 }
 
 nodes hosts_after_moves(const situation& w, const service& s) {

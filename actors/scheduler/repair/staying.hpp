@@ -1,0 +1,14 @@
+// Takes back the engine's moves that help no resource that serves. The engine makes them for the sake of a resource
+// that is down, that is only being retried, or that the repair has placed elsewhere.
+#pragma once
+
+#include "actors/scheduler/repair/repair.hpp"
+#include "actors/scheduler/repair/search.hpp"
+
+namespace troupe::scheduler::repair {
+
+// `domain` has the roles that can serve, and `present` is the part of the present placement that does.
+void undo_needless_moves(const problem& p, const rule_set& rules, const rule_index& index, searcher& search,
+                         const grid& domain, const grid& present, outcome& result);
+
+} // namespace troupe::scheduler::repair
