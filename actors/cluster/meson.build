@@ -44,6 +44,8 @@ kernel_sources += files(
   'rules/failure_counts.cpp',
   'rules/outdated_failures.cpp',
   'priorities.cpp',
+  'earlier_orders.cpp',
+  'wait_graph.cpp',
   'rules/restore_conflicts.cpp',
   'rules/rules_restore.cpp',
   'trust/restrictions.cpp',

@@ -2,6 +2,7 @@
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "actors/supervisor/actions/former_orders.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
@@ -38,6 +39,8 @@ void readiness::note_replacements(const cluster::state& s) {
 
 void readiness::know(const config::cluster& c) {
   context_.replaced.reset();
+  context_.former.reset();
+  stops_ = {};
   priorities_ = cluster::priorities(c);
   const auto* hooks = context_.plants.hooks;
   known_.emplace(hooks ? hooks->ordering_of(c) : ordering(c));
@@ -49,6 +52,7 @@ void readiness::begin(const cluster::state& s) {
   unprobed_.clear();
   changed_.clear();
   stays_ = {};
+  distant_waiters_.clear();
   waiting_.clear();
   for (auto& [key, found] : s.all<cluster::member_key>()) nodes_[key.node] = seen_of(s, found.value);
   for (auto& [key, found] : s.all<cluster::inventory_key>()) unprobed_[key.node] = found.value.pending;
@@ -153,10 +157,29 @@ void add_what_freed_it(const cluster::state& s, advice& now, const std::vector<w
 
 } // namespace
 
+// ordering::concerned() leads from a dependent only to its direct predecessors in the active configuration.
+void readiness::note_distant_waits(const advice& given) {
+  const auto& direct = known_->successors(given.resource);
+  for (const auto& w : given.waits) {
+    bool for_dependent = w.why == hold::ordered_stop || (w.why == hold::not_probed && !w.resource.empty());
+    if (for_dependent && std::ranges::find(direct, w.resource, &edge::other) == direct.end())
+      distant_waiters_[w.resource].insert(given.resource);
+  }
+}
+
+std::set<resource_name> readiness::take_distant_waiters() {
+  std::set<resource_name> out;
+  for (const auto& name : dirty_)
+    if (auto waiters = distant_waiters_.extract(name)) out.merge(waiters.mapped());
+  std::erase_if(out, [this](const resource_name& name) { return dirty_.contains(name); });
+  return out;
+}
+
 std::vector<advice> readiness::take(const cluster::state& s) {
   std::vector<advice> out;
   changed_.merge(known_->colocated_dependents(std::exchange(reassigned_, {})));
   note_replacements(s);
+  if (!context_.former) context_.former = std::make_shared<const former_orders>(s, *known_, *context_.replaced);
   // These wait for something to which no order leads.
   auto aside = [](const wait& w) {
     return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use;
@@ -168,16 +191,21 @@ std::vector<advice> readiness::take(const cluster::state& s) {
   std::function<bool(const resource_name&)> has_instances;
   if (skips_unaffected_) has_instances = [&s](const resource_name& r) { return cluster::is_held(s, r); };
   for (auto& name : known_->concerned(std::exchange(changed_, {}), has_instances)) dirty_.insert(name);
+  for (auto& name : known_->concerned(take_distant_waiters(), has_instances)) dirty_.insert(name);
   examined_ += dirty_.size();
   situation sees(s, *known_, context_);
   if (skips_unaffected_) {
-    for (auto& name : dirty_) stays_.forget(name);
-    sees.swap_stays(stays_);
+    for (auto& name : dirty_) {
+      stays_.forget(name);
+      stops_.forget(name);
+    }
+    sees.swap_answers(stays_, stops_);
   }
   for (auto& name : std::exchange(dirty_, {})) {
     auto one = advise(sees, name);
     if (auto before = waiting_.find(name); before != waiting_.end()) add_what_freed_it(s, one, before->second);
     note_pauses(one);
+    note_distant_waits(one);
     if (one.waits_for_what_comes) hopeful_.insert(name);
     if (one.waits.empty())
       waiting_.erase(name);
@@ -185,7 +213,7 @@ std::vector<advice> readiness::take(const cluster::state& s) {
       waiting_[name] = one.waits;
     out.push_back(std::move(one));
   }
-  if (skips_unaffected_) sees.swap_stays(stays_);
+  if (skips_unaffected_) sees.swap_answers(stays_, stops_);
   if (!priorities_.all_equal())
     std::ranges::stable_sort(out, std::greater{}, [this](const advice& a) { return priorities_.of(a.resource); });
   return out;

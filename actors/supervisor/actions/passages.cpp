@@ -29,28 +29,27 @@ bool situation::is_migrating(const resource_name& r) const {
   });
 }
 
-// Its start comes after the other one's, and its stop before.
-static bool binds_both_ways(const edge& e) {
-  return e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
-}
-
 std::optional<wait> situation::convoy_waits(const command::cell& at, const node_name& to) {
   if (auto w = arrival_waits(at.resource, to)) return w;
   if (auto w = going_waits(at, false)) return w;
   std::set<resource_name> seen{at.resource};
-  for (std::vector open{at.resource}; !open.empty();) {
+  for (std::vector open{at}; !open.empty();) {
     auto ahead = std::move(open.back());
     open.pop_back();
-    for (const auto& e : known_.successors(ahead)) {
+    if (auto other = indirect_dependent(ahead))
+      for (const auto& n : held_on(*other))
+        if (!bound_for({*other, 0, n})) return wait{at, hold::ordered_stop, *other, {}};
+    for (const auto& e : known_.successors(ahead.resource)) {
       if (!binds_both_ways(e)) continue;
       auto nodes = held_on(e.other);
       // As for a stop: no order binds who is left alone, and an optional one nobody who stays where it is.
       std::erase_if(nodes,
                     [&](const node_name& n) { return !managed(e.other, n) || (!e.mandatory && stays(e.other, n)); });
       if (nodes.empty() || !seen.insert(e.other).second) continue;
-      for (const auto& n : nodes)
+      for (const auto& n : nodes) {
         if (!bound_for({e.other, 0, n})) return wait{at, hold::ordered_stop, e.other, {}};
-      open.push_back(e.other);
+        open.push_back({e.other, 0, n});
+      }
     }
   }
   return std::nullopt;

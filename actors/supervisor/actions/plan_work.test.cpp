@@ -18,7 +18,7 @@ plan checked_plan(const cluster::state& s, plan_question asked) {
   return made;
 }
 
-plan move_of_group(std::size_t members) {
+cluster::state running_group(std::size_t members) {
   std::vector<config::resource> resources;
   auto all = fixture::group("web", {});
   for (std::size_t i = 0; i < members; ++i) {
@@ -28,8 +28,15 @@ plan move_of_group(std::size_t members) {
   auto c = fixture::cluster_of(3, std::move(resources));
   c.groups = {all};
   c.locations = {fixture::prefers("web", "n1", 100)};
-  const auto running = checked_plan(fixture::world(c).log.s, {}).after;
-  return checked_plan(running, {.standby = {node_name{"n1"}}});
+  return checked_plan(fixture::world(c).log.s, {}).after;
+}
+
+plan move_of_group(std::size_t members) {
+  return checked_plan(running_group(members), {.standby = {node_name{"n1"}}});
+}
+
+plan removal_of_group(std::size_t members) {
+  return checked_plan(running_group(members), {.configuration = fixture::cluster_of(3, {})});
 }
 
 TEST_CASE("the work to plan the move of a group is linear in its size") {
@@ -37,6 +44,15 @@ TEST_CASE("the work to plan the move of a group is linear in its size") {
   const auto large = move_of_group(60);
   CHECK(large.steps.size() == 3 * 60); // place, stop and start
   CHECK(large.placements == small.placements);
+  CHECK(large.examined <= 7 * small.examined);
+}
+
+TEST_CASE("the work to plan the removal of a group is linear in its size") {
+  const auto small = removal_of_group(10);
+  const auto large = removal_of_group(60);
+  REQUIRE(large.steps.size() == 60);
+  CHECK(large.steps.front().resource.text == "ip159");
+  CHECK(large.steps.back().wave == 60);
   CHECK(large.examined <= 7 * small.examined);
 }
 

@@ -7,28 +7,29 @@
 
 namespace troupe::supervisor {
 
-std::optional<node_name> situation::may_be_found(const edge& e, const command::cell& at) const {
+std::optional<node_name> situation::may_be_found(const resource_name& r, const node_name& only_on,
+                                                 bool by_found) const {
   const auto& inventories = s_.all<cluster::inventory_key>();
   if (inventories.empty() || context_.plants.unprobed_is_stopped) return std::nullopt;
-  const auto* h = holder(at.resource, at.node);
-  if (h == nullptr) return std::nullopt;
-  bool unplaced = undecided(e.other);
-  if (!h->found && !unplaced) return std::nullopt;
+  bool unplaced = undecided(r);
+  if (!by_found && !unplaced) return std::nullopt;
   for (const auto& [key, open] : inventories) {
-    if (e.same_node && key.node != at.node) continue;
-    if (!std::ranges::binary_search(open.value.pending, e.other) || holder(e.other, key.node) != nullptr) continue;
+    if (!only_on.empty() && key.node != only_on) continue;
+    if (!std::ranges::binary_search(open.value.pending, r) || holder(r, key.node) != nullptr) continue;
     auto session = cluster::acting_session(s_, key.node);
     if (!session) continue;
-    bool added = unplaced && cluster::standing_of(s_, e.other)->defined_at.value > session->value;
-    if (added || (h->found && (e.same_node || unplaced || !cluster::is_held(s_, e.other)))) return key.node;
+    bool added = unplaced && cluster::standing_of(s_, r)->defined_at.value > session->value;
+    if (added || (by_found && (!only_on.empty() || unplaced || !cluster::is_held(s_, r)))) return key.node;
   }
   return std::nullopt;
 }
 
 // A node that has yet to join keeps a dependent running, but delays no stop: that could be part of a failover.
 bool situation::support_is_unknown(const edge& e, const command::cell& at) const {
+  const auto* h = holder(at.resource, at.node);
   auto is_unknown = [&](const edge& one) {
-    return may_be_found(one, at) || (undecided(one.other) && waits_for_new_node(s_, one.other));
+    return (h != nullptr && may_be_found(one.other, one.same_node ? at.node : node_name{}, h->found)) ||
+           (undecided(one.other) && waits_for_new_node(s_, one.other));
   };
   if (e.choice == 0) return is_unknown(e);
   return std::ranges::any_of(known_.predecessors(at.resource),

@@ -264,7 +264,26 @@ private:
       for (auto& n : sees_.held_on(with.other))
         if (!sees_.place(with.other, n)) rely_on_cells(ifs, with.other, n);
     }
+    if (!up) rely_on_inactive(ifs, at);
     return ifs;
+  }
+
+  // A probe may find a dependent behind an inactive one before the stop is committed. Only the nearest ones are named,
+  // to keep the stops of a long group small.
+  void rely_on_inactive(std::vector<relies_on>& ifs, const cell& at) const {
+    constexpr std::size_t max_named = 16;
+    std::vector<resource_name> inactive{r_};
+    for (std::size_t i = 0; i < inactive.size(); ++i)
+      for (auto& e : sees_.known().successors(inactive[i])) {
+        if (inactive.size() > max_named) return;
+        if (!supports(e) || sees_.holder(e.other, at.node) || std::ranges::count(inactive, e.other) > 0) continue;
+        if (!e.same_node && cluster::is_held(s_, e.other)) continue;
+        inactive.push_back(e.other);
+        if (i == 0) continue; // grounds() has named the direct dependents
+        rely_on_cells(ifs, e.other, at.node);
+        for (auto& p : sees_.places(e.other))
+          if (!e.same_node && p.node != at.node) rely_on_cells(ifs, e.other, p.node);
+      }
   }
 
   // Of an ordered clone's instances another one may have been started or stopped on what was known just before.

@@ -18,6 +18,7 @@
 #include "actors/supervisor/actions/answers.hpp"
 #include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/planner_plants.hpp"
+#include "actors/supervisor/actions/stop_answers.hpp"
 #include "actors/supervisor/actions/wait.hpp"
 
 #include <map>
@@ -28,6 +29,7 @@
 
 namespace troupe::supervisor {
 
+class former_orders;
 class replacements;
 class situation;
 
@@ -39,6 +41,7 @@ struct planning_context {
   std::set<node_name> failing{}; // see failing_nodes.hpp
   std::map<cluster::holder_key, log_index> stop_retries{}; // see stop_retry_plan.hpp
   std::optional<stamp> now{};                              // cluster time; unset: the pause after lost starts is skipped
+  std::shared_ptr<const former_orders> former{};           // null: computed from the state when needed
 };
 
 struct step { // a command that is due: an Act or a Withdraw; of a round of notices, whose cell has no node
@@ -71,7 +74,8 @@ public:
   // For a plan, which has one wave for each member of a group: a change is followed only as far as it has an effect, and
   // what is known of the other resources is kept. Advice that is unchanged may then not be repeated.
   void skip_unaffected() { skips_unaffected_ = true; }
-  [[nodiscard]] std::size_t examined() const { return examined_ + stays_.worked_out(); } // a measure of the work so far
+  // A measure of the work so far.
+  [[nodiscard]] std::size_t examined() const { return examined_ + stays_.worked_out() + stops_.known.worked_out(); }
   void set_late_nodes(std::set<node_name> late);
   void set_failing_nodes(std::set<node_name> failing);
   bool set_stop_retries(const std::map<cluster::holder_key, log_index>& due); // true: they have changed
@@ -101,9 +105,12 @@ private:
   static seen seen_of(const cluster::state& s, const cluster::member& m);
   void note_replacements(const cluster::state& s);
   void note_pauses(const advice& given);
+  void note_distant_waits(const advice& given);
+  [[nodiscard]] std::set<resource_name> take_distant_waiters();
   std::optional<stamp> pause_ends_;
   bool skips_unaffected_ = false;
-  answers<bool, instance_role> stays_; // kept only if it does
+  answers<bool, instance_role> stays_; // these two are kept only if it does
+  stop_answers stops_;
   std::size_t examined_ = 0;
   planning_context context_;
   std::optional<ordering> known_;
@@ -114,6 +121,7 @@ private:
   std::set<resource_name> reassigned_;
   std::set<resource_name> dirty_;
   std::set<resource_name> hopeful_; // that wait for what comes
+  std::map<resource_name, std::set<resource_name>> distant_waiters_; // by the resource that they wait for
   std::map<resource_name, std::vector<wait>> waiting_;
 };
 

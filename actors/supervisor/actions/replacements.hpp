@@ -28,6 +28,7 @@ public:
 
   explicit replacements(const cluster::state& s); // constant time if no instance is retired
 
+  [[nodiscard]] const std::vector<handover>& all() const { return handovers_; }
   [[nodiscard]] const handover& at(std::size_t index) const { return handovers_.at(index); }
   // Indexes of the handovers in which the resource takes over, and of those in which it is replaced.
   [[nodiscard]] const std::vector<std::size_t>& to(const resource_name& r) const { return find(to_, r); }

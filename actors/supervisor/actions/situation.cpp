@@ -132,7 +132,8 @@ std::optional<wait> situation::order_waits(const cell& at, action then) {
   return std::nullopt;
 }
 
-// Whoever is going now, of all that hang on an instance by some way. What is stuck in between holds nobody up.
+// A dependent, direct or not, whose stop can proceed now. The search passes blocked and inactive instances. A cell without
+// a node stands for all instances.
 std::optional<resource_name> situation::goes_behind(const cell& stuck, const resource_name& starting) {
   std::set<cell> seen{stuck};
   for (std::vector open{stuck}; !open.empty();) {
@@ -140,8 +141,12 @@ std::optional<resource_name> situation::goes_behind(const cell& stuck, const res
     open.pop_back();
     for (auto& e : known_.successors(at.resource)) {
       if (!supports(e) || waits_for_going(e)) continue;
-      for (auto& on : held_on(e.other)) {
-        if ((e.same_node && on != at.node) || stays(e.other, on) || !seen.insert({e.other, 0, on}).second) continue;
+      cell next{e.other, 0, e.same_node ? at.node : node_name{}};
+      auto nodes = held_on(e.other);
+      std::erase_if(nodes, [&](const node_name& on) { return !next.node.empty() && on != next.node; });
+      if (nodes.empty() && seen.insert(next).second) open.push_back(next);
+      for (auto& on : nodes) {
+        if (stays(e.other, on) || !seen.insert({e.other, 0, on}).second) continue;
         if (goes_now(e.other, on) && !lease_waits({starting, 0, on})) return e.other;
         open.push_back({e.other, 0, on});
       }
@@ -178,7 +183,10 @@ std::optional<wait> situation::bereft_waits(const cell& at, action first, bool o
 
 std::optional<wait> situation::start_waits(const resource_name& r, const node_name& n) {
   auto begin = [this](const cell& at, auto ask) { return begin_starting(at, ask); };
-  auto judge = [this](const cell& at) { return order_waits(at, action::start); };
+  auto judge = [this](const cell& at) {
+    auto w = order_waits(at, action::start);
+    return w ? w : restart_waits(at, action::start);
+  };
   auto known = starts_.of({r, 0, n}, begin, judge);
   return known ? *known : wait{{r, 0, n}, hold::predecessor, r, {}}; // so that nobody waits for a circle
 }
@@ -302,35 +310,8 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = replacement_waits(at)) return w;
   if (auto w = bereft_waits(at, action::promote)) return w;
   if (auto w = later_one_waits(at)) return w;
-  return order_waits(at, action::promote);
-}
-
-std::optional<wait> situation::stop_waits(const resource_name& r, const node_name& n, bool only_demote, bool stray) {
-  cell at{r, 0, n};
-  auto* own = holder(r, n);
-  bool promoted = own && own->role == role::promoted;
-  for (auto& e : known_.successors(r)) {
-    if (!e.symmetrical || (only_demote && e.first_action != action::promote)) continue;
-    bool from_up = e.first_action == action::start || e.first_action == action::promote;
-    bool to_up = e.then_action == action::start || e.then_action == action::promote;
-    if (!from_up || !to_up) continue;
-    // A resource between its start and its promotion stops after the demotion.
-    if (promoted && e.first_action == action::start && known_.precedes_promotion(e.other, r)) continue;
-    auto mine = edge{r, e.first_action, e.then_action, e.mandatory, e.symmetrical, e.same_node};
-    auto others = held_on(r);
-    bool replaced = !e.same_node &&
-                    std::any_of(others.begin(), others.end(), [&](auto& each) { return each != n && up(mine, each); });
-    if (e.choice != 0 ? has_enough(e.other, e, false, at) : replaced) continue;
-    for (auto& on : held_on(e.other)) {
-      if (((e.same_node || stray) && on != n) || !managed(e.other, on)) continue;
-      auto* h = holder(e.other, on);
-      bool in_the_way = e.then_action == action::start || (h && h->role == role::promoted);
-      if (in_the_way && (e.mandatory || !stays(e.other, on))) return wait{at, hold::ordered_stop, e.other, {}};
-    }
-    if (auto node = e.mandatory && !stray ? may_be_found(e, at) : std::nullopt)
-      return wait{at, hold::not_probed, e.other, *node};
-  }
-  return stray ? std::nullopt : going_waits(at, only_demote);
+  if (auto w = order_waits(at, action::promote)) return w;
+  return restart_waits(at, action::promote);
 }
 
 // Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway. A start or

@@ -9,6 +9,7 @@
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/replacements.hpp"
 #include "actors/supervisor/actions/standstill.hpp"
+#include "messages/actions.hpp"
 
 namespace troupe::supervisor {
 
@@ -18,6 +19,10 @@ inline bool waits_for_going(const edge& e) {
 }
 inline bool supports(const edge& e, config::action then = config::action::start) {
   return e.mandatory && e.symmetrical && e.then_action == then;
+}
+// Its start comes after the other one's, and its stop before.
+inline bool binds_both_ways(const edge& e) {
+  return e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
 }
 
 class situation {
@@ -58,7 +63,8 @@ public:
   // Why it could not run there beside where it runs now, from where it would come; nullopt: it could.
   [[nodiscard]] std::optional<wait> arrival_waits(const resource_name& r, const node_name& n);
   [[nodiscard]] std::optional<wait> promote_waits(const resource_name& r, const node_name& n);
-  // What has to stop or be demoted before; nullopt: nothing. On a stray instance nothing hangs but what is beside it.
+  // What has to stop or be demoted before (stop_waits.cpp); nullopt: nothing. A stray instance has dependents only on its
+  // own node.
   [[nodiscard]] std::optional<wait> stop_waits(const resource_name& r, const node_name& n, bool only_demote,
                                                bool stray = false);
 
@@ -91,11 +97,16 @@ public:
   [[nodiscard]] bool retries_stop(const cluster::holder_key& key) const;
   [[nodiscard]] std::optional<wait> lost_start_waits(const command::cell& at, config::action action) const;
 
-  // For a caller that carries the answers of stays() over to the next state.
-  void swap_stays(answers<bool, instance_role>& other) { std::swap(stays_, other); }
+  // For a caller that carries answers over to the next state.
+  void swap_answers(answers<bool, instance_role>& stays, stop_answers& stops) {
+    std::swap(stays_, stays);
+    std::swap(stops_, stops);
+  }
 
-  // How often an instance was looked at for all that was asked: once for each of the two.
-  [[nodiscard]] std::size_t worked_out() const { return stays_.worked_out() + starts_.worked_out(); }
+  // How often an instance was looked at for all that was asked: once for each question.
+  [[nodiscard]] std::size_t worked_out() const {
+    return stays_.worked_out() + starts_.worked_out() + stops_.known.worked_out();
+  }
   // For the second half of a migration, as for a start. Not for a convoy: that follows afterwards.
   [[nodiscard]] std::optional<wait> landing_waits(const command::cell& at) {
     return bereft_waits(at, config::action::start, true);
@@ -150,8 +161,23 @@ private:
   [[nodiscard]] bool is_unconfirmed(const node_name& n) const;
   [[nodiscard]] bool has_other_support(const resource_name& first, const edge& to, const node_name& on);
 
-  // probe_waits.cpp: a node whose outstanding probe may find the other end of the edge.
-  [[nodiscard]] std::optional<node_name> may_be_found(const edge& e, const command::cell& at) const;
+  // stop_waits.cpp. `is_active`: the question is about an instance that exists, and not about one in between.
+  [[nodiscard]] const former_orders& former();
+  [[nodiscard]] stop_question question_of(const command::cell& at, bool only_demote, bool stray);
+  [[nodiscard]] bool is_dispensable(const stop_question& from, const edge& e, bool is_active);
+  template <class Visit>
+  delay find_stop_order(const stop_question& from, bool is_active, Visit visit);
+  [[nodiscard]] delay leaving_dependent(const stop_question& from, const edge& e, bool is_former);
+  [[nodiscard]] delay inactive_stop_waits(const stop_question& asked);
+  // A leaving dependent behind an inactive resource, or under a former order.
+  [[nodiscard]] std::optional<resource_name> indirect_dependent(const command::cell& at);
+  // Like bereft_waits(), for the dependents behind inactive resources.
+  [[nodiscard]] delay restart_waits(const command::cell& at, config::action first);
+
+  // probe_waits.cpp: a node whose outstanding probe may find the resource, to which an order ties another instance.
+  // `only_on` is empty if any node counts. `by_found`: a probe has found that other instance.
+  [[nodiscard]] std::optional<node_name> may_be_found(const resource_name& r, const node_name& only_on,
+                                                      bool by_found) const;
   [[nodiscard]] bool support_is_unknown(const edge& e, const command::cell& at) const;
 
   // colocation_waits.cpp: the first mandatory colocation whose target cannot run anywhere; nullptr: none.
@@ -180,6 +206,7 @@ private:
   standstill migrations_;
   answers<bool, instance_role> stays_;
   answers<delay> starts_;
+  stop_answers stops_;
   std::map<resource_action, bool> kept_down_, kept_from_starting_; // caches of is_kept_down()
   std::map<resource_name, turn> turns_; // by the first part of an instance
   bool asks_what_comes_ = false; // going_waits() does, further up

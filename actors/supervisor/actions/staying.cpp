@@ -1,5 +1,6 @@
 // Decides whether an instance keeps running, from its own state and that of its dependencies.
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
@@ -110,20 +111,34 @@ bool situation::keeps_up(const edge& e, const node_name& n) {
   return std::any_of(on.begin(), on.end(), [&](auto& each) { return up(e, each); });
 }
 
+// The instance needs another one on its own node, directly or through others, which is not assigned there in that role.
+static bool lacks_local_support(const situation& sees, const edge& needed, const node_name& n) {
+  std::set<std::pair<resource_name, action>> seen;
+  for (std::vector open{&needed}; !open.empty();) {
+    const auto& at = *open.back();
+    open.pop_back();
+    if (sees.undecided(at.other) || !sees.managed(at.other, n)) continue;
+    const auto* p = sees.place(at.other, n);
+    if (!p || (at.first_action == action::promote && p->role != role::promoted)) return true;
+    for (auto& e : sees.known().predecessors(at.other)) {
+      bool is_ahead = e.then_action == action::start ? !sees.holder(at.other, n) : e.then_action == at.first_action;
+      if (is_ahead && e.mandatory && e.same_node && !waits_for_going(e) && seen.emplace(e.other, e.first_action).second)
+        open.push_back(&e);
+    }
+  }
+  return false;
+}
+
+// One instance is up, and so is each other one that can come up and has not failed.
 bool situation::comes_up(const edge& e, const node_name& n) {
   if (waits_for_going(e)) return !going_down(e);
   if (e.same_node) return surely_up(e, n);
-  bool any = false;
-  for (auto& p : places(e.other)) {
-    if (e.first_action == action::promote && p.role != role::promoted) continue;
-    bool is_up = surely_up(e, p.node);
-    any |= is_up;
-    if (is_up || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node) || is_unconfirmed(p.node))
-      continue;
-    return false; // this one was not tried in vain
-  }
-  auto on = held_on(e.other);
-  return any || std::any_of(on.begin(), on.end(), [&](auto& each) { return surely_up(e, each); });
+  if (std::ranges::none_of(held_on(e.other), [&](auto& each) { return surely_up(e, each); })) return false;
+  return std::ranges::all_of(places(e.other), [&](const command::placement& p) {
+    if (e.first_action == action::promote && p.role != role::promoted) return true;
+    return surely_up(e, p.node) || failures(e.other, p.node) > 0 || !cluster::acting_session(s_, p.node) ||
+           is_unconfirmed(p.node) || lacks_local_support(*this, e, p.node);
+  });
 }
 
 bool situation::has_enough(const resource_name& then, const edge& e, bool surely, const cell& but) {
@@ -165,8 +180,11 @@ bool situation::concerns(const edge& e, const command::placement& p, const node_
   return (!e.same_node || p.node == n) && managed(e.other, p.node);
 }
 
+// No start has failed there, and none has to wait for a pause.
 bool situation::untried(const resource_name& r, const node_name& n) const {
-  return !holder(r, n) && failures(r, n) == 0;
+  if (holder(r, n)) return false;
+  const auto* past = s_.find(cluster::failure_key{r, n});
+  return !past || (past->value.failed_starts == 0 && cluster::restart_pause(past->value.in_a_row()) == duration{});
 }
 
 } // namespace troupe::supervisor

@@ -1,0 +1,123 @@
+// An order holds through an inactive resource. testing/all_orders.test.cpp checks all small graphs.
+#include "actors/scheduler/native/fixture.hpp"
+#include "actors/supervisor/testing/planned.hpp"
+
+namespace troupe::supervisor::stop_waits_test {
+
+using namespace ready_test;
+
+// fs and db run, and vip in between does not.
+struct with_gap : planned {
+  explicit with_gap(config::cluster c, const char* db_node = "n1")
+    : planned(std::move(c)) {
+    for (const auto* r : {"fs", "vip"}) assign(r, {"n1"});
+    assign("db", {db_node});
+    run("fs", "n1");
+    run("db", db_node);
+    ready.begin(s);
+  }
+};
+
+config::cluster as_group() {
+  auto c = of({plain("fs"), plain("vip"), plain("db")});
+  c.groups = {scheduler::native_fixture::group("g", {"fs", "vip", "db"})};
+  return c;
+}
+
+config::cluster as_chain() {
+  auto c = of({plain("fs"), plain("vip"), plain("db")});
+  c.orders = {ordered("fs", "vip"), ordered("vip", "db")};
+  return c;
+}
+
+TEST_CASE("a group that moves after its middle member is gone stops in order") {
+  with_gap c(as_group());
+  for (const auto* r : {"fs", "vip", "db"}) c.assign(r, {"n2"});
+  CHECK(c.go() == lines{"stop db n1"});
+  CHECK(c.waits("fs") == hold::ordered_stop);
+  c.end("db", "n1");
+  CHECK(c.settle() == lines{"stop fs n1", "start fs n2", "start vip n2", "start db n2"});
+}
+
+TEST_CASE("a stop waits for an unclean dependent behind an inactive resource, and a start does not") {
+  with_gap c(as_chain(), "n2");
+  c.tell(&script::lose, "n2");
+  SUBCASE("stop") {
+    c.assign("fs", {});
+    CHECK(c.go().empty());
+    c.tell(&script::attempt, "n2", "n3");
+    c.tell(&script::prove, "n2", "n3");
+    CHECK(c.go() == lines{"stop fs n1"});
+  }
+  SUBCASE("start") {
+    c.stop("fs", "n1");
+    c.end("fs", "n1");
+    CHECK(c.go() == lines{"start fs n1"});
+  }
+}
+
+TEST_CASE("a stop waits for a dependent behind an unmanaged resource only if that dependent stops too") {
+  planned c(as_chain());
+  for (const auto* r : {"fs", "vip", "db"}) c.assign(r, {"n1"});
+  c.settle();
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "vip"});
+  c.note();
+  c.monitor_fails("fs", "n1");
+  CHECK(c.settle() == lines{"stop fs n1", "start fs n1"});
+  for (const auto* r : {"fs", "db"}) c.assign(r, {});
+  CHECK(c.go() == lines{"stop db n1"});
+}
+
+TEST_CASE("a stop is refused if a dependent is found behind an inactive resource in the meantime") {
+  with_gap c(as_group());
+  c.stop("db", "n1");
+  c.done("db", "n1");
+  c.assign("fs", {});
+  const auto stop = advise(c.s, ordering(c.s.config().value), resource_name{"fs"}).steps.at(0).what;
+  c.probe("n1", "db", finding::started);
+  CHECK(c.say(stop) == refusal::stale_if);
+}
+
+TEST_CASE("an adopted resource waits for the probe of a dependent behind an inactive one") {
+  planned c(of({}));
+  c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), as_group()});
+  c.note();
+  for (const auto* n : {"n1", "n2", "n3"}) c.tell(&script::probe, n, "vip", finding::not_held);
+  c.tell(&script::probe, "n1", "fs", finding::started);
+  c.assign("fs", {});
+  CHECK(c.go().empty());
+  CHECK(c.waits("fs") == hold::not_probed);
+  c.tell(&script::probe, "n1", "db", finding::not_held);
+  CHECK(c.go() == lines{"stop fs n1"});
+}
+
+TEST_CASE("a live migration waits for a dependent behind an inactive resource") {
+  auto config = as_chain();
+  std::ranges::find(config.resources, resource_name{"fs"}, &config::resource::name)->migrate = 5min;
+  with_gap c(config);
+  c.assign("fs", {"n2"});
+  CHECK(c.go() == lines{"stop db n1"});
+  c.end("db", "n1");
+  CHECK(c.go() == lines{"stop fs n1"});
+  CHECK(c.held("fs", "n2") != nullptr);
+}
+
+TEST_CASE("a dependent of a clone does not wait for an instance that an order keeps down") {
+  auto config = of({plain("db"), plain("proxy"), plain("app")});
+  for (auto& r : config.resources)
+    if (r.name.text != "app") r.clone.emplace().interleave = true;
+  config.orders = {ordered("db", "proxy"), ordered("proxy", "app")};
+  planned c(config);
+  c.assign("db", {"n1", "n2"});
+  c.assign("proxy", {"n1", "n2"});
+  c.assign("app", {"n1"});
+  c.go();
+  c.end("db", "n1");
+  REQUIRE(c.go() == lines{"start proxy n1"});
+  c.end("proxy", "n1");
+  CHECK(c.go().empty());
+  c.assign("db", {"n1"});
+  CHECK(std::ranges::count(c.go(), "start app n1") == 1);
+}
+
+} // namespace troupe::supervisor::stop_waits_test
