@@ -1,8 +1,10 @@
 // Configurations that were in force are kept, for who wants one back: the newest, as many as fit.
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <iterator>
+#include <set>
 
 namespace troupe::cluster::rules {
 
@@ -25,15 +27,41 @@ std::size_t bytes_of(const config::cluster& c) {
   return out;
 }
 
+// Beyond the other limits, this many versions are kept for the stop order of removed resources.
+constexpr std::size_t max_versions_for_stops = 4;
+
+std::set<std::string> removed_but_active(const state& s) {
+  std::set<std::string> out;
+  for (const auto& [key, held] : s.all<holder_key>())
+    if (standing_of(s, key.resource) == nullptr) out.insert(key.resource.text);
+  return out;
+}
+
+// Erases the names that this configuration has in a group or an order. True if there are any.
+bool take_ordered(std::set<std::string>& names, const config::cluster& c) {
+  const auto before = names.size();
+  for (const auto& g : c.groups)
+    for (const auto& member : g.members) names.erase(member.text);
+  for (const auto& o : c.orders) {
+    names.erase(o.first);
+    names.erase(o.then);
+    for (const auto& other : o.or_first) names.erase(other);
+  }
+  return names.size() < before;
+}
+
 void forget_oldest(transaction& t) {
-  std::size_t count = 0, bytes = 0;
+  std::size_t count = 0, bytes = 0, for_stops = 0;
+  auto stopping = t.now().has(feature::kept_stop_orders) ? removed_but_active(t.now()) : std::set<std::string>{};
   std::vector<kept_version_key> gone;
   const auto& all = t.now().all<kept_version_key>();
   for (auto at = all.rbegin(); at != all.rend(); ++at) {
     const auto& what = at->second.value.what;
     if (what) bytes += bytes_of(*what);
     bool newest = ++count <= 2; // the one in force, and the one before it
-    if (!newest && (count > max_kept_versions || bytes > max_kept_bytes)) gone.push_back(at->first);
+    bool orders_stops = what && !stopping.empty() && take_ordered(stopping, *what);
+    if (newest || (count <= max_kept_versions && bytes <= max_kept_bytes)) continue;
+    if (!orders_stops || ++for_stops > max_versions_for_stops) gone.push_back(at->first);
   }
   for (const auto& key : gone) t.erase(key);
 }

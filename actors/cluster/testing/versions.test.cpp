@@ -83,4 +83,67 @@ TEST_CASE("the golden log of kept configurations") {
   CHECK(to_hex(byte_view(c.s.content()).first(4)) == "4ceda08c");
 }
 
+// db and redis run on n1 in this order, and are removed. Returns the version that had them.
+log_index remove_ordered_resources(script& c) {
+  auto ordered = three_nodes();
+  ordered.orders.push_back({.first = "db", .then = "redis"});
+  c.assemble();
+  c.operator_says(command::config_set{c.s.version_of(configuration_key{}), ordered});
+  const auto version = c.s.version_of(configuration_key{});
+  c.run("db", "n1");
+  c.run("redis", "n1");
+  auto empty = three_nodes();
+  empty.resources.clear();
+  REQUIRE(c.operator_says(command::config_set{version, empty}) == refusal::none);
+  return version;
+}
+
+void change_margin(script& c, std::size_t times) {
+  for (std::size_t i = 0; i < times; ++i) {
+    auto next = c.s.config().value;
+    next.late_margin += 1s;
+    REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
+  }
+}
+
+TEST_CASE("from level 11, a version is kept until the removed resources that it orders have stopped") {
+  for (const bool keeps : {false, true}) {
+    script c(three_nodes(), level_for(feature::kept_stop_orders) - (keeps ? 0 : 1));
+    const auto version = remove_ordered_resources(c);
+    change_margin(c, max_kept_versions);
+    CHECK((kept(c).front() == version.value) == keeps);
+    CHECK(kept(c).size() == max_kept_versions + (keeps ? 1 : 0));
+    for (const auto* r : {"redis", "db"}) {
+      c.stop(r, "n1");
+      c.done(r, "n1");
+    }
+    change_margin(c, 1);
+    CHECK(kept(c).size() == max_kept_versions);
+  }
+}
+
+TEST_CASE("only four versions are kept for removed resources") {
+  auto first = three_nodes();
+  first.resources.resize(6, first.resources.front());
+  first.groups.resize(6);
+  for (std::size_t i = 0; i < first.resources.size(); ++i) {
+    first.resources[i] = first.resources.front();
+    first.resources[i].name.text = "r" + std::to_string(i);
+    first.groups[i] = {config::group_name{"g" + std::to_string(i)}, {first.resources[i].name}, {}};
+  }
+  script c(first);
+  for (const auto* n : {"n1", "n2", "n3"}) {
+    c.join(n);
+    for (const auto& r : first.resources) c.probe(n, r.name.text.c_str());
+  }
+  for (const auto& r : first.resources) c.run(r.name.text.c_str(), "n1");
+  for (auto next = first; !next.resources.empty();) {
+    next.resources.pop_back();
+    next.groups.pop_back();
+    REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
+  }
+  change_margin(c, max_kept_versions);
+  CHECK(kept(c).size() == max_kept_versions + 4);
+}
+
 } // namespace troupe::cluster::versions_test
