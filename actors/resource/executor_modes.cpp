@@ -92,7 +92,8 @@ void stop_by_itself(executor_actor* self, const std::vector<holding>& held, env:
   auto& state = self->state;
   say(self, env::log_level::warning, fmt::format("stopping resources on this node ({} active): {}", held.size(), why),
       {trigger});
-  state.mode = alone{std::move(why), for_ever, lone_stop(held, state.view->configuration()), 0, {}, trigger};
+  lone_stop plan(held, state.view->configuration(), state.view->ended_orders());
+  state.mode = alone{std::move(why), for_ever, std::move(plan), 0, {}, trigger};
   state.view->session_is({});
   if (for_ever) state.view->forget_taken();
   stop_what_may_go(self, std::get<alone>(state.mode).plan);

@@ -1,4 +1,5 @@
 #include "actors/resource/lone_stop.hpp"
+#include "actors/cluster/wait_graph.hpp"
 #include "messages/actions.hpp"
 
 #include <algorithm>
@@ -37,21 +38,52 @@ void read_groups(pairs& out, const config::cluster& c) {
     for (std::size_t later = 1; later < g.members.size(); ++later) out.insert({g.members[later], g.members[later - 1]});
 }
 
-// Only what is here can be waited for, but what is between two that are here binds them all the same.
-pairs closed_over(const pairs& direct, const std::set<resource_name>& here) {
-  std::map<resource_name, std::vector<resource_name>> next;
-  for (auto& [first, second] : direct) next[first].push_back(second);
+pairs stop_pairs(const config::cluster& c) {
   pairs out;
-  for (auto& from : here) {
+  read_orders(out, c);
+  read_groups(out, c);
+  return out;
+}
+
+// For each resource, those that stop directly before it, and when that order ended.
+using awaited_stops = std::map<resource_name, std::map<resource_name, log_index>>;
+
+awaited_stops merge_orders(const config::cluster& active, const std::vector<cluster::earlier_configuration>& earlier) {
+  awaited_stops out;
+  cluster::wait_graph graph;
+  std::set<resource_name> configured;
+  for (auto& r : active.resources) configured.insert(r.name);
+  for (auto& [first, second] : stop_pairs(active)) {
+    out[second][first] = cluster::not_ended;
+    graph.add({graph.of(second), graph.of(first)});
+  }
+  for (auto& version : earlier) {
+    auto former = stop_pairs(*version.what);
+    std::vector<cluster::wait_graph::arc> arcs;
+    for (auto& [first, second] : former) arcs.push_back({graph.of(second), graph.of(first)});
+    auto added = graph.add_acyclic(arcs);
+    std::size_t i = 0;
+    for (auto& [first, second] : former)
+      if (added[i++]) out[second].try_emplace(first, configured.contains(first) ? version.until : cluster::not_ended);
+  }
+  return out;
+}
+
+// Only what is here can be waited for, but what is between two that are here binds them all the same.
+pairs closed_over(awaited_stops direct, const std::set<resource_name>& here,
+                  std::map<resource_name, log_index> apply_from) {
+  pairs out;
+  for (auto& last : here) {
+    auto oldest = apply_from[last];
     std::set<resource_name> seen;
-    std::vector<resource_name> to_visit{from};
+    std::vector<resource_name> to_visit{last};
     while (!to_visit.empty()) {
       auto at = to_visit.back();
       to_visit.pop_back();
-      for (auto& n : next[at]) {
-        if (!seen.insert(n).second) continue;
+      for (auto& [n, until] : direct[at]) {
+        if (until < oldest || !seen.insert(n).second) continue;
         to_visit.push_back(n);
-        if (n != from && here.contains(n)) out.insert({from, n});
+        if (n != last && here.contains(n)) out.insert({n, last});
       }
     }
   }
@@ -60,16 +92,13 @@ pairs closed_over(const pairs& direct, const std::set<resource_name>& here) {
 
 } // namespace
 
-lone_stop::lone_stop(const std::vector<holding>& here, const config::cluster& order) {
-  pairs direct;
-  read_orders(direct, order);
-  read_groups(direct, order);
+lone_stop::lone_stop(const std::vector<holding>& here, const config::cluster& order, const earlier_orders& earlier) {
   std::set<resource_name> names;
   for (auto& h : here) {
     waiting_.emplace(h.what, h.how);
     names.insert(h.what.resource);
   }
-  before_ = closed_over(direct, names);
+  before_ = closed_over(merge_orders(order, earlier.configurations), names, earlier.apply_from);
 }
 
 bool lone_stop::may_go(const instance& what) const {

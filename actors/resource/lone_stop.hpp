@@ -4,6 +4,8 @@
 // something else, by a mandatory order or as a later member of its group, stops before it. Only what lives here counts;
 // what it needs elsewhere is out of reach. An instance whose stop failed holds up nobody: the others have to go
 // all the same. Should the order run in a circle (the configuration refuses that), the circle is cut at its first name.
+//
+// The orders of earlier configurations apply as on the leader (actors/supervisor/actions/former_orders.hpp).
 #pragma once
 
 #include "actors/resource/node_view.hpp"
@@ -15,7 +17,7 @@ inline constexpr std::size_t max_lone_stops = 32; // at once
 class lone_stop {
 public:
   lone_stop() = default;
-  lone_stop(const std::vector<holding>& here, const config::cluster& order);
+  lone_stop(const std::vector<holding>& here, const config::cluster& order, const earlier_orders& earlier = {});
 
   std::vector<holding> next();         // to be stopped now
   void ended(const instance& what);    // stopped, or not to be stopped

@@ -24,6 +24,8 @@ void node_view::take(const cluster::state& whole) {
   lease_withdrawn_ = false;
   pending_.clear();
   holders_.clear();
+  holder_versions_.clear();
+  kept_versions_.clear();
   definitions_.clear();
   configuration_.reset();
   maintenance_.clear();
@@ -85,6 +87,13 @@ void node_view::row(const cluster::row_change<cluster::configuration_key>& c) {
   all_dirty_ = true;
 }
 
+void node_view::row(const cluster::row_change<cluster::kept_version_key>& c) {
+  if (c.now)
+    kept_versions_.insert_or_assign(c.key, *c.now);
+  else
+    kept_versions_.erase(c.key);
+}
+
 void node_view::row(const cluster::row_change<cluster::definition_key>& c) {
   if (c.now)
     definitions_[c.key] = std::make_shared<const config::resource>(c.now->value);
@@ -140,10 +149,13 @@ void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
   track_failure(c);
   if (c.key.node != self_) return handed_over(c);
   if (!c.now || !cluster::arrives(c.now->value)) comes_from_.erase(c.key.resource);
-  if (c.now)
+  if (c.now) {
     holders_.insert_or_assign(c.key, c.now->value);
-  else
+    holder_versions_[c.key] = c.now->version;
+  } else {
     holders_.erase(c.key);
+    holder_versions_.erase(c.key);
+  }
   dirty_.insert({c.key.resource, c.key.ordinal});
 }
 
@@ -311,6 +323,16 @@ std::optional<config::action> node_view::action_of(const instance& what, log_ind
 const config::cluster& node_view::configuration() const {
   TROUPE_ASSERT(configuration_, "a cluster without a configuration");
   return configuration_->value;
+}
+
+earlier_orders node_view::ended_orders() const {
+  earlier_orders out{cluster::with_ended_orders(kept_versions_, configuration())};
+  for (const auto& [key, h] : holders_) { // the newest boot comes last
+    auto found = configuration_->resources.find(key.resource);
+    const auto* configured = found == configuration_->resources.end() ? nullptr : &found->second;
+    out.apply_from[key.resource] = cluster::orders_apply_from(h, holder_versions_.at(key), configured);
+  }
+  return out;
 }
 
 // Several alike: as configured; of what is configured no more, as it was defined (what its group said is forgotten).

@@ -12,6 +12,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "actors/cluster/earlier_orders.hpp"
 #include "actors/cluster/priorities.hpp"
 #include "actors/resource/wanted.hpp"
 
@@ -33,6 +34,10 @@ struct picture {
 struct holding { // what may be active here, on this start of the machine
   instance what;
   blueprint how;
+};
+struct earlier_orders { // see actors/cluster/earlier_orders.hpp
+  std::vector<cluster::earlier_configuration> configurations{};
+  std::map<resource_name, log_index> apply_from{}; // by resource; all apply to one that is missing
 };
 
 class node_view {
@@ -82,6 +87,7 @@ public:
   // What must not run here then, for it may run elsewhere: not what may run everywhere, or is left alone.
   [[nodiscard]] std::vector<holding> possible_strays() const;
   [[nodiscard]] const config::cluster& configuration() const;
+  [[nodiscard]] earlier_orders ended_orders() const;
   [[nodiscard]] log_index configured_at() const { return configured_at_; }
   [[nodiscard]] bool has_feature(feature f) const { return has(level_, f); }
   [[nodiscard]] std::int32_t priority_of(const resource_name& r) const { return priorities_.of(r); }
@@ -89,6 +95,7 @@ public:
 
 private:
   void row(const cluster::row_change<cluster::configuration_key>& c);
+  void row(const cluster::row_change<cluster::kept_version_key>& c);
   void row(const cluster::row_change<cluster::definition_key>& c);
   void row(const cluster::row_change<cluster::member_key>& c);
   void row(const cluster::row_change<cluster::inventory_key>& c);
@@ -138,6 +145,8 @@ private:
   std::map<resource_name, log_index> reported_;            // further on in the log than this view
   std::map<resource_name, log_index> asked_again_;         // pending, though they were reported there
   std::map<cluster::holder_key, cluster::holder> holders_; // of this node, whatever boot
+  std::map<cluster::holder_key, log_index> holder_versions_;
+  cluster::table<cluster::kept_version_key> kept_versions_;
   std::map<cluster::definition_key, std::shared_ptr<const config::resource>> definitions_;
   std::shared_ptr<const cluster::configuration> configuration_;
   log_index configured_at_;

@@ -1,4 +1,5 @@
 // Whose turn it is; in which order a lone node stops; when it knows that it is alone.
+#include "actors/cluster/testing/script.hpp"
 #include "actors/resource/bench.hpp"
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/lone_stop.hpp"
@@ -78,6 +79,42 @@ TEST_CASE("alone: an order holds through what is not here; a circle is cut") {
   p.order("c", "a");
   CHECK(p.stops({"a", "c"}) == "a");
   CHECK(p.then("a") == "c");
+}
+
+TEST_CASE("without quorum: the orders of an earlier configuration apply, unless the active one contradicts them") {
+  auto next = cluster::test::three_nodes();
+  next.orders.push_back({.first = "db", .then = "redis"});
+  cluster::test::script c(next);
+  c.assemble();
+  c.run("db", "n1");
+  c.run("redis", "n1");
+  node_view view{node_name{"n1"}, boot_id{cluster::test::mark(1)}};
+  view.take(c.s);
+  next.orders.clear();
+  std::string first = "redis";
+  bool restarts = false;
+  SUBCASE("the resources are removed") {
+    next.resources.clear();
+  }
+  SUBCASE("the order is removed") {}
+  SUBCASE("the order is removed, and db restarts") {
+    restarts = true;
+    first = "db redis";
+  }
+  SUBCASE("the order is reversed") {
+    next.orders.push_back({.first = "redis", .then = "db"});
+    first = "db";
+  }
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), next}) == refusal::none);
+  view.take(cluster::delta{c.s.index(), c.s.now(), cluster::changes_of(c.s, c.last.touched), {}});
+  if (restarts) {
+    c.stop("db", "n1");
+    c.done("db", "n1");
+    c.run("db", "n1");
+    view.take(c.s);
+  }
+  plan p{next, lone_stop(view.to_stop_alone(), view.configuration(), view.ended_orders())};
+  CHECK(p.next() == first);
 }
 
 TEST_CASE("alone: a leader is heard again, the rest stays") {
