@@ -458,6 +458,10 @@ TEST_CASE("orders in a circle, through groups, promotions and stops, also option
       {"a start after a promotion, the start before it",
        orders({{"{ promote = \"p\" }", "\"a\""}, {"\"a\"", "\"p\""}}) + with_rest(abc + p),
        "f:4:1: error: order[1]: order constraints form a cycle: a -> p -> a; remove one of them\n"},
+      {"after the promotion of a group, before that of its member",
+       orders({{"{ promote = \"g\" }", "\"a\""}, {"\"a\"", "{ promote = \"p\" }"}}) +
+           with_rest(abc + p + "[group.g]\nmembers = [\"p\"]\nclone = {}\n"),
+       "f:4:1: error: order[1]: order constraints form a cycle: a -> p -> g -> a; remove one of them\n"},
       {"a stop and a start",
        orders({{"{ start = \"a\" }", "{ stop = \"b\" }"}, {"{ stop = \"b\" }", "{ start = \"a\" }"}}) + with_rest(abc),
        "f:4:1: error: order[1]: order constraints form a cycle: a -> b -> a; remove one of them\n"},
