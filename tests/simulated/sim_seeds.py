@@ -22,7 +22,7 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("2", "kept-fork"), ("3", "early-snapshot"), ("3", "second-founding"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
                                  ("3", "swapped-plugs"), ("3", "only-addresses"), ("5", "only-addresses"),
-                                 ("3", "addresses"))]
+                                 ("3", "addresses"), ("3", "removals"))]
 ASKED_FOR += [(str(seed), "3", "operations") for seed in range(2, 7)]  # each begins with another kind
 # Seeds that once failed, the nodes (with a "+" and what is drawn as well), and the bug that they found.
 ONCE_FAILED = [

@@ -134,6 +134,7 @@ const std::vector<row>& rows() {
       aimed("promises", 0, aim_at_promises),
       aimed("site-promises", 0, aim_at_promises, 5),
       aimed("renames", 10, rename_volumes),
+      aimed("removals", 12, remove_stacks),
       aimed("adoption", 0, adopt_services),
       aimed("new-node", 12, add_node_with_service, 3),
       aimed("typing-mistakes", 2, make_typing_mistakes, 1),

@@ -24,7 +24,7 @@ static const std::vector<seed_card>& seed_deck() {
       {3, {"late-node"}, {"capacity", "bad-disk"}},
       {2, {"even-split", "slow-disks"}, {"shutdown-lock"}},
       {3, {"failing-stops"}, {"convoys"}},
-      {3, {"moved-by-hand"}, {"reboot"}},
+      {3, {"moved-by-hand", "removals"}, {"reboot"}},
       {2, {}, {"forked-snapshot"}},
       {4, {"primary-loss", "mtu-black-hole"}, {"light", "failing-on"}},
       {3, {"watchdog-stop"}, {"isolation"}},

@@ -5,7 +5,8 @@
 //
 // A promotion that something comes after is judged as a service of its own: it is up while the instance is promoted.
 // Stops are judged when they are granted: whoever comes after is gone by then, in truth. What a node stops by itself,
-// because it is alone, is judged when it begins.
+// because it is alone, is judged when it begins. A stop order holds through inactive resources, and for a dependent that
+// was removed from the configuration.
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "tools/sim/judges/judges.hpp"
@@ -150,10 +151,10 @@ private:
   void judge_alone(const operation_event& op) {
     if (!op.began()) return void(tried_.insert({op.slice, op.machine}));
     if (op.action != "stop") return;
-    for (auto& [o, since] : order_)
-      if (o.first == op.slice && o.both_ways && in_force(since, op.at) && state_of(o.then, op.machine) == up::yes &&
-          !tried_.contains({o.then, op.machine}) && !in_circle(o.then, o.first) && !maintained(o.then, op.machine) &&
-          read_.knew(op.machine, ordered_by_.at(o)) &&
+    auto is_inactive = [&](const std::string& between, bool) { return state_of(between, op.machine) != up::yes; };
+    for (auto& [o, by] : stop_orders(op.slice, op.at, is_inactive))
+      if (state_of(o.then, op.machine) == up::yes && !tried_.contains({o.then, op.machine}) &&
+          !in_circle(o.then, o.first) && !maintained(o.then, op.machine) && read_.knew(op.machine, by) &&
           read_.knew(op.machine, last_grant_[{o.then, op.machine}])) // not so, after its journal was lost
         report(op.at, "I6",
                fmt::format("n{} is alone and stops {} while {} runs there", op.machine.value + 1, op.slice, o.then));
@@ -223,10 +224,57 @@ private:
     for (auto& l : c.locations)
       if (l.weight.must_not())
         for (auto& x : members_of(c, l.what)) never.insert({x, l.node});
+    keep_orders_of_removed(c);
     keep(order_, order, at);
     keep(ordered_by_, order, newest());
     keep(apart_, apart, at);
     keep(never_, never, at);
+  }
+
+  static bool is_configured(const config::cluster& c, const std::string& slice) {
+    return std::ranges::count(c.resources, resource_name{slice}, &config::resource::name) > 0;
+  }
+  // They end when the dependent is configured again.
+  void keep_orders_of_removed(const config::cluster& c) {
+    for (auto& [o, since] : order_) of_removed_.insert_or_assign(o, removed_order{since, ordered_by_.at(o)});
+    std::erase_if(of_removed_, [&](auto& each) { return is_configured(c, each.first.then); });
+  }
+
+  // The orders after `first` that its stop has to heed, each with the command that brought it.
+  [[nodiscard]] std::vector<std::pair<before, log_index>> stop_orders(const std::string& first, instant at) const {
+    std::vector<std::pair<before, log_index>> out;
+    for (auto& [o, since] : order_)
+      if (o.first == first && o.both_ways && in_force(since, at)) out.emplace_back(o, ordered_by_.at(o));
+    for (auto& [o, was] : of_removed_)
+      if (o.first == first && o.both_ways && in_force(was.since, at)) out.emplace_back(o, was.by);
+    return out;
+  }
+
+  // The same, with an order from `first` to each dependent behind resources for which `is_inactive` holds.
+  template <class Inactive>
+  [[nodiscard]] std::vector<std::pair<before, log_index>> stop_orders(const std::string& first, instant at,
+                                                                      Inactive is_inactive) const {
+    auto all = stop_orders(first, at);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const auto [to, by] = all[i];
+      for (auto& [next, next_by] : stop_orders(to.then, at)) {
+        const bool local = (to.same_node || to.beside) && (next.same_node || next.beside);
+        const bool same_node = to.same_node && next.same_node;
+        const before joined{first, next.then, same_node, true, local && !same_node};
+        if (is_inactive(to.then, local) && std::ranges::none_of(all, [&](auto& o) { return o.first == joined; }))
+          all.emplace_back(joined, std::max(by, next_by));
+      }
+    }
+    return all;
+  }
+
+  // The log has no instance of it on the machine, or on any, and expects no probe to find one.
+  static bool is_absent(const std::string& slice, std::optional<machine_index> on, const cluster::state& s) {
+    const resource_name name{slice};
+    auto is_held = [&](auto& h) { return h.first.resource == name && (!on || h.first.node == name_of(*on)); };
+    auto is_sought = [&](auto& i) { return std::ranges::count(i.second.value.pending, name) > 0; };
+    return std::ranges::none_of(s.all<cluster::holder_key>(), is_held) &&
+           std::ranges::none_of(s.all<cluster::inventory_key>(), is_sought);
   }
 
   static bool must_be_with(const config::cluster& c, const std::string& what, const std::string& with) {
@@ -269,11 +317,13 @@ private:
     auto slice = a.at.resource.text;
     auto on = machine_of(a.at.node);
     auto ends = a.action == config::action::stop ? slice : promotion_of(slice);
-    for (auto& [o, since] : order_) {
+    auto is_inactive = [&](const std::string& between, bool local) {
+      return is_absent(between, local ? std::optional(on) : std::nullopt, after);
+    };
+    for (auto& [o, by] : stop_orders(ends, at, is_inactive)) {
       bool only_one = o.same_node || (a.action == config::action::stop ? most_instances(*configuration(), slice)
                                                                        : most_promoted(*configuration(), slice)) == 1;
-      if (o.first != ends || !o.both_ways || !only_one || !in_force(since, at) || another_is_up(o, on, slice, after))
-        continue;
+      if (!only_one || another_is_up(o, on, slice, after)) continue;
       for (auto& [where, now] : up_)
         if (where.first == o.then && now == up::yes && ((!o.same_node && !o.beside) || where.second == on) &&
             is_known(o.then, where.second, after) && !follows_live(a, where, after) && !was_left_alone(where, at))
@@ -363,6 +413,11 @@ private:
   std::map<place, log_index> last_grant_;
   in_force_since<before> order_;
   std::map<before, log_index> ordered_by_; // a node that is cut off may not have read that
+  struct removed_order {
+    instant since;
+    log_index by;
+  };
+  std::map<before, removed_order> of_removed_; // orders whose dependent is no longer configured
   in_force_since<std::pair<std::string, std::string>> apart_;
   in_force_since<std::pair<std::string, node_name>> never_;
 };

@@ -106,6 +106,45 @@ TEST_CASE("I6: stopped while somebody needs it") {
   }
 }
 
+TEST_CASE("I6: the stop order holds through an inactive resource, and after a removal") {
+  auto with = cluster::test::three_nodes();
+  with.resources.push_back(with.resources.front());
+  with.resources.back().name = resource_name{"vip"};
+  with.orders = {{.first = "db", .then = "vip"}, {.first = "vip", .then = "redis"}};
+  court c(order_and_place(), with);
+  for (const auto* n : {"n1", "n2", "n3"}) {
+    c.log.probe(n, "vip");
+    c.tell();
+  }
+  for (const auto* r : {"db", "vip", "redis"}) c.start(r, n1);
+  c.truth(truth_kind::service_stopped, n1, "vip", truth_cause::crash);
+  c.log.stop("vip", "n1");
+  c.tell();
+  c.done("vip", "n1");
+  for (const bool removed : {false, true}) {
+    CAPTURE(removed);
+    if (removed) {
+      with.resources.clear();
+      with.orders.clear();
+      REQUIRE(c.log.say(command::config_set{c.log.s.version_of(cluster::configuration_key{}), with}) == refusal::none);
+      c.tell();
+    }
+    SUBCASE(removed ? "removed, in order" : "in order") {
+      c.stop("redis", n1);
+      c.stop("db", n1);
+      CHECK(c.verdict().empty());
+    }
+    SUBCASE(removed ? "removed, too soon" : "too soon") {
+      c.stop("db", n1);
+      CHECK(c.verdict() == "I6 db on n1 is told to stop while redis runs on n1");
+    }
+    SUBCASE(removed ? "removed, too soon without quorum" : "too soon without quorum") {
+      c.begins(n1, "db", "alone-7.1", "stop");
+      CHECK(c.verdict() == "I6 n1 is alone and stops db while redis runs there");
+    }
+  }
+}
+
 config::cluster behind_the_primary() {
   auto c = cluster::test::three_nodes();
   c.orders.push_back(

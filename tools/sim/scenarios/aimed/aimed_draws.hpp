@@ -19,6 +19,7 @@ void aim_at_promises(stage& s);     // the node or site is lost whose loss `stat
 // reconfigurations.cpp
 void rename_volumes(stage& s);        // or exchange their disks
 void adopt_services(stage& s);        // their probes answer in any order
+void remove_stacks(stage& s);         // a running group, or a chain of orders
 void move_by_hand(stage& s);          // an unmanaged resource, to a node that is cut off
 void add_node_with_service(stage& s); // its daemon starts later
 void extend_clone(stage& s);          // while a dependent starts slowly

@@ -39,6 +39,34 @@ void adopt_stack(stage& s, config::cluster& c) {
   for (const auto& name : {stack, stack + "-app"}) c.locations.push_back({name, node, score{500}});
 }
 
+// A group or a chain of orders, whose last resource stops slowly.
+void add_stack(stage& s, config::cluster& c) {
+  const std::vector<std::string> names{"stack-fs", "stack-db", "stack-app"};
+  for (const auto& name : names) ensure_resource(c, name);
+  ensure_resource(c, names.back()).params["takes"] = "4000";
+  if (one_in(s.random(), 3)) {
+    for (std::size_t i = 1; i < names.size(); ++i) c.orders.push_back({.first = names[i - 1], .then = names[i]});
+    return;
+  }
+  auto& group = c.groups.emplace_back();
+  group.name = config::group_name{"stack"};
+  for (const auto& name : names) group.members.emplace_back(name);
+}
+
+// Also removes the constraints that operators have added for it.
+void remove_stack(config::cluster& c) {
+  const auto is_part = [](const std::string& name) { return name.starts_with("stack"); };
+  std::erase_if(c.resources, [&](const auto& r) { return is_part(r.name.text); });
+  std::erase_if(c.groups, [&](const auto& g) { return is_part(g.name.text); });
+  std::erase_if(c.orders, [&](const auto& o) { return is_part(o.first) || is_part(o.then); });
+  std::erase_if(c.locations, [&](const auto& l) { return is_part(l.what); });
+}
+
+void add_or_remove_stack(stage& s) {
+  if (s.log().resource("stack-fs") != nullptr) return s.reconfigure(remove_stack);
+  s.reconfigure([&](config::cluster& c) { add_stack(s, c); });
+}
+
 // Repeats the request until the node is configured again.
 void add_node(stage& s, const node_name& node, const config::cluster& complete) {
   if (config::find_node(s.log().config(), node) != nullptr) return;
@@ -73,6 +101,10 @@ void rename_volumes(stage& s) {
 
 void adopt_services(stage& s) {
   s.repeat(22s, 28s, [&s] { s.reconfigure([&](config::cluster& c) { aimed_changes::adopt_stack(s, c); }); });
+}
+
+void remove_stacks(stage& s) {
+  s.repeat(12s, 20s, [&s] { aimed_changes::add_or_remove_stack(s); });
 }
 
 void move_by_hand(stage& s) {
