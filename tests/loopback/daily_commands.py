@@ -7,6 +7,7 @@ import pytest
 from gated_agent import GatedAgent, resource
 from json_page import assert_documented
 from lab.cluster import toml
+from lab.events import actions
 from operator_orders import at_terminal
 from project import BIN, TROUPE
 
@@ -54,6 +55,18 @@ def test_restart_follows_groups_and_orders(c, agent):
     for wrong in (["app"], ["db"], ["n1"], ["nothing"], ["ip", "--node", "n3"], ["ip", "--cancel"]):
         assert not run(c, "restart", *wrong, status=1)["applied"]
     assert agent.new_calls() == ["stop app n2"]
+
+
+def test_a_removed_group_stops_in_reverse_order(c, agent):
+    form(c, agent, resource("fs", prefers="n1") + resource("app") + '[group.web]\nmembers = ["fs", "app"]\n')
+    agent.hold("stop app n1")
+    run(c, "resource", "remove", "web", "--no-agents")
+    c.wait("app is stopping", lambda: agent.is_held("stop app n1"))
+    assert actions(c["n1"], "stop", "fs") == []
+    agent.release()
+    c.wait("fs has stopped", lambda: not agent.nodes("fs") and actions(c["n1"], "stop", "fs"))
+    run(c, "wait")
+    assert agent.new_calls() == ["stop app n1", "stop fs n1"]
 
 
 def test_rolling_restart_stops_at_the_first_failure(c, agent):

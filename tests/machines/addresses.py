@@ -238,6 +238,21 @@ def test_a_graceful_stop_moves_the_address_without_an_expiry(c, start):
 
 
 @pytest.mark.slow
+def test_a_group_stops_in_reverse_order_after_the_lease_of_its_middle_member_expired(c, start):
+    group = service(c, "fs") + VIP4 + service(c, "db") + '[group.shop]\nmembers = ["fs", "vip", "db"]\n'
+    _, holder = start(group, [IPV4], healthy=False)
+    witness = peer(c, holder)
+    witness.order("set", "cluster.restart-grace", "5m")
+    c.wait("the group runs", lambda: c.holders() == dict.fromkeys(("fs", "vip", "db"), [holder]))
+    with killed(c[holder]):
+        c.wait("the address is released", lambda: events(witness, "address_released", resource="vip"))
+        witness.order("stop", "shop")
+    c.wait("fs is stopping", lambda: actions(witness, "stop", "fs"))
+    db_stopped = indexes(witness, "action_result", action="stop", resource="db")
+    assert db_stopped and db_stopped[0] < actions(witness, "stop", "fs")[0]
+
+
+@pytest.mark.slow
 def test_a_saved_ruleset_does_not_prolong_the_lease(c, start):
     wire, holder = start()
     rules = firewall(c[holder])
