@@ -49,14 +49,24 @@ void waive_for_healthy_instances(problem& p) {
       waive(p.rules, c, proposal);
 }
 
-retry retry_of(const cluster::state& s, const cluster::failures& f, role_set roles, bool is_refusal) {
+// On all nodes, since it has last served.
+std::uint32_t tries_of(const cluster::state& s, const resource_name& resource) {
+  const auto& all = s.all<cluster::failure_key>();
+  std::uint32_t sum = 0;
+  for (auto at = all.lower_bound({resource, {}}); at != all.end() && at->first.resource == resource; ++at)
+    if (at->second.value.unrecovered) sum += cluster::failed_tries(at->second.value);
+  return sum;
+}
+
+retry retry_of(const cluster::state& s, const resource_name& resource, const cluster::failures& f, role_set roles,
+               bool is_refusal) {
   if (is_refusal && cluster::failed_tries(f) == 0) return retry::not_yet; // only a probe can change that
   const bool pause_is_over = cluster::failure_pause_end(f) <= s.now();
   const bool has_served_since = s.has(feature::recovery_tracking) && !f.unrecovered && f.lost_starts == 0 &&
                                 !f.died_with_it && roles == active && !is_refusal;
   if (has_served_since) return pause_is_over ? retry::always : retry::if_down;
-  return pause_is_over || cluster::failed_tries(f) < cluster::tries_before_giving_way ? retry::if_unplaced
-                                                                                      : retry::not_yet;
+  const auto tries = std::max(tries_of(s, resource), cluster::failed_tries(f));
+  return pause_is_over || tries < cluster::tries_before_giving_way ? retry::if_unplaced : retry::not_yet;
 }
 
 } // namespace verification_detail
@@ -90,7 +100,7 @@ void verification::note_failure(repair::position at, repair::role_set roles, boo
     return; // it works there now
   const auto* record = state_.find(cluster::failure_key{resource, node});
   TROUPE_ASSERT(record != nullptr, "the engine's failures are those of the state");
-  failures_[at] = {roles, verification_detail::retry_of(state_, record->value, roles, is_refusal)};
+  failures_[at] = {roles, verification_detail::retry_of(state_, resource, record->value, roles, is_refusal)};
 }
 
 std::vector<std::size_t> verification::troubled() const {

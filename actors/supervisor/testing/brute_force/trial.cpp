@@ -91,6 +91,11 @@ private:
     if (!cluster_.settle()) return endless();
     std::vector<std::string> disruptive;
     std::optional<defect> found;
+    const auto may_fail_back = [&](std::size_t r) { // when a retry has left the node that its primary prefers
+      return std::ranges::any_of(c_.locations, [&](const config::location& l) {
+        return l.promoted && l.weight > score{} && std::ranges::count(members_of(c_, l.what), r) > 0;
+      });
+    };
     for (unsigned retry = 1; retry <= max_retries; ++retry) {
       if (!cluster_.fail_starts()) return judge_now();
       const auto caused = cluster_.settle();
@@ -99,7 +104,8 @@ private:
       const bool demotes = !counted.demoted.empty();
       if (demotes || !counted.stopped.empty()) disruptive.push_back(fmt::format("\nretry {}: {}", retry, state_text()));
       // In the second half, a single resource has failed on every node that it can reach.
-      const bool demotes_late = demotes && retry > max_retries / 2 && failing_resources().size() == 1;
+      const bool demotes_late = !std::ranges::all_of(counted.demoted, may_fail_back) && retry > max_retries / 2 &&
+                                failing_resources().size() == 1;
       if (demotes_late || disruptive.size() > allowed_disruptions())
         return defect{defect_kind::disruptive_retry,
                       fmt::format("retries stop or demote healthy instances{}", fmt::join(disruptive, ""))};
