@@ -37,6 +37,21 @@ TEST_CASE("cloned group: a member stays off a node where it is not installed") {
   CHECK(w.places("a b") == "n1 n2 n3, n1 n2");
 }
 
+TEST_CASE("cloned group: the failure threshold of a member does not stop the earlier ones") {
+  auto c = example();
+  c.resources[1].failure_threshold = 1;
+  world w(c);
+  w.commit();
+  w.fails("b", "n1", 1);
+  CHECK(w.places("a b") == "n1 n2 n3, n2 n3");
+  c.groups[0].clone->max = 2;
+  world two(c);
+  two.commit();
+  REQUIRE(two.at("b") == "n1 n2");
+  two.fails("b", "n1", 1);
+  CHECK(two.places("a b") == "n2 n3, n2 n3");
+}
+
 TEST_CASE("cloned group: a colocation of a member applies to all its instances") {
   auto c = example();
   c.locations = {prefers("z", "n2", -score::limit), prefers("x", "n3", 10)};

@@ -438,7 +438,11 @@ private:
       for (auto n : f_.how.node_order) {
         if (threshold == 0) break;
         cluster::failure_key key{c_.resources[unit.what.at()].name, c_.nodes[n.at()].name};
-        if (cluster::threshold_count(state_, key, config::role::started) >= threshold) s.exhaust(f_, u, n);
+        if (cluster::threshold_count(state_, key, config::role::started) < threshold) continue;
+        if (f_.how.is_repaired && unit.clone.valid() && unit.parent != unit.clone) // earlier members may stay
+          s.add(u, n, -score::limit, "migration-threshold");
+        else
+          s.exhaust(f_, u, n);
       }
     }
   }
