@@ -121,6 +121,7 @@ plan_answer full_plan() {
   plan.unled = stamp{9s};
   plan.after = {{resource_name{"db"}, node_name{"n2"}, config::role::promoted}};
   plan.leaderless = true;
+  plan.conflicts = {{resource_name{"db"}, config::role::promoted, {"n1 is in standby"}}};
   return plan;
 }
 
@@ -220,7 +221,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "cc768c9142001f6a2ce3eb4afdd3cd7a0eadcc730f38c5c6c6b0fd3676813357"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "8484227e84c149936bb67bcd0af841994a4fec01b18f74fdca67bd8c1bc48b92"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

@@ -532,7 +532,7 @@ struct Plan @0x8d62a493fb47ec01 {
   conflicts @23 :List(RuleConflict);
 }
 
-struct RuleConflict {
+struct RuleConflict @0xe81b42b75d1ca923 {
   resource @0 :Text;
   role @1 :UInt8;
   rules @2 :List(Text);

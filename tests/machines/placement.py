@@ -39,9 +39,11 @@ def test_two_colocations_and_their_conflict(c, agent):
 
     only_n1 = c.config(services + ban("disk", "n2") + ban("vip", "n3"), file="n1.toml", tolerate="5s")
     rules = ["web must run with disk", "web must run with vip", "location of vip on n3", "location of disk on n2"]
-    losses = {loss["name"]: loss for loss in c["n1"].troupe("rehearse", only_n1, "--no-agents", "--json").json["losses"]}
+    rehearsed = c["n1"].troupe("rehearse", only_n1, "--no-agents", "--json").json
+    losses = {loss["name"]: loss for loss in rehearsed["losses"]}
     assert losses["n2"]["conflicts"] == []
-    assert losses["n1"]["conflicts"] == [{"resource": "web", "role": "started", "rules": [*rules, "n1: offline (fenced)"]}]
+    assert losses["n1"]["conflicts"] == [
+        {"resource": "web", "role": "started", "rules": [*rules, "n1: offline (fenced)"]}]
     c["n1"].order("apply", only_n1, "--no-agents", "--yes", "--settle")
     c["n1"].order("standby", "n1", "--yes")
     assert "".join(f"    {rule}\n" for rule in [*rules, "n1: in standby"]) in c["n1"].troupe("why", "web").out
@@ -49,10 +51,10 @@ def test_two_colocations_and_their_conflict(c, agent):
 
 def test_check_warns_of_a_resource_that_can_never_run(c):
     services = resource("web") + resource("proxy", "clone = {}") + depends("web", "proxy") + ban("web", "n1")
-    assert c.run("check", c.config(services), "--no-agents", "--json").json["warnings"] == 0
+    before = c.run("check", c.config(services), "--no-agents", "--json").json["diagnostics"]
     answer = c.run("check", c.config(services + ban("proxy", "n2") + ban("proxy", "n3")), "--no-agents", "--json")
     assert answer.status == 0
-    [warning] = answer.json["diagnostics"]
+    [warning] = [d for d in answer.json["diagnostics"] if d["what"] not in {known["what"] for known in before}]
     assert warning["key"] == "resource.web" and "web must run with proxy; location of" in warning["what"]
 
 

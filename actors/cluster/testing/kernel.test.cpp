@@ -1,5 +1,6 @@
 // The kernel's rules, each shown to refuse: K1 to K5 and K9 in docs/SAFETY.md.
 // K6 to K8 are in kernel_fencing.test.cpp.
+#include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 
@@ -314,7 +315,8 @@ TEST_CASE("that it cannot be promoted there is not forgotten while another one i
     c.done(name.c_str(), n);
   }
   promote("n1", command::act_end::failed);
-  auto ages = [&] { return next_deadline(c.s).has_value(); };
+  // The end of the pause before the next attempt is a deadline too, but it does not expire the failure.
+  auto ages = [&] { return next_deadline(c.s) != next_failure_pause_end(c.s); };
   CHECK(ages());
   REQUIRE(c.stop(name.c_str(), "n1") == refusal::none);
   c.done(name.c_str(), "n1");
