@@ -33,11 +33,15 @@ public:
     , part_(part)
     , problem_(std::move(p))
     , result_(repaired(problem_)) {
-    for (const auto& each : proposed.chosen.considered.reasons) {
+    const auto& reasons = proposed.chosen.considered.reasons;
+    std::map<constraint_id, int> extent; // of two bans the wider one is named, which may suffice alone
+    for (const auto& each : reasons) extent[each.origin] += each.value < 0 && each.origin.valid() ? 1 : 0;
+    const auto weight = [&](const score_reason& r) { return std::pair{-r.value, extent[r.origin]}; };
+    for (const auto& each : reasons) {
       const auto& unit = proposed.known.units[each.what];
       if (each.value >= 0 || unit.kind != resource_kind::primitive) continue;
       auto& worst = worst_scores_[{unit.what.at(), each.where.at()}];
-      if (worst == nullptr || each.value < worst->value) worst = &each;
+      if (worst == nullptr || weight(each) > weight(*worst)) worst = &each;
     }
   }
 

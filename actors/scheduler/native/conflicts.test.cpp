@@ -37,6 +37,13 @@ TEST_CASE("conflict: it has only the rules that keep the resource down") {
   CHECK(conflicts_of(w, "disk").empty());
 }
 
+TEST_CASE("conflict: a missing ticket is enough, although a location bans one node too") {
+  auto c = cluster_of(2, {plain("app")});
+  c.locations = {prefers("app", "n1", never)};
+  c.tickets = {{.name = "t", .what = "app"}};
+  CHECK(rules_against(world(c), "app") == texts{"ticket t is not granted"});
+}
+
 TEST_CASE("conflict: a stopped dependency is expected") {
   auto c = cluster_of(2, {plain("db"), plain("web")});
   c.orders = {{.first = "db", .then = "web"}};
