@@ -196,11 +196,16 @@ std::uint64_t placer::failed_promotes(unit_id i) const {
   auto n = location(i, false);
   if (f_.failed_promotes.empty() || !n.valid()) return 0;
   std::uint64_t sum = 0;
-  for (auto& f : f_.failed_promotes) {
+  auto is_of_clone = [&](const failed_in_a_row& f) {
     auto is_it = [&](unit_id u) { return f_.units[u].what == f.what; };
-    bool of_it = is_it(i) || std::ranges::any_of(f_.units[i].children, is_it); // a group is its members
-    if (of_it && f.where == n) sum += f.count;
-  }
+    return is_it(i) || std::ranges::any_of(f_.units[i].children, is_it); // a group is its members
+  };
+  for (auto& f : f_.failed_promotes)
+    if (is_of_clone(f) && f.where == n) sum += f.count;
+  // Otherwise an instance that cannot start would keep a failed promotion elsewhere from being retried.
+  if (f_.how.is_repaired && std::ranges::any_of(f_.failed_promotes, is_of_clone))
+    for (auto& f : f_.failed_starts)
+      if (is_of_clone(f) && f.where == n) sum += f.count;
   return sum;
 }
 

@@ -43,6 +43,16 @@ TEST_CASE("failed start: the best replica replaces a primary that cannot restart
   CHECK(committed(w, "db vip") == "n1 n2 n3*, n3");
 }
 
+TEST_CASE("failed start: a failed promotion elsewhere is retried") {
+  world w(cluster_of(2, {promotable("db")}));
+  REQUIRE(committed(w, "db") == "n1* n2");
+  w.log.run("db", "n2");
+  REQUIRE(w.log.act(config::action::promote, "db", "n2") == refusal::none);
+  w.log.done("db", "n2", command::act_end::failed, 1);
+  starts_fail(w, "db", "n1", 2);
+  CHECK(committed(w, "db") == "n1 n2*");
+}
+
 TEST_CASE("failed start: an address leaves an incomplete instance of a clone") {
   auto c = cluster_of(2, {plain("conf"), plain("proxy"), plain("vip")});
   c.locations = {prefers("vip", "n1", 50)};
@@ -59,6 +69,12 @@ TEST_CASE("failed start: an address leaves an incomplete instance of a clone") {
   REQUIRE(committed(w, "vip") == "n1");
   starts_fail(w, "proxy", "n1", 1);
   CHECK(committed(w, "vip proxy") == "n2, n1 n2");
+  w.direct(directive_kind::standby, "n2");
+  CHECK(committed(w, "vip") == "n1");
+  w.lift(directive_kind::standby, "n2");
+  const command::directive ban{.kind = directive_kind::ban, .subject = "vip", .node = node_name{"n2"}};
+  REQUIRE(w.log.operator_says(ban) == refusal::none);
+  CHECK(committed(w, "vip") == "-");
   starts_fail(w, "proxy", "n2", 1);
   CHECK(committed(w, "vip") != "-");
 }

@@ -20,6 +20,20 @@ bool would_wait(const problem& p, const rule_index& index, grid& placement, posi
   return waits;
 }
 
+// A colocation would have only a failed instance here, although its target serves on another node.
+bool lacks_target(const problem& p, const rule_index& index, grid& startable, const quotas& served, position at) {
+  const auto before = std::exchange(startable[at], unpromoted);
+  const auto serves = [&](const term& t) { return served[t.resource].of(t.roles == promoted ? promoted : active) > 0; };
+  const bool lacks = std::ranges::any_of(index.rules_of(at.resource), [&](std::size_t rule) {
+    const auto* r = p.rules.relation_at(rule);
+    return r != nullptr && r->from.is == source::kind::colocation && !r->apart && r->subject.resource == at.resource &&
+           r->subject.roles == active && std::ranges::any_of(r->others, serves) &&
+           is_broken(p.rules, {rule, at.node}, startable);
+  });
+  startable[at] = before;
+  return lacks;
+}
+
 } // namespace waiting_detail
 
 grid without_stuck_instances(const problem& p, const rule_index& index, const grid& placement, const grid& serving) {
@@ -32,6 +46,9 @@ grid without_stuck_instances(const problem& p, const rule_index& index, const gr
       domain[at] = placement[at] | serving[at];
     else if (placement[at] != absent && served[at.resource].instances > 0 &&
              waiting_detail::would_wait(p, index, startable, at, unpromoted))
+      domain[at] = absent;
+    else if (placement[at] != absent && served[at.resource].instances == 0 && p.options[at].healthy == absent &&
+             waiting_detail::lacks_target(p, index, startable, served, at))
       domain[at] = absent;
   });
   return pruned(p.rules, index, placement, domain);

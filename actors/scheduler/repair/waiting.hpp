@@ -6,7 +6,8 @@
 namespace troupe::scheduler::repair {
 
 // A resource that is ordered after a clone waits for all its assigned instances. So a clone that serves loses those
-// that wait for a failed start of another resource.
+// that wait for a failed start of another resource. A resource that is down does not start beside a failed instance of
+// a clone that serves elsewhere.
 [[nodiscard]] grid without_stuck_instances(const problem& p, const rule_index& index, const grid& placement,
                                            const grid& serving);
 
