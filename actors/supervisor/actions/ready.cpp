@@ -269,7 +269,7 @@ private:
         if (matters) rely_on_cells(ifs, e.other, p.node);
       }
     }
-    if (up) // one that was assigned there before, and has not been placed anew yet
+    if (up) // an anti-colocated resource can still have an outdated assignment to this node
       for (auto& rule : sees_.known().apart(r_))
         if (sees_.place(rule.other, at.node)) rely_on_cells(ifs, rule.other, at.node);
     rely_on_turns(ifs, at, what);
