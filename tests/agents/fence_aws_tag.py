@@ -27,8 +27,20 @@ describe-instances)
   esac
   grep "$wanted" "$at/instances" | awk '{ print $1 "\t" $2 }'
   sed -i -e 's/^\(i-[0-9]*\) stopping/\1 stopped/' -e 's/^\(i-[0-9]*\) pending/\1 running/' "$at/instances" ;;
-stop-instances) becomes stopping ;;
+stop-instances)
+  case $all in
+  *--skip-os-shutdown*) [ ! -e "$at/old" ] || { echo "Unknown options: --skip-os-shutdown" >&2; exit 252; } ;;
+  esac
+  becomes stopping ;;
 start-instances) becomes pending ;;
+esac
+"""
+# The agent reads the id of its own instance from a file of the machine.
+CAT = """#!/bin/sh
+case $1 in
+*/board_asset_tag) exec /bin/cat "$(dirname "$0")/own-id" ;;
+*/instance-id) exit 1 ;;
+*) exec /bin/cat "$@" ;;
 esac
 """
 
@@ -36,8 +48,9 @@ esac
 class Cloud:
     def __init__(self, folder):
         self.folder = folder
-        (folder / "aws").write_text(AWS)
-        (folder / "aws").chmod(0o755)
+        for name, text in (("aws", AWS), ("cat", CAT)):
+            (folder / name).write_text(text)
+            (folder / name).chmod(0o755)
         self.has("i-1 running Cluster n1", "i-2 running Cluster n2", "i-3 terminated Cluster n2", "i-4 running Name n1")
 
     def has(self, *lines):
@@ -67,7 +80,19 @@ def test_off_is_read_back_and_on_again(c):
     assert (c.call("status"), c.said) == (2, "Status: OFF\n")
     assert (c.call("on"), c.state("i-1")) == (0, "running")
     calls = (c.folder / "calls").read_text()
-    assert "stop-instances --output text --profile default --force --instance-ids i-1\n" in calls, calls
+    assert "stop-instances --output text --profile default --force --skip-os-shutdown --instance-ids i-1\n" in calls, calls
+
+
+def test_an_older_aws_command_still_stops_the_instance(c):
+    (c.folder / "old").touch()
+    assert (c.call("off"), c.state("i-1")) == (0, "stopped")
+
+
+@pytest.mark.parametrize("own, status, target", [("running", 0, "stopped"), ("shutting-down", 1, "running")])
+def test_an_instance_that_is_going_down_stops_no_other(c, own, status, target):
+    (c.folder / "own-id").write_text("i-2\n")
+    c.has("i-1 running Cluster n1", f"i-2 {own} Cluster n2")
+    assert (c.call("off"), c.state("i-1")) == (status, target)
 
 
 def test_who_is_stopping_may_still_run(c):
