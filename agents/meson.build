@@ -35,7 +35,8 @@ agents_sources += files(
   'systemd/unit.cpp',
   'fence/attempt.cpp',
   'fence/proof.cpp',
-  'fence/network_fencing.cpp',
+  'fence/ineffective.cpp',
+  'fence/parameters.cpp',
   'fence/protocol.cpp',
   'fence/status_line.cpp',
   'fence/shutting_out.cpp',
@@ -47,7 +48,7 @@ subdir('address')
 unit_tests += [['agents', files(
   'alert/call.test.cpp',
   'fence/fence.test.cpp',
-  'fence/network_fencing.test.cpp',
+  'fence/parameters.test.cpp',
   'fence/sbd/layout.test.cpp',
   'lsb/script.test.cpp',
   'metadata.test.cpp',

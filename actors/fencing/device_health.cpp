@@ -1,6 +1,7 @@
 // The health of a fence device, from periodic checks, tests and real attempts. See device_work.hpp.
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/fencing/device_work.hpp"
+#include "agents/fence/ineffective.hpp"
 #include "agents/fence/shutting_out.hpp"
 #include "agents/fence/status_line.hpp"
 #include "messages/config/storage_fencing.hpp"
@@ -16,6 +17,17 @@ namespace fence = agents::fence;
 // The health of SBD and storage devices describes this node's own access, which only `monitor` can establish.
 bool has_power_plugs(const config::fence_device& d) {
   return !config::shuts_out(d) && d.agent != fence::own_agent;
+}
+
+// One line for `troupe device test`. Troupe itself adds parameters for its SBD agent.
+static std::string parameter_warnings(const config::fence_device& d, const agents::metadata* described) {
+  auto found = fence::ineffective_parameters(d, described);
+  if (described != nullptr && d.agent != fence::own_agent)
+    std::ranges::move(fence::unknown_parameters(d, *described), std::back_inserter(found));
+  std::string out;
+  for (const auto& p : found)
+    out += fmt::format("{}the parameter {} is not honoured: {}; {}", out.empty() ? "" : "; ", p.name, p.cause, p.fix);
+  return out;
 }
 
 void device_work::follow_targets() {
@@ -119,7 +131,10 @@ void device_work::checked(instant now, std::string trouble, outputs& out) {
     auto interval = device_.agent == fence::own_agent ? check_sbd_every : check_every;
     check_at_ = now + (settled ? interval : check_pause_);
     check_pause_ = settled ? check_again : std::min(2 * check_pause_, longest_check_again);
-    if (over.test != 0) last_test_ = {over.test, trouble, over.weakness, std::move(over.readings)};
+    if (over.test != 0)
+      last_test_ = {over.test, trouble,
+                    over.weakness.empty() ? parameter_warnings(device_, description()) : over.weakness,
+                    std::move(over.readings)};
     monitor_trouble_ = std::move(trouble);
     update_health(now, std::move(over.weakness), out);
   }

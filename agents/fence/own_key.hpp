@@ -2,6 +2,7 @@
 // fences, as ssh itself does. fence_virsh and its like refuse to begin without a password or a key.
 #pragma once
 
+#include "agents/fence/parameters.hpp"
 #include "agents/metadata.hpp"
 #include "messages/config/config.hpp"
 
@@ -26,7 +27,7 @@ inline bool lacks_a_key(const config::parameters& given, const metadata* describ
   const auto* said = given_as(given, *described, "ssh");
   const auto* ssh = described->find("ssh");
   if (said == nullptr && ssh != nullptr && ssh->usual) said = &*ssh->usual;
-  return said != nullptr && (*said == "1" || *said == "true" || *said == "yes" || *said == "on");
+  return said != nullptr && flag_value(*said) == true;
 }
 
 // The first that ssh would try; empty: there is none.

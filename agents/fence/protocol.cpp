@@ -1,6 +1,7 @@
 #include "agents/fence/protocol.hpp"
 
 #include "agents/fence/own_key.hpp"
+#include "agents/fence/parameters.hpp"
 #include "agents/fence/status_line.hpp"
 #include "agents/text.hpp"
 #include "messages/config/plugs.hpp"
@@ -28,8 +29,8 @@ duration seconds_of(const config::parameters& params, const metadata* described,
   std::optional<duration> found;
   const auto* known = described == nullptr ? nullptr : described->find(name);
   if (known != nullptr && known->usual) found = parse_time(*known->usual);
-  if (auto given = params.find(std::string(name)); given != params.end())
-    if (auto time = parse_time(given->second)) found = time;
+  if (const auto* given = value_of(params, name))
+    if (auto time = seconds_in(*given)) found = time;
   return std::min(found.value_or(duration{}), longest_asked);
 }
 
@@ -129,6 +130,7 @@ result<std::string> find(const installation& where, const std::string& agent) {
 
 result<command> call(const installation& where, const call_of& c) {
   auto lines = as_known(c.params, c.described);
+  omit_false_flags(lines, c.described);
   drop_output_options(lines, c.what, c.described);
   lines["action"] = name_of(c.what);
   if (lacks_a_key(lines, c.described))

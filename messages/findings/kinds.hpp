@@ -181,6 +181,7 @@ enum class finding_kind : std::uint8_t {
   fence_device_failing,
   fence_target_failing,
   fence_disk_failed,
+  fence_parameter_ignored,
   fencing_failed_earlier,
   fencing_not_configured,
   fencing_disabled,

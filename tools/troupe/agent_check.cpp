@@ -1,5 +1,7 @@
 #include "tools/troupe/agent_check.hpp"
 
+#include "agents/fence/ineffective.hpp"
+#include "agents/fence/parameters.hpp"
 #include "agents/fence/proof.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/fence/shutting_out.hpp"
@@ -172,6 +174,9 @@ public:
                            "remove this key, or use an agent such as fence_scsi, fence_mpath or fence_brocade"});
       return;
     }
+    for (const auto& p : agents::fence::ineffective_parameters(d, m))
+      out.found.push_back({p.unsafe ? level : conf::severity::warning, at / "params" / p.name,
+                           "this parameter is not honoured: " + p.cause, p.fix});
     if (m == nullptr) return;
     auto params = d.params;
     judge({*m, d.agent, params, at / "params", agents::fence::supplied_parameters()});
@@ -273,7 +278,10 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
     all.out.found.push_back(std::move(f));
   for (auto& d : c.devices) {
     if (d.agent.empty()) continue; // an error already
-    auto had = [&](const config::fence_device& old) { return old.name == d.name && old.agent == d.agent; };
+    auto is_fit = [](const config::fence_device& x) { return agents::fence::unfit_flag(x.agent, x.params).empty(); };
+    auto had = [&](const config::fence_device& old) {
+      return old.name == d.name && old.agent == d.agent && (is_fit(d) || !is_fit(old));
+    };
     bool known = in_force != nullptr && std::any_of(in_force->devices.begin(), in_force->devices.end(), had);
     auto* m = all.metadata_of(d.agent, d.agent, conf::key_path{"fence", d.name.text, "agent"});
     all.judge_device(d, m, known);

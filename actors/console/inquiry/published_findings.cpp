@@ -5,6 +5,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/console/inquiry/plug_findings.hpp"
 #include "actors/console/inquiry/tracking_findings.hpp"
+#include "agents/fence/ineffective.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>
@@ -96,6 +97,10 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
   for (const auto& [key, e] : s.all<cluster::evacuation_key>())
     add(out.findings, {.kind = kind_of_evacuation(e.value), .node = key.node, .cause = e.value.problem});
   for (auto& f : plug_findings(s)) add(out.findings, std::move(f));
+  for (const auto& d : s.config().value.devices)
+    for (const auto& p : agents::fence::overridden_parameters(d))
+      add(out.findings,
+          {.kind = finding_kind::fence_parameter_ignored, .device = d.name, .name = p.name, .cause = p.cause});
   for (auto& f : tracking_findings(s)) add(out.findings, std::move(f));
   add_unfenceable_nodes(out, s.config().value);
   std::map<device_name, std::vector<finding>> devices;

@@ -187,6 +187,15 @@ TEST_CASE("a device's times, tries and actions") {
   CHECK(notes(lost).find("differs: pcmk_ parameter: p: pcmk_off_action=reboot: not supported; ") != std::string::npos);
 }
 
+TEST_CASE("a delay and a reset are explained, and a device that never reports off is left out") {
+  auto d = drafted(cib_with(fence("p", "fence_apc", {{"delay", "10"}, {"method", "cycle"}})));
+  CHECK(d.cluster.devices.at(0).params.at("delay") == "10");
+  CHECK_FALSE(d.cluster.devices.at(0).params.contains("method"));
+  CHECK(notes(d).find("note: fence delay: p: delay=10") != std::string::npos);
+  CHECK(notes(d).find("differs: fencing method: p: method=cycle") != std::string::npos);
+  CHECK(drafted(cib_with(fence("p", "fence_gce", {{"baremetalsolution", "1"}}))).cluster.devices.empty());
+}
+
 TEST_CASE("fencing is on or off by its new name, too, which counts before the old one") {
   CHECK(drafted(cib_with(db, {}, option("fencing-enabled", "false"))).cluster.fencing == config::fencing_policy::off);
   CHECK(drafted(cib_with(db, {}, option("fencing-enabled", "true") + option("stonith-enabled", "false")))

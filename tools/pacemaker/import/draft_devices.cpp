@@ -1,5 +1,5 @@
 // Fence devices, which with us are no resources.
-#include "agents/fence/network_fencing.hpp"
+#include "agents/fence/parameters.hpp"
 #include "agents/fence/proof.hpp"
 #include "conf/cluster/defaults.hpp"
 #include "conf/own_agent.hpp"
@@ -123,7 +123,7 @@ void drafter::device(const cib::resource& from) {
     for (auto& left : next->to_do)
       differs("fence agent", fmt::format("{}: {} replaces {}: {}", from.id, agent, from.agent, left));
   }
-  if (auto problem = agents::fence::network_fencing_problem(agent, given); !problem.empty()) {
+  if (auto problem = agents::fence::unfit_flag(agent, given); !problem.empty()) {
     proves_nothing_.emplace(from.id);
     return leave_out(from, "unusable fence device", problem);
   }
@@ -186,7 +186,16 @@ void drafter::device_parameters(const cib::resource& from, const config::paramet
       tries = std::max(tries, cib::to_number(value).value_or(0));
     } else if (name == "pcmk_off_action" && value != "off") {
       differs("pcmk_ parameter", without_counterpart(from.id, name, value));
+    } else if (name == "method" && agents::fence::canonical_value(value) == "cycle") {
+      differs("fencing method",
+              fmt::format("{}: method={} left out: Troupe powers a node off and confirms that, which can take longer "
+                          "than a reset",
+                          from.id, value));
     } else if (!name.starts_with("pcmk_")) {
+      if (name == "delay" && agents::fence::seconds_in(value) > duration{})
+        remark("fence delay", fmt::format("{}: delay={} slows down each fencing, and does not choose the survivor of "
+                                          "two nodes. Troupe needs no delay against a fence race; remove it",
+                                          from.id, value));
       d.params.emplace(name, value);
     } else if (name != "pcmk_host_list" && name != "pcmk_off_action") {
       lost();
