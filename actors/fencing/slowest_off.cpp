@@ -2,6 +2,8 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/obedience.hpp"
+#include "agents/fence/parameters.hpp"
+#include "agents/fence/protocol.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/level.hpp"
@@ -39,15 +41,40 @@ std::optional<command::attributes> note_of_off(const cluster::state& s, const no
                                conf::text_of(std::chrono::ceil<std::chrono::seconds>(took))}}};
 }
 
+// The longest that the agent of one device sleeps in the `off` calls for this node. Unset: no slow device switches it.
+static std::optional<duration> agent_waits(const config::cluster& c, const node_name& node) {
+  std::optional<duration> longest;
+  for (const auto& d : c.devices) {
+    if (config::is_witness(c, node) || !may_be_slow(d) || !std::ranges::binary_search(d.targets, node)) continue;
+    auto calls = std::ssize(agents::fence::plugs_of(d, node, nullptr));
+    longest = std::max(longest.value_or(duration{}), calls * agents::fence::configured_waits(d.params));
+  }
+  return longest;
+}
+
+// The waits are added even to a measurement that included them, because they may have been configured since.
 duration slowest_off(const cluster::state& s) {
   const auto& c = s.config().value;
   duration slowest{};
   for (const auto& node : config::electors(c)) {
-    auto is_its_switch = [&](const auto& d) { return may_be_slow(d) && std::ranges::binary_search(d.targets, node); };
-    bool switched = !config::is_witness(c, node) && std::ranges::any_of(c.devices, is_its_switch);
-    slowest = std::max(slowest, slowest_off_of(s, node).value_or(switched ? untried_off : duration{}));
+    auto waits = agent_waits(c, node);
+    auto off = std::min(slowest_off_of(s, node).value_or(waits ? untried_off : duration{}), max_slowest_off);
+    slowest = std::max(slowest, off + (waits && s.has(feature::agent_waits) ? *waits : duration{}));
   }
-  return std::min(slowest, max_slowest_off);
+  return slowest;
+}
+
+std::vector<node_name> unmeasured_voters(const cluster::state& s) {
+  const auto& voters = s.constitution().voters;
+  std::vector<node_name> out;
+  if (!s.has(feature::even_split) || voters.size() % 2 != 0) return out;
+  for (const auto& v : voters) {
+    auto waits = agent_waits(s.config().value, v.node);
+    if (!waits) continue;
+    auto measured = slowest_off_of(s, v.node);
+    if (!measured || (!s.has(feature::agent_waits) && *measured < *waits)) out.push_back(v.node);
+  }
+  return out;
 }
 
 int offs_in_a_row(const cluster::state& s) {

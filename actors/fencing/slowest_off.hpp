@@ -15,7 +15,7 @@ namespace troupe::fencing {
 
 using cluster::slowest_off_attribute;
 inline constexpr duration untried_off = std::chrono::seconds{10};    // is assumed of a node of which none is known
-inline constexpr duration max_slowest_off = std::chrono::minutes{5}; // no failover waits longer for a turn
+inline constexpr duration max_slowest_off = std::chrono::minutes{5}; // limits a measured time
 
 // Not SBD, whose target dies as soon as it reads the message, long before that is proved; and no storage.
 bool may_be_slow(const config::fence_device& d);
@@ -23,7 +23,11 @@ bool may_be_slow(const config::fence_device& d);
 // What is to be noted of an `off` that took so long; none: nothing that counts, or that is new.
 std::optional<command::attributes> note_of_off(const cluster::state& s, const node_name& target, duration took);
 
+// It depends only on the state, never on an agent's metadata, so that both halves compute the same time.
 duration slowest_off(const cluster::state& s);
+
+// The voters whose `off` may take longer than slowest_off(). None if the voters cannot split evenly.
+std::vector<node_name> unmeasured_voters(const cluster::state& s);
 
 // A device makes one call at a time: so many a half may need of one device. At least 1.
 int offs_in_a_row(const cluster::state& s);

@@ -92,4 +92,38 @@ TEST_CASE("nobody waits longer for SBD, and three voters note nothing") {
   CHECK_FALSE(note_of_off(three.s, n1, 1min));
 }
 
+static cluster::test::script with_delay(std::uint32_t level) {
+  auto c = two_voters().s.config().value;
+  c.devices[0].params = {{"delay", "10"}, {"power_wait", "2"}};
+  c.devices[0].plugs[n2] = "3,4";
+  cluster::test::script s(c, level);
+  s.assemble();
+  return s;
+}
+
+TEST_CASE("a turn includes the waits of each call of the agent") {
+  auto s = with_delay(known_level);
+  CHECK(slowest_off(s.s) == untried_off + 24s);
+  s.say(note_of_off(s.s, n1, 4s).value());
+  s.say(note_of_off(s.s, n2, 4s).value());
+  CHECK(slowest_off(s.s) == 28s);
+  CHECK(unmeasured_voters(s.s).empty());
+}
+
+TEST_CASE("level 10 keeps its turns, and a measurement without the waits does not count there") {
+  auto s = with_delay(10);
+  CHECK(slowest_off(s.s) == untried_off);
+  s.say(note_of_off(s.s, n1, 16s).value());
+  s.say(note_of_off(s.s, n2, 4s).value());
+  CHECK(unmeasured_voters(s.s) == std::vector{n2});
+}
+
+TEST_CASE("each voter of a pair is unmeasured until it has been powered off") {
+  auto s = two_voters();
+  CHECK(unmeasured_voters(s.s) == std::vector{n1, n2});
+  s.say(note_of_off(s.s, n1, 1s).value());
+  CHECK(unmeasured_voters(s.s) == std::vector{n2});
+  CHECK(unmeasured_voters(two_voters("sbd").s).empty());
+}
+
 } // namespace troupe::turns_test

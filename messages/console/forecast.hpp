@@ -68,6 +68,7 @@ struct survival {
   std::uint32_t tolerated_losses = 0;          // all resources recover if any set of up to this many nodes fails
   std::optional<failover_obstacle> obstacle{}; // why the number is not higher
   std::vector<site_survival> sites{};          // of the sites that have an online node
+  std::vector<node_name> unmeasured{};         // voters whose power-off may outlast a turn of an even split
   bool operator==(const survival&) const = default;
 };
 

@@ -22,6 +22,7 @@ void fields(wire_fields& w, site_survival& x) {
 void fields(wire_fields& w, survival& x) {
   w("toleratedLosses", x.tolerated_losses);
   w("sites", x.sites, config::max_nodes);
+  w("unmeasured", x.unmeasured);
   w.maybe("hasObstacle", "obstacle", x.obstacle);
 }
 void fields(wire_fields& w, dead_address& x) {

@@ -561,6 +561,7 @@ struct Survival @0xa94c07e5d2b8f163 {
   hasObstacle @1 :Bool;
   obstacle @2 :Obstacle;
   sites @3 :List(SiteSurvival);
+  unmeasured @4 :List(Text);
 }
 
 struct SiteSurvival @0xb6e41d7a93c25f08 {

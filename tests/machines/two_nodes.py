@@ -173,7 +173,7 @@ def test_either_is_lost_and_returns(c):
                lambda: where(c, c[rest]) == [rest] and where(c, c[rest], "site") == [rest])
         c.wait("it is switched on, learns, and votes again", lambda: c[lost].machine.on() and all(
             voters(n) == {"n1", "n2"} and n.says()["leader"] for n in c))
-        c.wait("status says so", lambda: c[rest].says()["survives"] == "survives the loss of either node")
+        c.wait("status says so", lambda: c[rest].says()["survives"].startswith("survives the loss of either node"))
         if lost == "n1":
             # db prefers n1, and returns after late-margin. Nothing moves a resource without a preference.
             assert c.wait("nothing is under way", lambda: where(c, c[rest], "site")) == [rest]
@@ -206,6 +206,7 @@ def test_after_a_power_cut(c):
 def test_the_link_is_cut(c):
     """Both live: one is switched off, where less runs. What is important does not even move."""
     rest = start(c, on="n1", action="reboot")
+    c.wait("no device is measured", lambda: c["n1"].says()["survival"]["unmeasured"] == ["n1", "n2"])
     c[rest].order("move", "site", rest)
     c.wait("site has moved", lambda: where(c, c["n1"], "site") == [rest])
     c[rest].cable.cut()
@@ -215,6 +216,7 @@ def test_the_link_is_cut(c):
     assert c.run_log.starts("db") == ["n1"], c.run_log.starts("db")
     assert f"{rest} is lost: it had power but did not answer, so n1 powered it off" in c["n1"].troupe("history").out
     c.wait("how long that took is noted", lambda: "slowest-off" in c[rest].troupe("attributes").out)
+    c.wait("one device is measured", lambda: c["n1"].says()["survival"]["unmeasured"] == ["n1"])
 
 
 @pytest.mark.slow

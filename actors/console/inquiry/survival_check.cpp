@@ -6,6 +6,7 @@
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/console/inquiry/weakness.hpp"
+#include "actors/fencing/slowest_off.hpp"
 #include "actors/supervisor/survival/survival.hpp"
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
@@ -86,6 +87,7 @@ survival survival_check::of(const cluster::state& s, const own_knowledge& known,
     if (last_ && last_->state == state && last_->faults == faults && now < last_->expires) return last_->result;
   }
   auto result = supervisor::survival_of(s, faults, known.self, now);
+  result.unmeasured = fencing::unmeasured_voters(s);
   const auto expires = forecast_expiry(s, now);
   std::lock_guard lock(mutex_);
   last_ = {state, std::move(faults), expires, result};

@@ -50,6 +50,22 @@ std::string site_survival_text(const cluster_status& c) {
                      obstacle_text(*first->obstacle, words_in(c, *first->obstacle)));
 }
 
+std::vector<std::string> unmeasured_names(const console::survival& forecast) {
+  std::vector<std::string> names;
+  for (const auto& node : forecast.unmeasured) names.push_back(node.text);
+  return names;
+}
+
+std::string with_cut_link_risk(std::string promise, const cluster_status& c) {
+  const auto names = unmeasured_names(*c.survives);
+  if (names.empty()) return promise;
+  if (!promise.ends_with('.')) promise += '.';
+  return fmt::format("{} A cut link may power off both sides: the power-off time of {} is not measured. Run `troupe "
+                     "fence {}`{}, which powers that node off.",
+                     promise, fmt::join(names, " and "), names.size() == 1 ? names.front() : "NODE",
+                     names.size() == 1 ? "" : " for each in turn");
+}
+
 } // namespace
 
 std::string cost_across_cut(const console::cluster_status& c, const node_name& going) {
@@ -71,10 +87,11 @@ std::string survival_text(const console::node_status& s) {
     return fmt::format("unknown. Restart trouped on {} with the new version to see what the cluster survives.",
                        s.node.text);
   auto tolerated = c.survives->tolerated_losses;
-  if (tolerated > 1) return fmt::format("survives the loss of any {} nodes", tolerated) + site_survival_text(c);
-  if (tolerated == 1)
-    return (c.members.size() == 2 ? "survives the loss of either node" : "survives the loss of any one node") +
-           site_survival_text(c);
+  if (tolerated > 0) {
+    std::string lost = c.members.size() == 2 ? "either node" : "any one node";
+    if (tolerated > 1) lost = fmt::format("any {} nodes", tolerated);
+    return with_cut_link_risk("survives the loss of " + lost + site_survival_text(c), c);
+  }
   auto obstacle = c.survives->obstacle.value_or(console::failover_obstacle{console::obstacle_kind::not_checked});
   return (obstacle.lost.empty() ? "not assured: " : "not assured. ") + obstacle_text(obstacle, words_in(c, obstacle));
 }
@@ -86,7 +103,8 @@ nlohmann::ordered_json survival_json(const console::node_status& s) {
     sites.push_back({{"site", each.site}, {"survives", !each.obstacle}, {"obstacle", obstacle_json(each.obstacle)}});
   return {{"tolerated_losses", s.cluster->survives->tolerated_losses},
           {"obstacle", obstacle_json(s.cluster->survives->obstacle)},
-          {"sites", sites}};
+          {"sites", sites},
+          {"unmeasured", unmeasured_names(*s.cluster->survives)}};
 }
 
 } // namespace troupe::cli

@@ -34,6 +34,13 @@ TEST_CASE("the survival line states the daemon's promise, and makes none of its 
   CHECK(survival_json(status_with({})).is_null());
 }
 
+TEST_CASE("the survival line warns of a cut link until the devices are measured") {
+  auto pair = status_with(console::survival{.tolerated_losses = 1, .unmeasured = {n2}}, 2);
+  CHECK(survival_text(pair) == "survives the loss of either node. A cut link may power off both sides: the power-off "
+                               "time of n2 is not measured. Run `troupe fence n2`, which powers that node off.");
+  CHECK(survival_json(pair)["unmeasured"][0] == "n2");
+}
+
 TEST_CASE("without a promise the survival line has the loss, the cause and the remedy") {
   CHECK(survival_text(blocked_by(kind::standby, n2)) ==
         "not assured. If n1 fails, db stays down: n2 is in standby. Run `troupe unstandby n2`.");
