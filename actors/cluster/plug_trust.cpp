@@ -39,6 +39,11 @@ bool is_plug_distrusted(const state& s, const device_name& device, const node_na
   return configured != nullptr && distrust_in(record->value, *configured, target) != nullptr;
 }
 
+bool was_seen_on(const state& s, const config::fence_device& device, const node_name& target) {
+  const auto* record = s.find(plug_key{target, device.name});
+  return record != nullptr && record->value.seen_on == plug_identity(device, target);
+}
+
 std::optional<log_index> distrusted_since(const state& s, const node_name& target, std::uint32_t level) {
   std::optional<log_index> newest;
   for (const auto& d : s.config().value.devices)

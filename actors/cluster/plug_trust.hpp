@@ -18,6 +18,9 @@ const plug_distrust* distrust_in(const plug_record& record, const config::fence_
 
 bool is_plug_distrusted(const state& s, const device_name& device, const node_name& target);
 
+// The plug is no unused outlet: it was on, as was another one of its level, while the target was online.
+bool was_seen_on(const state& s, const config::fence_device& device, const node_name& target);
+
 // When a plug of this fencing level was last found to be wrong. Unset: all are trusted.
 std::optional<log_index> distrusted_since(const state& s, const node_name& target, std::uint32_t level);
 

@@ -38,6 +38,7 @@ enum class plant : std::uint8_t {
   swap_turns_at_restart,
   skip_power_cycle,
   blame_every_off_plug,
+  distrust_idle_supply,
   ignore_stalls,
   stop_during_stall,
   trust_one_way_link,

@@ -28,6 +28,7 @@
 #include "actors/fencing/power_on_retries.hpp"
 #include "actors/fencing/power_readings.hpp"
 #include "actors/fencing/split_duties.hpp"
+#include "actors/fencing/supply_readings.hpp"
 
 namespace troupe::fencing {
 
@@ -77,6 +78,7 @@ struct fencing_state {
   std::unique_ptr<power_on_retries> power_ons;
   env::alarm power_on_alarm;
   std::vector<open_silence_check> silence_checks; // each ends within a few seconds
+  supply_readings supplies;
   bool contacts_asked = false;
   env::alarm silence_alarm;
   log_index applied{}; // these three as of the last state

@@ -1,5 +1,8 @@
 #include "actors/fencing/fencing_plugs.hpp"
 
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_trust.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/fencing/fencing_split.hpp"
 #include "messages/console/console.hpp"
 
@@ -52,6 +55,48 @@ void ask_for_contacts(fencing_actor* self) {
             [ask_again](const caf::error&) { ask_again(); });
 }
 
+// The plug is off. It is wrong if the node still answers.
+void suspect(fencing_actor* self, const device_read& read, log_index boot) {
+  const auto& [target, identity, off, confirmed] = read.what;
+  const bool is_distrusted = self->state.core->distrust_of(read.device, target) != nullptr;
+  if (is_distrusted && !confirmed) return;
+  self->state.silence_checks.push_back(
+      {{target, env::now_of(self), {}, confirmed},
+       command::plug_report{read.device, target, command::plug_event::reads_off, boot, identity},
+       is_distrusted});
+  ask_for_contacts(self);
+}
+
+void read_again(fencing_actor* self, const device_name& device, const node_name& target) {
+  auto found = self->state.devices.find(device);
+  if (found == self->state.devices.end() || !self->state.core->online_boot(target)) return;
+  self->send(found->second.second, target_presence{target, true, check_spread, true});
+}
+
+// Saves a copy of the state for each reading of a node with one supply.
+bool has_several_supplies(const fencing_state& state, const device_read& read) {
+  auto own = state.devices.find(read.device);
+  return own != state.devices.end() && std::ranges::any_of(state.devices, [&](const auto& each) {
+           return is_other_supply(each.second.first, own->second.first, read.what.target);
+         });
+}
+
+void weigh_supplies(fencing_actor* self, const cluster::state& s, const device_read& read, log_index boot) {
+  const auto& c = s.config().value;
+  const auto& target = read.what.target;
+  const auto* device = cluster::power_device_of(c, {target, read.device});
+  const auto* member = cluster::member_of(s, target);
+  if (device == nullptr || member == nullptr || member->boot != boot) return;
+  if (cluster::plug_identity(*device, target) != read.what.identity) return;
+  auto verdict = self->state.supplies.add(s, *device, target, read.what.off, env::now_of(self));
+  if (self->state.env->planted(env::plant::distrust_idle_supply)) verdict.suspect = read.what.off;
+  if (verdict.suspect) suspect(self, read, boot);
+  for (const auto& name : verdict.read_again) read_again(self, name, target);
+  for (const auto& name : verdict.seen_on)
+    report(self, {name, target, command::plug_event::supply_on, boot,
+                  cluster::plug_identity(*cluster::power_device_of(c, {target, name}), target)});
+}
+
 } // namespace plug_watch
 
 void listen_after_off(fencing_actor* self, const orders::listen& asked) {
@@ -61,20 +106,21 @@ void listen_after_off(fencing_actor* self, const orders::listen& asked) {
 
 void on_plug_reading(fencing_actor* self, const device_read& read) {
   auto& core = *self->state.core;
-  const auto& [target, identity, off, confirmed] = read.what;
-  auto boot = core.online_boot(target);
+  const auto& what = read.what;
+  auto boot = core.online_boot(what.target);
   if (!boot) return;
-  const auto* distrust = core.distrust_of(read.device, target);
-  if (!off && distrust != nullptr && !distrust->survived_off)
-    plug_watch::report(self, {read.device, target, command::plug_event::reads_on, distrust->since, identity});
-  if (!off || core.may_have_switched(read.device, target)) return;
-  if (self->state.set.blames_every_off) return plug_watch::blame(self, read.device, target);
-  if (distrust != nullptr && !confirmed) return;
-  self->state.silence_checks.push_back(
-      {{target, env::now_of(self), {}, confirmed},
-       command::plug_report{read.device, target, command::plug_event::reads_off, *boot, identity},
-       distrust != nullptr});
-  plug_watch::ask_for_contacts(self);
+  const auto* distrust = core.distrust_of(read.device, what.target);
+  if (!what.off && distrust != nullptr && !distrust->survived_off)
+    plug_watch::report(self, {read.device, what.target, command::plug_event::reads_on, distrust->since, what.identity});
+  if (what.off && core.may_have_switched(read.device, what.target)) return;
+  if (what.off && self->state.set.blames_every_off) return plug_watch::blame(self, read.device, what.target);
+  if (!plug_watch::has_several_supplies(self->state, read)) {
+    if (what.off) plug_watch::suspect(self, read, *boot);
+    return;
+  }
+  self->request(self->state.set.ledger, state_patience, cluster::ask_state{})
+      .then([self, read, boot](const cluster::state_is& s) { plug_watch::weigh_supplies(self, *s.whole, read, *boot); },
+            [self, read](const caf::error&) { plug_watch::read_again(self, read.device, read.what.target); });
 }
 
 void on_silence_alarm(fencing_actor* self) {

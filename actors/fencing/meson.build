@@ -15,6 +15,7 @@ core_sources += files(
   'shut_outs.cpp',
   'slowest_off.cpp',
   'power_readings.cpp',
+  'supply_readings.cpp',
 )
 actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_plugs.cpp', 'fencing_split.cpp')
 
@@ -26,6 +27,7 @@ unit_tests += [['resource', files(
   'silence_check.test.cpp',
   'split_duties.test.cpp',
   'storage.test.cpp',
+  'supply_readings.test.cpp',
   'turn_schedule.test.cpp',
   'turns.test.cpp',
 )]]

@@ -18,6 +18,7 @@ enum class plug_event : std::uint8_t {
   powered_on,
   power_on_failed,
   power_on_dropped, // a pending power-on is no longer needed
+  supply_on,        // the plug and another one of its level were on while the node was online (level 11)
 };
 
 struct plug_report {
@@ -25,7 +26,7 @@ struct plug_report {
   node_name target{};
   plug_event event{};
   log_index about{};          // call_failed: the attempt; reads_on: plug_distrust::since; else the target's boot
-  std::uint64_t identity = 0; // reads_off, survived_off and reads_on: see cluster::plug_identity
+  std::uint64_t identity = 0; // of a reading and of survived_off: see cluster::plug_identity
   std::string note{};         // the error of a call; at most max_note bytes
   bool operator==(const plug_report&) const = default;
 };
@@ -58,9 +59,10 @@ struct pending_power_on {
   bool operator==(const pending_power_on&) const = default;
 };
 
-struct plug_record { // removed when both parts are unset
+struct plug_record { // removed when all parts are unset
   std::optional<plug_distrust> distrust{};
   std::optional<pending_power_on> power_on{};
+  std::uint64_t seen_on = 0; // the identity of the plug at the last `supply_on`; 0: none
   bool operator==(const plug_record&) const = default;
 };
 

@@ -41,7 +41,7 @@ void write(wire::command::PlugReport::Builder w, const command::plug_report& c) 
 command::plug_report read(wire::command::PlugReport::Reader r) {
   return {name_from<device_name>(r.getDevice(), "device"),
           name_from<node_name>(r.getTarget(), "node"),
-          enum_from(r.getEvent(), command::plug_event::power_on_dropped, "plug event"),
+          enum_from(r.getEvent(), command::plug_event::supply_on, "plug event"),
           log_index{r.getAbout()},
           r.getIdentity(),
           text_from(r.getNote(), command::max_note, "note")};
@@ -64,6 +64,7 @@ void write(wire::state::Plug::Builder w, const cluster::plug_key& key, const clu
     w.setFailures(record.power_on->failures);
     w.setLastError(record.power_on->last_error);
   }
+  w.setSeenOn(record.seen_on);
 }
 cluster::plug_record read(wire::state::Plug::Reader r) {
   cluster::plug_record record;
@@ -78,6 +79,7 @@ cluster::plug_record read(wire::state::Plug::Reader r) {
     record.power_on =
         cluster::pending_power_on{log_index{r.getPowerOnSince()}, name_from<node_name>(r.getExecutor(), "node"),
                                   r.getFailures(), text_from(r.getLastError(), command::max_note, "error")};
+  record.seen_on = r.getSeenOn();
   return record;
 }
 

@@ -97,8 +97,9 @@ std::span<const std::string_view> value_names(event_kind) {
                                                "address_lease_confirmed",
                                                "address_tracking",
                                                "track_failed",
-                                               "carrier_lost"};
-  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::carrier_lost) + 1);
+                                               "carrier_lost",
+                                               "supply_seen_on"};
+  static_assert(std::size(names) == static_cast<std::size_t>(event_kind::supply_seen_on) + 1);
   return names;
 }
 

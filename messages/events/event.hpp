@@ -111,6 +111,7 @@ enum class event_kind : std::uint8_t {
   address_tracking,
   track_failed,
   carrier_lost,
+  supply_seen_on,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -172,6 +172,7 @@ struct Plug {
   victimsUntil @9 :Int64;
   wentDownWith @10 :Text;
   lostBoot @11 :UInt64;
+  seenOn @12 :UInt64;
 }
 
 struct Failures {

@@ -16,7 +16,7 @@ void change_plug(transaction& t, const plug_key& key, Change change) {
   const auto* before = t.now().find(key);
   auto record = before != nullptr ? before->value : plug_record{};
   change(record);
-  if (record.distrust || record.power_on)
+  if (record != plug_record{})
     t.put(key, std::move(record));
   else
     t.erase(key);
@@ -92,6 +92,10 @@ refusal check(const state& s, const provenance& from, const command::plug_report
     if (target == nullptr || !is_same_plug) return refusal::stale_config;
     return target->boot == c.about ? refusal::none : refusal::boot_gone; // else the answers may be the new boot's
   case plug_event::reads_on: return is_same_plug ? plug_detail::check_good_reading(s, c) : refusal::stale_config;
+  case plug_event::supply_on:
+    if (!s.has(feature::redundant_supplies)) return refusal::bad_level;
+    if (!is_same_plug) return refusal::stale_config;
+    return was_seen_on(s, *device, c.target) ? refusal::nothing_changes : refusal::none;
   case plug_event::call_failed: {
     const auto* a = s.find(attempt_key{c.target});
     if (a == nullptr || a->value.id != c.about || a->value.ended != attempt::end::open) return refusal::attempt_closed;
@@ -116,6 +120,8 @@ void effect(transaction& t, const provenance& from, const command::plug_report& 
         plug.distrust->victims_until = t.now().now() + plug_detail::victim_window(t.now());
     } else if (c.event == plug_event::reads_on) {
       plug.distrust.reset();
+    } else if (c.event == plug_event::supply_on) {
+      plug.seen_on = c.identity;
     } else if (c.event == plug_event::power_on_failed) {
       if (!plug.power_on) plug.power_on = pending_power_on{t.at()};
       plug.power_on->executor = from.by.node;

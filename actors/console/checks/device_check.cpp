@@ -1,14 +1,16 @@
 #include "actors/console/checks/device_check.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/console/checks/resource_check.hpp"
+#include "actors/fencing/supply_readings.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
 
 namespace troupe::console::checks {
 
-static check_line line_of_plug(const fencing::plug_reading& read, bool online, bool another_is_on) {
+static check_line line_of_plug(const fencing::plug_reading& read, bool online, bool another_is_on, bool is_redundant) {
   using agents::fence::power;
   auto line = [&](check_result result, std::string detail) {
     return check_line{check_kind::plug, result, read.plug, std::move(detail), read.target};
@@ -19,6 +21,9 @@ static check_line line_of_plug(const fencing::plug_reading& read, bool online, b
                                        "\"Status: OFF\". Remove any parameter that redirects its output");
   if (read.power.is == power::on) return line(check_result::passed, "on");
   if (!online) return line(check_result::passed, "off");
+  if (is_redundant)
+    return line(check_result::warning, "off, but it was on earlier. " + read.target.text +
+                                           " may be running on its other power supply. Switch this plug on again");
   return line(another_is_on ? check_result::warning : check_result::failed,
               "off although the node is online. A wrong plug risks split brain. Check that this plug belongs to " +
                   read.target.text);
@@ -48,7 +53,14 @@ std::vector<check_line> lines_of_test(const cluster::state& s, const own_knowled
                    tested.device.agent, test.weakness});
   for (const auto& [target, plugs] : test.readings) {
     bool any_on = std::ranges::any_of(plugs, [](const auto& p) { return p.power.is == agents::fence::power::on; });
-    for (const auto& read : plugs) out.push_back(line_of_plug(read, is_known_to_run(s, known, target), any_on));
+    auto is_other_supply = [&, &node = target](const auto& d) {
+      return fencing::is_other_supply(d, tested.device, node);
+    };
+    bool is_redundant = cluster::was_seen_on(s, tested.device, target) &&
+                        std::ranges::any_of(s.config().value.devices, is_other_supply) &&
+                        !cluster::distrusted_since(s, target, tested.device.level);
+    for (const auto& read : plugs)
+      out.push_back(line_of_plug(read, is_known_to_run(s, known, target), any_on, is_redundant));
   }
   return out;
 }

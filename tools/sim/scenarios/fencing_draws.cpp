@@ -34,12 +34,20 @@ void draw_power_only(scenario& s, random_source& random) {
     s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 2, 6), faults::power_loss{machine}});
 }
 
+void draw_one_supply(scenario& s, random_source& random) {
+  const auto& node = s.machines[random.below(s.machines.size())];
+  auto at = fencing_draw_detail::seconds_between(random, 25, 35);
+  for (auto later : {0, 55})
+    s.plan.push_back({at + std::chrono::seconds{later}, std::chrono::seconds{20}, faults::pause{node}});
+}
+
 void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
   bool slow = drawn.has("failing-stops") || drawn.has("fence-outage") || drawn.has("even-split") ||
               (drawn.has("restart-during-cut") && c.nodes.size() == 2);
   for (auto& d : c.devices) {
     if (slow || drawn.has("queued-off")) d.params["queues"] = "1";
     if (drawn.has("power-only")) d.reboot = true;
+    if (drawn.has("one-supply")) d.reboot = d.name.text == "strip-1";
     if (drawn.has("promises")) d.params["monitor_logs_in"] = "1";
     if (!slow) continue;
     d.params["takes"] = std::to_string(fencing_draw_detail::slow_switch.count());

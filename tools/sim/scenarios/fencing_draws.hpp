@@ -10,6 +10,8 @@ namespace troupe::sim {
 void draw_failing_stops(scenario& s, random_source& random);
 void draw_fence_outage(scenario& s, random_source& random);
 void draw_power_only(scenario& s, random_source& random);
+// A node is fenced, returns on one of its two power supplies, and has to be fenced again.
+void draw_one_supply(scenario& s, random_source& random);
 
 // Gives the cluster the devices and resources that these draws and `queued-off` need.
 void adapt_to_fencing_draws(config::cluster& c, const draws& drawn);

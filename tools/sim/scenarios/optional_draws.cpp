@@ -97,6 +97,7 @@ const std::vector<row>& rows() {
       {"wrong-plug", incident, 16, draw_wrong_plug, 2, family::fencing},
       {"failing-on", incident, 10, draw_failing_on, 2, family::fencing},
       {"dead-devices", incident, 12, draw_dead_devices, 2, family::fencing},
+      {"one-supply", incident, 10, draw_one_supply, 2, family::fencing},
       {"isolation", incident, 10, draw_isolation, 2},
       // Machines
       {"long-stall", incident, 16, draw_long_stall},

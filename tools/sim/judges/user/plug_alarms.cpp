@@ -1,5 +1,7 @@
-// I16: a device check does not blame the working plug of a node that has lost its power.
+// I16: a device check does not blame the working plug of a node that has lost its power, or that runs on its
+// other supply.
 #include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "messages/findings/queries.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
@@ -19,6 +21,7 @@ public:
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (const auto* attempt = std::get_if<command::fence_attempt>(&what.what)) fenced_at_[attempt->target] = at;
+    if (const auto* plug = std::get_if<command::plug_report>(&what.what)) judge_supply(at, *plug, after);
     const auto* changed = std::get_if<command::findings_changed>(&what.what);
     if (changed == nullptr) return;
     count_case();
@@ -32,6 +35,18 @@ private:
     }
   }
 
+  void struck(instant, const fault& f) override { miswired_ |= std::holds_alternative<faults::wrong_plug>(f.what); }
+
+  // A plug that the cluster has never seen on cannot be told from an unused outlet.
+  void judge_supply(instant at, const command::plug_report& c, const cluster::state& after) {
+    const auto* device = cluster::power_device_of(after.config().value, {c.target, c.device});
+    if (miswired_ || device == nullptr || !cluster::was_seen_on(after, *device, c.target)) return;
+    count_case();
+    if (c.event == command::plug_event::reads_off)
+      report(at, "I16", fmt::format("the right plug of {} on {} is distrusted", c.target.text, c.device.text),
+             {symptom::other, {}, c.target, at});
+  }
+
   [[nodiscard]] bool could_read(const node_name& checker, const node_name& target, instant since) const {
     const auto& health = world_.health();
     auto is_miswired = [&](const auto& d) { return d.plugs.contains(target) && d.plugs.at(target) != target.text; };
@@ -39,6 +54,7 @@ private:
            health.agent_ok({}, checker, since) && std::ranges::none_of(world_.config().devices, is_miswired);
   }
 
+  bool miswired_ = false;
   std::map<node_name, instant> fenced_at_; // a failed attempt gives the same finding as a failed check
 };
 
