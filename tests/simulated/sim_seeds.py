@@ -230,7 +230,7 @@ PLANTED = {
     "skip-power-cycle": "2",
     "trust-wrong-plug": "8",
     "trust-swapped-plug": "1",
-    "distrust-idle-supply": "1",
+    "distrust-idle-supply": "3",
     "forget-lost-starts": "1",
     "one-proof-for-all": "30",
     "watchdog-for-death": "1",

@@ -9,7 +9,7 @@ static const std::vector<seed_card>& seed_deck() {
       {5, {"watchdog-close"}, {"undeclared-sites", "aimed-faults"}},
       {3, {"primary-loss", "renames"}, {"checks", "always-even"}},
       {2, {"even-split"}, {"host-fault", "long-stall"}},
-      {3, {"leader-changes", "operations"}, {"constraints"}},
+      {3, {"leader-changes", "operations"}, {"constraints", "one-supply"}},
       {3, {"brief-cuts"}, {"storage", "storage-first"}},
       {3, {"adoption", "slow-disks"}, {"storage-outage", "leader-changes"}},
       {2, {"fence-outage"}, {"ups-shutdown"}},
