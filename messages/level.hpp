@@ -148,7 +148,7 @@ enum class feature : std::uint32_t {
 
   placement_repair = 11, // a healthy resource moves or stops if that lets another one run
   kept_stop_orders = 11, // a configuration is kept while a removed resource has to stop by its orders
-  agent_waits = 11, // a turn of an even split includes the `delay` of the fence agents
+  agent_waits = 11, // a turn of an even split includes the `delay` of the agents, and the wait for a silent device
   redundant_supplies = 11, // a plug that was seen on may be off while the node runs on another supply
 };
 

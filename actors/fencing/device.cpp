@@ -46,6 +46,10 @@ void carry_out_one(device_actor* self, job_error& error) {
   self->send(self->state.owner, device_error{self->state.of, std::move(error)});
 }
 
+void carry_out_one(device_actor* self, job_silent& silent) {
+  self->send(self->state.owner, device_silent{self->state.of, std::move(silent)});
+}
+
 void carry_out_one(device_actor* self, plug_checked& reading) {
   self->send(self->state.owner, device_read{self->state.of, std::move(reading)});
 }

@@ -54,6 +54,7 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
   c.grace = call_grace;
   auto made = fence::call(where_, c);
   if (!made) return conclude(now, which, agents::not_started{EINVAL, made.error().text}, out);
+  which->since = now;
   which->number = ++calls_;
   which->scope = fmt::format("{}.{}", which->stem, which->number);
   out.push_back(start_call{which->number, which->scope, std::move(*made)});
@@ -62,6 +63,8 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
 void device_work::conclude(instant now, std::optional<call>& which, const agents::outcome& how, outputs& out) {
   auto over = *std::exchange(which, std::nullopt);
   if (over.what == fence::action::metadata) return described(now, how, out);
+  if (over.what == fence::action::status && fence::read_status(how).is != fence::power::unknown)
+    usual_status_ = now - over.since;
   if (std::holds_alternative<checking>(now_)) return check_answered(now, over, how, out);
   auto& at = std::get<working>(now_);
   auto next = at.core->answered(now, over.of_core, how);
@@ -123,12 +126,17 @@ void device_work::end_job(instant now, bool reached, bool called, std::string no
 
 void device_work::end_job(instant now, job_over how, outputs& out) {
   const auto& at = std::get<working>(now_);
+  if (at.repeat && !how.reached && !how.opposite_state) {
+    enqueue({at.what, now, at.silent});
+    now_ = idle{};
+    return go_on(now, out);
+  }
   if (how.reached && at.off_since) how.off_took = now - *at.off_since;
   out.push_back(how);
   if (how.reached || !at.withdrawn) learn_health(now, how, out);
   if (how.reached)
     off_failed_at_.reset();
-  else if (how.what.what == aim::off && how.called && !at.withdrawn)
+  else if ((how.what.what == aim::off || how.what.survey) && how.called && !how.opposite_state && !at.withdrawn)
     off_failed_at_ = now;
   last_ = std::move(how);
   now_ = idle{};

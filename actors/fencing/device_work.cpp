@@ -32,14 +32,10 @@ device_work::outputs device_work::take(instant now, const job& j) {
   if (retired_) return {job_over{j, false, false, "the device is no longer configured"}};
   if (queue_.size() >= max_jobs) return {job_over{j, false, false, "too many requests are queued for the device"}};
   outputs out;
-  auto yields = [](const waiting& w) { return w.what.yields; };
-  queue_.insert(j.yields ? queue_.end() : std::ranges::find_if(queue_, yields), {j, now});
+  enqueue({j, now});
   give_way(out);
-  if (auto* at = std::get_if<working>(&now_); at != nullptr && at->what.yields && !j.yields && !at->withdrawn) {
-    at->withdrawn = true;
-    if (at->core && call_) out.push_back(end_call{call_->scope});
-    if (at->core) carry(now, at->core->cancel(), out);
-  }
+  if (!j.yields) cancel_power_ons(now, j.target, out);
+  preempt(now, out);
   go_on(now, out);
   return out;
 }
@@ -51,8 +47,10 @@ device_work::outputs device_work::withdraw(instant now, log_index attempt) {
   std::erase_if(queue_, [&](const waiting& w) { return w.what.attempt == attempt; });
   auto* at = std::get_if<working>(&now_);
   if (at != nullptr && at->what.attempt == attempt) {
-    at->withdrawn = true;
     next_from_ = now; // what waits may be withdrawn by the same news, in the next message
+    if (at->what.survey) return interrupt(now, false, out), out;
+    at->withdrawn = true;
+    at->repeat = false;
     if (at->core) carry(now, at->core->cancel(), out);
   }
   return out;
@@ -74,6 +72,7 @@ device_work::outputs device_work::retire(instant now) {
   give_way(out);
   if (auto* at = std::get_if<working>(&now_)) {
     at->withdrawn = true;
+    at->repeat = false;
     if (at->core) carry(now, at->core->cancel(), out);
   }
   return out;
@@ -83,6 +82,7 @@ device_work::outputs device_work::tick(instant now) {
   outputs out;
   next_from_.reset();
   if (auto* at = std::get_if<working>(&now_); at != nullptr && at->core) carry(now, at->core->tick(now), out);
+  notice_silence(now, out);
   expire(now, out);
   go_on(now, out);
   return out;
@@ -93,10 +93,11 @@ std::optional<instant> device_work::next_deadline() const {
   if (std::holds_alternative<idle>(now_)) return retired_ ? std::nullopt : std::optional(check_at_);
   std::optional<instant> first;
   if (const auto* at = std::get_if<working>(&now_); at != nullptr && at->core) first = at->core->due();
-  auto oldest = std::ranges::find_if(queue_, [](const waiting& w) { return may_expire(w.what); });
-  if (oldest == queue_.end()) return first;
-  auto expires = oldest->since + device_.budget;
-  return first ? std::min(*first, expires) : expires;
+  auto consider = [&](instant when) { first = std::min(first.value_or(when), when); };
+  if (auto silent = silent_from()) consider(*silent);
+  for (const auto& w : queue_)
+    if (may_expire(w.what)) consider(w.since + device_.budget);
+  return first;
 }
 
 device_status device_work::status() const {
@@ -114,6 +115,7 @@ void device_work::go_on(instant now, outputs& out) {
     if (next_->first.agent != device_.agent) {
       described_.reset();
       found_at_ = 0;
+      usual_status_.reset();
     }
     patience_ = {};
     off_failed_at_.reset();
@@ -123,7 +125,7 @@ void device_work::go_on(instant now, outputs& out) {
   }
   since_ = now;
   if (!queue_.empty()) {
-    now_ = working{queue_.front().what, {}, false};
+    now_ = working{.what = queue_.front().what, .core = {}, .silent = queue_.front().silent};
     queue_.pop_front();
     if (described_) return begin_job(now, out);
   } else if (bool tests = tests_requested_ > last_test_.number; !retired_ && (tests || now >= check_at_)) {
@@ -149,7 +151,7 @@ void device_work::begin_job(instant now, outputs& out) {
   bool just_failed = off_failed_at_ && now < *off_failed_at_ + off_failure_counts_for;
   bool read_first = has_power_plugs(device_) && (at.what.read_first || (just_failed && rejoin_wait > duration{}));
   at.core.emplace(fence::attempt::rules{.what = at.what.what,
-                                        .retries = lets_in ? 0 : device_.retries,
+                                        .retries = lets_in || at.what.single_try ? 0 : device_.retries,
                                         .timeout = std::max(device_.timeout, asked.call),
                                         .budget = std::min(device_.budget, at.what.budget.value_or(device_.budget)),
                                         .delay = asked.delay,
@@ -157,7 +159,8 @@ void device_work::begin_job(instant now, outputs& out) {
                                         .patience = patience_,
                                         .gate = device_.timeout,
                                         .read_first = read_first,
-                                        .rejoin_wait = rejoin_wait});
+                                        .rejoin_wait = rejoin_wait,
+                                        .just_read = at.what.just_read});
   carry(now, at.core->begin(now), out);
 }
 

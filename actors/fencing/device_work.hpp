@@ -2,9 +2,10 @@
 // once, often one. Only an `off` that takes long has a status beside it (agents/fence/attempt.hpp).
 //
 // Jobs come from the node's duties (duties.hpp): off, still off, or on for one target, each with the device's retries
-// and budget (agents/fence/attempt.hpp). They are taken in the order in which they came; each ends in exactly one
-// job_over, also one that was withdrawn, and one that has waited for as long as its budget, because the device was
-// busy.
+// and budget (agents/fence/attempt.hpp). Each ends in exactly one job_over, also one that was withdrawn, and one that has
+// waited for as long as its budget, because the device was busy. Jobs run in order of arrival, with two exceptions. A
+// power-on gives way to every job that a failover waits for. A reading that has fallen silent gives way to all others.
+// An interrupted job is repeated afterwards.
 //
 // What the agent says of itself is read once, before the first call that needs it: how it calls its target, how long it
 // takes, and whether it switches power at all. One that does not is never called, neither to switch off nor on: its
@@ -43,6 +44,10 @@ inline constexpr duration check_sbd_every = std::chrono::minutes{1};
 inline constexpr duration off_failure_counts_for = std::chrono::minutes{1};
 // Between TERM and KILL. Short: an `off` that lives on may still shoot, and the gate counts from its `timeout` [K7].
 inline constexpr duration call_grace = std::chrono::milliseconds{200};
+// A reading is silent after so many times the duration of the last answer. The minimum allows for a loaded host.
+inline constexpr int answer_wait_factor = 4;
+inline constexpr duration least_answer_wait = std::chrono::seconds{4};
+inline constexpr duration unknown_answer_wait = std::chrono::seconds{10}; // the device has never answered this daemon
 inline constexpr std::size_t max_jobs = 2 * config::max_nodes;  // waiting: one off and one on a target
 
 using agents::fence::aim;
@@ -55,7 +60,10 @@ struct job {
   std::optional<duration> budget{}; // for retries, if it must be shorter than the device's
   bool read_first = false;          // these two: see agents::fence::attempt::rules
   duration rejoin_wait{};
-  bool yields = false; // any other job goes first, and ends its call
+  bool yields = false;     // no failover waits for it, so other jobs interrupt it
+  bool survey = false;     // a reading of level_survey.hpp: job_silent reports a missing answer
+  bool single_try = false; // another route is tried before this one is retried
+  agents::fence::power just_read = agents::fence::power::unknown; // see agents::fence::attempt::rules
   bool operator==(const job&) const = default;
 };
 struct job_over {
@@ -71,6 +79,10 @@ struct job_over {
 };
 
 struct job_error { // the first failed call of an `off` that goes on
+  job what{};
+  std::string note{};
+};
+struct job_silent { // a reading takes much longer than usual, and goes on
   job what{};
   std::string note{};
 };
@@ -122,7 +134,7 @@ public:
     plug_faults plugs{};    // of a good one
     bool operator==(const health&) const = default;
   };
-  using output = std::variant<start_call, end_call, job_over, health, job_error, plug_checked>;
+  using output = std::variant<start_call, end_call, job_over, health, job_error, job_silent, plug_checked>;
   using outputs = std::vector<output>;
 
   // The first check is made at `first_check` or soon after: not all nodes at once.
@@ -163,6 +175,8 @@ private:
     bool withdrawn = false;
     std::optional<instant> off_since{}; // the last try
     bool error_reported = false;
+    bool silent = false;
+    bool repeat = false; // it was interrupted, and returns to the queue
   };
   struct call {
     std::uint64_t number = 0;
@@ -173,12 +187,20 @@ private:
     std::size_t tried = 0; // candidates that are not there
     std::string missing{};
     std::size_t plug = 0; // of the target's
+    instant since{};
   };
   struct waiting {
     job what;
     instant since{};
+    bool silent = false;
   };
 
+  void enqueue(waiting w);
+  void cancel_power_ons(instant now, const node_name& target, outputs& out);
+  void preempt(instant now, outputs& out);
+  void interrupt(instant now, bool repeat, outputs& out);
+  [[nodiscard]] std::optional<instant> silent_from() const;
+  void notice_silence(instant now, outputs& out);
   void go_on(instant now, outputs& out);
   void begin_job(instant now, outputs& out);
   void check(instant now, outputs& out);
@@ -212,6 +234,7 @@ private:
   std::optional<call> call_;   // under way
   std::optional<call> beside_; // a status beside an `off`
   duration patience_{};        // of the next `off`, as the last ones have shown
+  std::optional<duration> usual_status_; // how long the last answer to `status` took
   std::uint64_t calls_ = 0;
   std::deque<waiting> queue_;
   bool retired_ = false;

@@ -59,6 +59,8 @@ struct bench {
         said += h->good ? "good " : "bad:" + h->trouble + " ";
       } else if (const auto* error = std::get_if<job_error>(&each)) {
         errors.push_back(error->note);
+      } else if (const auto* silent = std::get_if<job_silent>(&each)) {
+        said += std::to_string(silent->what.attempt.value) + ":silent ";
       } else if (!std::holds_alternative<plug_checked>(each)) {
         const auto& o = std::get<job_over>(each);
         said += std::to_string(o.what.attempt.value) + (o.reached ? ":reached" : ":failed " + o.note) +
@@ -406,7 +408,45 @@ TEST_CASE("a retry of a power-on gives way to fencing") {
   b.told();
   b.take(job_of(5));
   b.answer(bad);
-  CHECK(b.told() == "end:4-on.2 4:failed canceled: no longer needed metadata.3 ");
+  CHECK(b.told() == "end:4-on.2 metadata.3 ");
+  b.answer(bad);
+  b.answer(good);
+  b.answer(is_off);
+  b.answer(bad);
+  b.answer(good);
+  CHECK(b.told() == "5-off.4 5-status.5 5:reached metadata.6 4-on.7 4:reached ");
+}
+
+TEST_CASE("an `on` does not follow a newer `off` of its target") {
+  bench b;
+  b.take(job_of(3, aim::off, "n2"));
+  b.answer(describes("plug"));
+  b.take({.attempt = log_index{4}, .what = aim::on, .target = node_name{"n1"}, .yields = true});
+  b.told();
+  b.take(job_of(5));
+  CHECK(b.told() == "4:failed canceled: the node is being fenced uncalled ");
+}
+
+TEST_CASE("a reading is silent after four times the last answer, and then gives way to another target") {
+  bench b;
+  const job reading{.attempt = log_index{4}, .what = aim::confirm_off, .target = node_name{"n1"}, .survey = true};
+  b.take(reading);
+  CHECK(b.work.next_deadline() == b.now + unknown_answer_wait);
+  b.answer(describes("plug"));
+  b.now += 1s;
+  b.answer(is_off);
+  b.take(reading);
+  b.told();
+  CHECK(b.work.next_deadline() == b.now + 8s);
+  b.take(job_of(5, aim::off, "n2"));
+  CHECK(b.told().empty());
+  b.at_deadline();
+  CHECK(b.told() == "4:silent end:4-status.3 ");
+  b.answer(bad);
+  b.answer(good);
+  b.answer(is_off);
+  b.answer(is_off);
+  CHECK(b.told() == "5-off.4 5-status.5 5:reached 4-status.6 4:reached ");
 }
 
 TEST_CASE("retired: nothing new, over when nothing is under way") {

@@ -4,6 +4,8 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "messages/config/node_kinds.hpp"
+#include "messages/config/trust.hpp"
 
 #include <fmt/format.h>
 
@@ -20,10 +22,17 @@ duties::outputs duties::session_is(session_id session) {
   return out;
 }
 
+void duties::configure(const config::cluster& c) {
+  devices_ = c.devices;
+  tolerate_ = c.tolerate;
+  executors_.clear();
+  for (const auto& node : c.nodes)
+    if (config::may_fence(c, node.name)) executors_.insert(node.name);
+}
+
 duties::outputs duties::whole(const cluster::state& s, bool more) {
   more_ = more;
-  devices_ = s.config().value.devices;
-  tolerate_ = s.config().value.tolerate;
+  configure(s.config().value);
   plugs_.clear();
   for (const auto& [key, found] : s.all<cluster::plug_key>()) plugs_[key] = found.value;
   voters_ = s.constitution().voters;
@@ -48,9 +57,7 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
   };
   for (const auto& one : d.changes) {
     if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&one)) {
-      if (!c->now) continue;
-      devices_ = c->now->value.value.devices;
-      tolerate_ = c->now->value.value.tolerate;
+      if (c->now) configure(c->now->value.value);
     } else if (const auto* p = std::get_if<cluster::row_change<cluster::plug_key>>(&one)) {
       keep(plugs_, p->key, p->now ? std::optional(p->now->value) : std::nullopt);
       if (p->now && p->now->value.distrust) off_.erase(p->key.target);
@@ -77,6 +84,11 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
   how.reached |= trusts_failures_ && how.proves;
   if (how.what.storage) {
     shut_outs_.over(device, how, out);
+    return out;
+  }
+  if (how.what.survey) {
+    if (auto open = surveys_.find(how.what.target); open != surveys_.end()) open->second.readings.over(device, said);
+    take_readings(how.what.target, out);
     return out;
   }
   auto found = duties_.find(how.what.attempt);
@@ -177,9 +189,11 @@ void duties::reconsider(outputs& out) {
   for (auto& [id, d] : duties_) {
     if (!d.closed && !still_open(id, d)) close(id, d, out);
     if (needless(d) && !d.closed && !d.given_up && d.at == phase::off) give_up(id, d, out);
+    if (needless(d) && !d.closed && d.at == phase::reading) fail(id, d, "the node has rejoined", out);
     if (needless(d)) shut_outs_.give_up(id, "the node has rejoined", out);
   }
   std::erase_if(duties_, [](const auto& each) { return each.second.closed && !busy(each.second); });
+  end_surveys(out);
   if (more_) return;
   tell_losses(out);
   pass_on_words(out);
@@ -228,12 +242,25 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
   if (needless(kept)) return fail(a.id, kept, "the node has rejoined", out);
   if (auto why = distrusted_plugs(kept); !why.empty()) return fail(a.id, kept, why, out);
   if (auto known = off_.find(target); known != off_.end() && known->second == a.boot) {
+    if (auto why = proved_at_other_level(kept); !why.empty()) return fail(a.id, kept, why, out);
     for (auto& [name, p] : kept.parts) p.tried = true; // and may have to come on again
     return is_here(target) ? listen(a.id, kept, out) : prove(a.id, kept, out);
   }
-  out.push_back(remark{
-      false, fmt::format("powering off {} (attempt {}, level {}) using {}", target.text, a.id.value, a.level, names_of(kept))});
-  order_all(a.id, kept, aim::off, out);
+  routes_to(target) > 1 ? read_power(a.id, kept, out) : power_off(a.id, kept, out);
+}
+
+// The log records the level of the attempt, and that level is powered on again. So the leader has to move on to the
+// level that gave the proof.
+std::string duties::proved_at_other_level(const duty& d) const {
+  auto proof = off_levels_.find(d.target);
+  if (proof == off_levels_.end() || proof->second.level == d.of.level) return {};
+  auto prover = std::ranges::find_if(devices_, [&](const config::fence_device& device) {
+    return device.level == proof->second.level && config::switches_power_of(device, d.target);
+  });
+  if (prover == devices_.end()) return {};
+  for (const auto& [device, why] : proof->second.failures)
+    if (d.parts.contains(device)) return device.text + ": " + why;
+  return fmt::format("{}: not used, because {} has already reported the power as off", names_of(d), prover->name.text);
 }
 
 void duties::close(log_index id, duty& d, outputs& out) {

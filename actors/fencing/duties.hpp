@@ -4,8 +4,11 @@
 // names a level; the devices of that level which have the target among theirs do it together, but for those whose agent
 // switches no power (job_over::proves): these neither prove a death nor stand in the way of one:
 //
-//   off and read back, all devices  ->  still off, all, if there are several  ->  the target is silent  ->  proof
-//   ->  on again, where wanted
+//   read the power  ->  off and read back, all devices  ->  still off, all, if there are several
+//   ->  the target is silent  ->  proof  ->  on again, where wanted
+//
+// The first reading (level_survey.hpp) is made only if there is another route to the target (routes.hpp). If a device
+// does not answer it, the attempt fails without an `off`, and the leader chooses the next route.
 //
 // A target that still answers is not off, whatever the devices say: the attempt fails, and its plugs are reported as
 // wrong. A level with such a plug is not called again, unless the attempt is a test of it (cluster/plug_trust.hpp).
@@ -27,6 +30,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "actors/fencing/level_survey.hpp"
 #include "actors/fencing/shut_outs.hpp"
 #include "actors/fencing/silence_check.hpp"
 
@@ -58,6 +62,7 @@ public:
   outputs whole(const cluster::state& s, bool more);
   outputs changed(const cluster::delta& d, bool more);
   outputs over(const device_name& device, const job_over& how);
+  outputs fell_silent(const device_name& device, const job_silent& silent);
   outputs listened(log_index attempt, silence result);
   // This boot of a node was read as off while there was no leader (split_duties.hpp): that is proof enough.
   // When that has taken its vote, it is said to be lost: nobody need count its silence, and no brake is for it.
@@ -65,6 +70,10 @@ public:
     off_[target] = boot;
     off_evidence_[target] = std::move(evidence);
     outvoted_.insert(target);
+  }
+  // Which level gave that proof, and why devices of other levels had failed.
+  void was_off_at(const node_name& target, std::uint32_t level, std::map<device_name, std::string> failures) {
+    off_levels_[target] = {level, std::move(failures)};
   }
   void was_not_off(const node_name& target) { off_.erase(target), words_.erase(target); } // it has answered since
 
@@ -89,6 +98,7 @@ public:
 
 private:
   enum class phase : std::uint8_t {
+    reading,
     off,
     confirming,
     listening, // all plugs are off: is the target silent?
@@ -103,7 +113,9 @@ private:
     bool off = false;   // it read back as off
     bool reached = false;
     bool proves = true;
+    bool unread = false; // its first reading is awaited
     bool was_off = false; // before it was switched
+    agents::fence::power just_read = agents::fence::power::unknown;
     std::uint64_t identity = 0;
     duration off_took{};
     std::string note;
@@ -120,6 +132,22 @@ private:
     std::map<device_name, part> parts;
   };
 
+  struct survey { // it outlasts an attempt
+    session_id session; // of the target
+    level_survey readings{};
+  };
+  struct off_level {
+    std::uint32_t level = 0;
+    std::map<device_name, std::string> failures{};
+  };
+
+  [[nodiscard]] std::size_t routes_to(const node_name& target) const;
+  void read_power(log_index id, duty& d, outputs& out);
+  void take_readings(const node_name& target, outputs& out);
+  void end_surveys(outputs& out);
+  void power_off(log_index id, duty& d, outputs& out);
+  [[nodiscard]] std::string proved_at_other_level(const duty& d) const; // why this level has no proof, or empty
+  void configure(const config::cluster& c);
   void reconsider(outputs& out);
   void pass_on_words(outputs& out);
   void tell_losses(outputs& out);
@@ -139,7 +167,7 @@ private:
   [[nodiscard]] static std::string names_of(const duty& d); // of its devices that prove something
   [[nodiscard]] static std::size_t proving(const duty& d);  // how many these are
   [[nodiscard]] std::string distrusted_plugs(const duty& d) const; // why the attempt cannot prove anything, or empty
-  [[nodiscard]] job off_job(log_index id, const duty& d) const;
+  [[nodiscard]] job off_job(log_index id, const duty& d, const part& p) const;
   [[nodiscard]] bool needless(const duty& d) const;
   [[nodiscard]] bool is_here(const node_name& target) const;
   [[nodiscard]] bool still_open(log_index id, const duty& d) const;
@@ -151,11 +179,14 @@ private:
   session_id session_; // 0: not yet known
   bool more_ = false;
   std::vector<config::fence_device> devices_;
+  std::set<node_name> executors_; // by the configuration
   duration tolerate_{};
   std::map<cluster::plug_key, cluster::plug_record> plugs_;
   std::map<node_name, cluster::member> members_;
   std::map<node_name, cluster::entry<cluster::attempt>> attempts_;
   std::map<log_index, duty> duties_; // by attempt
+  std::map<node_name, survey> surveys_;
+  std::map<node_name, off_level> off_levels_; // of the entries of `off_`
   std::vector<voter> voters_;
   std::map<node_name, log_index> off_; // the last boot of each that was read as off
   std::set<node_name> outvoted_;       // proved dead without a leader, and not yet said to be lost

@@ -42,7 +42,9 @@ struct scene {
   }
   void see(const duties::outputs& all) {
     for (const auto& each : all) {
-      if (const auto* o = std::get_if<duties::order>(&each)) {
+      if (const auto* o = std::get_if<duties::order>(&each); o != nullptr && o->what.survey) {
+        see(mine.over(o->device, {.what = o->what, .called = true, .opposite_state = true})); // the power is on
+      } else if (o != nullptr) {
         said += std::string(name_of(o->what.what)) + ":" + o->device.text + " ";
       } else if (const auto* w = std::get_if<duties::withdraw>(&each)) {
         said += "withdraw:" + w->device.text + " ";
@@ -413,6 +415,19 @@ TEST_CASE("who has lost his vote by a proof is lost at once, and once") {
   c.see(c.mine.whole(c.s.s, false));
   CHECK(c.said == "LOST ");
   CHECK(c.s.say(c.spoken.what, "n2", c.spoken.from.by.user) == refusal::none);
+}
+
+TEST_CASE("the proof of an even split is logged at the level that gave it") {
+  scene c({device("bmc"), device("pdu", 2)});
+  c.mine.was_off(node_name{"n1"}, c.s.node("n1").boot);
+  c.mine.was_off_at(node_name{"n1"}, 2, {{device_name{"bmc"}, "no route"}});
+  c.lose_n1();
+  c.attempt_on_n1(1);
+  CHECK(c.told() == "FAILED(bmc: no route) ");
+  REQUIRE(c.commit() == refusal::none);
+  c.attempt_on_n1(2);
+  CHECK(c.told() == "PROOF on:pdu ");
+  CHECK(std::get<command::fence_proof>(c.spoken.what).note == "pdu confirmed power off");
 }
 
 // An operator fences the online n1.

@@ -29,10 +29,12 @@ std::size_t duties::proving(const duty& d) {
       std::count_if(d.parts.begin(), d.parts.end(), [](const auto& each) { return each.second.proves; }));
 }
 
-// An online target is read first, to tell an unused outlet from that of another machine. A lost one is read first only
-// when every level has failed: the first failover must not wait for another call.
-job duties::off_job(log_index id, const duty& d) const {
+// An online target is read first, to tell an unused outlet from that of another machine. A lost one gets time to rejoin
+// once every level has failed.
+job duties::off_job(log_index id, const duty& d, const part& p) const {
   job off{id, aim::off, d.target};
+  off.single_try = d.of.failures + 1 < routes_to(d.target);
+  off.just_read = p.just_read;
   if (d.asked_for) {
     off.read_first = is_here(d.target);
     return off;
@@ -45,12 +47,20 @@ job duties::off_job(log_index id, const duty& d) const {
   return off;
 }
 
+void duties::power_off(log_index id, duty& d, outputs& out) {
+  d.at = phase::off;
+  out.push_back(remark{false, fmt::format("powering off {} (attempt {}, level {}) using {}", d.target.text, id.value,
+                                          d.of.level, names_of(d))});
+  order_all(id, d, aim::off, out);
+}
+
 void duties::order_all(log_index id, duty& d, aim what, outputs& out) {
   for (auto& [name, p] : d.parts) {
     if (!p.proves || (what == aim::on && !(p.reboot && p.tried))) continue;
     p.outstanding = true;
     p.reached = false;
-    out.push_back(order{name, what == aim::off ? off_job(id, d) : job{id, what, d.target}});
+    job other{.attempt = id, .what = what, .target = d.target, .yields = what == aim::on};
+    out.push_back(order{name, what == aim::off ? off_job(id, d, p) : other});
   }
 }
 
@@ -113,7 +123,10 @@ duties::outputs duties::listened(log_index attempt, silence result) {
   } else if (d.of.tests_plugs && !saw_power_go) {
     why = fmt::format("{}: cannot test the plug of {}: the node or the plug was already off", names_of(d), d.target.text);
   }
-  if (landed_late && why.empty()) off_[d.target] = d.looked_at;
+  if (landed_late && why.empty()) {
+    off_[d.target] = d.looked_at;
+    was_off_at(d.target, d.of.level, {});
+  }
   if (why.empty() && !landed_late)
     prove(attempt, d, out); // also if it is closed: the kernel may still need the proof for an earlier boot
   else if (d.closed || landed_late)

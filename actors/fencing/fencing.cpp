@@ -451,6 +451,13 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         note_time_of_off(self, d); // no proof waits for that
       },
       [=](const device_error& e) { on_call_error(self, e); },
+      [=](const device_silent& d) {
+        if (self->state.set.waits_out_silence) return;
+        if (split_duties::is_ours(d.what.what))
+          carry_out(self, self->state.split.fell_silent(env::now_of(self), d.device, d.what));
+        else
+          carry_out(self, self->state.core->fell_silent(d.device, d.what));
+      },
       [=](const device_read& r) { on_plug_reading(self, r); },
       [=](const consensus::split_is& s) { on_split(self, s.what); },
       [=](const last_contact_read& r) { on_last_contact(self, r); },

@@ -52,6 +52,8 @@ struct fencing_settings {
   bool takes_first_turn = false;    // a plant
   bool swaps_turns = false;         // a plant
   bool blames_every_off = false;    // a plant
+  bool waits_out_silence = false;   // a plant
+  bool stops_before_proof = false;  // a plant
 };
 
 struct clearing { // of agents that are nobody's

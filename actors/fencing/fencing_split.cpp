@@ -39,6 +39,7 @@ void do_for_half(fencing_actor* self, const split_duties::proved& p) {
   auto& state = self->state;
   if (p.round == state.words_of) renew_words(self);
   if (auto boot = state.split.boot_of(p.target)) state.core->was_off(p.target, *boot, evidence_of(state, p));
+  state.core->was_off_at(p.target, p.level, state.split.failures());
   self->send(state.set.replica, consensus::off_for_sure{p.round, p.target});
 }
 
@@ -104,8 +105,10 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
           (!needs_obedience(d) ||
            disobedience(s, target, d.name, disks_to_agree_on(d, state.set.agents.sbd_disks)).empty()))
         w.devices.push_back(d);
-    for (const auto& d : w.devices)
+    for (const auto& d : w.devices) {
       if (cluster::is_plug_distrusted(s, d.name, target)) w.distrusted.insert(d.name);
+      if (is_known_to_fail(s, {d.level, state.set.self}, target)) w.failing_levels.insert(d.level);
+    }
   }
   if (ours.empty() || sought.others.empty()) return;
   // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
@@ -118,6 +121,10 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.starts_late = (sought.requested || (sought.backdated && !has_rested)) && !sought.unopposed;
   // The halves do not begin to count in the same moment.
   r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
+  r.fallback = fallback_time(s);
+  // Without fencing, a majority that this half cannot see would assume that it has stopped.
+  if (s.config().value.fencing != config::fencing_policy::off && !state.set.stops_before_proof)
+    r.serves_for = serves_without_proof;
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;
   r.first_by_name = std::ranges::min(ours) < std::ranges::min(sought.others);
   if (state.set.swaps_turns && sought.backdated) r.first_by_name = !r.first_by_name;

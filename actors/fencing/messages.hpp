@@ -73,6 +73,10 @@ struct device_error {
   device_name device;
   job_error what;
 };
+struct device_silent {
+  device_name device;
+  job_silent what;
+};
 struct device_read {
   device_name device;
   plug_checked what;
@@ -103,4 +107,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::configure_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::retire_device)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_said)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_error)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_silent)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_read)

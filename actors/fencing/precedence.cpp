@@ -2,9 +2,12 @@
 
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/fencing/device_work.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 namespace troupe::fencing {
@@ -33,6 +36,17 @@ load load_of(const cluster::state& s, const std::vector<node_name>& nodes) {
 bool holds_fire(const cluster::state& s, const node_name& self) {
   const auto* m = cluster::member_of(s, self);
   return m != nullptr && (std::holds_alternative<cluster::left>(m->here) || cluster::is_told_to_go(s, *m));
+}
+
+duration fallback_time(const cluster::state& s) {
+  if (!s.has(feature::agent_waits)) return {};
+  for (const auto& v : s.constitution().voters) {
+    std::set<std::uint32_t> levels;
+    for (const auto& d : s.config().value.devices)
+      if (config::switches_power_of(d, v.node)) levels.insert(d.level);
+    if (levels.size() > 1) return least_answer_wait;
+  }
+  return {};
 }
 
 int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, const std::vector<node_name>& theirs,

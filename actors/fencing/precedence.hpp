@@ -25,4 +25,8 @@ bool holds_fire(const cluster::state& s, const node_name& self);
 int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, const std::vector<node_name>& theirs,
                   bool behind);
 
+// How much longer the first turn lasts (turn_schedule.hpp): the time to give up a silent device, if a voter has several
+// fencing levels. Both halves must agree on it.
+duration fallback_time(const cluster::state& s);
+
 } // namespace troupe::fencing

@@ -18,6 +18,8 @@ std::optional<log_index> split_duties::boot_of(const node_name& target) const {
 split_duties::outputs split_duties::begin(instant now, round r) {
   outputs out;
   for (auto& w : works_) {
+    for (auto& each : w.survey.withdrawals()) out.emplace_back(std::move(each));
+    if (w.at == phase::reading) w.parts.clear();
     for (auto& [name, p] : w.parts)
       if (p.outstanding) out.emplace_back(duties::withdraw{name, w.job});
     w.at = phase::ended;
@@ -25,6 +27,7 @@ split_duties::outputs split_duties::begin(instant now, round r) {
   }
   works_.clear();
   round_ = std::move(r);
+  failed_at_.reset();
   given_up_ = false;
   failures_.clear();
   if (round_.number != 0 && round_.chosen != refuted_at_) refuted_.clear();
@@ -33,7 +36,7 @@ split_duties::outputs split_duties::begin(instant now, round r) {
     w.what = t;
     drop_distrusted_levels(w.what);
     w.pause = first_split_pause;
-    take_level(now, w, 0, out);
+    take_level(now, w, out);
   }
   tell_of_shots(now, out);
   restore(out);
@@ -104,32 +107,104 @@ void split_duties::restore(outputs& out) {
   }
 }
 
-void split_duties::take_level(instant now, work& w, std::uint32_t after, outputs& out) {
+void split_duties::take_level(instant now, work& w, outputs& out) {
   w.parts.clear();
-  w.level = 0;
   w.reading = {};
   w.held_until.reset();
   const bool was_readable = std::exchange(w.readable, false);
+  std::vector<route_option> options;
   for (const auto& d : w.what.devices)
-    if (d.level > after && (w.level == 0 || d.level < w.level)) w.level = d.level;
+    options.push_back({.way = {d.level}, .known_to_fail = w.what.failing_levels.contains(d.level)});
+  const auto next = next_route(options, w.tried);
+  if (!next) return pause(now, w, was_readable, out);
+  w.job = log_index{first_job.value + ++jobs_};
+  w.level = next->level;
+  w.tried.insert(*next);
   for (const auto& d : w.what.devices)
     if (d.level == w.level) w.parts[d.name];
-  if (!w.parts.empty()) {
-    if (w.job.value == 0 || after == 0) w.job = log_index{first_job.value + ++jobs_};
-    return order_all(now, w, aim::confirm_off, phase::reading, out);
-  }
+  read_power(now, w, out);
+}
+
+void split_duties::pause(instant now, work& w, bool was_readable, outputs& out) {
   w.at = phase::pausing;
+  w.tried.clear();
+  w.survey.forget_answers();
   w.was_unreadable = !was_readable;
   w.again_at = now + w.pause;
   w.pause = std::min(2 * w.pause, longest_split_pause);
-  if (std::exchange(given_up_, true)) return;
+  if (failed_at_) return;
+  failed_at_ = now;
   out.emplace_back(duties::remark{
       true,
       fmt::format("fencing of {0} failed, and half of the voters have no quorum without it. Fix the fence device, or "
                   "power {0} off and run `troupe fence {0} --confirmed-off --reason TEXT`",
                   w.what.target.text),
       env::log_kind::split_fencing_failed});
+  give_up_if_due(now, out);
+}
+
+void split_duties::give_up_if_due(instant now, outputs& out) {
+  if (!failed_at_ || now < *failed_at_ + round_.serves_for || std::exchange(given_up_, true)) return;
   out.emplace_back(gave_up{round_.number});
+}
+
+bool split_duties::has_several_levels(const work& w) {
+  return std::ranges::any_of(w.what.devices, [&](const auto& d) { return d.level != w.level; });
+}
+
+// A reading is not repeated if there is another level to try, so that this half still gets its first turn.
+void split_duties::read_power(instant now, work& w, outputs& out) {
+  w.at = phase::reading;
+  w.since = now;
+  w.shoots = false;
+  w.read_early = false;
+  const job reading{.attempt = w.job, .target = w.what.target, .single_try = has_several_levels(w)};
+  for (const auto& d : w.what.devices) {
+    std::optional<duties::order> order;
+    if (auto own = w.parts.find(d.name); own != w.parts.end() && own->second.proves) {
+      own->second.outstanding = true;
+      order = w.survey.await(d.name, reading);
+    } else if (d.level != w.level && has_power_plugs(d)) {
+      order = w.survey.read_ahead(d.name, reading);
+    }
+    if (order) out.emplace_back(std::move(*order));
+  }
+  take_readings(now, w, out);
+}
+
+void split_duties::take_readings(instant now, work& w, outputs& out) {
+  const auto results = w.survey.take_results();
+  if (results.empty()) return;
+  TROUPE_ASSERT(w.at == phase::reading, "a reading was awaited in another phase");
+  for (const auto& each : results) {
+    record(w.parts.at(each.device), each.how);
+    w.read_early = w.read_early || each.early;
+  }
+  if (!busy(w)) all_over(now, w, out);
+}
+
+void split_duties::record(part& p, const job_over& how) {
+  p.outstanding = false;
+  p.reached = how.reached;
+  p.powered_on = how.opposite_state;
+  p.proves = p.proves && how.proves;
+  p.note = how.note;
+}
+
+split_duties::work* split_duties::work_on(const node_name& target) {
+  auto w = std::ranges::find(works_, target, [](const work& each) { return each.what.target; });
+  return w == works_.end() ? nullptr : &*w;
+}
+
+// The only level is waited for, however long it takes. So is SBD, whose status waits for a pending message.
+split_duties::outputs split_duties::fell_silent(instant now, const device_name& device, const job_silent& silent) {
+  outputs out;
+  auto* w = work_on(silent.what.target);
+  const auto has_plugs = [&](const config::fence_device& d) { return d.name == device && has_power_plugs(d); };
+  if (w == nullptr || !has_several_levels(*w) || std::ranges::none_of(w->what.devices, has_plugs)) return out;
+  w->survey.fell_silent(device, silent);
+  take_readings(now, *w, out);
+  return out;
 }
 
 void split_duties::order_all(instant now, work& w, aim what, phase at, outputs& out) {
@@ -146,15 +221,17 @@ void split_duties::order_all(instant now, work& w, aim what, phase at, outputs& 
 
 split_duties::outputs split_duties::over(instant now, const device_name& device, const job_over& how) {
   outputs out;
+  if (how.what.survey) {
+    if (auto* w = work_on(how.what.target)) {
+      w->survey.over(device, how);
+      take_readings(now, *w, out);
+    }
+    return out;
+  }
   for (auto* all : {&works_, &old_ones_}) {
     auto w = std::ranges::find(*all, how.what.attempt, &work::job);
     if (w == all->end() || !w->parts.contains(device)) continue;
-    auto& p = w->parts.at(device);
-    p.outstanding = false;
-    p.reached = how.reached;
-    p.powered_on = how.opposite_state;
-    p.proves = p.proves && how.proves;
-    p.note = how.note;
+    record(w->parts.at(device), how);
     auto has_it = [&](const config::fence_device& d) { return d.name == device && d.reboot; };
     if (how.what.what == aim::off && how.called && std::ranges::any_of(w->what.devices, has_it))
       gone_off_[w->what.target].insert(device);
@@ -184,16 +261,17 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     w.readable = any && std::ranges::all_of(w.parts, was_read);
   }
   // Readings that did not begin together say nothing of one moment: several are read once more.
-  if (reached && several && w.at != phase::confirming)
+  bool is_outdated = w.at == phase::reading && w.read_early;
+  if (reached && (several || is_outdated) && w.at != phase::confirming)
     return order_all(now, w, aim::confirm_off, phase::confirming, out);
   if (reached) {
     w.at = phase::proved;
     const bool powered_off_here = shots_.erase(w.what.target) > 0;
     out.emplace_back(duties::remark{false, fmt::format("{} fenced: power is off", w.what.target.text)});
-    out.emplace_back(proved{round_.number, w.what.target, powered_off_here});
+    out.emplace_back(proved{round_.number, w.what.target, powered_off_here, w.level});
     return;
   }
-  if (round_.only_reads) return take_level(now, w, w.level, out);
+  if (round_.only_reads) return take_level(now, w, out);
   if (any && w.at == phase::reading && w.readable) return wait_for_turn(now, w, out);
   for (const auto& [name, p] : w.parts) {
     if (p.reached) continue;
@@ -201,12 +279,12 @@ void split_duties::all_over(instant now, work& w, outputs& out) {
     out.emplace_back(
         duties::remark{true, fmt::format("cannot fence {}: {}: {}", w.what.target.text, name.text, p.note)});
   }
-  take_level(now, w, w.level, out);
+  take_level(now, w, out);
 }
 
 turn_schedule split_duties::schedule() const {
   return {round_.turns_from.value_or(round_.shoot_from), std::max(off_at_least, round_.turn_lasts), round_.turn,
-          round_.first_by_name};
+          round_.first_by_name, round_.fallback};
 }
 
 // The other half stops fencing when one of its nodes is off.
@@ -215,23 +293,20 @@ bool split_duties::takes_turns(const work& w) const {
   return !round_.retries_out_of_turn && std::ranges::none_of(works_, is_off);
 }
 
-// For how long the device may repeat a failed call of the present phase. A reading is not repeated if there is another
-// level to try, so that this level still gets the first turn.
+// For how long the device may repeat a failed call of the present phase.
 std::optional<duration> split_duties::retry_budget(instant now, const work& w) const {
-  if (!takes_turns(w)) return std::nullopt;
-  if (w.at == phase::off) {
-    auto turns = schedule();
-    return !is_retry() || w.held_until ? turns.start_window() : turns.next_turn(now) + turns.start_window() - now;
-  }
-  bool has_fallback = std::ranges::any_of(w.what.devices, [&](const auto& d) { return d.level > w.level; });
-  return w.at == phase::reading && has_fallback && !given_up_ ? std::optional(duration{}) : std::nullopt;
+  if (!takes_turns(w) || w.at != phase::off) return std::nullopt;
+  auto turns = schedule();
+  return !is_retry() || w.held_until ? turns.start_window() : turns.window_end(now) - now;
 }
 
 instant split_duties::may_shoot(const work& w) const {
   auto from = std::max(round_.shoot_from, w.spared_until);
   if (w.held_until && takes_turns(w)) return std::max(from, *w.held_until);
   if (is_retry() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
-  return from + round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
+  if (round_.turn == 0) return from;
+  return from + round_.fallback +
+         round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
 }
 
 const split_duties::work* split_duties::unread_beside(const work& w) const {
@@ -270,7 +345,8 @@ std::vector<std::string> split_duties::waits(instant now) const {
 void split_duties::wait_out_other_half(instant now, work& w) const {
   if (!std::exchange(w.was_unreadable, false) || round_.turns_from) return;
   const auto turns = schedule();
-  w.held_until = now + (round_.first_by_name ? 1 : 2) * (longest_split_pause + turns.period() + 2 * turns.length);
+  w.held_until =
+      now + (round_.first_by_name ? 1 : 2) * (longest_split_pause + turns.fallback + turns.period() + 2 * turns.length);
 }
 
 // It may lose its power meanwhile. No reading begins that would make us miss our turn.
@@ -292,6 +368,7 @@ void split_duties::shoot(instant now, work& w, outputs& out) {
   out.emplace_back(duties::remark{
       true, fmt::format("fencing of {} started: half of the voters are unreachable", w.what.target.text)});
   shots_[w.what.target].margin = round_.late_margin;
+  w.survey.forget_answers();
   order_all(now, w, aim::off, phase::off, out);
 }
 
@@ -299,15 +376,17 @@ split_duties::outputs split_duties::tick(instant now) {
   outputs out;
   for (auto& w : works_) {
     if (w.at == phase::waiting) shoot(now, w, out);
-    if (w.at == phase::waiting && now >= w.again_at) order_all(now, w, aim::confirm_off, phase::reading, out);
-    if (w.at == phase::pausing && now >= w.again_at) take_level(now, w, 0, out);
+    if (w.at == phase::waiting && now >= w.again_at) read_power(now, w, out);
+    if (w.at == phase::pausing && now >= w.again_at) take_level(now, w, out);
   }
+  give_up_if_due(now, out);
   tell_of_shots(now, out);
   return out;
 }
 
 std::optional<instant> split_duties::next_deadline() const {
   std::optional<instant> at;
+  if (failed_at_ && !given_up_) at = *failed_at_ + round_.serves_for;
   for (const auto& w : works_) {
     if (w.at != phase::waiting && w.at != phase::pausing) continue;
     bool will_shoot = w.at == phase::waiting && unread_beside(w) == nullptr;

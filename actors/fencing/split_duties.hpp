@@ -1,7 +1,8 @@
 // The proofs by which one half of the voters may go on alone (consensus/tie.hpp), as a pure core.
 //
 // There is no leader, so there are no attempts in the log: who is to be proved dead is the replica's word, by rounds.
-// For each of them, level by level, first its power is only read:
+// For each of them, first its power is only read, at all levels at once (level_survey.hpp). Then the levels take their
+// turn in the order of routes.hpp:
 //
 //   off at every device of the level  ->  proof
 //   else, when its silence has lasted long enough (shoot_from)  ->  off, off once more if there are several  ->  proof
@@ -21,11 +22,12 @@
 // follows a round that was won is told which boot was off, and asks nobody a second time. Of an `off` that has proved
 // nothing the log is told, for as long as it may still land (command::late_power_off).
 //
-// After all levels have failed there is a pause. From then on nobody holds on to what runs here for the sake of a proof
-// (seeks()): the policy `no-quorum` counts.
+// After all levels have failed there is a pause. Resources keep running meanwhile, because the other half cannot start
+// them without fencing this one. The policy `no-quorum` applies only when fencing has failed for `serves_for`.
 #pragma once
 
 #include "actors/fencing/duties.hpp"
+#include "actors/fencing/routes.hpp"
 #include "actors/fencing/turn_schedule.hpp"
 #include "messages/consensus.hpp"
 
@@ -38,6 +40,7 @@ inline constexpr int off_by_readings = 4;                              // and so
 inline constexpr duration read_again = std::chrono::seconds{5};        // while others have their turn
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
 inline constexpr duration longest_split_pause = std::chrono::seconds{15};
+inline constexpr duration serves_without_proof = std::chrono::minutes{5};
 inline constexpr duration least_between_words = std::chrono::milliseconds{500}; // that an `off` may still land
 
 class split_duties {
@@ -47,6 +50,7 @@ public:
     log_index boot{};                            // by the state
     std::vector<config::fence_device> devices{}; // that have it among their targets
     std::set<device_name> distrusted{};          // their plug for it is known to be wrong
+    std::set<std::uint32_t> failing_levels{};    // see is_known_to_fail()
   };
   struct round {
     std::uint64_t number = 0; // 0: nothing is sought
@@ -61,6 +65,8 @@ public:
     bool retries_out_of_turn = false; // a plant
     bool starts_late = false;         // the other half may be retrying already
     slot_number chosen{};             // see consensus::even_split
+    duration fallback{};              // see turn_schedule
+    duration serves_for{};            // after every level has failed
   };
 
   // --- outputs ---
@@ -68,9 +74,10 @@ public:
     std::uint64_t round = 0;
     node_name target;
     bool powered_off_here = false; // it had power, and this node sent an `off`
+    std::uint32_t level = 0;
     bool operator==(const proved&) const = default;
   };
-  struct gave_up { // every level has failed for the first time; to the replica
+  struct gave_up { // every level has failed, `serves_for` ago; to the replica
     std::uint64_t round = 0;
     bool operator==(const gave_up&) const = default;
   };
@@ -83,7 +90,8 @@ public:
 
   outputs begin(instant now, round r);                                       // ends the one before
   outputs over(instant now, const device_name& device, const job_over& how); // of jobs that are ours
-  outputs tick(instant now);                                                 // at next_deadline(), or at any time
+  outputs fell_silent(instant now, const device_name& device, const job_silent& silent);
+  outputs tick(instant now); // at next_deadline(), or at any time
   [[nodiscard]] std::optional<instant> next_deadline() const;
   // A host has answered: the daemon is away, the machine is not. Nothing is switched off before.
   void spare_until(const node_name& target, instant until);
@@ -128,6 +136,9 @@ private:
     bool vouched = false;
     bool was_unreadable = false;         // when every level had failed
     std::optional<instant> held_until{}; // see wait_out_other_half()
+    std::set<route> tried{};             // since the last pause
+    level_survey survey{};
+    bool read_early = false; // a reading of this phase predates it
   };
   struct shot { // that has proved nothing
     duration margin{};
@@ -135,7 +146,14 @@ private:
     std::optional<instant> tell_at{}; // again
   };
 
-  void take_level(instant now, work& w, std::uint32_t after, outputs& out);
+  void take_level(instant now, work& w, outputs& out);
+  void pause(instant now, work& w, bool was_readable, outputs& out);
+  void give_up_if_due(instant now, outputs& out);
+  void read_power(instant now, work& w, outputs& out);
+  void take_readings(instant now, work& w, outputs& out);
+  [[nodiscard]] work* work_on(const node_name& target);
+  [[nodiscard]] static bool has_several_levels(const work& w);
+  static void record(part& p, const job_over& how);
   void order_all(instant now, work& w, aim what, phase at, outputs& out);
   void all_over(instant now, work& w, outputs& out);
   void wait_for_turn(instant now, work& w, outputs& out);
@@ -160,6 +178,7 @@ private:
   std::map<node_name, std::set<device_name>> gone_off_; // perhaps, and is to come on again
   std::map<node_name, shot> shots_;
   std::map<device_name, std::string> failures_;
+  std::optional<instant> failed_at_; // when every level had failed for the first time
   bool given_up_ = false;
   std::map<node_name, std::set<device_name>> refuted_;
   slot_number refuted_at_; // round::chosen

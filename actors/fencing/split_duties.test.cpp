@@ -35,7 +35,7 @@ struct scene {
     for (const auto& each : out) {
       if (const auto* o = std::get_if<duties::order>(&each)) {
         said += std::string(name_of(o->what.what)) + ":" + o->device.text + " ";
-        last = o->what;
+        last = jobs[o->device.text] = o->what;
       } else if (const auto* w = std::get_if<duties::withdraw>(&each)) {
         said += "withdraw:" + w->device.text + " ";
       } else if (const auto* p = std::get_if<split_duties::proved>(&each)) {
@@ -49,8 +49,9 @@ struct scene {
     }
   }
   void over(const char* by, bool reached, bool proves = true) {
-    auto how = job_over{last, reached, last.what != aim::confirm_off, reached ? "" : "no", proves};
-    if (!reached && last.what == aim::confirm_off) how.opposite_state = true;
+    const auto& its = jobs.at(by);
+    auto how = job_over{its, reached, its.what != aim::confirm_off, reached ? "" : "no", proves};
+    if (!reached && its.what == aim::confirm_off) how.opposite_state = true;
     see(mine.over(now, device_name{by}, how));
   }
   void pass(duration time) {
@@ -63,6 +64,7 @@ struct scene {
   instant now{std::chrono::hours{1}};
   split_duties mine;
   job last;
+  std::map<std::string, job> jobs; // the last of each device
   std::string said;
   bool powered_off_here = false;
   int may_land = 0; // so often the log was told
@@ -77,6 +79,20 @@ TEST_CASE("power that is off is a proof at once; nothing is switched") {
   CHECK(c.take() == "PROVED(7) ");
   CHECK(c.mine.boot_of(node_name{"n2"}) == log_index{5});
   CHECK(!c.mine.next_deadline());
+}
+
+TEST_CASE("resources keep running for five minutes after fencing has failed") {
+  scene c({device("ipmi")});
+  c.see(c.mine.begin(
+      c.now, {.number = 8, .targets = {{node_name{"n2"}, log_index{5}, c.all}}, .serves_for = serves_without_proof}));
+  c.take();
+  c.see(c.mine.over(c.now, device_name{"ipmi"}, {c.last, false, true, "no route"}));
+  c.pass(seconds{299});
+  CHECK(c.take() == "confirm off:ipmi ");
+  CHECK(c.mine.next_deadline() == c.now + seconds{1});
+  c.pass(seconds{1});
+  CHECK(c.take() == "GAVE_UP ");
+  CHECK_FALSE(c.mine.next_deadline());
 }
 
 TEST_CASE("what is on is switched off once its silence has lasted") {
@@ -242,7 +258,8 @@ TEST_CASE("two supplies are off at the same moment, or nothing is proved") {
 TEST_CASE("the next level has its turn; after the last one the proof is given up for now, and sought again") {
   scene c({device("ipmi", 1), device("pdu", 2)});
   c.pass(seconds{2});
-  c.take();
+  CHECK(c.take() == "confirm off:ipmi confirm off:pdu ");
+  c.over("pdu", false);
   c.over("ipmi", false);
   CHECK(c.take() == "off:ipmi ");
   c.over("ipmi", false);
@@ -268,14 +285,14 @@ TEST_CASE("a proof says whether the target had power") {
 TEST_CASE("a level whose proof was refuted is skipped until the log advances") {
   scene c({device("ipmi", 1), device("pdu", 2)});
   c.over("ipmi", true);
-  c.take();
   c.mine.refute(node_name{"n2"});
   c.round(0);
+  c.take();
   c.round(8);
   CHECK(c.take() == "confirm off:pdu ");
   CHECK(c.mine.failures().contains(device_name{"ipmi"}));
   c.see(c.mine.begin(c.now, {.number = 9, .targets = {{node_name{"n2"}, {}, c.all}}, .chosen = slot_number{5}}));
-  CHECK(c.take() == "withdraw:pdu confirm off:ipmi ");
+  CHECK(c.take() == "withdraw:pdu confirm off:ipmi confirm off:pdu ");
 }
 
 TEST_CASE("a level with a distrusted plug proves nothing") {

@@ -111,11 +111,16 @@ TEST_CASE("two fabrics: both, and both still") {
 
 TEST_CASE("on one level the power switch comes first, and does not wait for the storage") {
   shooter c({disks(), power_switch()});
-  CHECK(c.begin() == "ipmi off n1; ");
+  CHECK(c.begin() == "ipmi confirm off n1; ");
   SUBCASE("it proves the death") {
+    CHECK(c.answer() == "ipmi off n1; ");
     CHECK(c.answer() == "dead; ipmi on n1; ");
   }
   SUBCASE("it fails") {
+    SUBCASE("to read the power") {}
+    SUBCASE("to switch it") {
+      CHECK(c.answer() == "ipmi off n1; ");
+    }
     CHECK(c.answer("no route") == "disks off n1; ");
     c.answer();
     CHECK(c.answer() == "shut out; ");

@@ -86,6 +86,8 @@ caf::actor spawn_fencing(root_actor* self) {
   s.retries_out_of_turn = state.env->planted(plant::retry_out_of_turn);
   s.takes_first_turn = state.env->planted(plant::both_fence_at_once);
   s.swaps_turns = state.env->planted(plant::swap_turns_at_restart);
+  s.waits_out_silence = state.env->planted(plant::wait_out_silence);
+  s.stops_before_proof = state.env->planted(plant::stop_before_proof);
   s.blames_every_off = state.env->planted(plant::blame_every_off_plug);
   s.asks_nobody = state.env->planted(plant::let_in_unasked);
   return self->spawn<caf::monitored>(fencing::fencing, state.env, state.directory, std::move(s));
@@ -139,7 +141,8 @@ caf::actor spawn_director(root_actor* self) {
                 .hooks = state.env->plants};
   s.ignores_hosts = state.env->planted(plant::needless_fence);
   s.fence_bugs = {.ignores_conflicts = state.env->planted(plant::fence_each_other),
-                  .skips_power_cycle = state.env->planted(plant::skip_power_cycle)};
+                  .skips_power_cycle = state.env->planted(plant::skip_power_cycle),
+                  .keeps_executor = state.env->planted(plant::keep_executor)};
   s.rings_while_waiting = state.env->planted(plant::ring_while_waiting);
   return self->spawn<caf::monitored>(supervisor::director, state.env, state.directory, std::move(s));
 }

@@ -66,6 +66,8 @@ unit_tests += [['supervisor', files(
   'node_loss/fence_on_fail.test.cpp',
   'node_loss/fence_orders.test.cpp',
   'node_loss/fence_plan.test.cpp',
+  'node_loss/all_routes.test.cpp',
+  'node_loss/route_choice.test.cpp',
   'node_loss/fence_queue.test.cpp',
   'node_loss/fence_spared.test.cpp',
   'node_loss/fence_storage.test.cpp',

@@ -51,7 +51,7 @@ std::vector<attempt::output> attempt::begin(instant now) {
   ends_ = now + rules_.budget;
   if (rules_.what == aim::off) ends_ += rules_.delay;
   must_read_ = rules_.what == aim::off && rules_.read_first;
-  return next_try(now);
+  return must_read_ && rules_.just_read != power::unknown ? off_after_reading(now, rules_.just_read) : next_try(now);
 }
 
 std::vector<attempt::output> attempt::next_try(instant now) {
@@ -100,9 +100,13 @@ std::vector<attempt::output> attempt::read_before_off(instant now, std::size_t p
   bool may_rejoin = rules_.rejoin_wait > duration{};
   if (read.is == power::unknown && may_rejoin) return again(now, "cannot read the power state: " + read.why);
   if (read.is == power::off && plug + 1 < rules_.plugs) return next_call(now, action::status, plug + 1);
+  return off_after_reading(now, read.is);
+}
+
+std::vector<attempt::output> attempt::off_after_reading(instant now, power is) {
   must_read_ = false;
-  was_off_ = read.is == power::off && failures_ == 0;
-  if (read.is != power::on || !may_rejoin) return next_call(now, action::off);
+  was_off_ = is == power::off && failures_ == 0;
+  if (is != power::on || rules_.rejoin_wait == duration{}) return next_call(now, action::off);
   now_ = pausing{now + rules_.rejoin_wait};
   return {};
 }

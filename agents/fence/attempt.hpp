@@ -64,6 +64,7 @@ public:
     duration gate{}; // what the cluster knows a call to take, if the agent has more: an `off` that nobody waits for [K7]
     bool read_first = false; // before the first `off`
     duration rejoin_wait{};  // set if the attempt is withdrawn when the target rejoins
+    power just_read = power::unknown; // by the caller; it replaces the reading of `read_first`
   };
   // --- outputs ---
   struct make_call { // with this time-out; then answered()
@@ -124,6 +125,7 @@ private:
   [[nodiscard]] std::vector<output> after_off(instant now, std::size_t plug);
   [[nodiscard]] std::vector<output> read_back(instant now, std::size_t plug, const outcome& how);
   [[nodiscard]] std::vector<output> read_before_off(instant now, std::size_t plug, const outcome& how);
+  [[nodiscard]] std::vector<output> off_after_reading(instant now, power is);
   [[nodiscard]] std::vector<output> next_try(instant now);
   [[nodiscard]] std::vector<output> again(instant now, std::string why, duration pause = retry_pause);
   [[nodiscard]] std::vector<output> end(bool reached, std::string note, bool opposite_state = false);

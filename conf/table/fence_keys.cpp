@@ -72,9 +72,10 @@ section_spec fence_section() {
       key("action", &fence_device::reboot, one_of<bool>({{"reboot", true}, {"off", false}}),
           "`reboot`: power off, verify, then power on. `off`: leave the node off."),
       key("level", &fence_device::level, count(1, config::max_fence_level),
-          "Fencing level. Lower levels are tried first. All devices of one level must succeed."),
+          "Fencing level. Lower levels are tried first, unless they are known to fail. All devices of one level must "
+          "succeed."),
       key("retries", &fence_device::retries, count(0, config::max_fence_retries),
-          "How often a failed call is repeated within one attempt."),
+          "How often a failed call is repeated within one attempt. Other levels and nodes are tried first."),
       key("timeout", &fence_device::timeout, time_span(100ms, 1h),
           "Time limit of one agent call. It is at least the sum of the agent's `login_timeout`, `shell_timeout`, "
           "`power_wait` and `power_timeout`. The agent's `delay` is added.")

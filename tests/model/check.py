@@ -49,6 +49,8 @@ SMALL = [Search("two voters", TWO),
          *(Search("two voters", TWO, plant) for plant in OF_TWO),
          Search("two voters, three boots each", {**TWO, "BOOTS": 3}, "confirmation_outlives"),
          *(Search("turns to fence", {}, plant, model="fence_turns.pml") for plant in OF_TURNS),
+         *(Search("turns to fence, two levels", {"FALLBACK": 2}, plant, model="fence_turns.pml")
+           for plant in ("nothing", "ignores_fallback")),
          *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR)]
 # The states of the last two do not fit into MEMORY_MIB.
 FULL = [Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 3}),

@@ -3,20 +3,27 @@
  * Both count from the time of their last contact, which is time 0. A node may begin late: its daemon has restarted, or
  * its peer is deaf and it has only just noticed. An `off` lands even if its sender has lost power meanwhile.
  *
+ * With several fencing levels, a node first waits for a silent device, and so may use the first turn up to FALLBACK late.
+ * All later turns begin that much later.
+ *
  * A restarted daemon without the file `last-contact` is safe only if the fence devices of both nodes return together.
  */
 #define TURN 3
 #define OFF_TAKES 2
 #define PAUSE 2 /* the longest between two readings of the power */
-#define WAIT_OUT (PAUSE + 4 * TURN)
+#ifndef FALLBACK
+#define FALLBACK 0
+#endif
+#define WAIT_OUT (PAUSE + FALLBACK + 4 * TURN)
 #define LAST_FAULT 14
-#define END 60
+#define END 64
 
 #define nothing 0
 #define restart_forgets 1 /* a restarted daemon counts turns from its own start */
 #define deaf_counts_late 2 /* the peer of a deaf node counts turns from the exclusion */
 #define no_wait_out 3      /* a daemon without the file does not wait for the other node */
 #define same_wait_out 4    /* two such daemons wait equally long */
+#define ignores_fallback 5 /* the first turn may be used late, but node 1 does not delay its turns */
 #ifndef PLANT
 #define PLANT nothing
 #endif
@@ -32,8 +39,10 @@ byte first[2];    /* its first turn; from turn 2 on, node 0 has the even turns *
 byte read_at[2];  /* + 1: when it finds that its device works */
 byte lands[2];    /* + 1: when its `off` reaches the other node */
 
-#define AGE(i) (now - origin[i])
-#define HAS_TURN(i) (AGE(i) % TURN == 0 && (AGE(i) / TURN == first[i] || AGE(i) / TURN >= 2 && AGE(i) / TURN % 2 == i))
+#define DELAY(i) (PLANT == ignores_fallback && i == 1 -> 0 : FALLBACK)
+#define AGE(i) (now - origin[i] - DELAY(i))
+#define HAS_TURN(i) (AGE(i) <= 0 -> first[i] == 0 : \
+                     AGE(i) % TURN == 0 && (AGE(i) / TURN == first[i] || AGE(i) / TURN >= 2 && AGE(i) / TURN % 2 == i))
 #define WAITS(i) (PLANT == no_wait_out -> 0 : (PLANT == same_wait_out -> WAIT_OUT : (1 + i) * WAIT_OUT))
 #define MAY_FENCE(i) (up[i] && begun[i] && !lands[i] && read_at[i] && now + 1 >= read_at[i] && \
                       (knows[i] -> HAS_TURN(i) : now + 1 >= read_at[i] + WAITS(i)))

@@ -133,7 +133,7 @@ fence_trouble active_faults::fence(machine_index target, machine_index asked_by,
   fence_trouble found;
   for (const auto& [number, f, until] : active_) {
     if (auto* fails = std::get_if<faults::fence_fails>(&f.what); fails && names(fails->target, target) && names(fails->asked_by, asked_by))
-      found.fails |= replaceable || !fails->replaceable;
+      if (replaceable || !fails->replaceable) found.fails = true, found.silent |= fails->silent;
     if (auto* lies = std::get_if<faults::fence_lies>(&f.what); lies && names(lies->target, target)) found.lies = true;
     if (auto* hangs = std::get_if<faults::fence_hangs>(&f.what); hangs && names(hangs->target, target))
       found.hangs = true;

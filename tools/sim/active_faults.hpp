@@ -41,6 +41,7 @@ struct agent_trouble { // what befalls one run of an agent
 
 struct fence_trouble {
   bool fails = false;
+  bool silent = false; // with `fails`
   bool lies = false;
   bool hangs = false;
   std::optional<duration> late;

@@ -1,6 +1,7 @@
 // Findings about the answering node: its quorum, its membership and its links.
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/quorum.hpp"
+#include "actors/fencing/split_duties.hpp"
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/level.hpp"
@@ -54,12 +55,14 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
   return as(q.votes < q.needed ? finding_kind::no_quorum : finding_kind::no_leader, q.missing);
 }
 
-void add_policy(const cluster_status& c, finding_list& out) {
+void add_policy(const cluster_status& c, finding_kind lost, finding_list& out) {
   if (!c.no_quorum) return;
   if (*c.no_quorum == config::no_quorum_policy::freeze) return out.push_back({.kind = finding_kind::no_quorum_freeze});
   config::cluster limits;
   limits.tolerate = c.limits.tolerate;
-  out.push_back({.kind = finding_kind::no_quorum_stop, .time = conf::timers_of(limits).no_contact_stop});
+  const bool keeps_serving = lost == finding_kind::quorum_needs_fencing && c.fencing != config::fencing_policy::off;
+  out.push_back({.kind = finding_kind::no_quorum_stop,
+                 .time = keeps_serving ? fencing::serves_without_proof : conf::timers_of(limits).no_contact_stop});
 }
 
 void add_quorum_risk(const cluster_status& c, quorum_view q, finding_list& out) {
@@ -84,7 +87,7 @@ void add_quorum(const node_status& s, const quorum_view& q, finding_list& out) {
     return out.push_back(
         {.kind = s.replica.as == part::none ? finding_kind::journal_loading : finding_kind::cluster_starting});
   case quorum_state::electing: return out.push_back({.kind = finding_kind::leader_election});
-  case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, out);
+  case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, out.back().kind, out);
   }
 }
 

@@ -22,9 +22,8 @@ TEST_CASE("an ordered fencing of a healthy node goes through executors and level
   c.s.join("n3"); // the executor's session is over: nobody will report
   CHECK(c.look_and_commit() == "n2 by n1 level 1; ");
   c.fail("n2");
-  CHECK(c.look_and_commit() == "n2 by n4 level 2; ");
-  c.fail("n2");
-  CHECK(c.look().empty());
+  CHECK(c.fail_round("n2") ==
+        "n2 by n3 level 2; n2 by n3 level 1; n2 by n1 level 2; n2 by n4 level 1; n2 by n4 level 2; ");
   CHECK(c.why("n2") == fence_wait::pausing);
   c.pass(first_fence_pause);
   CHECK(c.look_and_commit().starts_with("n2 by "));
@@ -37,9 +36,7 @@ TEST_CASE("an ordered fencing of a healthy node goes through executors and level
 TEST_CASE("a new order does not wait for the pause of the attempts before it") {
   scene c;
   c.s.lose("n1");
-  CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
-  c.fail();
-  CHECK(c.look().empty());
+  CHECK(c.fail_round() == "n1 by n3 level 1; n1 by n2 level 1; n1 by n4 level 1; ");
   REQUIRE(order(c, "n1") == refusal::none);
   CHECK(c.look().starts_with("n1 by "));
 }

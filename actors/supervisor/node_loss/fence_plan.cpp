@@ -87,20 +87,12 @@ std::string uncovered(const state& s, const node_name& target) {
                                               : "storage fencing needs a node that was granted storage access");
 }
 
-// `levels` is not empty.
-std::uint32_t next_level(const std::set<std::uint32_t>& levels, const entry<attempt>* last) {
-  if (last == nullptr) return *levels.begin();
-  bool same = last->value.ended == attempt::end::executor_lost;
-  auto at = same ? levels.lower_bound(last->value.level) : levels.upper_bound(last->value.level);
-  return at == levels.end() ? *levels.begin() : *at;
-}
-
 duration overdue_after(const state& s, const node_name& target, std::uint32_t level) {
   duration of_power{}, of_storage{}; // one after the other
   for (const auto& d : s.config().value.devices) {
     if (d.level != level || !covers(d, target)) continue;
-    auto waits = 2 * d.budget; // for a device that is at something else: before `off`, and before it is read once more
-    auto once_more = d.budget + d.timeout;
+    auto waits = 3 * d.budget; // for a device that is at something else: before the two readings, and before `off`
+    auto once_more = d.budget + 2 * d.timeout;
     auto& longest = config::shuts_out(d) ? of_storage : of_power;
     longest = std::max(longest, waits + agents::fence::longest_attempt(d, target) + once_more);
   }
@@ -346,6 +338,7 @@ void fence_plan::consider_watchdog(const view& v, instant now, std::vector<comma
 void fence_plan::consider_order(const view& v, pace& p, instant now, std::vector<command::command>& out) {
   if (std::exchange(p.ordered, v.order->version) != v.order->version) {
     p.rounds = 0;
+    p.tried.clear();
     p.not_before = now;
     p.proposed.reset();
   }
@@ -377,9 +370,9 @@ void fence_plan::consider_open(const view& v, pace& p, instant now, std::vector<
   propose(v, p, now, command::fence_failed{v.target, a.id, note}, reason::deadline_due, out);
 }
 
-// A closed attempt says how long to wait for the next one; once.
+// Each closed attempt is counted once.
 void fence_plan::count_end(const view& v, pace& p, instant now) const {
-  if (v.last == nullptr) return;
+  if (v.last == nullptr) return p.tried.clear();
   const auto& a = v.last->value;
   if (p.attempt == a.id && p.counted) return;
   if (p.attempt != a.id) p.configuration = v.s.version_of(configuration_key{});
@@ -387,11 +380,26 @@ void fence_plan::count_end(const view& v, pace& p, instant now) const {
   p.counted = true;
   p.proposed.reset();
   p.not_before = now;
-  auto levels = levels_of(v.s, v.target);
-  bool last_level = levels.upper_bound(a.level) == levels.end();
-  bool blocks = needs_proof(v.s, v.target) || needs_power_cycle(v.s, v.target);
-  auto longest = blocks ? longest_fence_pause : longest_revival_pause;
-  if (a.ended == attempt::end::failed && last_level) p.not_before = now + pause_after(++p.rounds, longest);
+  if (a.ended != attempt::end::executor_lost) p.tried.insert({a.level, a.executor});
+}
+
+// Nothing: the target waits, and the reason is recorded.
+std::optional<fencing::route> fence_plan::choose_route(const view& v, pace& p, const std::set<std::uint32_t>& levels,
+                                                       instant now) {
+  if (now >= p.not_before) {
+    auto options = open_routes(v, levels, now);
+    if (options.empty()) return p.vote_missing_since.reset(), std::nullopt;
+    if (auto next = fencing::next_route(options, p.tried)) return next;
+    p.tried.clear();
+    if (v.last->value.ended != attempt::end::failed) return fencing::next_route(options, p.tried);
+    bool blocks = needs_proof(v.s, v.target) || needs_power_cycle(v.s, v.target);
+    p.not_before = now + pause_after(++p.rounds, blocks ? longest_fence_pause : longest_revival_pause);
+  }
+  wake_at(p.not_before);
+  wait(v, fence_wait::pausing,
+       fmt::format("all fence devices failed (round {}); next attempt in {}{}{}", p.rounds,
+                   seconds_of(p.not_before - now), last_words(v.last), or_confirm(v.target)));
+  return std::nullopt;
 }
 
 void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vector<command::command>& out) {
@@ -399,6 +407,7 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
   if (p.counted && p.configuration != v.s.version_of(configuration_key{})) { // it may have mended the devices
     p.configuration = v.s.version_of(configuration_key{});
     p.rounds = 0;
+    p.tried.clear();
     p.not_before = now;
   }
   auto levels = levels_of(v.s, v.target);
@@ -409,19 +418,12 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
     return wait(v, fence_wait::not_covered,
                 fmt::format("not fenced: the plug of {0} is known to be wrong. Fix it, then run `troupe fence {0}` again",
                             v.target.text));
-  if (now < p.not_before) {
-    wake_at(p.not_before);
-    return wait(v, fence_wait::pausing,
-                fmt::format("all fence devices failed (round {}); next attempt in {}{}{}", p.rounds,
-                            seconds_of(p.not_before - now), last_words(v.last), or_confirm(v.target)));
-  }
-  auto level = next_level(levels, v.last);
-  auto all = ranked_executors(v.s, v.self, v.target, free_executors(v, level, now));
-  if (all.empty()) return p.vote_missing_since.reset();
-  const auto& by = next_executor(all, v.last);
-  command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), level};
+  auto way = choose_route(v, p, levels, now);
+  if (!way) return;
+  const auto& by = way->executor;
+  command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), way->level};
   if (waits_for_quorum(v, p, c, now)) return;
-  if (level == *levels.begin() && waits_for_last_retry(v, p, now)) return;
+  if (p.tried.empty() && waits_for_last_retry(v, p, now)) return;
   if (!acting_session(v.s, p.proposed_to)) p.proposed.reset(); // it is gone: the kernel refuses what names it
   if (!p.proposed) p.proposed_to = by;
   auto why = v.order != nullptr           ? reason::operator_request

@@ -2,10 +2,10 @@
 // about those who wait.
 //
 // A node needs a proof of death when it is lost and may hold something, or when a stop failed there [needs_proof]. It
-// gets one attempt at a time, the first at once. After a failure the next level is tried at once, by another executor:
-// what failed may be the device or the way to it. Only when every level has failed there is a pause, which doubles: the
-// devices are hardly better a moment later, and power switches stand few logins. An attempt that ended because its
-// executor was lost failed for no fault of the device: the same level again, at once.
+// gets one attempt at a time, the first at once. A round tries each route once (fencing/routes.hpp), without a pause:
+// what failed may be the device or the way to it. After a round there is a pause, which doubles: the devices are hardly
+// better a moment later, and power switches stand few logins. An attempt that ended because its executor was lost does
+// not count.
 //
 // So does one that is lost and held nothing [may_be_revived]: nothing waits for the proof, but it may have crashed, and
 // comes back like any other when it is switched on again.
@@ -33,15 +33,16 @@
 // No attempt is proposed for a node under suspicion [K8]; nor, while it lasts, for one that is away for a planned restart,
 // which may prove more than a device; nor for a boot that is known to be dead [I9].
 //
-// Facts are in the state: level, executor and end of the last attempt. What is kept here is only for pacing: how often
-// all levels have failed, as far as this leader has seen. A new leader begins with the shortest pause again, and a new
-// configuration ends the pause: it may have mended the devices.
+// Facts are in the state: level, executor and end of the last attempt. What is kept here is only for pacing: the routes
+// and rounds that have failed, as far as this leader has seen. A new leader or a new configuration begins with the
+// shortest pause again.
 //
 // Rejected: one attempt per device at the same time. The first proof would do, and the others would switch a node off
 // that has come back.
 #pragma once
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/fencing/routes.hpp"
 #include "actors/supervisor/node_loss/stop_retry_plan.hpp"
 #include "actors/supervisor/node_loss/unclean_holders.hpp"
 
@@ -95,6 +96,7 @@ struct fence_standing {
 struct fence_plants {
   bool ignores_conflicts = false;
   bool skips_power_cycle = false;
+  bool keeps_executor = false;
 };
 
 class fence_plan {
@@ -124,7 +126,8 @@ private:
     instant since{};          // when it was seen first
     bool counted = false;     // it was seen closed
     log_index configuration;  // when it was seen first
-    std::uint32_t rounds = 0; // so often all levels have failed
+    std::uint32_t rounds = 0; // so often all routes have failed
+    std::set<fencing::route> tried; // in this round
     instant not_before{};
     std::optional<instant> executor_gone;
     std::optional<instant> proposed;
@@ -163,7 +166,9 @@ private:
   void consider_attempt(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_assumption(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_power_cycle(const view& v, instant now, std::vector<command::command>& out);
-  std::vector<node_name> free_executors(const view& v, std::uint32_t level, instant now);
+  std::vector<fencing::route_option> open_routes(const view& v, const std::set<std::uint32_t>& levels, instant now);
+  std::optional<fencing::route> choose_route(const view& v, pace& p, const std::set<std::uint32_t>& levels, instant now);
+  [[nodiscard]] bool is_silent(const view& v, const node_name& node) const;
   bool waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now);
   void count_end(const view& v, pace& p, instant now) const;
   void propose(const view& v, pace& p, instant now, command::body what, reason why, std::vector<command::command>& out);

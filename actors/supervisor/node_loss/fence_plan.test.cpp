@@ -37,7 +37,7 @@ TEST_CASE("one that held nothing is switched on again like any other, ever more 
   CHECK(c.look_and_commit() == "n2 by n3 level 1; ");
   for (auto pause : {2s, 4s, 8s, 16s, 32s, 64s, 128s, 256s, 512s, 1024s, 2048s, 3600s, 3600s}) {
     c.fail("n2");
-    CHECK(c.look().empty());
+    CHECK(c.fail_round("n2") == "n2 by n1 level 1; n2 by n4 level 1; ");
     c.pass(pause - 1ms);
     CHECK(c.look().empty());
     c.pass(1ms);
@@ -89,33 +89,22 @@ TEST_CASE("levels at once and in turn, by one executor after the other; a growin
   c.s.lose("n1");
   CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
   c.fail();
-  CHECK(c.look_and_commit() == "n1 by n2 level 3; ");
+  CHECK(c.look_and_commit() == "n1 by n3 level 3; ");
   CHECK(c.proposed[0].from.causes.size() == 2);
   c.fail();
-  duration expected = first_fence_pause;
-  const std::vector<std::string> next{"n1 by n4 level 1; ", "n1 by n3 level 3; ", "n1 by n2 level 1; ",
-                                      "n1 by n4 level 3; ", "n1 by n3 level 1; ", "n1 by n2 level 3; "};
-  for (std::size_t i = 0; i < next.size(); i += 2) {
-    CHECK(c.look().empty());
+  const std::string others = "n1 by n2 level 1; n1 by n2 level 3; n1 by n4 level 1; n1 by n4 level 3; ";
+  CHECK(c.fail_round() == others);
+  for (duration expected : {2s, 4s, 8s}) {
     CHECK(c.why() == fence_wait::pausing);
     CHECK(c.plan.next_deadline() == c.now + expected);
     c.pass(expected);
-    CHECK(c.look_and_commit() == next[i]);
-    c.fail();
-    CHECK(c.look_and_commit() == next[i + 1]);
-    c.fail();
-    expected *= 2;
+    CHECK(c.fail_round() == "n1 by n3 level 1; n1 by n3 level 3; " + others);
   }
-  CHECK(c.look().empty());
   CHECK(c.text() ==
         "all fence devices failed (round 4); next attempt in 16s. Last error: no route. To continue, power the node off and run `troupe fence n1 --confirmed-off --reason TEXT`");
   for (int i = 0; i < 10; ++i) {
     c.pass(*c.plan.next_deadline() - c.now);
-    c.look_and_commit();
-    c.fail();
-    c.look_and_commit();
-    c.fail();
-    CHECK(c.look().empty());
+    CHECK(c.fail_round() != "");
   }
   CHECK(c.plan.next_deadline() == c.now + longest_fence_pause);
 }
@@ -124,9 +113,7 @@ TEST_CASE("a new configuration ends the pause: it may have mended the device") {
   scene c({device("ipmi", 1)});
   c.s.lose("n1");
   for (int i = 0; i < 3; ++i) {
-    c.look_and_commit();
-    c.fail();
-    CHECK(c.look().empty());
+    CHECK(c.fail_round() != "");
     if (i < 2) c.pass(*c.plan.next_deadline() - c.now);
   }
   CHECK(c.plan.next_deadline() == c.now + 4 * first_fence_pause);
@@ -137,12 +124,11 @@ TEST_CASE("a new configuration ends the pause: it may have mended the device") {
     REQUIRE(c.s.operator_says(command::config_set{version, next}) == refusal::none);
   };
   mend("10.0.0.9");
-  CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
-  c.fail();
-  CHECK(c.look().empty());
+  CHECK(c.fail_round() == "n1 by n3 level 1; n1 by n2 level 1; n1 by n4 level 1; ");
   CHECK(c.plan.next_deadline() == c.now + first_fence_pause);
   c.pass(first_fence_pause);
-  CHECK(c.look_and_commit() != "");
+  for (int i = 0; i < 2; ++i) c.look_and_commit(), c.fail();
+  CHECK(c.look_and_commit() == "n1 by n4 level 1; "); // the last of its round
   CHECK(c.look() == "");
   mend("10.0.0.10"); // while an attempt is under way, which still fails
   c.fail();
@@ -163,10 +149,8 @@ TEST_CASE("a new leader goes on from where the state is") {
   c.look_and_commit();
   c.fail();
   c.plan = {};
-  CHECK(c.look_and_commit() == "n1 by n2 level 2; ");
-  c.fail();
-  c.plan = {};
-  CHECK(c.look().empty());
+  CHECK(c.fail_round() ==
+        "n1 by n3 level 2; n1 by n2 level 1; n1 by n2 level 2; n1 by n4 level 1; n1 by n4 level 2; ");
   CHECK(c.plan.next_deadline() == c.now + first_fence_pause);
 }
 
@@ -280,15 +264,14 @@ TEST_CASE("an attempt of which nothing is heard is given up") {
   c.s.lose("n1");
   c.look_and_commit();
   CHECK(c.look().empty());
-  auto limit = std::chrono::seconds{640}; // of all steps, and a margin
+  auto limit = std::chrono::seconds{720}; // of all steps, and a margin
   CHECK(c.plan.next_deadline() == c.now + limit);
   c.pass(limit);
-  CHECK(c.look() == "n1 failed: no result from n3 for 640s; ");
+  CHECK(c.look() == "n1 failed: no result from n3 for 720s; ");
   CHECK(c.proposed[0].from.why == reason::deadline_due);
   CHECK(c.look().empty());
   CHECK(c.s.say(command::fence_failed{node_name{"n1"}, c.s.attempt_id("n1"), "late"}, "n3") == refusal::none);
-  c.look();
-  CHECK(c.why() == fence_wait::pausing);
+  CHECK(c.look() == "n1 by n2 level 1; ");
 }
 
 TEST_CASE("an executor that cannot be heard is given up after late-margin, and another one takes over") {

@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/fence_queue.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/sites.hpp"
@@ -61,39 +62,69 @@ static bool awaits_proof(const state& s, const node_name& node) {
   return (row != nullptr && row->value.ended == attempt::end::open) || needs_proof(s, node);
 }
 
-std::vector<node_name> ranked_executors(const state& s, const node_name& self, const node_name& target,
-                                        const std::vector<node_name>& among) {
-  std::vector<node_name> sound, poor;
-  for (const auto& node : among) (awaits_proof(s, node) ? poor : sound).push_back(node);
-  auto& use = sound.empty() ? poor : sound;
-  if (auto own = std::find(use.begin(), use.end(), self); own != use.end()) std::rotate(use.begin(), own, own + 1);
-  std::stable_partition(use.begin(), use.end(), [&](auto& n) { return !is_being_fenced(s, n); });
+// Each node makes one call at a time to a device, so a second target is better served by another node.
+static bool is_busy(const state& s, const fencing::route& way, const node_name& target,
+                    const std::vector<command::fence_attempt>& proposed) {
+  std::vector<std::pair<node_name, std::uint32_t>> calls; // target and level
+  for (const auto& a : proposed)
+    if (a.executor == way.executor) calls.emplace_back(a.target, a.level);
+  for (const auto& [key, a] : s.all<attempt_key>())
+    if (a.value.executor == way.executor && a.value.ended == attempt::end::open)
+      calls.emplace_back(key.target, a.value.level);
+  for (const auto& [key, plug] : s.all<plug_key>())
+    if (const auto& pending = plug.value.power_on;
+        pending && pending->executor == way.executor && !acting_session(s, key.target))
+      if (const auto* device = power_device_of(s.config().value, key)) calls.emplace_back(key.target, device->level);
+  std::erase_if(calls, [&](const auto& call) { return call.first == target || call.second != way.level; });
+  return !calls.empty() && std::ranges::any_of(s.config().value.devices, [&](const config::fence_device& d) {
+    const auto covers = [&](const node_name& node) { return std::ranges::binary_search(d.targets, node); };
+    return d.level == way.level && covers(target) &&
+           std::ranges::any_of(calls, [&](const auto& call) { return covers(call.first); });
+  });
+}
+
+// The leader comes first, because it surely hears of the attempt.
+static std::vector<node_name> executors_of(const state& s, const node_name& leader, const node_name& target) {
+  std::vector<node_name> all;
+  for (const auto& [key, m] : s.all<member_key>())
+    if (key.node != target && can_execute_fencing(s, key.node)) all.push_back(key.node);
+  std::stable_partition(all.begin(), all.end(), [&](auto& n) { return n == leader; });
+  std::stable_partition(all.begin(), all.end(), [&](auto& n) { return !is_being_fenced(s, n); });
   if (worth_shutting_out(s, target)) // to take a key away one needs a key
-    std::stable_partition(use.begin(), use.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
-  return use;
+    std::stable_partition(all.begin(), all.end(), [&](auto& n) { return access_of(s, n).is == access::in; });
+  return all;
 }
 
-const node_name& next_executor(const std::vector<node_name>& all, const entry<attempt>* last) {
-  auto before = last == nullptr ? all.end() : std::find(all.begin(), all.end(), last->value.executor);
-  return before == all.end() || before + 1 == all.end() ? all.front() : *(before + 1);
+bool fence_plan::is_silent(const view& v, const node_name& node) const {
+  return responding_ && node != v.self && std::ranges::count(*responding_, node) == 0;
 }
 
-// The nodes that may fence the target now. If there are none, the reason is recorded.
-std::vector<node_name> fence_plan::free_executors(const view& v, std::uint32_t level, instant now) {
+// The routes that may be used now. If there are none, the reason is recorded.
+std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const std::set<std::uint32_t>& levels,
+                                                           instant now) {
   std::vector<command::fence_attempt> proposed;
   for (const auto& [target, p] : paces_)
     if (p.pending && target != v.target) proposed.push_back(*p.pending);
   auto time = cluster_time(now);
-  std::vector<node_name> able;
+  std::vector<fencing::route_option> able;
   std::optional<fence_obstacle> shortest;
-  for (const auto& [key, m] : v.s.all<member_key>()) {
-    if (key.node == v.target || !can_execute_fencing(v.s, key.node)) continue;
-    auto obstacle =
-        fence_conflict_or_delay(v.s, {v.target, v.node.boot, key.node, m.value.session, level}, time, proposed);
-    if (!obstacle || bugs_.ignores_conflicts)
-      able.push_back(key.node);
-    else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max()))
-      shortest = obstacle;
+  for (const auto& node : executors_of(v.s, v.self, v.target)) {
+    if (bugs_.keeps_executor && !able.empty()) break;
+    const bool dropped_out =
+        v.last != nullptr && v.last->value.executor == node && v.last->value.ended == attempt::end::executor_lost;
+    const bool doubtful = dropped_out || awaits_proof(v.s, node) || is_silent(v, node);
+    for (auto level : levels) {
+      auto obstacle = fence_conflict_or_delay(v.s, {v.target, v.node.boot, node, *acting_session(v.s, node), level},
+                                              time, proposed);
+      if (!obstacle || bugs_.ignores_conflicts) {
+        const fencing::route way{level, node};
+        // An operator's test of a distrusted plug must not go to another level.
+        const bool fails = fencing::is_known_to_fail(v.s, way, v.target) && !would_test_plugs(v.s, v.target, level);
+        able.push_back({way, doubtful, fails, is_busy(v.s, way, v.target, proposed)});
+      } else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max())) {
+        shortest = obstacle;
+      }
+    }
   }
   if (!able.empty()) return able;
   if (!shortest) {
@@ -126,8 +157,7 @@ bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_a
   }
   std::vector<node_name> silent;
   for (const auto& each : v.s.constitution().voters)
-    if (responding_ && each.node != v.self && std::ranges::count(*responding_, each.node) == 0)
-      silent.push_back(each.node);
+    if (is_silent(v, each.node)) silent.push_back(each.node);
   auto missing = missing_vote(v.s, wanted, silent);
   if (!missing) {
     p.vote_missing_since.reset();

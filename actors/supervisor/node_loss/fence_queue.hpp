@@ -14,10 +14,4 @@ std::string quorum_loss_text(const node_name& target);
 std::optional<node_name> missing_vote(const cluster::state& s, const command::fence_attempt& wanted,
                                       const std::vector<node_name>& silent);
 
-// The candidates in order of preference. `self` is the leader.
-std::vector<node_name> ranked_executors(const cluster::state& s, const node_name& self, const node_name& target,
-                                        const std::vector<node_name>& among);
-// The node after the executor of the last attempt. `all` is not empty.
-const node_name& next_executor(const std::vector<node_name>& all, const cluster::entry<cluster::attempt>* last);
-
 } // namespace troupe::supervisor

@@ -71,9 +71,7 @@ TEST_CASE("serial fencing: a broken device of one node does not block the next n
   c.fail_stop("n1");
   c.fail_stop("n2");
   for (auto pause : {2s, 4s, 8s, 10s}) {
-    CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
-    c.fail();
-    CHECK(c.look() == ""); // the off may still arrive
+    CHECK(c.fail_round() == "n1 by n3 level 1; n1 by n2 level 1; "); // n2 waits: the off may still arrive
     c.pass(pause);
   }
   CHECK(c.look_and_commit() == "n2 by n3 level 1; ");

@@ -71,6 +71,17 @@ struct scene {
   void fail(const char* target = "n1") {
     CHECK(s.say(command::fence_failed{node_name{target}, s.attempt_id(target), "no route"}, "n3") == refusal::none);
   }
+  // Each attempt fails at its executor, until the plan waits. Returns the attempts.
+  std::string fail_round(const char* target = "n1") {
+    std::string all;
+    for (auto next = look_and_commit(); !next.empty(); next = look_and_commit()) {
+      all += next;
+      const auto executor = s.s.find(cluster::attempt_key{node_name{target}})->value.executor;
+      REQUIRE(s.say(command::fence_failed{node_name{target}, s.attempt_id(target), "no route"}, executor.text.c_str()) ==
+              refusal::none);
+    }
+    return all;
+  }
   void pass(duration d) {
     now += d;
     s.clock += std::chrono::ceil<std::chrono::milliseconds>(d);

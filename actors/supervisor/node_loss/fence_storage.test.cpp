@@ -33,7 +33,7 @@ TEST_CASE("after the storage the next level is tried at once, and the storage no
   c.lose("n1");
   CHECK(c.look() == "n1 by n3 level 1");
   CHECK(c.shut_out("n1", "n3") == refusal::none);
-  CHECK(c.look() == "n1 by n2 level 2");
+  CHECK(c.look() == "n1 by n3 level 2");
 }
 
 TEST_CASE("nobody is shut out for what does not accept that") {

@@ -132,15 +132,13 @@ TEST_CASE("stop retries: a delayed fencing waits for one retry, and not for long
   CHECK(c.look_and_commit() == expected);
 }
 
-TEST_CASE("stop retries: they pass the gate between failed attempts, and the executors still take turns") {
+TEST_CASE("stop retries: they pass the gate between two rounds of failed attempts") {
   failed_stop c;
-  REQUIRE(c.look_and_commit() == "n1 by n3 level 1; ");
-  c.fail();
-  c.look();
+  REQUIRE(c.fail_round() == "n1 by n3 level 1; n1 by n2 level 1; n1 by n4 level 1; ");
   c.pass(first_fence_pause);
   REQUIRE(c.retries());
   c.s.done("db", "n1", act_end::failed, 1);
-  CHECK(c.look_and_commit() == "n1 by n2 level 1; ");
+  CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
 }
 
 TEST_CASE("stop retries: a long outage fences no further node") {

@@ -111,7 +111,8 @@ program_run power_grid::plan(const agents::command& call, machine_index asked_by
   }
   auto trouble = kernel_.faults().fence(target->machine, asked_by, given.contains("replaceable"));
   if (trouble.fails) {
-    kernel_.effects().add(effect::fence_failed);
+    kernel_.effects().add(trouble.silent ? effect::fence_hung : effect::fence_failed);
+    run.hangs = trouble.silent;
     run.status = 1;
     run.output = "Failed: Unable to connect\n";
     return run;

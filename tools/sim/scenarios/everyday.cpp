@@ -41,8 +41,10 @@ private:
 
   // A first device that does not work, or one machine that cannot talk to any.
   void forget_to_try() {
-    if (random_.below(3) == 0) s_.plan.push_back({5s, {}, faults::fence_fails{{}, true, {}}});
-    if (random_.below(4) == 0) s_.plan.push_back({5s, {}, faults::fence_fails{{}, false, {one()}}});
+    if (auto lot = random_.below(6); lot % 3 == 0)
+      s_.plan.push_back({5s, {}, faults::fence_fails{.target = {}, .replaceable = true, .silent = lot != 0}});
+    if (auto lot = random_.below(8); lot % 4 == 0)
+      s_.plan.push_back({5s, {}, faults::fence_fails{.target = {}, .asked_by = {one()}, .silent = lot != 0}});
   }
 
   void add(duration at) {

@@ -322,11 +322,13 @@ struct fence_fails { // says so, whatever it is asked, and nothing happens
   nodes target;
   bool replaceable = false; // only devices that have others on a later level
   nodes asked_by{};         // only when these ask: their way to the device is cut
+  bool silent = false;      // the agent hangs instead of reporting the failure
   bool operator==(const fence_fails&) const = default;
   void visit(auto&& field) {
     field("target", target);
     field("replaceable", replaceable);
     field("asked-by", asked_by);
+    field("silent", silent);
   }
 };
 struct fence_lies { // says that it is done, and nothing happens; asked for the state it tells the truth

@@ -7,6 +7,7 @@ namespace troupe::sim {
 namespace fencing_draw_detail {
 
 constexpr std::chrono::milliseconds slow_switch{6000};
+constexpr std::chrono::seconds silence_of_agents{20}; // fence_ipmilan waits so long for a dead BMC
 
 duration seconds_between(random_source& random, std::uint64_t least, std::uint64_t most) {
   return std::chrono::milliseconds{static_cast<std::int64_t>(1000 * least + random.below(1000 * (most - least)))};
@@ -26,6 +27,20 @@ void draw_fence_outage(scenario& s, random_source& random) {
   s.plan.push_back({at, fencing_draw_detail::seconds_between(random, 5, 40), faults::fence_fails{}});
   s.plan.push_back(
       {at, s.faults_for - at, faults::partition{nodes(s.machines.begin(), middle), nodes(middle, s.machines.end())}});
+}
+
+void draw_silent_devices(scenario& s, random_source& random) {
+  const auto at = fencing_draw_detail::seconds_between(random, 20, 30);
+  const auto lasts = fencing_draw_detail::seconds_between(random, 30, 50);
+  const auto lost = random.below(s.machines.size());
+  const auto& target = s.machines[lost];
+  s.plan.push_back({at, lasts, faults::power_loss{target}});
+  s.plan.push_back({at, lasts, faults::fence_fails{.target = {target}, .replaceable = true, .silent = true}});
+  if (s.machines.size() < 3) return;
+  auto cut_off = s.machines;
+  std::erase(cut_off, target);
+  cut_off.erase(cut_off.begin() + static_cast<std::ptrdiff_t>(random.below(cut_off.size())));
+  s.plan.push_back({at, lasts, faults::fence_fails{.target = {target}, .asked_by = cut_off, .silent = true}});
 }
 
 void draw_power_only(scenario& s, random_source& random) {
@@ -49,6 +64,10 @@ void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
     if (drawn.has("power-only")) d.reboot = true;
     if (drawn.has("one-supply")) d.reboot = d.name.text == "strip-1";
     if (drawn.has("promises")) d.params["monitor_logs_in"] = "1";
+    if (drawn.has("silent-devices")) {
+      d.timeout += fencing_draw_detail::silence_of_agents;
+      d.budget += fencing_draw_detail::silence_of_agents;
+    }
     if (!slow) continue;
     d.params["takes"] = std::to_string(fencing_draw_detail::slow_switch.count());
     d.timeout += fencing_draw_detail::slow_switch;

@@ -8,6 +8,8 @@ namespace troupe::sim {
 
 // Each of these adds to the plan.
 void draw_failing_stops(scenario& s, random_source& random);
+// A machine loses power. Its first level falls silent if it has a second, and only one node reaches its other devices.
+void draw_silent_devices(scenario& s, random_source& random);
 void draw_fence_outage(scenario& s, random_source& random);
 void draw_power_only(scenario& s, random_source& random);
 // A node is fenced, returns on one of its two power supplies, and has to be fenced again.

@@ -98,6 +98,7 @@ const std::vector<row>& rows() {
       {"failing-on", incident, 10, draw_failing_on, 2, family::fencing},
       {"dead-devices", incident, 12, draw_dead_devices, 2, family::fencing},
       {"one-supply", incident, 10, draw_one_supply, 2, family::fencing},
+      {"silent-devices", incident, 10, draw_silent_devices, 2, family::fencing},
       {"isolation", incident, 10, draw_isolation, 2},
       // Machines
       {"long-stall", incident, 16, draw_long_stall},

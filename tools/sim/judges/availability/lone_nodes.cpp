@@ -14,7 +14,8 @@ namespace troupe::sim {
 namespace {
 
 constexpr duration stop_begins_within = std::chrono::seconds{5};
-constexpr duration settled_in = std::chrono::seconds{20}; // a daemon that has joined and looked
+constexpr duration settled_in = std::chrono::seconds{20};                 // a daemon that has joined and looked
+constexpr duration serves_after_failed_fencing = std::chrono::minutes{5}; // docs/TWO_NODES.md
 constexpr duration launch_retried_for = std::chrono::seconds{30};
 
 class lone_node_observer final : public log_observer {
@@ -57,14 +58,17 @@ public:
 
   void logged(const log_line& line) override {
     if (line.signal.kind == env::log_kind::disk_failed) machines_[line.machine].leaves = true;
-    // Half of the voters may go on as soon as the others are proved dead: until that has failed once, all is kept.
+    // Half of the voters may go on as soon as the others are proved dead: until that has failed for long, all is kept.
     if (line.signal.kind == env::log_kind::even_split)
-      machines_[line.machine].seeks = true;
+      machines_[line.machine].seeks = true, machines_[line.machine].fencing_failed.reset();
     else if (line.signal.kind == env::log_kind::split_fencing_failed)
-      machines_[line.machine].seeks = false, machines_[line.machine].since = line.at;
+      machines_[line.machine].fencing_failed = line.at;
     if (line.signal.kind == env::log_kind::self_stop_failed) // without its agent no call begins
       machines_[line.machine].stopped_at = line.at;
     if (line.signal.kind != env::log_kind::stopping_without_quorum || !configuration()) return;
+    if (must_keep_serving(machines_[line.machine], line.at))
+      report(line.at, "I15",
+             fmt::format("n{} stops its resources although its only peer cannot start them", line.machine.value + 1));
     if (configuration()->no_quorum == config::no_quorum_policy::freeze && configured_since() + settled_in < line.at)
       report(line.at, "I15",
              fmt::format("n{} stops its resources although no-quorum is freeze", line.machine.value + 1));
@@ -83,6 +87,7 @@ private:
     std::optional<instant> alone_since;
     bool leaves = false; // its disk has failed
     bool seeks = false;  // a proof
+    std::optional<instant> fencing_failed;
     [[nodiscard]] bool speaks() const { return daemon && !paused; }
   };
 
@@ -141,6 +146,16 @@ private:
            !configured_resource(*configuration(), slice);
   }
 
+  [[nodiscard]] duration serves_for() const {
+    return configuration()->fencing == config::fencing_policy::off ? duration{} : serves_after_failed_fencing;
+  }
+
+  // One of two voters has not heard its peer since before fencing failed.
+  [[nodiscard]] bool must_keep_serving(const machine& m, instant now) const {
+    return voters_.size() == 2 && m.seeks && !m.leaves && m.fencing_failed && m.alone_since &&
+           *m.alone_since <= *m.fencing_failed && m.since < *m.alone_since && now < *m.fencing_failed + serves_for();
+  }
+
   [[nodiscard]] bool must_stop(const machine& m) const {
     return m.alone_since && m.speaks() && m.since + settled_in <= *m.alone_since && !m.seeks && !m.leaves &&
            m.stopped_at < *m.alone_since && configuration()->no_quorum == config::no_quorum_policy::stop;
@@ -149,6 +164,10 @@ private:
   void judge(instant now) {
     if (std::erase_if(cuts_, [&](auto& cut) { return cut.second <= now; }) != 0) count_voters(now);
     for (auto& [who, m] : machines_) {
+      if (m.seeks && m.fencing_failed && now >= *m.fencing_failed + serves_for()) {
+        m.seeks = false;
+        m.since = now;
+      }
       if (!must_stop(m)) continue;
       const auto due = *m.alone_since + stops_after_ * 5 / 4;
       if (now < std::clamp(m.launches_from, due, due + launch_retried_for) + stop_begins_within) continue;

@@ -1,10 +1,12 @@
-// I8 as well: who is to be proved dead is not tried in one way only. An attempt that has failed is followed by one on
-// another level, where there is one, and by another node, where one could do it: the device may be broken, and the way
-// to it as well.
-#include "messages/config/node_kinds.hpp"
+// I8: fencing does not stay on one route, a pair of level and executor, while others exist. It tries them all, and does
+// not wait out a device that has fallen silent.
+#include "actors/cluster/plug_trust.hpp"
+#include "agents/processes.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/config/trust.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/judges/weather.hpp"
 
 #include <fmt/format.h>
 
@@ -15,15 +17,52 @@ namespace troupe::sim {
 
 namespace {
 
-constexpr unsigned alike_at_most = 1; // of attempts in a row, for one need
+// A route is one try ahead within a round, and one more if a new leader has begun in the middle of a round.
+constexpr unsigned max_tries_ahead = 2;
+// docs/FENCING.md: 4 s for a fast device, and 10 s for one that has never answered. The rest is for the commit.
+constexpr duration silence_ends_within = std::chrono::seconds{6};
+constexpr duration first_silence_ends_within = std::chrono::seconds{12};
 
 class other_ways_observer final : public log_observer {
+public:
+  void begins(const scenario& s) override { weather_.begins(s); }
+  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
+  void see(const truth_event& event) override {
+    weather_.see(event);
+    if (event.kind != truth_kind::daemon_up) return;
+    std::erase_if(readings_, [&](const auto& r) { return r.first.first == event.machine; });
+  }
+  void logged(const log_line& line) override {
+    if (line.signal.kind == env::log_kind::became_leader) tries_.clear();
+  }
+  void operation(const operation_event& op) override {
+    if (!op.slice.starts_with(agents::device_slices) || op.target.empty()) return;
+    if (op.action == "off") unswitched_.erase(node_name{op.target});
+    if (op.action != "status") return;
+    auto& r = readings_[{op.machine, op.slice}];
+    r.of = op.began() ? op.target : "";
+    r.since = op.at;
+    r.has_answered = r.has_answered || op.status == 0 || op.status == 2;
+  }
+  void each_second(instant now) override {
+    std::erase_if(unswitched_, [&](const auto& each) { return waits_out_silence(now, each.second); });
+  }
+
+private:
+  using route = std::pair<std::uint32_t, node_name>;
   struct tries {
     log_index boot;
-    std::uint32_t level = 0;
-    node_name executor;
-    unsigned on_level = 0, by_executor = 0; // in a row, and all have failed
-    instant since{};                        // the first of those by this executor
+    instant since{};
+    std::map<route, unsigned> count{};
+  };
+  struct open_attempt {
+    command::fence_attempt what;
+    instant since{};
+  };
+  struct reading {
+    std::string of; // the target of the call in progress
+    instant since{};
+    bool has_answered = false;
   };
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
@@ -33,10 +72,12 @@ class other_ways_observer final : public log_observer {
     if (auto* j = std::get_if<command::node_joined>(&what.what)) tries_.erase(j->node);
     if (auto* d = std::get_if<command::directive>(&what.what)) tries_.erase(node_name{d->subject});
     if (auto* r = std::get_if<command::report>(&what.what); r != nullptr && has_failed(*r)) tries_.erase(r->node);
-    if (auto* a = std::get_if<command::fence_attempt>(&what.what)) judge(at, *a);
-    for (auto& [key, found] : after.all<cluster::attempt_key>()) // other ends say nothing about a device
-      if (found.value.ended != cluster::attempt::end::open && found.value.ended != cluster::attempt::end::failed)
-        tries_.erase(key.target);
+    if (auto* a = std::get_if<command::fence_attempt>(&what.what)) judge(at, *a, after);
+    for (auto& [key, found] : after.all<cluster::attempt_key>()) {
+      if (found.value.ended == cluster::attempt::end::open) continue;
+      unswitched_.erase(key.target);
+      if (found.value.ended != cluster::attempt::end::failed) tries_.erase(key.target); // no fault of a device
+    }
   }
 
   // A new reason begins anew, with the first level.
@@ -52,43 +93,58 @@ class other_ways_observer final : public log_observer {
     for (auto& [key, m] : s.all<cluster::member_key>()) {
       auto* shot = s.find(cluster::attempt_key{key.node});
       bool could = std::holds_alternative<cluster::joined>(m.value.here) && m.value.acts_from <= s.now() &&
-                   !config::is_witness(s.config().value, key.node) && !config::is_light(s.config().value, key.node) &&
-                   (shot == nullptr || shot->value.ended != cluster::attempt::end::open) && !stop_failed(s, key.node);
+                   config::may_fence(s.config().value, key.node) &&
+                   (shot == nullptr || shot->value.ended != cluster::attempt::end::open);
       could ? void(able_since_.try_emplace(key.node, at)) : void(able_since_.erase(key.node));
     }
   }
-  static bool stop_failed(const cluster::state& s, const node_name& n) {
-    return std::ranges::any_of(s.all<cluster::holder_key>(), [&](auto& h) {
-      return h.first.node == n && std::holds_alternative<cluster::stop_failed>(h.second.value.now);
-    });
+
+  // Those that have been available since that time.
+  [[nodiscard]] std::set<route> routes_to(const node_name& target, instant since, const cluster::state& s) const {
+    std::set<route> all;
+    for (const auto& d : configuration()->devices) {
+      if (!config::switches_power_of(d, target) || cluster::distrusted_since(s, target, d.level)) continue;
+      for (const auto& [node, able_since] : able_since_)
+        if (node != target && able_since <= since) all.emplace(d.level, node);
+    }
+    return all;
   }
 
-  void judge(instant at, const command::fence_attempt& a) {
-    auto& t = tries_[a.target];
-    if (t.boot != a.boot) t = {a.boot, 0, {}, 0, 0, at};
-    if (t.on_level > 0) count_case();
-    t.on_level = t.level == a.level ? t.on_level + 1 : 1;
-    if (t.executor != a.executor) t.by_executor = 0, t.since = at;
-    ++t.by_executor;
-    t.level = a.level;
-    t.executor = a.executor;
-    auto& devices = configuration()->devices;
-    auto other = std::ranges::find_if(
-        devices, [&](auto& d) { return d.level != a.level && config::switches_power_of(d, a.target); });
-    if (t.on_level > alike_at_most && other != devices.end())
-      report(at, "I8",
-             fmt::format("{} is tried {} times in a row on level {}, and not on level {}", a.target.text, t.on_level,
-                         a.level, other->level));
-    auto able = std::ranges::find_if(
-        able_since_, [&](auto& n) { return n.first != a.executor && n.first != a.target && n.second <= t.since; });
-    if (t.by_executor > alike_at_most && able != able_since_.end())
-      report(at, "I8",
-             fmt::format("{} is to fence {} {} times in a row, and not {}", a.executor.text, a.target.text,
-                         t.by_executor, able->first.text));
+  void judge(instant at, const command::fence_attempt& a, const cluster::state& s) {
+    if (routes_to(a.target, at, s).size() > 1) unswitched_[a.target] = {a, at};
+    auto& t = tries_.try_emplace(a.target, tries{a.boot, at}).first->second;
+    if (t.boot != a.boot) t = {a.boot, at};
+    if (!t.count.empty()) count_case();
+    const auto own = ++t.count[{a.level, a.executor}];
+    for (const auto& other : routes_to(a.target, t.since, s))
+      if (own > t.count[other] + max_tries_ahead)
+        return report(at, "I8",
+                      fmt::format("{} has tried {} times to fence {} at level {}, and {} only {} times at level {}",
+                                  a.executor.text, own, a.target.text, a.level, other.second.text, t.count[other],
+                                  other.first));
   }
 
-  std::map<node_name, tries> tries_;        // by target
-  std::map<node_name, instant> able_since_; // to fence others
+  bool waits_out_silence(instant now, const open_attempt& a) {
+    for (const auto& d : configuration()->devices) {
+      const auto r = readings_.find({machine_of(a.what.executor), std::string(agents::device_slices) + d.name.text});
+      if (d.level != a.what.level || r == readings_.end() || r->second.of != a.what.target.text) continue;
+      const auto limit = r->second.has_answered ? silence_ends_within : first_silence_ends_within;
+      if (now < std::max(a.since, r->second.since) + limit || !weather_.network_calm(now, limit) ||
+          !weather_.disks_calm(now, limit) || !weather_.others_well(machine_of(a.what.target), now, limit))
+        continue;
+      report(now, "I8",
+             fmt::format("{} still waits for {} to read the power of {}, although there are other routes",
+                         a.what.executor.text, d.name.text, a.what.target.text));
+      return true;
+    }
+    return false;
+  }
+
+  weather weather_;
+  std::map<node_name, tries> tries_;             // by target
+  std::map<node_name, instant> able_since_;      // to fence others
+  std::map<node_name, open_attempt> unswitched_; // by target: no `off` has been called, and there are other routes
+  std::map<std::pair<machine_index, std::string>, reading> readings_; // by executor and device
 };
 
 } // namespace

@@ -37,16 +37,14 @@ TEST_CASE("I8: a device that fails, and others that could be tried") {
   c.start("db", n1);
   c.lose("n1");
   SUBCASE("are") {
-    for (int round = 0; round < 3; ++round) tries_in_vain(c, "n2", 1), tries_in_vain(c, "n3", 2);
+    for (int round = 0; round < 3; ++round)
+      for (auto by : {"n2", "n3"}) tries_in_vain(c, by, 1), tries_in_vain(c, by, 2);
     CHECK(c.verdict().empty());
   }
-  SUBCASE("are not, by level") {
-    for (auto by : {"n2", "n3"}) tries_in_vain(c, by, 1);
-    CHECK(c.verdict() == "I8 n1 is tried 2 times in a row on level 1, and not on level 2");
-  }
-  SUBCASE("are not, by node") {
-    for (std::uint32_t level : {1U, 2U}) tries_in_vain(c, "n2", level);
-    CHECK(c.verdict() == "I8 n2 is to fence n1 2 times in a row, and not n3");
+  SUBCASE("are not, if each node always gets the same level") {
+    for (int round = 0; round < 2; ++round) tries_in_vain(c, "n2", 1), tries_in_vain(c, "n3", 2);
+    tries_in_vain(c, "n2", 1);
+    CHECK(c.verdict() == "I8 n2 has tried 3 times to fence n1 at level 1, and n3 only 0 times at level 1");
   }
 }
 

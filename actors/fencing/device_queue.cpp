@@ -1,0 +1,78 @@
+// Which job of a fence device goes first, and when a reading counts as silent. See device_work.hpp.
+#include "actors/fencing/device_work.hpp"
+#include "messages/types/assert.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace troupe::fencing {
+
+namespace queue_detail {
+
+enum class urgency : std::uint8_t { silent_reading, power_on, failover };
+
+urgency urgency_of(const job& j, bool silent) {
+  if (silent) return urgency::silent_reading;
+  return j.yields ? urgency::power_on : urgency::failover;
+}
+
+} // namespace queue_detail
+
+void device_work::enqueue(waiting w) {
+  using queue_detail::urgency_of;
+  const auto comes_later = [own = urgency_of(w.what, w.silent)](const waiting& other) {
+    return urgency_of(other.what, other.silent) < own;
+  };
+  const auto place = std::ranges::find_if(queue_, comes_later);
+  queue_.insert(place, std::move(w));
+}
+
+// An `on` must not follow a newer `off` of its target.
+void device_work::cancel_power_ons(instant now, const node_name& target, outputs& out) {
+  const auto is_outdated = [&](const job& j) { return j.yields && j.target == target; };
+  for (const auto& w : queue_)
+    if (is_outdated(w.what)) out.emplace_back(job_over{w.what, false, false, "canceled: the node is being fenced"});
+  std::erase_if(queue_, [&](const waiting& w) { return is_outdated(w.what); });
+  if (auto* at = std::get_if<working>(&now_); at != nullptr && is_outdated(at->what)) interrupt(now, false, out);
+}
+
+void device_work::preempt(instant now, outputs& out) {
+  using queue_detail::urgency_of;
+  const auto* at = std::get_if<working>(&now_);
+  if (at == nullptr || at->withdrawn || queue_.empty()) return;
+  if (urgency_of(at->what, at->silent) < urgency_of(queue_.front().what, queue_.front().silent))
+    interrupt(now, true, out);
+}
+
+// Only for a reading or an `on`. An interrupted `off` would leave the power in an unknown state.
+void device_work::interrupt(instant now, bool repeat, outputs& out) {
+  auto& at = std::get<working>(now_);
+  TROUPE_ASSERT(at.what.what != aim::off, "an `off` is interrupted");
+  at.repeat = repeat;
+  if (std::exchange(at.withdrawn, true) || !at.core) return;
+  if (call_) out.emplace_back(end_call{call_->scope});
+  carry(now, at.core->cancel(), out);
+}
+
+std::optional<instant> device_work::silent_from() const {
+  const auto* at = std::get_if<working>(&now_);
+  if (at == nullptr || !at->what.survey || at->silent || at->withdrawn) return std::nullopt;
+  if (!usual_status_) return since_ + unknown_answer_wait;
+  const auto plugs = std::ssize(agents::fence::plugs_of(device_, at->what.target, description()));
+  return since_ + std::max(least_answer_wait, answer_wait_factor * plugs * *usual_status_);
+}
+
+void device_work::notice_silence(instant now, outputs& out) {
+  const auto from = silent_from();
+  if (!from || now < *from) return;
+  auto& at = std::get<working>(now_);
+  at.silent = true;
+  const auto waited = std::chrono::floor<std::chrono::seconds>(*from - since_).count();
+  out.emplace_back(job_silent{
+      at.what, agents::fence::with_address(device_.params,
+                                           fmt::format("cannot read the power state: no answer within {}s", waited))});
+  preempt(now, out);
+}
+
+} // namespace troupe::fencing

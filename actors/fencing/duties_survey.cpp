@@ -1,0 +1,83 @@
+// The reading that precedes the `off` of an attempt. See duties.hpp.
+#include "actors/fencing/duties.hpp"
+
+#include <algorithm>
+
+namespace troupe::fencing {
+
+std::size_t duties::routes_to(const node_name& target) const {
+  std::set<std::uint32_t> levels;
+  for (const auto& device : devices_)
+    if (std::ranges::binary_search(device.targets, target)) levels.insert(device.level);
+  const auto executors = std::ranges::count_if(executors_, [&](const auto& n) { return n != target && is_here(n); });
+  return levels.size() * static_cast<std::size_t>(executors);
+}
+
+void duties::read_power(log_index id, duty& d, outputs& out) {
+  auto& open = surveys_.try_emplace(d.target, survey{members_.at(d.target).session}).first->second.readings;
+  if (d.of.failures == 0) open.forget_answers();
+  d.at = phase::reading;
+  const job reading{.attempt = id, .target = d.target, .single_try = true};
+  bool waits = false;
+  for (const auto& device : devices_) {
+    if (!has_power_plugs(device) || !std::ranges::binary_search(device.targets, d.target)) continue;
+    std::optional<order> call;
+    if (auto own = d.parts.find(device.name); own != d.parts.end()) {
+      waits = own->second.unread = true;
+      call = open.await(device.name, reading);
+    } else if (distrust_of(device.name, d.target) == nullptr) {
+      call = open.read_ahead(device.name, reading);
+    }
+    if (call) out.emplace_back(std::move(*call));
+  }
+  waits ? take_readings(d.target, out) : power_off(id, d, out);
+}
+
+duties::outputs duties::fell_silent(const device_name& device, const job_silent& silent) {
+  outputs out;
+  if (auto open = surveys_.find(silent.what.target); open != surveys_.end())
+    open->second.readings.fell_silent(device, silent);
+  take_readings(silent.what.target, out);
+  return out;
+}
+
+void duties::take_readings(const node_name& target, outputs& out) {
+  auto open = surveys_.find(target);
+  if (open == surveys_.end()) return;
+  const auto results = open->second.readings.take_results();
+  auto found = std::ranges::find_if(
+      duties_, [&](const auto& each) { return each.second.target == target && each.second.at == phase::reading; });
+  if (found == duties_.end()) return;
+  auto& d = found->second;
+  for (const auto& each : results) {
+    auto own = d.parts.find(each.device);
+    if (own == d.parts.end()) continue; // an earlier attempt was closed while it waited for this reading
+    if (each.how.proves && !has_answered(each.how))
+      return fail(found->first, d, each.device.text + ": " + each.how.note, out);
+    own->second.unread = false;
+    using agents::fence::power;
+    if (has_answered(each.how) && !each.early) own->second.just_read = each.how.reached ? power::off : power::on;
+  }
+  if (std::ranges::any_of(d.parts, [](const auto& each) { return each.second.unread; })) return;
+  open->second.readings.forget_answers();
+  if (auto why = distrusted_plugs(d); !why.empty()) return fail(found->first, d, why, out);
+  power_off(found->first, d, out);
+}
+
+// A survey ends when its target is fenced or has rejoined. Between two attempts its calls go on.
+void duties::end_surveys(outputs& out) {
+  std::erase_if(surveys_, [&](const auto& each) {
+    const auto& target = each.first;
+    const auto is_reading = [&](const auto& d) { return d.second.target == target && d.second.at == phase::reading; };
+    if (std::ranges::any_of(duties_, is_reading)) return false;
+    const auto m = members_.find(target);
+    const auto last = attempts_.find(target);
+    if (m != members_.end() && m->second.session == each.second.session && last != attempts_.end() &&
+        last->second.value.ended != cluster::attempt::end::proved)
+      return false;
+    for (auto& call : each.second.readings.withdrawals()) out.emplace_back(std::move(call));
+    return true;
+  });
+}
+
+} // namespace troupe::fencing

@@ -1,0 +1,68 @@
+#include "actors/fencing/level_survey.hpp"
+
+#include "messages/types/assert.hpp"
+
+namespace troupe::fencing {
+
+orders::order level_survey::start(const device_name& device, reading& r, job what) {
+  TROUPE_ASSERT(!r.running, "a device is asked twice for the same target");
+  what.what = aim::confirm_off;
+  what.survey = true;
+  r.running = what;
+  r.outcome.reset();
+  r.early = false;
+  return {device, std::move(what)};
+}
+
+std::optional<orders::order> level_survey::await(const device_name& device, job what) {
+  auto& r = readings_[device];
+  r.awaited = true;
+  if (r.running || (r.outcome && has_answered(*r.outcome))) return std::nullopt;
+  return start(device, r, std::move(what));
+}
+
+std::optional<orders::order> level_survey::read_ahead(const device_name& device, job what) {
+  if (readings_.contains(device)) return std::nullopt;
+  what.single_try = true;
+  return start(device, readings_[device], std::move(what));
+}
+
+void level_survey::over(const device_name& device, const job_over& how) {
+  auto found = readings_.find(device);
+  if (found == readings_.end() || found->second.running != how.what) return;
+  auto& r = found->second;
+  r.running.reset();
+  r.outcome = how;
+  r.early = !r.awaited;
+}
+
+void level_survey::fell_silent(const device_name& device, const job_silent& silent) {
+  auto found = readings_.find(device);
+  if (found == readings_.end() || found->second.running != silent.what) return;
+  found->second.outcome = job_over{silent.what, false, true, silent.note};
+}
+
+std::vector<level_survey::result> level_survey::take_results() {
+  std::vector<result> out;
+  for (auto& [device, r] : readings_) {
+    if (!r.awaited || !r.outcome) continue;
+    out.push_back({device, *r.outcome, r.early});
+    r.awaited = false;
+    if (!r.running) r.outcome.reset();
+  }
+  return out;
+}
+
+void level_survey::forget_answers() {
+  for (auto& [device, r] : readings_)
+    if (!r.running) r.outcome.reset();
+}
+
+std::vector<orders::withdraw> level_survey::withdrawals() const {
+  std::vector<orders::withdraw> out;
+  for (const auto& [device, r] : readings_)
+    if (r.running) out.push_back({device, r.running->attempt});
+  return out;
+}
+
+} // namespace troupe::fencing

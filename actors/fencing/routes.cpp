@@ -1,0 +1,30 @@
+#include "actors/fencing/routes.hpp"
+
+#include "actors/cluster/device_reach.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace troupe::fencing {
+
+bool is_known_to_fail(const cluster::state& s, const route& way, const node_name& target) {
+  return std::ranges::any_of(s.config().value.devices, [&](const config::fence_device& d) {
+    return d.level == way.level && std::ranges::binary_search(d.targets, target) &&
+           cluster::cannot_fence(s, way.executor, d, target);
+  });
+}
+
+std::optional<route> next_route(std::span<const route_option> options, const std::set<route>& tried) {
+  std::map<std::uint32_t, std::size_t> failures; // by level
+  for (const auto& way : tried) ++failures[way.level];
+  const auto rank = [&](const route_option& o) {
+    return std::tuple(o.doubtful_executor, o.known_to_fail, failures[o.way.level], o.way.level, o.busy);
+  };
+  const route_option* best = nullptr;
+  for (const auto& option : options)
+    if (!tried.contains(option.way) && (best == nullptr || rank(option) < rank(*best))) best = &option;
+  return best != nullptr ? std::optional(best->way) : std::nullopt;
+}
+
+} // namespace troupe::fencing

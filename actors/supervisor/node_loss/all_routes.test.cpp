@@ -1,0 +1,264 @@
+// Two to four nodes and two fencing levels, with each path from a node to a device fast, slow, refusing or silent. If a
+// working route exists, the target is fenced within the bounds of docs/FENCING.md. A dead path gets no `off`.
+#include "actors/cluster/testing/script.hpp"
+#include "actors/fencing/split_duties.hpp"
+#include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "actors/supervisor/node_loss/fencing_world.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::all_routes_test {
+
+using namespace fencing;
+using namespace fencing::test;
+
+inline constexpr duration tolerate = 2s;
+inline constexpr duration gives_up_after = 4min;
+
+using paths = std::vector<path>; // of each executor, to level 1 and to level 2
+
+std::vector<paths> all_paths(std::size_t executors) {
+  std::vector<paths> all(1);
+  for (std::size_t i = 0; i < 2 * executors; ++i)
+    for (const auto& shorter : std::exchange(all, {}))
+      for (const auto next : {path::fast, path::slow, path::refusing, path::silent}) {
+        all.push_back(shorter);
+        all.back().push_back(next);
+      }
+  return all;
+}
+
+std::string text_of(const paths& all) {
+  constexpr std::array names{"fast", "slow", "refusing", "silent"};
+  std::string out;
+  for (const auto each : all) out += std::string(names.at(static_cast<std::size_t>(each))) + " ";
+  return out;
+}
+
+bool has(const paths& all, path quality) {
+  return std::ranges::count(all, quality) > 0;
+}
+
+node_name node(std::size_t number) {
+  return node_name{fmt::format("n{}", number)};
+}
+
+std::vector<config::fence_device> devices_of(const node_name& target) {
+  std::vector<config::fence_device> all;
+  for (const std::uint32_t level : {1U, 2U})
+    all.push_back({.name = device_name{fmt::format("level-{}", level)},
+                   .agent = "fence_x",
+                   .targets = {target},
+                   .plugs = {},
+                   .params = {},
+                   .reboot = false,
+                   .level = level,
+                   .timeout = 60s,
+                   .budget = 120s});
+  return all;
+}
+
+// The time that the failed routes and the calls of the working one may take.
+duration time_for_routes(const paths& all, bool checked) {
+  const auto unanswered = std::ranges::count(all, path::silent) + std::ranges::count(all, path::slow);
+  return unanswered * (checked ? 4s : 10s) + (std::ranges::count(all, path::refusing) + 4) * fast_call +
+         (has(all, path::fast) ? 0s : 6 * slow_call);
+}
+
+// n1 hangs with its power on, and n2 leads.
+class majority {
+public:
+  majority(const paths& all, bool checked)
+    : log_(cluster_of(all.size() / 2 + 1)) {
+    const auto& c = log_.s.config().value;
+    for (const auto& n : c.nodes) {
+      log_.join(n.name.text.c_str());
+      for (const char* resource : {"db", "redis"}) log_.probe(n.name.text.c_str(), resource);
+    }
+    log_.run("db", "n1");
+    for (std::size_t i = 0; i < all.size(); ++i) devices.add(node(2 + i / 2), c.devices[i % 2], all[i], checked);
+    log_.lose("n1");
+    for (std::size_t i = 2; i <= c.nodes.size(); ++i) {
+      auto& executor = executors_.emplace(node(i), duties{node(i)}).first->second;
+      executor.whole(log_.s, false);
+      executor.session_is(log_.session(node(i).text.c_str()));
+    }
+    devices.on_over = [this](const auto& key, const job_over& how) {
+      carry_out(key.first, executors_.at(key.first).over(key.second, how));
+    };
+    devices.on_silent = [this](const auto& key, const job_silent& silent) {
+      carry_out(key.first, executors_.at(key.first).fell_silent(key.second, silent));
+    };
+  }
+
+  std::optional<duration> time_to_fence(duration limit) {
+    const auto start = devices.now;
+    const auto is_fenced = [this] { return std::holds_alternative<cluster::down>(log_.node("n1").here); };
+    plan();
+    devices.run_until(start + limit, is_fenced);
+    return is_fenced() ? std::optional(devices.now - start) : std::nullopt;
+  }
+
+  world devices;
+
+private:
+  static config::cluster cluster_of(std::size_t nodes) {
+    auto c = cluster::test::three_nodes();
+    c.tolerate = tolerate;
+    c.nodes.resize(nodes, c.nodes.front());
+    c.nodes.back().name = node(nodes);
+    c.devices = devices_of(node(1));
+    return c;
+  }
+
+  void plan() {
+    for (const auto& c : plan_.look(log_.s, node(2), devices.now)) commit(c);
+    const auto due = plan_.next_deadline();
+    if (due && std::exchange(alarm_, due) != due) devices.at(*due, [this] { plan(); });
+  }
+
+  void commit(const command::command& proposed) {
+    devices.at(devices.now, [this, proposed] {
+      auto c = proposed;
+      c.from.at = log_.clock;
+      c.from.level = log_.s.constitution().level;
+      const auto applied = cluster::apply(log_.s, log_.s.index().next(), c);
+      REQUIRE(applied.answer.refused == refusal::none);
+      const cluster::delta changes{log_.s.index(), log_.s.now(), cluster::changes_of(log_.s, applied.touched), {}};
+      for (auto& [name, executor] : executors_) carry_out(name, executor.changed(changes, false));
+      plan();
+    });
+  }
+
+  void carry_out(const node_name& by, const duties::outputs& all) {
+    for (const auto& each : all) {
+      if (const auto* order = std::get_if<orders::order>(&each)) devices.order(by, *order);
+      if (const auto* withdrawal = std::get_if<orders::withdraw>(&each)) devices.withdraw(by, *withdrawal);
+      if (const auto* said = std::get_if<orders::say>(&each)) commit(said->what);
+      if (const auto* listen = std::get_if<orders::listen>(&each))
+        carry_out(by, executors_.at(by).listened(listen->attempt, silence::already_silent));
+    }
+  }
+
+  cluster::test::script log_;
+  supervisor::fence_plan plan_;
+  std::optional<instant> alarm_;
+  std::map<node_name, duties> executors_;
+};
+
+void check_majority(std::size_t nodes, bool checked) {
+  for (const auto& all : all_paths(nodes - 1)) {
+    CAPTURE(text_of(all));
+    majority cluster(all, checked);
+    const auto took = cluster.time_to_fence(gives_up_after);
+    REQUIRE(cluster.devices.offs_on_dead_paths == 0);
+    REQUIRE(took.has_value() == (has(all, path::fast) || has(all, path::slow)));
+    REQUIRE(took.has_value() == cluster.devices.powered_off.contains(node(1)));
+    if (took) REQUIRE(*took <= time_for_routes(all, checked) + 2 * tolerate);
+  }
+}
+
+TEST_CASE("three nodes fence by any working route") {
+  for (const bool checked : {true, false}) check_majority(3, checked);
+}
+
+TEST_CASE("four nodes fence by any working route") {
+  check_majority(4, true);
+}
+
+TEST_CASE("four nodes fence by any working route before the devices were checked" * doctest::test_suite("slow")) {
+  check_majority(4, false);
+}
+
+TEST_CASE("a dead first level costs one wait") {
+  majority cluster({path::silent, path::fast, path::silent, path::fast}, true);
+  CHECK(cluster.time_to_fence(gives_up_after) == 4s + 2 * fast_call);
+}
+
+// Two voters have lost each other at the start. Each of `sides` runs, and n1 has the first turn.
+class voter_pair {
+public:
+  voter_pair(const std::map<std::size_t, paths>& sides, duration turn)
+    : turn_(turn) {
+    for (const auto& [number, all] : sides)
+      for (std::size_t i = 0; i < all.size(); ++i)
+        devices.add(node(number), devices_of(node(3 - number))[i], all[i], true);
+    devices.on_over = [this](const auto& key, const job_over& how) {
+      carry_out(key.first, halves_.at(key.first).over(devices.now, key.second, how));
+    };
+    devices.on_silent = [this](const auto& key, const job_silent& silent) {
+      carry_out(key.first, halves_.at(key.first).fell_silent(devices.now, key.second, silent));
+    };
+    start_ = devices.now;
+    for (const auto& side : sides) begin(side.first);
+    devices.run_until(start_ + gives_up_after, [] { return false; });
+  }
+
+  world devices;
+  std::optional<duration> fenced_after;
+  bool gave_up = false;
+
+private:
+  void begin(std::size_t number) {
+    const auto peer = node(3 - number);
+    carry_out(node(number), halves_[node(number)].begin(start_, {.number = 1,
+                                                                 .targets = {{peer, log_index{1}, devices_of(peer)}},
+                                                                 .shoot_from = start_,
+                                                                 .turn = static_cast<int>(number) - 1,
+                                                                 .turn_lasts = turn_,
+                                                                 .turns_from = start_,
+                                                                 .first_by_name = number == 1,
+                                                                 .fallback = least_answer_wait,
+                                                                 .serves_for = serves_without_proof}));
+  }
+
+  void carry_out(const node_name& by, const split_duties::outputs& all) {
+    if (devices.powered_off.contains(by)) return;
+    for (const auto& each : all) {
+      if (const auto* order = std::get_if<orders::order>(&each)) devices.order(by, *order);
+      if (const auto* withdrawal = std::get_if<orders::withdraw>(&each)) devices.withdraw(by, *withdrawal);
+      if (std::holds_alternative<split_duties::proved>(each)) fenced_after = devices.now - start_;
+      gave_up = gave_up || std::holds_alternative<split_duties::gave_up>(each);
+    }
+    const auto due = halves_.at(by).next_deadline();
+    if (due && std::exchange(alarms_[by], *due) != *due)
+      devices.at(*due, [this, by] { carry_out(by, halves_.at(by).tick(devices.now)); });
+  }
+
+  duration turn_;
+  instant start_{};
+  std::map<node_name, split_duties> halves_;
+  std::map<node_name, instant> alarms_;
+};
+
+duration turn_for(const paths& all) {
+  return has(all, path::slow) ? 2 * slow_call + tolerate / 2 : off_at_least;
+}
+
+TEST_CASE("one of two nodes fences its hanging peer by any working route, and keeps serving") {
+  for (const auto& all : all_paths(1))
+    for (const std::size_t survivor : {1U, 2U}) {
+      CAPTURE(text_of(all));
+      CAPTURE(survivor);
+      const auto turn = turn_for(all);
+      const voter_pair pair({{survivor, all}}, turn);
+      CHECK(pair.devices.offs_on_dead_paths == 0);
+      CHECK_FALSE(pair.gave_up);
+      REQUIRE(pair.fenced_after.has_value() == (has(all, path::fast) || has(all, path::slow)));
+      // With a fast route, a silent level does not cost the node its first turn.
+      const auto waits = !has(all, path::fast) ? 2 * turn : survivor == 2 ? least_answer_wait + turn : 0s;
+      if (pair.fenced_after) CHECK(*pair.fenced_after <= time_for_routes(all, true) + waits);
+    }
+}
+
+TEST_CASE("after a cut link, exactly one of two nodes is fenced if either has a working route") {
+  for (const auto& all : all_paths(2)) {
+    CAPTURE(text_of(all));
+    const voter_pair pair({{1, {all[0], all[1]}}, {2, {all[2], all[3]}}}, turn_for(all));
+    const bool possible = has(all, path::fast) || has(all, path::slow);
+    CHECK(pair.devices.powered_off.size() == (possible ? 1 : 0));
+    CHECK(pair.fenced_after.has_value() == possible);
+  }
+}
+
+} // namespace troupe::all_routes_test
