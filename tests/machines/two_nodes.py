@@ -341,13 +341,13 @@ def test_fenced_by_order_in_maintenance(c):
 
 def test_its_board_is_lost_with_it(c):
     """What the other one runs goes on; the rest waits for an operator's word, which `status` names."""
-    rest = start(c, on="n1", no_quorum="freeze")
+    rest = start(c, on="n1")
     c[rest].order("move", "site", rest)
     c.wait("site has moved", lambda: where(c, c[rest], "site") == [rest])
     c.power.broken.add("n1")
     c["n1"].machine.crash()
     c.wait("status names the way out", lambda: c[rest].findings("quorum-needs-fencing", node="n1"))
-    c.wait("a proof is sought", lambda: "only half of the voters" in c[rest].machine.log.read_text())
+    c.wait("fencing fails twice", lambda: c[rest].machine.log.read_text().count("cannot fence n1: power") >= 2)
     rehearsed = c[rest].troupe("rehearse")
     assert rehearsed.status == 1 and rehearsed.out.startswith("NO QUORUM"), rehearsed
     sites = c.run_log.starts("site")
