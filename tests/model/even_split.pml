@@ -11,6 +11,9 @@
  * A voter that excludes its stalled or deaf peer only loses messages, so that needs no step either.
  * A leader has one slot open at a time, so there are no holes.
  *
+ * With -DWITNESS and N = 3, n2 is a witness that the others have voted out. Its log still has three voters. It runs nothing
+ * and is never fenced, so its absence is only a loss of messages. The search begins when n1 has given up its vote too.
+ *
  * check.py sets the sizes, and plants a mistake with -DPLANT=name.
  */
 #ifndef N
@@ -47,9 +50,20 @@
 #define confirms_while_alone 15 /* a voter that is campaigning alone confirms its rebooted peer */
 #define confirms_old_log 16     /* a rebooted voter is confirmed without the slots that its peer has decided alone */
 #define confirmation_outlives 17 /* a confirmation survives the next boot */
+#define takeover_is_wrong 18     /* no mistake: shows that n1 can reboot, vote again and take over without the witness */
 #define nothing 0
 #ifndef PLANT
 #define PLANT nothing
+#endif
+
+#ifdef WITNESS
+#define IS_WITNESS(node) ((node) == 2)
+#define HAS_REJOINED (joined[known * N + 1] > 0) /* the witness stays down at least until n1 has rebooted */
+#define MAY_RESIGN false /* that precedes the search */
+#else
+#define IS_WITNESS(node) false
+#define HAS_REJOINED true
+#define MAY_RESIGN true
 #endif
 
 #define SET(node) (1 << (node))
@@ -178,11 +192,11 @@ inline take(x, what) {
   tidy(c)
 }
 
-/* What all know to be chosen needs no votes any more. */
+/* A slot needs no votes any more when all of its voters know that it is chosen. */
 inline tidy(slot) {
 #ifndef LATE_MARKS
   k = 0;
-  do :: k < N && chosen[k] >= slot -> k++ :: else -> break od;
+  do :: k < N && (chosen[k] >= slot || IS_WITNESS(k) && !IN(k, voters[slot - 1])) -> k++ :: else -> break od;
   if
   :: k == N ->
     k = 0;
@@ -256,6 +270,7 @@ inline promise(x, y) {
 inline judge(x) {
   assert(SIDE(x) != SET(x) || known == chosen[x] || log[chosen[x] + 1] == value[OPEN(x)]); /* who was not the last never
                                                                                             * goes on alone */
+  assert(PLANT != takeover_is_wrong || half[x] != SET(1) || boot[1] == 0 || VOTERS(x) != 3 || chosen[N - 1] > 0);
   k = 0;
   do
   :: k < N -> assert(k == x || !leads[x] || !leads[k] || (SIDE(x) & SIDE(k))); k++ /* no two sides vote by themselves */
@@ -307,20 +322,20 @@ inline propose(x, what) {
      assert(joined[known * N + i] == boot[i]) } /* who has just booted shoots nobody */ \
   CONFIRMATION(i, j) \
   /* i learns from j. */ \
-  :: d_step { i != j && UP(i) && chosen[i] < chosen[j] -> \
+  :: d_step { i != j && UP(i) && chosen[i] < chosen[j] && (!IS_WITNESS(i) || HAS_REJOINED) -> \
      printf("n%d learns from n%d\n", i, j); hear(i, j); learn(i, j) } \
   /* i leads, and lets j join, */ \
   :: d_step { MAY_COMMAND(i) && UP(j) && joined[chosen[i] * N + j] != boot[j] -> \
      hear(i, j); propose(i, JOIN(j, boot[j])) } \
   /* starts the service there, */ \
-  :: d_step { MAY_COMMAND(i) && UP(j) && joined[chosen[i] * N + j] == boot[j] && \
+  :: d_step { MAY_COMMAND(i) && UP(j) && !IS_WITNESS(j) && joined[chosen[i] * N + j] == boot[j] && \
        (!UP(holder[chosen[i]] - 1) || boot[holder[chosen[i]] - 1] != holders_boot[chosen[i]]) -> \
      propose(i, START(j)) } \
   /* or has it elected. */ \
-  :: d_step { MAY_COMMAND(i) && !IN(j, VOTERS(i)) && joined[chosen[i] * N + j] == boot[j] && ERA(i) + 1 < ERAS -> \
+  :: d_step { MAY_COMMAND(i) && (!IS_WITNESS(j) || chosen[j] > 0) && !IN(j, VOTERS(i)) && joined[chosen[i] * N + j] == boot[j] && ERA(i) + 1 < ERAS -> \
      propose(i, ELECT(VOTERS(i) | SET(j))) } \
   /* or has it lose its vote. */ \
-  :: d_step { MAY_COMMAND(i) && IN(j, VOTERS(i)) && COUNT(VOTERS(i)) > 1 && ERA(i) + 1 < ERAS -> \
+  :: d_step { MAY_COMMAND(i) && MAY_RESIGN && IN(j, VOTERS(i)) && COUNT(VOTERS(i)) > 1 && ERA(i) + 1 < ERAS -> \
      propose(i, ELECT(VOTERS(i) & ~SET(j))) }
 
 #define PROVED(node) (dead[node] == OTHERS(node) || \
@@ -344,7 +359,7 @@ proctype node(byte i) {
 end:
   do
   /* The power of its machine goes. */
-  :: d_step { UP(i) ->
+  :: d_step { UP(i) && !IS_WITNESS(i) ->
        printf("n%d loses power\n", i);
        if :: PLANT != confirmation_outlives -> confirmed[i] = 0 :: else fi;
        forget(i); on = on & ~SET(i); runs = runs & ~SET(i); k = 0;
@@ -412,6 +427,16 @@ init {
     on = SET(N) - 1; voters[0] = on;
     holder[0] = N; runs = SET(N - 1);
     ballot[0] = 1; told[0] = on; leads[0] = true;
+#ifdef WITNESS
+    d_step {
+      holder[0] = 1; runs = SET(0);
+      value[OPEN(0)] = ELECT(3); votes[OPEN(0)] = 3;
+      take(0, ELECT(3)); take(1, ELECT(3));
+      campaign(0); promise(1, 0);
+      value[OPEN(0)] = ELECT(1); votes[OPEN(0)] = 3;
+      take(0, ELECT(1)) /* n1 has accepted that, and may never learn that it is chosen */
+    }
+#endif
     k = 0;
     run node(0); run node(1);
 #if N > 2
