@@ -6,11 +6,11 @@ import tomllib
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from lab import network, power
+from lab import bmc, network, power
 from lab.cluster import SOURCE
 from lab.waiting import wait_for
 from services import manual
-from storage import bmc, vm
+from storage import vm
 
 from . import image
 from .api import Api

@@ -8,12 +8,12 @@ import signal
 import time
 from collections.abc import Callable
 
-from lab import debian_root, guest, network, power
+from lab import bmc, debian_root, guest, network, power
 from lab.cluster import SOURCE
 from lab.waiting import wait_for
 from services import manual
 
-from . import bmc, vm
+from . import vm
 
 PAGE = SOURCE / "docs/DRBD.md"
 PACKAGES, DISABLE, RESOURCE, NFS_CONF, CREATE = manual.page_blocks(PAGE, "Prepare both nodes")

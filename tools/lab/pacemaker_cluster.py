@@ -30,7 +30,7 @@ MASKED = ("redis-server.service", "apt-daily.timer", "apt-daily-upgrade.timer", 
 COROSYNC = """totem {{
   version: 2
   cluster_name: lab
-  token: 8000
+  token: {token}
 }}
 system {{
   move_to_root_cgroup: no
@@ -108,11 +108,11 @@ class Node(DebianMachine):
         return done.stdout.strip()
 
 
-def install_packages() -> None:
+def install_packages(more: Sequence[str] = ()) -> None:
     ROOT.parent.mkdir(parents=True, exist_ok=True)
     with open(f"{ROOT}.lock", "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        debian_root.prepare(ROOT, PACKAGES)
+        debian_root.prepare(ROOT, (*PACKAGES, *more))
         for name in ("corosync*", "pacemaker*"):  # start() enables them when all machines have booted
             for link in ROOT.glob(f"etc/systemd/system/*.wants/{name}"):
                 link.unlink()
@@ -176,12 +176,13 @@ class PacemakerCluster:
     def __exit__(self, *_: object) -> None:
         self.undo.close()
 
-    def start(self, resources: str, constraints: str = "") -> None:
-        """Boots the machines with these CIB elements and the fence device `power`, and waits until they settle."""
+    def start(self, resources: str, constraints: str = "", token: int = 8) -> None:
+        """Boots the machines with these CIB elements and the fence device `power`, and waits until they settle.
+        `token` is in seconds. Its default tolerates a loaded computer."""
         nodes = "".join(f"  node {{\n    name: {n.name}\n    nodeid: {i}\n    ring0_addr: {n.address}\n  }}\n"
                         for i, n in enumerate(self, 1))
         quorum = QDEVICE if self.arbiters else f"two_node: {int(len(self.nodes) == 2)}"
-        write(self.layer, "etc/corosync/corosync.conf", COROSYNC.format(nodes=nodes, quorum=quorum))
+        write(self.layer, "etc/corosync/corosync.conf", COROSYNC.format(nodes=nodes, quorum=quorum, token=1000 * token))
         write(self.layer, "etc/hosts",
               "127.0.0.1 localhost\n" + "".join(f"{n.address} {n.name}\n" for n in (*self, *self.arbiters)))
         write(self.layer, "root/cib.xml", CIB.format(names=" ".join(self.nodes), resources=resources,
