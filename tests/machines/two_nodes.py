@@ -515,6 +515,20 @@ def test_witness_is_lost_and_then_a_node(c):
 
 
 @pytest.mark.slow
+def test_witness_is_down_and_a_node_reboots(c):
+    """The node gets its vote back, and takes over when its peer fails."""
+    form_with_witness(c)
+    c["w"].machine.crash()
+    c.wait("the two vote by themselves", lambda: all(voters(c[n]) == {"n1", "n2"} for n in ("n1", "n2")))
+    c["n2"].machine.crash()
+    c.wait("n1 has it all", lambda: voters(c["n1"]) == {"n1"} and where(c, c["n1"], "site") == ["n1"])
+    c["n2"].machine.boot()
+    c.wait("both vote again", lambda: all(voters(c[n]) == {"n1", "n2"} and c[n].says()["leader"] for n in ("n1", "n2")))
+    c["n1"].machine.crash()
+    c.wait("n2 has it all", lambda: where(c, c["n2"]) == ["n2"] and where(c, c["n2"], "site") == ["n2"])
+
+
+@pytest.mark.slow
 def test_witness_has_the_log_for_who_was_lost_first(c):
     """Both nodes are down, and the one with the older log returns alone."""
     form_with_witness(c)

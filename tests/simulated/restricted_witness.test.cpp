@@ -98,6 +98,22 @@ TEST_CASE("restricted witness: it has the only copy of the newest log") {
   }
 }
 
+TEST_CASE("restricted witness: while it is down, a node that has rebooted can take over") {
+  scene s(5);
+  s.begin(faults::power_loss{name_at(witness), true}, 30min);
+  s.await([&] { return s.voters == 2; });
+  SUBCASE("gracefully") {
+    s.begin(faults::machine_shutdown{name_at(second)}, 20s);
+  }
+  SUBCASE("after a power loss") {
+    s.begin(faults::power_loss{name_at(second), true}, 20s);
+  }
+  s.await([&] { return s.voters == 1; });
+  s.await([&] { return s.voters == 2; });
+  s.machines.power_off(first, "test");
+  s.await([&] { return s.runs_on(second); });
+}
+
 TEST_CASE("restricted witness: each node can leave gracefully and return") {
   scene s(4);
   s.begin(faults::daemon_leaves{name_at(witness)}, 20s);

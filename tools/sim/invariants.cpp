@@ -8,6 +8,7 @@
 #include "tools/sim/judges/safety/watchdog_proofs.hpp"
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
+#include "tools/sim/judges/user/votes_return.hpp"
 
 #include <fmt/format.h>
 
@@ -166,6 +167,7 @@ invariant_registry standard_invariants() {
   all.add("I8", "an address leaves an unfit node, if a fit one exists", addresses_follow_tracks);
   all.add("I9", "a healthy holder of an address has no gap", addresses_have_no_gaps);
   all.add("I9", "an address in maintenance is served without a daemon", addresses_survive_maintenance);
+  all.add("I7", "a healthy node gets its vote back while a witness is down", votes_return);
   return all;
 }
 

@@ -142,6 +142,7 @@ sim_sources += files(
   'judges/user/operation_costs.cpp',
   'judges/user/operation_results.cpp',
   'judges/user/ticket_fencing.cpp',
+  'judges/user/votes_return.cpp',
   'requests/operation_draws.cpp',
   'requests/operation_users.cpp',
   'requests/rolling_runner.cpp',

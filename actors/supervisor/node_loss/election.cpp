@@ -46,6 +46,28 @@ static void let_one_go(const cluster::state& s, const std::vector<voter>& presen
   next.erase(gone);
 }
 
+static bool all_can_be_fenced(const config::cluster& c, const std::vector<voter>& voters) {
+  return std::ranges::all_of(voters, [&](const voter& v) { return config::can_be_proved_dead(c, v.node); });
+}
+
+// Half of these voters can continue after the loss of the others.
+static bool need_no_witness(const config::cluster& c, const std::vector<voter>& voters) {
+  // A lost site takes its devices along in any case. The other site then needs half of the votes for a confirmation.
+  bool by_confirmation = config::has_several_sites(c) && c.fencing != config::fencing_policy::off && !voters.empty();
+  return by_confirmation || all_can_be_fenced(c, voters);
+}
+
+// `even` is a part of the odd number `wanted`. A cluster also shrinks to these sets, so refusing them would let a reboot
+// cost a vote: all voters but the witness, and a pair.
+static bool is_useful_even_number(const cluster::state& s, const std::vector<node_name>& wanted,
+                                  const std::vector<voter>& even) {
+  auto& c = s.config().value;
+  auto is_witness = [&](const node_name& node) { return config::is_witness(c, node); };
+  if (!s.has(feature::even_split) || std::ranges::any_of(even, is_witness, &voter::node)) return false;
+  bool lacks_only_witness = even.size() + 1 == wanted.size() && std::ranges::any_of(wanted, is_witness);
+  return lacks_only_witness ? need_no_witness(c, even) : even.size() == 2 && all_can_be_fenced(c, even);
+}
+
 // Silence is no proof of death, and nothing else proves a witness dead. So while there is a majority it goes, where half of
 // the others may go on alone once the rest is proved dead. It votes again when it is back.
 static void let_witness_go(const cluster::state& s, std::vector<voter>& next) {
@@ -55,10 +77,9 @@ static void let_witness_go(const cluster::state& s, std::vector<voter>& next) {
     return config::is_witness(c, v.node) && m && cluster::is_written_off(*m);
   });
   if (gone == next.end() || next.size() % 2 == 0) return;
-  auto can_be_proved_dead = [&](const voter& v) { return &v == &*gone || config::can_be_proved_dead(c, v.node); };
-  // A lost site takes its devices along in any case. The other site then needs half of the votes for a confirmation.
-  bool by_confirmation = config::has_several_sites(c) && c.fencing != config::fencing_policy::off && next.size() > 1;
-  if (by_confirmation || std::ranges::all_of(next, can_be_proved_dead)) next.erase(gone);
+  auto others = next;
+  std::erase(others, *gone);
+  if (need_no_witness(c, others)) next = std::move(others);
 }
 
 // Half of the voters needs a fresh proof for each other one, also for one that is long dead. Where none is to be had,
@@ -92,9 +113,11 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
     else if (could && !(is_degraded && cluster::off_may_arrive(s, node)))
       newcomers.push_back(*could);
   }
-  // The last of an even number raises the majority, and no loss more is borne.
-  if (wanted.size() % 2 == 1 && (next.size() + newcomers.size()) % 2 == 0 && !newcomers.empty() &&
-      next.size() + newcomers.size() > present.size())
+  // The last of an even number raises the majority, which helps only where half of the voters can continue.
+  auto all = next;
+  all.insert(all.end(), newcomers.begin(), newcomers.end());
+  if (wanted.size() % 2 == 1 && all.size() % 2 == 0 && !newcomers.empty() && all.size() > present.size() &&
+      !is_useful_even_number(s, wanted, all))
     stretched ? postpone_one_newcomer(c, next, newcomers) : newcomers.pop_back();
   next.insert(next.end(), newcomers.begin(), newcomers.end());
   // Of those who are to go the ones that are here stay first, with the journals that they have.

@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+#include <bit>
+
 namespace troupe::election_test {
 
 using namespace supervisor;
@@ -183,6 +185,75 @@ TEST_CASE("a witness that is lost gives up its vote where the others can be prov
   for (auto name : {"n1", "n2", "n3"}) REQUIRE(d.join(name) == refusal::none);
   d.lose("n3");
   CHECK(wanted_voters(d.s, {}) == formed);
+}
+
+// The first nodes of n1 to n5 and perhaps the witness w. All have joined, and the node `away` is lost.
+struct gap {
+  std::size_t nodes = 0;
+  bool witness = false, fenceable = false, sites = false;
+  std::string away;
+
+  [[nodiscard]] config::cluster configuration() const {
+    auto c = election_test::nodes({"n1", "n2", "n3", "n4", "n5"});
+    c.nodes.resize(nodes);
+    config::fence_device power;
+    power.name = device_name{"power"};
+    for (auto& n : c.nodes) power.targets.push_back(n.name);
+    if (!fenceable) power.targets.erase(power.targets.begin());
+    c.devices = {power};
+    c.fencing = config::fencing_policy::devices;
+    if (witness) {
+      c.nodes.push_back(c.nodes.back());
+      c.nodes.back().name = node_name{"w"};
+      c.nodes.back().witness = true;
+    }
+    for (std::size_t i = 0; sites && i < c.nodes.size(); ++i) c.nodes[i].site = c.nodes[i].witness ? "c" : i % 2 ? "a" : "b";
+    return c;
+  }
+
+  // The voters after all elections, if only the nodes in `mask` vote at first and the others follow the log.
+  [[nodiscard]] std::size_t final_voters(unsigned mask) const {
+    const auto config = configuration();
+    script c(config);
+    voters online, first;
+    for (const auto& n : config.nodes) {
+      REQUIRE(c.join(n.name.text.c_str()) == refusal::none);
+      if (n.name.text == away) continue;
+      online.push_back({n.name, journal_id{100 + online.size()}});
+      if ((mask >> (online.size() - 1) & 1U) != 0) first.push_back(online.back());
+    }
+    REQUIRE(c.lose(away.c_str()) == refusal::none);
+    for (auto next = first; next != c.s.constitution().voters;) {
+      REQUIRE(c.operator_says(command::voters_elected{next}) == refusal::none);
+      auto candidates = online;
+      std::erase_if(candidates, [&](const voter& each) { return std::ranges::count(next, each) > 0; });
+      next = wanted_voters(c.s, candidates);
+      REQUIRE(c.s.index().value < 50); // the elections end
+    }
+    return c.s.constitution().voters.size();
+  }
+};
+
+TEST_CASE("while a configured voter is down, the nodes that return get the votes that help") {
+  const std::vector<std::pair<gap, std::size_t>> expected{
+      {{2, true, true, false, "w"}, 2},   {{4, true, true, false, "w"}, 4},  // as after the loss of the witness
+      {{2, true, true, true, "w"}, 2},    {{4, true, true, true, "w"}, 4},   // also across two sites
+      {{2, true, false, true, "w"}, 2},   {{4, true, false, true, "w"}, 4},  // where an operator can confirm
+      {{3, false, true, false, "n3"}, 2},                                    // as in a two-node cluster
+      {{2, true, false, false, "w"}, 1},  {{4, true, false, false, "w"}, 3}, // n1 cannot be fenced
+      {{3, false, false, false, "n3"}, 1},
+      {{2, true, true, false, "n2"}, 1},  {{4, true, true, false, "n4"}, 3}, // nor can the witness
+      {{5, false, true, false, "n5"}, 3}};                                   // three need no fencing for quorum
+  for (const auto& row : expected) {
+    const auto& g = row.first;
+    const auto online = g.nodes + (g.witness ? 1 : 0) - 1;
+    for (unsigned mask = 1; mask < 1U << online; ++mask) {
+      if (static_cast<std::size_t>(std::popcount(mask)) > row.second) continue;
+      if (g.witness && g.away != "w" && mask == 1U << (online - 1)) continue; // a witness never votes alone
+      INFO(g.nodes, " nodes, witness ", g.witness, ", fenceable ", g.fenceable, ", sites ", g.sites, ", mask ", mask);
+      CHECK(g.final_voters(mask) == row.second);
+    }
+  }
 }
 
 TEST_CASE("a node that is lost keeps its vote beside a witness: it has the newer log from there when it is back") {

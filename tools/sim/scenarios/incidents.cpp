@@ -82,6 +82,18 @@ void draw_reboot(scenario& s, random_source& random) {
       {incident_start(random), time_between(random, 1s, 15s), faults::machine_shutdown{pick(random, s.machines)}});
 }
 
+void draw_witness_down(scenario& s, random_source& random) {
+  if (s.machines.size() < 3) return;
+  const auto& witness = s.machines.back();
+  const auto at = time_between(random, 15s, 20s);
+  s.plan.push_back({at, s.faults_for - at, faults::power_loss{witness, true}});
+  const auto others = all_except(s, witness);
+  const auto& node = pick(random, others);
+  fault reboot{at + time_between(random, 15s, 20s), time_between(random, 1s, 10s), faults::machine_shutdown{node}};
+  if (one_in(random, 2)) reboot.what = faults::power_loss{node};
+  s.plan.push_back(std::move(reboot));
+}
+
 static void enable_units(scenario& s, duration at) {
   for (const auto* resource : {"service01", "service02", "front-2"})
     s.plan.push_back({at, {}, faults::boot_starts{{}, resource}});

@@ -17,6 +17,8 @@ void draw_firewall(scenario& s, random_source& random);      // drops what comes
 void draw_ups_shutdown(scenario& s, random_source& random);  // all machines shut down together
 void draw_reboot(scenario& s, random_source& random);        // of one machine, gracefully
 void draw_enabled_units(scenario& s, random_source& random); // machines reboot, and start resources by themselves
+// The last machine, which the draw `witness` makes one, is off. Meanwhile another one reboots or loses power.
+void draw_witness_down(scenario& s, random_source& random);
 // One reboot, after which the init system starts services later than the daemon. The judge needs the calm that follows.
 void draw_late_units(scenario& s, random_source& random);
 void draw_switch_outage(scenario& s, random_source& random);

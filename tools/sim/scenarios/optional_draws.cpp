@@ -103,6 +103,7 @@ const std::vector<row>& rows() {
       {"disk-freezes", incident, 12, draw_disk_freezes},
       {"ups-shutdown", incident, 12, draw_ups_shutdown},
       {"reboot", incident, 6, draw_reboot},
+      {"witness-down", incident, 0, draw_witness_down, 3},
       {"power-cut", incident, 10, draw_power_cut},
       {"enabled-units", incident, 0, draw_enabled_units},
       {"late-units", incident, 0, draw_late_units},
