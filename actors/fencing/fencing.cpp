@@ -198,6 +198,8 @@ void heard(fencing_actor* self, const command::command& said, const outcome& ans
 
 void say_it(fencing_actor* self, command::command c) {
   auto& state = self->state;
+  if (auto* lost = std::get_if<command::node_lost>(&c.what))
+    lost->silence = std::chrono::floor<std::chrono::milliseconds>(env::now_of(self) - state.silent_since);
   // No time-out: the desk follows the command to its outcome, through whatever happens to leaders.
   self->request(state.set.ledger, caf::infinite, cluster::submit{"fence/" + target_of(c).text, c})
       .then([self, c](const cluster::told_outcome& told) { heard(self, c, told.answer); },
@@ -405,6 +407,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
   self->publish(directory, "node/fencing", "fencing");
   state.env = env;
   state.directory = directory;
+  state.silent_since = env::now_of(self);
   state.core = std::make_unique<duties>(set.self, set.trusts_failures);
   state.entry = std::make_unique<admission>(set.self, set.asks_nobody);
   state.power_ons = std::make_unique<power_on_retries>(set.self);

@@ -102,6 +102,7 @@ struct fencing_state {
   env::alarm split_alarm;
   env::alarm entry_alarm;
   env::alarm rest_alarm; // the maintenance of the whole cluster ends, during which no proof is sought
+  instant silent_since{};     // the other half of the latest even split; if unknown, this actor's start
   instant words_end{};        // of operators: see messages.hpp
   std::uint64_t words_of = 0; // the round in which they were given
   std::uint64_t rested_in = 0; // the round that asks no device, because of a maintenance

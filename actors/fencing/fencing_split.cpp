@@ -132,6 +132,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
 
 void begin_round(fencing_actor* self) {
   const auto number = self->state.sought.round;
+  if (self->state.sought.heard != instant{}) self->state.silent_since = self->state.sought.heard;
   self->request(self->state.set.ledger, state_patience, cluster::ask_state{})
       .then(
           [self, number](const cluster::state_is& told) {
