@@ -18,6 +18,7 @@ unit_tests += [['sim', files(
   'simulated/as_written_places.test.cpp',
   'simulated/executor/executor.test.cpp',
   'simulated/executor/stage.cpp',
+  'simulated/failover_time.test.cpp',
   'simulated/fencing.test.cpp',
   'simulated/site_losses.test.cpp',
   'simulated/site_rules.test.cpp',

@@ -91,6 +91,7 @@ struct contact_list {
   std::optional<instant> search_ended{}; // the last time, with a proof or because the others spoke: an election follows
   bool quorum_blocked = false;           // see replica::quorum_blocked
   std::vector<stalled_node> stalled{};
+  instant listening_since{}; // the start of this replica: a member that was never heard is silent for at least as long
 };
 
 // --- tells those who watch ---

@@ -403,7 +403,8 @@ caf::behavior running(replica_actor* self) {
       [=](ask_contacts) {
         auto& s = self->state;
         return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
-                            seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now())};
+                            seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now()),
+                            s.listening_since};
       },
       [=](ask_calendars) {
         auto& s = self->state;
@@ -485,6 +486,7 @@ caf::behavior replica_of_log(replica_actor* self, env::environment* env, const w
   state.env = env;
   state.trace = directory->decisions(watching::area::consensus);
   state.set = std::move(set);
+  state.listening_since = env::now_of(self);
   self->send(state.set.links, links::subscribe{transport::message_kind::consensus, caf::actor_cast<caf::actor>(self)});
   self->send(state.set.links, links::watch_streams{caf::actor_cast<caf::actor>(self)});
   self->set_default_handler(caf::skip);

@@ -56,6 +56,7 @@ struct replica_actor_state {
   even_split split;
   std::uint64_t no_proof_in = 0; // the round in which every way has failed
   std::optional<instant> search_ended; // see contact_list
+  instant listening_since{};           // the same
   std::vector<stalled_node> stalled;   // as logged
   quorum_watch quorum;
   caf::actor quorum_watcher;

@@ -34,13 +34,18 @@ std::vector<std::size_t> beginnings(const std::deque<event>& events) {
   return out;
 }
 
+// Of a loss or an expiry. The limit keeps a damaged history from overflowing the date.
+stamp last_contact(const event& e) {
+  return e.at - std::clamp<stamp::duration>(e.data.time, {}, std::chrono::days{365});
+}
+
 class follower { // of one loss through the events after it
 public:
   explicit follower(const event& lost) {
     out_.node = lost.data.node.text;
     out_.lost = lost.index;
     caused_.insert(lost.index);
-    out_.from = lost.at - std::clamp<stamp::duration>(lost.data.time, {}, std::chrono::hours{1});
+    out_.from = last_contact(lost);
     out_.steps = {{out_.node + " not responding", out_.from, lost.at, how::done}};
     declared_lost_ = lost.data.kind == kind::node_lost;
     out_.steps.push_back(declared_lost_ ? fencing_after(lost) : expiry_at(lost));
@@ -100,6 +105,7 @@ private:
         out_.steps.push_back(expiry_at(e));
     } else if (e.data.kind == kind::node_lost && !declared_lost_ && !lease_confirmed_) {
       declared_lost_ = true;
+      out_.steps.front().from = out_.from = std::min(out_.from, last_contact(e));
       caused_.insert(e.index);
       if (e.data.result == event_result::clean) return true;
       auto first = std::exchange(out_.steps[fencing_step], fencing_after(e));

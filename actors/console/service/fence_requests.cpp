@@ -44,6 +44,20 @@ static void fence_without_leader(caller_actor* self, const caf::actor& replica, 
           fail(self));
 }
 
+// No daemon has heard the target, so it is silent for at least as long as this one has listened.
+static void declare_lost_first(caller_actor* self, const caf::actor& replica, session_id session, const fence& asked) {
+  self->request(replica, part_patience, consensus::ask_contacts{})
+      .then(
+          [self, session, asked](const consensus::contact_list& c) {
+            const auto silence = std::chrono::floor<std::chrono::milliseconds>(env::now_of(self) - c.listening_since);
+            submit_then(self, command::node_lost{asked.target, session, unheard_since_return, silence}, {},
+                        [self, asked](const outcome& became) {
+                          became.refused == refusal::none ? carry_out(self, asked) : reply(self, ordered{became});
+                        });
+          },
+          fail(self));
+}
+
 // What is refused here is judged by what this node knows, which may be old.
 void carry_out(caller_actor* self, const fence& asked) {
   if (asked.site) return confirm_site(self, asked);
@@ -56,12 +70,7 @@ void carry_out(caller_actor* self, const fence& asked) {
             return reply(self, failed{"no quorum, which a dry run needs", because(refusal_kind::no_quorum)});
           if (asked.vouched &&
               std::ranges::count(awaited(*s, known), asked.target) > 0) // nobody need wait for it, then
-            return submit_then(
-                self,
-                command::node_lost{asked.target, *cluster::acting_session(*s, asked.target), unheard_since_return}, {},
-                [self, asked](const outcome& became) {
-                  became.refused == refusal::none ? carry_out(self, asked) : reply(self, ordered{became});
-                });
+            return declare_lost_first(self, replica, *cluster::acting_session(*s, asked.target), asked);
           if (unled && lets_half_go_on(*s, asked)) {
             fencing::vouched_for word{asked.target, *asked.vouched, self->state.user, asked.note};
             auto no = [self] {

@@ -34,6 +34,13 @@ std::string evidence_of(const look& l, const node_name& node, const loss_evidenc
   return fmt::format("stalled: {}", consensus::stall_text(found->withdrawn_for));
 }
 
+// For the history. Unlike the counted silence, it includes the time without quorum. An announced absence is no outage,
+// and neither is the time before a node's first join.
+duration whole_silence(const cluster::member& m, std::optional<instant> heard, duration counted, const look& l) {
+  if (is<cluster::detached>(m.here) || is<cluster::never_seen>(m.here)) return counted;
+  return std::max(counted, l.leader_heard - heard.value_or(l.listening_since));
+}
+
 } // namespace
 
 loss_watch::loss_watch(node_name self, bool ignores_hosts)
@@ -186,7 +193,8 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     return std::nullopt;
   } else if (missing <= duration{}) {
     auto code = suspended ? reason::mass_loss : why.host_answers ? reason::daemon_away : reason::node_silent;
-    auto silence = std::chrono::floor<std::chrono::milliseconds>(why.silence);
+    auto silence = std::chrono::floor<std::chrono::milliseconds>(whole_silence(m, r.heard, r.silence, l));
+    if (r.heard) why.silence = silence;
     out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why), silence}};
   } else {
     nearest_ = nearest_ ? std::min(*nearest_, missing) : missing;

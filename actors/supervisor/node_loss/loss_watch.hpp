@@ -43,6 +43,7 @@ struct look {
   stamp time;  // the same moment in cluster time
   instant leader_heard;
   std::vector<consensus::member_contact> members;
+  instant listening_since{};
 };
 
 struct verdict { // to be proposed; `what` is node_lost, or suspected{lifted}

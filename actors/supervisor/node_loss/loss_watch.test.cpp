@@ -125,6 +125,20 @@ TEST_CASE("silence and the detector's word: lost after lost-if-suspected, in its
   CHECK(std::holds_alternative<cluster::lost>(b.here(n3)));
 }
 
+TEST_CASE("a loss carries the whole silence, also the part without quorum") {
+  bench b;
+  b.run_for(10s);
+  const auto since = b.dies(n3);
+  b.quorum = false;
+  b.run_for(20s);
+  b.quorum = true;
+  b.run_for(5s);
+  REQUIRE(b.all.size() == 1);
+  const auto silence = std::get<command::node_lost>(b.all[0].what.what).silence;
+  CHECK(silence > 20s);
+  CHECK(std::chrono::abs(b.all[0].at - since - silence) <= 50ms);
+}
+
 TEST_CASE("how it judges is told to who looks") {
   bench b;
   auto book = std::make_shared<watching::notebook>();

@@ -172,6 +172,18 @@ TEST_CASE("the expiry of a lease and the loss of its node are one failover, in e
   CHECK(told[0].steps[cli::fencing_step].what == "address lease of n3 expired");
 }
 
+TEST_CASE("a failover begins with the silence, also if that is long and a lease expires before the loss is logged") {
+  story s;
+  const auto expiry = expire(s, 10'000'000);
+  s.context.is_clean = true;
+  s.add(10'000'010, node_lost{n3, {}, "its power is off", milliseconds{9'000'010}});
+  s.add(10'000'100, started(site, s.add(10'000'050, act{{site, 0, n1}, config::action::start, {}, {}}, {expiry})));
+  const auto told = cli::failovers_of(s.events);
+  REQUIRE(told.size() == 1);
+  CHECK(told[0].from == stamp{milliseconds{1'000'000}});
+  CHECK(told[0].steps[0].from == told[0].from);
+}
+
 TEST_CASE("a failover is not complete while other resources of the node wait for fencing") {
   story s;
   expire(s, 10'000);
