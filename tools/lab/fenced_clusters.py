@@ -23,7 +23,7 @@ class FencedCluster:
     holder: str
     bmcs: bmc.Rack
     ear: measure.Ear  # hears the starts of the resource
-    crash: Callable[[str], None]
+    crash: Callable[[str], object]
 
 
 @contextlib.contextmanager
