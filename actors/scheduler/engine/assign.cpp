@@ -263,6 +263,11 @@ bool placer::better_node(unit_id u, node_id a, node_id b, node_id active) const 
   } else if (out_.nodes[a].usable() != out_.nodes[b].usable()) {
     return out_.nodes[a].usable();
   }
+  return wins_tie(a, b, active);
+}
+
+// Inline, because best_node() calls it for most nodes of each unit.
+[[gnu::always_inline]] inline bool placer::wins_tie(node_id a, node_id b, node_id active) const {
   auto strategy = f_.how.strategy;
   if (strategy == placement::balanced)
     if (int c = compare_capacity(a, b); c != 0) return c < 0;
@@ -303,8 +308,11 @@ node_id placer::best_node(unit_id u, node_id active) const {
   for (auto n : ids_of(f_.nodes)) {
     if (r[n.at()] == not_a_candidate || (only.valid() && n != only)) continue;
     auto score_there = out_.nodes[n].usable() ? r[n.at()] : -score::limit;
-    bool by_score = !avoids && score_there != most;
-    if (best.valid() && (by_score ? score_there < most : !better_node(u, n, best, active))) continue;
+    bool is_better = !best.valid()         ? true
+                     : avoids              ? better_node(u, n, best, active)
+                     : score_there != most ? score_there > most
+                                           : wins_tie(n, best, active);
+    if (!is_better) continue;
     best = n;
     most = score_there;
   }

@@ -38,6 +38,7 @@ private:
   bool only_best(unit_id u, node_id best) const;
   std::uint16_t avoidance(unit_id u, node_id n) const;
   bool better_node(unit_id u, node_id a, node_id b, node_id active) const;
+  bool wins_tie(node_id a, node_id b, node_id active) const; // between nodes with the same score and avoidance
   std::vector<unit_id> assignment_order() const;
   score_row first_wishes(unit_id u);
 

@@ -52,11 +52,15 @@ score_row placer::wishes_of(unit_id u, const unit_colocation& why) {
   auto group = f_.units[u].parent;
   bool later_member = f_.how.members_speak_up && u == why.dependent && why.origin.valid() && group.valid() &&
                       f_.units[group].kind == resource_kind::group && f_.units[group].children.front() != u;
-  score_row own(f_.nodes.size(), -score::limit);
-  for (auto n : ids_of(f_.nodes)) {
-    if (row(u)[n.at()] == not_a_candidate || !out_.nodes[n].usable()) continue;
-    auto wish = later_member ? add_scores(row(u)[n.at()], said_of_group(group)[n.at()]) : row(u)[n.at()];
-    own[n.at()] = std::max(wish, -score::limit);
+  score_row own = row(u);
+  const auto* of_group = later_member ? said_of_group(group).data() : nullptr;
+  auto node = out_.nodes.begin();
+  for (std::size_t n = 0; auto& cell : own) {
+    if (cell == not_a_candidate || !node->usable())
+      cell = -score::limit;
+    else
+      cell = of_group ? add_scores(cell, of_group[n]) : std::max(cell, -score::limit);
+    ++node, ++n;
   }
   for (auto& r : f_.replicas) // who is with what is in a container is so on the container's host
     if (f_.how.full_roles && r.guest.valid()) own[r.guest.at()] = own[host_of(r.guest).at()];
@@ -100,10 +104,11 @@ void placer::add_wishes(unit_id from, score_row& target, const unit_colocation& 
   merging_[from.at()] = true;
   auto work = target;
   auto wishes = wishes_of(from, why);
-  for (auto n : ids_of(f_.nodes))
-    if (auto wish = wishes[n.at()];
-        work[n.at()] != not_a_candidate && wish != 0 && (factor >= 0 || wish > 0 || needs_room(why, wish)))
-      add_wish(work[n.at()], wish, factor, rules.positive_only);
+  for (auto cell = work.begin(); auto wish : wishes) {
+    if (wish != 0 && *cell != not_a_candidate && (factor >= 0 || wish > 0 || needs_room(why, wish)))
+      add_wish(*cell, wish, factor, rules.positive_only);
+    ++cell;
+  }
   if (!rules.positive_only && std::abs(factor) < 1) forbid_nothing(work, target);
   if (any_usable(work)) {
     hand_down(from);
@@ -122,7 +127,7 @@ void placer::add_wishes(unit_id from, score_row& target, const unit_colocation& 
   }
   for (auto& cell : work)
     if (cell == barely_wanted) cell = 1;
-  target = work;
+  target = std::move(work);
   merging_[from.at()] = false;
 }
 
