@@ -14,6 +14,7 @@
 #include "actors/supervisor/placement/adoption.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/undone.hpp"
+#include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/site_loss.hpp"
 #include "messages/events/text.hpp"
 
@@ -182,6 +183,7 @@ private:
       if (bad != refusal::none) return fmt::format("cannot simulate the loss of {}: {}", n.text, plain_text(bad));
     }
     for (auto& n : nodes) lose_guests_of(n);
+    for (auto& one : doubtful_promotion_scores(s_).items) say(command::attributes{{one}}, one.node);
     for (auto& v : s_.constitution().voters)
       if (is_gone(self_) && cluster::acting_session(s_, v.node)) self_ = v.node; // the next leader
     return {};

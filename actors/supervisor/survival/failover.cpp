@@ -7,6 +7,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/promotion.hpp"
 
 #include <algorithm>
 
@@ -36,6 +37,15 @@ config::role served_role(const cluster::state& s, const resource_name& r, Counts
 
 config::role served_role(const cluster::state& s, const resource_name& r) {
   return served_role(s, r, [](const holder_key&) { return true; });
+}
+
+// The last start on that node has failed, or the agent has rejected the node, and no instance serves there.
+bool start_is_doubtful(const cluster::state& s, const cluster::failure_key& at) {
+  const auto* past = s.find(at);
+  if (past == nullptr) return false;
+  const auto is_there = [&](const holder_key& key) { return key.node == at.node; };
+  return (past->value.failed_starts > 0 || agents::ocf::reach_of(past->value.exit_code) >= agents::ocf::reach::node) &&
+         served_role(s, at.resource, is_there) == config::role::stopped;
 }
 
 void name_resource(failover_obstacle& to, const resource_name& r) {
@@ -82,12 +92,12 @@ public:
 
 private:
   [[nodiscard]] bool failed_before(const holder_key& key) const {
-    const auto* past = before_.find(cluster::failure_key{key.resource, key.node});
-    if (past == nullptr) return false;
-    const auto& f = past->value;
-    if (const auto* held = before_.find(key))
-      return f.failed_promotes > 0 && after_.find(key)->value.role > held->value.role;
-    return f.failed_starts > 0 || agents::ocf::reach_of(f.exit_code) >= agents::ocf::reach::node;
+    const cluster::failure_key at{key.resource, key.node};
+    if (start_is_doubtful(before_, at)) return true;
+    const auto* past = before_.find(at);
+    const auto* held = before_.find(key);
+    return past != nullptr && held != nullptr && past->value.failed_promotes > 0 &&
+           after_.find(key)->value.role > held->value.role;
   }
 
   [[nodiscard]] std::optional<failover_obstacle> not_managed(const resource_name& r, const node_name& node) const {
@@ -157,6 +167,18 @@ std::optional<console::failover_obstacle> present_outage(const cluster::state& s
     if (failed || role < cluster::wanted_role(s, r, group)) failover_detail::name_resource(down, r.name);
   }
   return down.resources.empty() ? std::nullopt : std::optional(down);
+}
+
+command::attributes doubtful_promotion_scores(const cluster::state& s) {
+  std::vector<command::attribute_item> scores;
+  const auto& failures = s.all<cluster::failure_key>();
+  for (const auto& r : s.config().value.resources) {
+    if (!r.promotable) continue;
+    for (auto at = failures.lower_bound({r.name, {}}); at != failures.end() && at->first.resource == r.name; ++at)
+      if (cluster::acting_session(s, at->first.node) && failover_detail::start_is_doubtful(s, at->first))
+        scores.push_back({at->first.node, command::lifetime::reboot, promotion_attribute(r.name), "-INFINITY"});
+  }
+  return {std::move(scores)};
 }
 
 std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::state& before, const plan& made) {

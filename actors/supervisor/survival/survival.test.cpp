@@ -143,6 +143,31 @@ TEST_CASE("a promoted instance needs a successor") {
   CHECK(w.tolerated() == 1);
 }
 
+TEST_CASE("an old primary that cannot start is no obstacle while a replica can take over") {
+  auto c = fenced(3);
+  c.resources[0].promotable.emplace();
+  c.resources[0].target = config::role::promoted;
+  settled w(c);
+  const auto attribute = promotion_attribute(resource_name{"db"});
+  for (const auto& [node, value] : {std::pair{"n1", "1001"}, {"n2", "1000"}, {"n3", "990"}})
+    w.note(node, attribute, value);
+  w.log.stop("db", "n1");
+  w.log.done("db", "n1");
+  w.fails("db", "n1", 1, 1);
+  w.commit();
+  REQUIRE(w.at("db") == "n1 n2* n3");
+  REQUIRE(w.log.act(config::action::promote, "db", "n2") == refusal::none);
+  w.log.done("db", "n2");
+  SUBCASE("between two tries") {}
+  SUBCASE("during a try") {
+    REQUIRE(w.log.act(config::action::start, "db", "n1") == refusal::none);
+  }
+  CHECK(w.tolerated() == 1);
+  w.note("n3", attribute, "-1");
+  CHECK(w.obstacle() == console::failover_obstacle{
+                            .kind = kind::start_failed, .node = n1, .lost = {n2}, .resources = {resource_name{"db"}}});
+}
+
 TEST_CASE("a failing fence device is an obstacle when no other node or level can replace it") {
   settled w(fenced(3));
   w.device_fails_from("n2");
