@@ -115,4 +115,21 @@ TEST_CASE("cloned group: constraints for the promoted role of a member") {
   }
 }
 
+TEST_CASE("cloned group: one member's promotion score does not outweigh the negative one of another") {
+  auto c = example();
+  for (const std::size_t member : {0U, 1U}) {
+    c.resources[member].promotable.emplace().score = 10;
+    c.resources[member].target = config::role::promoted;
+  }
+  c.groups[0].clone->max = 1;
+  c.locations = {prefers("g", "n2", -score::limit), prefers("g", "n3", -score::limit)};
+  const auto with_negative_score = [&](std::uint32_t level) {
+    world w(c, level);
+    w.log.say(command::attributes{{{node_name{"n1"}, command::lifetime::forever, "master-b", "-1"}}});
+    return w.places("a b");
+  };
+  CHECK(with_negative_score(known_level) == "n1, n1");
+  CHECK(with_negative_score(level_for(feature::placement_repair) - 1) == "n1*, n1*");
+}
+
 } // namespace troupe::scheduler::cloned_groups_test

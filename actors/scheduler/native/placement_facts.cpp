@@ -240,9 +240,14 @@ private:
         if (auto& other = c_.resources[*now_.resource(m)]; other.promotable && &other != &from)
           together.push_back(&other);
     if (std::ranges::any_of(together, [&](auto* r) { return cluster::first_promotion_waits(state_, r->name); })) return;
-    for (auto n : ids_of(f_.nodes))
-      if (std::ranges::all_of(together, [&](auto* r) { return promotion_score(*r, n).has_value(); }))
-        f_.promotion_scores.push_back({n, id, -1, promotion_score(from, n)->value()});
+    for (auto n : ids_of(f_.nodes)) {
+      if (!std::ranges::all_of(together, [&](auto* r) { return promotion_score(*r, n).has_value(); })) continue;
+      // The engine adds the scores of the members. One member's score must not outweigh the negative one of another.
+      bool is_refused = state_.has(feature::placement_repair) &&
+                        std::ranges::any_of(together, [&](auto* r) { return *promotion_score(*r, n) < score{}; });
+      auto own = promotion_score(from, n)->value();
+      f_.promotion_scores.push_back({n, id, -1, is_refused ? std::min(own, 0) : own});
+    }
   }
 
   resource_id outer(const std::string& name) const {
