@@ -142,8 +142,8 @@ void driver::carry_out(const event& e) {
     return request(
         command::ticket_set{e.subject, e.ends ? command::ticket_state::granted : command::ticket_state::revoked});
   case event_kind::negative_promotion_score:
-    return request(
-        command::attributes{{{node, command::lifetime::forever, "master-" + e.subject, e.ends ? "10" : "-INFINITY"}}});
+    return request(command::attributes{
+        {{node, command::lifetime::forever, "master-" + e.subject, std::to_string(e.ends ? 10 : e.reported.value())}}});
   case event_kind::monitor_failure:
   case event_kind::failing_start:
     if (!e.ends) return fail_monitors(e);

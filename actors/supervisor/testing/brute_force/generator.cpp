@@ -211,7 +211,8 @@ private:
     if (roll < 61) return {ban, unit, node};
     if (roll < 66) return {is_cloned(unit) || c_.resources[members_of(c_, unit)[0]].numbered ? ban : move, unit, node};
     if (roll < 78) return {monitor_failure, resource};
-    if (roll < 84 && is_promotable(c_, resource)) return {negative_promotion_score, resource, node};
+    if (roll < 84 && is_promotable(c_, resource))
+      return {negative_promotion_score, resource, node, false, roll < 82 ? score{-1} : score::minus_infinity()};
     return {failing_start, resource, percent(55) ? 0 : percent(50) ? node : all_nodes(c_)};
   }
 

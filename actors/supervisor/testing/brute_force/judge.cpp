@@ -88,15 +88,45 @@ private:
     return found;
   }
 
+  // The resources whose scores count for this one: its group, and along colocations. Without influence, the scores of
+  // `resource` do not count for `with`.
+  std::set<std::size_t> sharing_scores_with(std::size_t resource) const {
+    std::set<std::size_t> found{resource};
+    const auto extend = [&](const std::string& from, const std::string& to) {
+      if (std::ranges::none_of(members_of(c_, from), [&](std::size_t r) { return found.contains(r); })) return;
+      for (const auto r : members_of(c_, to)) found.insert(r);
+    };
+    for (std::size_t known = 0; std::exchange(known, found.size()) != found.size();) {
+      for (const auto& g : c_.groups) extend(g.name.text, g.name.text);
+      for (const auto& k : c_.colocations) {
+        extend(k.what, k.with);
+        if (has_influence(k)) extend(k.with, k.what);
+      }
+    }
+    return found;
+  }
+
+  // The nodes that the scores of the resource may prefer to another allowed node.
+  node_set preferred_nodes(std::size_t resource) const {
+    const auto sharing = sharing_scores_with(resource);
+    const auto counts = [&](const std::string& name) { return sharing.contains(members_of(c_, name).front()); };
+    for (const auto& k : c_.colocations)
+      if (counts(k.what) && counts(k.with) && !k.weight.must() && !k.weight.must_not()) return all_nodes(c_);
+    node_set nodes = 0;
+    for (const auto& l : c_.locations)
+      for (std::size_t n = 0; n < c_.nodes.size(); ++n)
+        if (counts(l.what) && !l.weight.must_not() && (c_.nodes[n].name == l.node) == (l.weight > score{}))
+          nodes |= only(n);
+    return nodes;
+  }
+
   // The instances that a better placement must keep. One that has just moved for another reason had a free choice,
-  // unless the failure of a start became known only afterwards, or scores have decided.
+  // unless the failure of a start became known only afterwards, or its scores prefer the node.
   layout pinned() const {
     layout pins(serving_.size());
-    const auto is_finite = [](const auto& rule) { return !rule.weight.must() && !rule.weight.must_not(); };
-    const auto prefers = [&](const config::location& l) { return l.weight > score{} || (l.promoted && is_finite(l)); };
-    const bool had_choice = lenient_.failing.empty() && std::ranges::none_of(c_.locations, prefers) &&
-                            std::ranges::none_of(c_.colocations, is_finite);
-    for (const auto r : unyielding_) pins[r] = had_choice ? serving_[r] & seen_.before[r] : serving_[r];
+    for (const auto r : unyielding_)
+      pins[r] =
+          lenient_.failing.empty() ? (serving_[r] & seen_.before[r]) | serving_[r].on(preferred_nodes(r)) : serving_[r];
     for (const auto& e : in_effect_)
       if (e.kind == event_kind::move)
         for (const auto r : members_of(c_, e.subject)) pins[r] = pins[r] | serving_[r].on(e.nodes);

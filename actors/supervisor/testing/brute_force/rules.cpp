@@ -81,6 +81,21 @@ private:
     if (++fail_counts_[{e.subject, e.nodes}] == threshold) exclude(e.subject, e.nodes);
   }
 
+  // The constraints of the promoted role add to a finite score, but no better placement may rely on that.
+  void add_negative_score(const event& e) {
+    const auto r = members_of(c_, e.subject).front();
+    const auto* group = group_of(c_, r);
+    const auto adds = [&](const auto& rule) {
+      return rule.weight > score{} && std::ranges::count(members_of(c_, group ? group->name.text : e.subject),
+                                                         members_of(c_, rule.what).front()) > 0;
+    };
+    const auto& node = c_.nodes[static_cast<std::size_t>(std::countr_zero(e.nodes))].name;
+    const bool is_outweighed =
+        std::ranges::any_of(c_.locations, [&](const auto& l) { return l.promoted && l.node == node && adds(l); }) ||
+        std::ranges::any_of(c_.colocations, [&](const auto& k) { return k.what_role == role::promoted && adds(k); });
+    if (strict_ || e.reported.must_not() || !is_outweighed) rule_out(e.subject, e.nodes, true);
+  }
+
   void add_event(const event& e) {
     switch (e.kind) {
     case event_kind::standby:
@@ -95,7 +110,7 @@ private:
     case event_kind::ban: return ban(e.subject, e.nodes);
     case event_kind::move: return;
     case event_kind::revoked_ticket: return revoke(e.subject);
-    case event_kind::negative_promotion_score: return rule_out(e.subject, e.nodes, true);
+    case event_kind::negative_promotion_score: return add_negative_score(e);
     case event_kind::monitor_failure: return count_failure(e);
     case event_kind::failing_start: return exclude(e.subject, e.nodes);
     }

@@ -66,8 +66,9 @@ static std::string nodes_text(const config::cluster& c, instances where) {
 }
 
 std::string text_of(const config::cluster& c, const event& e) {
-  return fmt::format("{}{}{}{}", e.ends ? "end of " : "", name_of(e.kind), e.subject.empty() ? "" : " " + e.subject,
-                     e.nodes == 0 ? "" : " " + nodes_text(c, {e.nodes}));
+  return fmt::format("{}{}{}{}{}", e.ends ? "end of " : "", name_of(e.kind), e.subject.empty() ? "" : " " + e.subject,
+                     e.nodes == 0 ? "" : " " + nodes_text(c, {e.nodes}),
+                     e.ends || e.reported == score{} ? "" : fmt::format(" ({})", e.reported.value()));
 }
 
 std::string text_of(const config::cluster& c, const layout& l) {

@@ -54,6 +54,7 @@ struct event {
   std::string subject{}; // a resource, group or ticket
   node_set nodes = 0;    // of a failure: 0 stands for the node of the primary, or of the first instance
   bool ends = false;     // it undoes the earlier event; failures are fixed and cleaned up
+  score reported{};      // a negative promotion score
   [[nodiscard]] bool is_failure() const { return kind >= event_kind::monitor_failure; }
 };
 

@@ -87,16 +87,31 @@ private:
     return caused;
   }
 
+  // The only demotion moves one primary to a node that its locations prefer, and that the failing resource has left.
+  bool is_failback(const disruptions& caused, const observation& before) const {
+    if (caused.demoted.size() != 1) return false;
+    const auto r = *caused.demoted.begin(), failing = members_of(c_, *failing_resources().begin()).front();
+    const auto after = cluster_.observe();
+    const auto from = before.running[r].promoted & ~after.running[r].promoted;
+    const auto to = after.running[r].promoted & ~before.running[r].promoted;
+    const auto vacated = before.assigned[failing].active & ~after.assigned[failing].active;
+    const auto preference = [&](node_set node) {
+      score sum;
+      for (const auto& l : c_.locations)
+        if (l.promoted && std::ranges::count(members_of(c_, l.what), r) > 0 &&
+            l.node == c_.nodes[static_cast<std::size_t>(std::countr_zero(node))].name)
+          sum += l.weight;
+      return sum;
+    };
+    return size_of(from) == 1 && size_of(to) == 1 && is_subset(to, vacated) && preference(to) > preference(from);
+  }
+
   std::optional<defect> settle_and_judge(trial_result& result) {
     if (!cluster_.settle()) return endless();
     std::vector<std::string> disruptive;
     std::optional<defect> found;
-    const auto may_fail_back = [&](std::size_t r) { // when a retry has left the node that its primary prefers
-      return std::ranges::any_of(c_.locations, [&](const config::location& l) {
-        return l.promoted && l.weight > score{} && std::ranges::count(members_of(c_, l.what), r) > 0;
-      });
-    };
     for (unsigned retry = 1; retry <= max_retries; ++retry) {
+      const auto before = cluster_.observe();
       if (!cluster_.fail_starts()) return judge_now();
       const auto caused = cluster_.settle();
       if (!caused) return endless();
@@ -104,8 +119,8 @@ private:
       const bool demotes = !counted.demoted.empty();
       if (demotes || !counted.stopped.empty()) disruptive.push_back(fmt::format("\nretry {}: {}", retry, state_text()));
       // In the second half, a single resource has failed on every node that it can reach.
-      const bool demotes_late = !std::ranges::all_of(counted.demoted, may_fail_back) && retry > max_retries / 2 &&
-                                failing_resources().size() == 1;
+      const bool demotes_late =
+          demotes && retry > max_retries / 2 && failing_resources().size() == 1 && !is_failback(counted, before);
       if (demotes_late || disruptive.size() > allowed_disruptions())
         return defect{defect_kind::disruptive_retry,
                       fmt::format("retries stop or demote healthy instances{}", fmt::join(disruptive, ""))};
