@@ -64,6 +64,7 @@ enum class plant : std::uint8_t {
   unprobed_is_stopped,
   trust_late_nodes,
   skip_repair,
+  only_direct_stop_orders,
   wait_for_any_dependent,
   accept_conflicts,
   ignore_sharing,

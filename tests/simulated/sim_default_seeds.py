@@ -12,7 +12,7 @@ KNOWN: dict[str, int] = {}
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
-          "skip-repair": "I8"}
+          "skip-repair": "I8", "only-direct-stop-orders": "I6"}
 # These need rarer faults: (invariant, seed, options).
 RARE_PLANTS = {"forget-power-on": ("I7", 4, "--also failing-on"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}

@@ -4,6 +4,8 @@
 //   - a dependent under an optional order, or under a former one (former_orders.hpp);
 //   - a dependent behind inactive or unmanaged resources, along mandatory orders.
 // So a stop never waits for an instance that nothing will stop.
+#include "actors/env/plant.hpp"
+#include "actors/env/plant_hooks.hpp"
 #include "actors/supervisor/actions/former_orders.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
@@ -16,6 +18,10 @@ using config::action;
 using config::role;
 
 namespace stop_wait_detail {
+
+bool heeds_only_direct_orders(const planner_plants& plants) {
+  return plants.hooks != nullptr && plants.hooks->has(env::plant::only_direct_stop_orders);
+}
 
 // The stop or demotion of the dependent that this order puts first.
 stop_question follow(stop_question from, const edge& e) {
@@ -88,6 +94,7 @@ situation::delay situation::find_stop_order(const stop_question& from, bool is_a
 
 // A dependent at the end of this order, or behind it, that is leaving or may yet be found. The wait has no subject.
 situation::delay situation::leaving_dependent(const stop_question& from, const edge& e, bool is_former) {
+  if (is_former && stop_wait_detail::heeds_only_direct_orders(context_.plants)) return std::nullopt;
   const auto next = stop_wait_detail::follow(from, e);
   const auto nodes = stop_wait_detail::active_on(*this, next);
   if (std::ranges::any_of(nodes, [&](const node_name& n) { return stop_wait_detail::is_leaving(*this, next, n); }))
@@ -99,6 +106,7 @@ situation::delay situation::leaving_dependent(const stop_question& from, const e
 }
 
 situation::delay situation::inactive_stop_waits(const stop_question& asked) {
+  if (stop_wait_detail::heeds_only_direct_orders(context_.plants)) return std::nullopt;
   const auto begin = [this](const stop_question& from, auto ask) -> std::optional<delay> {
     for (const auto& e : known_.successors(from.resource)) stops_.readers[e.other].insert(from.resource);
     find_stop_order(from, false, [&](const edge& e, bool is_former) -> delay {

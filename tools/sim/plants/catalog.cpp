@@ -160,6 +160,8 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
     {plant::trust_late_nodes, "trust-late-nodes", "I6", "what a node ran before a power cut counts as running", 3, {},
      "late-node"},
     {plant::skip_repair, "skip-repair", "I8", "the engine's proposal is committed without a repair", 0},
+    {plant::only_direct_stop_orders, "only-direct-stop-orders", "I6",
+     "a stop ignores the orders of removed resources, and those through inactive ones", 0},
     {plant::wait_for_any_dependent, "wait-for-any-dependent", "I8", "a clone instance waits for a dependent elsewhere",
      3, {}, "slow-dependent"},
 
