@@ -67,6 +67,27 @@ void add_or_remove_stack(stage& s) {
   s.reconfigure([&](config::cluster& c) { add_stack(s, c); });
 }
 
+// A stopped resource is ordered between two running ones. The first is then stopped while the last still stops slowly.
+void stop_across_inactive_resource(stage& s) {
+  const auto change_after = [&s](duration delay, void (*edit)(config::cluster&)) {
+    s.after(delay, [&s, edit] { s.reconfigure(edit); });
+  };
+  change_after(3s, [](config::cluster& c) {
+    ensure_resource(c, "chain-fs");
+    ensure_resource(c, "chain-app").params["takes"] = "10000";
+  });
+  change_after(20s, [](config::cluster& c) {
+    for (const auto* name : {"chain-fs", "chain-app"}) ensure_resource(c, name);
+    ensure_resource(c, "chain-db").target = config::role::stopped;
+    c.orders.push_back({.first = "chain-fs", .then = "chain-db"});
+    c.orders.push_back({.first = "chain-db", .then = "chain-app"});
+  });
+  change_after(27s, [](config::cluster& c) { ensure_resource(c, "chain-fs").target = config::role::stopped; });
+  change_after(40s, [](config::cluster& c) {
+    for (const auto* name : {"chain-fs", "chain-db"}) ensure_resource(c, name).target = config::role::started;
+  });
+}
+
 // Repeats the request until the node is configured again.
 void add_node(stage& s, const node_name& node, const config::cluster& complete) {
   if (config::find_node(s.log().config(), node) != nullptr) return;
@@ -105,6 +126,7 @@ void adopt_services(stage& s) {
 
 void remove_stacks(stage& s) {
   s.repeat(12s, 20s, [&s] { aimed_changes::add_or_remove_stack(s); });
+  if (one_in(s.random(), 2)) aimed_changes::stop_across_inactive_resource(s);
 }
 
 void move_by_hand(stage& s) {
