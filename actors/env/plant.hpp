@@ -40,6 +40,7 @@ enum class plant : std::uint8_t {
   keep_executor,
   wait_out_silence,
   stop_before_proof,
+  keep_single_voter,
   blame_every_off_plug,
   distrust_idle_supply,
   ignore_stalls,

@@ -143,6 +143,7 @@ caf::actor spawn_director(root_actor* self) {
   s.fence_bugs = {.ignores_conflicts = state.env->planted(plant::fence_each_other),
                   .skips_power_cycle = state.env->planted(plant::skip_power_cycle),
                   .keeps_executor = state.env->planted(plant::keep_executor)};
+  s.keeps_single_voter = state.env->planted(plant::keep_single_voter);
   s.rings_while_waiting = state.env->planted(plant::ring_while_waiting);
   return self->spawn<caf::monitored>(supervisor::director, state.env, state.directory, std::move(s));
 }

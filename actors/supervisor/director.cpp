@@ -214,7 +214,10 @@ void ask_contacts(director_actor* self) {
 
 void reconsider_voters(director_actor* self) {
   auto& state = self->state;
-  if (state.follows) state.should_vote = wanted_voters(seen(self), state.candidates);
+  if (!state.follows) return;
+  state.should_vote = wanted_voters(seen(self), state.candidates);
+  const auto& present = seen(self).constitution().voters;
+  if (state.set.keeps_single_voter && present.size() == 1 && state.should_vote.size() == 2) state.should_vote = present;
 }
 
 bool concerns_voters(const cluster::delta& d) {

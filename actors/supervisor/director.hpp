@@ -33,6 +33,7 @@ struct director_settings {
   planner_plants planning{};   // this and the rest are plants
   bool ignores_hosts = false;
   bool rings_while_waiting = false;
+  bool keeps_single_voter = false;
   fence_plants fence_bugs{};
 };
 

@@ -73,7 +73,8 @@ private:
   void form(std::size_t count, machine_index holder) {
     auto text = as_written::dummy("db") + as_written::prefers("db", name_at(holder).text);
     for (const auto& name : machine_names(count)) text += as_written::node(name.text);
-    auto c = as_written::read_text(conf::cluster_text::head + text + "[fence.power]\nagent = 'fence_sim'\ntargets = ['n1']\n");
+    auto c = as_written::read_text(conf::cluster_text::head + text +
+                                   "[fence.power]\nagent = 'fence_sim'\ntargets = ['n1']\n");
     const auto drawn = draw_cluster(identities(machines.inside()), machines.inside().random_for("cluster"));
     for (std::size_t i = 0; i < c.nodes.size(); ++i) {
       c.nodes[i].key = drawn.nodes[i].key;

@@ -101,6 +101,8 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "silent-devices"},
     {plant::stop_before_proof, "stop-before-proof", "I15", "one of two nodes stops as soon as fencing has failed", 2,
      {}, "fence-outage"},
+    {plant::keep_single_voter, "keep-single-voter", "I7", "a single voter does not share its vote with one other node",
+     3, {}, "witness-down"},
     {plant::blame_every_off_plug, "blame-every-off-plug", "I16", "the plug of a node without power counts as wrong", 0},
     {plant::distrust_idle_supply, "distrust-idle-supply", "I16", "a redundant supply that is off counts as a wrong plug",
      3, {}, "one-supply"},

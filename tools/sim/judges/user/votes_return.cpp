@@ -35,7 +35,9 @@ private:
     const auto& c = world_.config();
     std::vector<node_name> healthy, missing;
     for (const auto& node : config::electors(c)) (is_healthy(node) ? healthy : missing).push_back(node);
-    auto can_be_fenced = [&](const node_name& n) { return !config::is_witness(c, n) && config::can_be_proved_dead(c, n); };
+    auto can_be_fenced = [&](const node_name& n) {
+      return !config::is_witness(c, n) && config::can_be_proved_dead(c, n);
+    };
     auto is_among_healthy = [&](const voter& v) { return std::ranges::count(healthy, v.node) > 0; };
     const bool must_vote = missing.size() == 1 && (healthy.size() == 2 || config::is_witness(c, missing.front())) &&
                            std::ranges::all_of(healthy, can_be_fenced) &&
