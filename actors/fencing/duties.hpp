@@ -62,6 +62,9 @@ public:
   outputs whole(const cluster::state& s, bool more);
   outputs changed(const cluster::delta& d, bool more);
   outputs over(const device_name& device, const job_over& how);
+  // The node may be lost soon. Its power is read now, so that the attempt need not wait for that.
+  outputs suspected(const node_name& target);
+  outputs answers_again(const node_name& target);
   outputs fell_silent(const device_name& device, const job_silent& silent);
   outputs listened(log_index attempt, silence result);
   // This boot of a node was read as off while there was no leader (split_duties.hpp): that is proof enough.
@@ -135,6 +138,7 @@ private:
   struct survey { // it outlasts an attempt
     session_id session; // of the target
     level_survey readings{};
+    bool before_attempt = false;
   };
   struct off_level {
     std::uint32_t level = 0;
@@ -186,6 +190,7 @@ private:
   std::map<node_name, cluster::entry<cluster::attempt>> attempts_;
   std::map<log_index, duty> duties_; // by attempt
   std::map<node_name, survey> surveys_;
+  std::uint64_t early_surveys_ = 0;
   std::map<node_name, off_level> off_levels_; // of the entries of `off_`
   std::vector<voter> voters_;
   std::map<node_name, log_index> off_; // the last boot of each that was read as off

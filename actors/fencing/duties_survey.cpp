@@ -5,6 +5,33 @@
 
 namespace troupe::fencing {
 
+// Above the attempts in the log, and below the jobs of power_readings.
+static constexpr std::uint64_t first_early_job = std::uint64_t{1} << 59U;
+
+static bool can_be_read(const config::fence_device& device, const node_name& target) {
+  return has_power_plugs(device) && std::ranges::binary_search(device.targets, target);
+}
+
+duties::outputs duties::suspected(const node_name& target) {
+  outputs out;
+  if (!is_here(target) || surveys_.contains(target) || routes_to(target) < 2) return out;
+  auto& open = surveys_[target] = {.session = members_.at(target).session, .before_attempt = true};
+  const job reading{.attempt = log_index{first_early_job + ++early_surveys_}, .target = target};
+  for (const auto& device : devices_)
+    if (can_be_read(device, target) && distrust_of(device.name, target) == nullptr)
+      if (auto call = open.readings.read_ahead(device.name, reading)) out.emplace_back(std::move(*call));
+  return out;
+}
+
+duties::outputs duties::answers_again(const node_name& target) {
+  outputs out;
+  const auto open = surveys_.find(target);
+  if (open == surveys_.end() || !open->second.before_attempt) return out;
+  for (auto& call : open->second.readings.withdrawals()) out.emplace_back(std::move(call));
+  surveys_.erase(open);
+  return out;
+}
+
 std::size_t duties::routes_to(const node_name& target) const {
   std::set<std::uint32_t> levels;
   for (const auto& device : devices_)
@@ -14,13 +41,14 @@ std::size_t duties::routes_to(const node_name& target) const {
 }
 
 void duties::read_power(log_index id, duty& d, outputs& out) {
-  auto& open = surveys_.try_emplace(d.target, survey{members_.at(d.target).session}).first->second.readings;
-  if (d.of.failures == 0) open.forget_answers();
+  auto& kept = surveys_.try_emplace(d.target, survey{members_.at(d.target).session}).first->second;
+  auto& open = kept.readings;
+  if (!std::exchange(kept.before_attempt, false) && d.of.failures == 0) open.forget_answers();
   d.at = phase::reading;
   const job reading{.attempt = id, .target = d.target, .single_try = true};
   bool waits = false;
   for (const auto& device : devices_) {
-    if (!has_power_plugs(device) || !std::ranges::binary_search(device.targets, d.target)) continue;
+    if (!can_be_read(device, d.target)) continue;
     std::optional<order> call;
     if (auto own = d.parts.find(device.name); own != d.parts.end()) {
       waits = own->second.unread = true;
@@ -72,9 +100,10 @@ void duties::end_surveys(outputs& out) {
     if (std::ranges::any_of(duties_, is_reading)) return false;
     const auto m = members_.find(target);
     const auto last = attempts_.find(target);
-    if (m != members_.end() && m->second.session == each.second.session && last != attempts_.end() &&
-        last->second.value.ended != cluster::attempt::end::proved)
-      return false;
+    if (m != members_.end() && m->second.session == each.second.session) {
+      if (each.second.before_attempt && !std::holds_alternative<cluster::down>(m->second.here)) return false;
+      if (last != attempts_.end() && last->second.value.ended != cluster::attempt::end::proved) return false;
+    }
     for (auto& call : each.second.readings.withdrawals()) out.emplace_back(std::move(call));
     return true;
   });

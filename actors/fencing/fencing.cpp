@@ -376,6 +376,27 @@ void follow_plugs(fencing_actor* self, const cluster::delta& d) {
   }
 }
 
+// Only the leader does this, because it is the usual executor, and a device may allow only one session.
+void read_suspects(fencing_actor* self) {
+  auto& state = self->state;
+  for (const auto& node : state.suspects) {
+    if (!state.leads || env::now_of(self) < state.next_early_reading) return;
+    auto readings = state.core->suspected(node);
+    if (!readings.empty()) state.next_early_reading = env::now_of(self) + early_reading_pause;
+    carry_out(self, std::move(readings));
+  }
+}
+
+void follow_opinion(fencing_actor* self, const detector::opinion& o) {
+  auto& state = self->state;
+  if (o.is == gossip::standing::suspect || o.is == gossip::standing::faulty) {
+    state.suspects.insert(o.node);
+    read_suspects(self);
+  } else if (state.suspects.erase(o.node) > 0) {
+    carry_out(self, state.core->answers_again(o.node));
+  }
+}
+
 void follow(fencing_actor* self, const cluster::delta& d, bool more) {
   follow_plugs(self, d);
   for (const auto& one : d.changes)
@@ -426,7 +447,10 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
         look_at_entry(self);
       },
       [=](const cluster::state_changed& c) { follow(self, *c.what, c.more); },
-      [=](const cluster::leader_is&) {},
+      [=](const cluster::leader_is& l) {
+        self->state.leads = l.ours;
+        read_suspects(self);
+      },
       [=](const own_session& s) {
         self->state.joined = true;
         self->state.session = s.session;
@@ -467,7 +491,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const consensus::read_power& r) { on_read_power(self, r); },
       [=](vouched_for& v) { return confirm_awaited_peer(self, v) || on_operators_word(self, std::move(v)); },
       [=](const follow_detector& f) { self->send(f.who, detector::watch_opinions{caf::actor_cast<caf::actor>(self)}); },
-      [=](const detector::opinion_is&) {},
+      [=](const detector::opinion_is& o) { follow_opinion(self, o.what); },
       [=](const detector::host_answer& h) { on_host_answer(self, h.node, h.at); },
       [=](const device_health& h) {
         auto& s = self->state;

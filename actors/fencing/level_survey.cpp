@@ -42,6 +42,16 @@ void level_survey::fell_silent(const device_name& device, const job_silent& sile
   found->second.outcome = job_over{silent.what, false, true, silent.note};
 }
 
+void level_survey::stop_waiting(const std::string& note) {
+  for (auto& [device, r] : readings_)
+    if (r.awaited && r.running) r.outcome = job_over{*r.running, false, true, note};
+}
+
+bool level_survey::has_answer(const device_name& device) const {
+  const auto found = readings_.find(device);
+  return found != readings_.end() && found->second.outcome && has_answered(*found->second.outcome);
+}
+
 std::vector<level_survey::result> level_survey::take_results() {
   std::vector<result> out;
   for (auto& [device, r] : readings_) {

@@ -26,7 +26,9 @@ public:
 
   void over(const device_name& device, const job_over& how);
   void fell_silent(const device_name& device, const job_silent& silent);
+  void stop_waiting(const std::string& note); // the awaited readings count as silent
   std::vector<result> take_results();
+  [[nodiscard]] bool has_answer(const device_name& device) const;
 
   void forget_answers();                                           // an `off` or a pause follows, which outdates them
   [[nodiscard]] std::vector<orders::withdraw> withdrawals() const; // of the calls in progress

@@ -19,7 +19,9 @@ std::optional<route> next_route(std::span<const route_option> options, const std
   std::map<std::uint32_t, std::size_t> failures; // by level
   for (const auto& way : tried) ++failures[way.level];
   const auto rank = [&](const route_option& o) {
-    return std::tuple(o.doubtful_executor, o.known_to_fail, failures[o.way.level], o.way.level, o.busy);
+    // The device may have refused a second session. Its present caller can make the calls one after another.
+    const bool has_session = o.busy && failures[o.way.level] > 0;
+    return std::tuple(o.doubtful_executor, o.known_to_fail, !has_session, failures[o.way.level], o.way.level, o.busy);
   };
   const route_option* best = nullptr;
   for (const auto& option : options)

@@ -27,8 +27,8 @@ struct route_option {
 bool is_known_to_fail(const cluster::state& s, const route& way, const node_name& target);
 
 // The best route that is not among `tried`, or nothing if a round is complete. In order of importance: a sound
-// executor, no known fault, a level that has failed less often in this round, a lower level, an idle executor. Ties go
-// to the earlier option.
+// executor, no known fault, the present caller of a level that has failed, a level that has failed less often in this
+// round, a lower level, an idle executor. Ties go to the earlier option.
 std::optional<route> next_route(std::span<const route_option> options, const std::set<route>& tried);
 
 } // namespace troupe::fencing

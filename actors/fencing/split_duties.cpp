@@ -191,6 +191,13 @@ void split_duties::record(part& p, const job_over& how) {
   p.note = how.note;
 }
 
+// To keep the first turn, even a device that is usually slow gets only that long, if another level has answered.
+std::optional<instant> split_duties::falls_back_at(const work& w) const {
+  if (w.at != phase::reading || round_.turn != 0 || round_.fallback == duration{} || is_retry()) return std::nullopt;
+  const auto has_answered = [&](const auto& d) { return d.level != w.level && w.survey.has_answer(d.name); };
+  return std::ranges::any_of(w.what.devices, has_answered) ? std::optional(w.since + round_.fallback) : std::nullopt;
+}
+
 split_duties::work* split_duties::work_on(const node_name& target) {
   auto w = std::ranges::find(works_, target, [](const work& each) { return each.what.target; });
   return w == works_.end() ? nullptr : &*w;
@@ -375,6 +382,11 @@ void split_duties::shoot(instant now, work& w, outputs& out) {
 split_duties::outputs split_duties::tick(instant now) {
   outputs out;
   for (auto& w : works_) {
+    if (auto due = falls_back_at(w); due && now >= *due) {
+      w.survey.stop_waiting(fmt::format("cannot read the power state: no answer within {}s",
+                                        std::chrono::floor<std::chrono::seconds>(round_.fallback).count()));
+      take_readings(now, w, out);
+    }
     if (w.at == phase::waiting) shoot(now, w, out);
     if (w.at == phase::waiting && now >= w.again_at) read_power(now, w, out);
     if (w.at == phase::pausing && now >= w.again_at) take_level(now, w, out);
@@ -388,6 +400,7 @@ std::optional<instant> split_duties::next_deadline() const {
   std::optional<instant> at;
   if (failed_at_ && !given_up_) at = *failed_at_ + round_.serves_for;
   for (const auto& w : works_) {
+    if (auto due = falls_back_at(w)) at = std::min(at.value_or(*due), *due);
     if (w.at != phase::waiting && w.at != phase::pausing) continue;
     bool will_shoot = w.at == phase::waiting && unread_beside(w) == nullptr;
     auto due = will_shoot ? std::min(may_shoot(w), w.again_at) : w.again_at;

@@ -151,6 +151,7 @@ private:
   void give_up_if_due(instant now, outputs& out);
   void read_power(instant now, work& w, outputs& out);
   void take_readings(instant now, work& w, outputs& out);
+  [[nodiscard]] std::optional<instant> falls_back_at(const work& w) const;
   [[nodiscard]] work* work_on(const node_name& target);
   [[nodiscard]] static bool has_several_levels(const work& w);
   static void record(part& p, const job_over& how);

@@ -202,7 +202,7 @@ TEST_CASE("the log is told of an off that has proved nothing, for as long as it 
     CHECK(c.mine.next_deadline() == c.now + seconds{5});
     c.pass(seconds{5});
     CHECK(c.may_land == 2);
-    c.last = off;
+    c.jobs["ipmi"] = off;
     c.over("ipmi", false);
     CHECK(c.may_land == 3);
     CHECK(!c.mine.next_deadline());
@@ -269,6 +269,18 @@ TEST_CASE("the next level has its turn; after the last one the proof is given up
   CHECK(c.take() == "off:pdu GAVE_UP ");
   c.pass(first_split_pause);
   CHECK(c.take() == "confirm off:ipmi ");
+}
+
+TEST_CASE("a device that is usually slow does not cost the first turn") {
+  scene c({device("ipmi", 1), device("pdu", 2)});
+  c.see(c.mine.begin(
+      c.now, {.number = 8, .targets = {{node_name{"n2"}, {}, c.all}}, .shoot_from = c.now, .fallback = seconds{4}}));
+  c.take();
+  CHECK_FALSE(c.mine.next_deadline());
+  c.over("pdu", false);
+  CHECK(c.mine.next_deadline() == c.now + seconds{4});
+  c.pass(seconds{4});
+  CHECK(c.take() == "off:pdu ");
 }
 
 TEST_CASE("a proof says whether the target had power") {

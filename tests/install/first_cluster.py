@@ -18,10 +18,9 @@ import time
 
 import pytest
 
-from lab import network, power, systemd_machine
+from lab import bmc, network, power, systemd_machine
 from lab.debian_machine import DebianMachine, wait
 from project import PACKAGES, SOURCE
-from storage import bmc
 
 pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
 

@@ -27,4 +27,4 @@ def test_the_pdu_fences_while_the_bmc_is_silent(make_lab, names):
         lab.wait("db fails over", lambda: len(lab.run_log.starts("db")) == 2)
     assert [each["subjects"]["devices"] for each in events(survivor, "fenced", node=names[-1])] == [["pdu"]]
     failure, = events(survivor, "fence_failed", node=names[-1])
-    assert failure["subjects"]["devices"] == [f"bmc-{names[-1]}"] and "no answer within" in failure["text"], failure
+    assert failure["subjects"]["devices"] == [f"bmc-{names[-1]}"] and "no answer within" in failure["what"], failure

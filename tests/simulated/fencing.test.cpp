@@ -211,7 +211,7 @@ TEST_CASE("a device that fails: the attempt failed, with its words; nothing is c
   CHECK(t.said == std::vector<std::string>{"applied"});
   CHECK(t.attempt().ended == cluster::attempt::end::failed);
   CHECK(t.attempt().note ==
-        "power: off failed: exit code 1: Failed: Unable to connect (tries: 2)");
+        "power: cannot read the power state: exit code 1: Failed: Unable to connect (tries: 1)");
   CHECK(t.story() == std::vector<std::string>{"on"});
 }
 
@@ -290,9 +290,9 @@ TEST_CASE("a proof that the desk has no room for is said again") {
 TEST_CASE(
     "a device that is removed from the configuration under way: its attempt fails, the target is not switched again") {
   scene t;
-  t.w->begin({0s, 1h, sim::faults::fence_fails{{node_name{"n1"}}}});
+  t.w->begin({0s, 1h, sim::faults::fence_hangs{{node_name{"n1"}}}});
   t.fence_n1();
-  t.run(400ms); // the first off has failed, its read-back is under way
+  t.run(1s); // the off is under way
   auto next = t.s.s.config().value;
   next.devices.clear();
   t.committed(t.s.operator_says(command::config_set{t.s.s.version_of(cluster::configuration_key{}), next}));

@@ -77,7 +77,6 @@ public:
     }
     log_.run("db", "n1");
     for (std::size_t i = 0; i < all.size(); ++i) devices.add(node(2 + i / 2), c.devices[i % 2], all[i], checked);
-    log_.lose("n1");
     for (std::size_t i = 2; i <= c.nodes.size(); ++i) {
       auto& executor = executors_.emplace(node(i), duties{node(i)}).first->second;
       executor.whole(log_.s, false);
@@ -94,9 +93,17 @@ public:
   std::optional<duration> time_to_fence(duration limit) {
     const auto start = devices.now;
     const auto is_fenced = [this] { return std::holds_alternative<cluster::down>(log_.node("n1").here); };
+    log_.lose("n1");
+    for (auto& [name, executor] : executors_) carry_out(name, executor.whole(log_.s, false));
     plan();
     devices.run_until(start + limit, is_fenced);
     return is_fenced() ? std::optional(devices.now - start) : std::nullopt;
+  }
+
+  void suspect_for(duration time) {
+    carry_out(node(2), executors_.at(node(2)).suspected(node(1)));
+    devices.at(devices.now + time, [] {});
+    devices.run_until(devices.now + time, [] { return false; });
   }
 
   world devices;
@@ -173,6 +180,15 @@ TEST_CASE("four nodes fence by any working route before the devices were checked
 TEST_CASE("a dead first level costs one wait") {
   majority cluster({path::silent, path::fast, path::silent, path::fast}, true);
   CHECK(cluster.time_to_fence(gives_up_after) == 4s + 2 * fast_call);
+}
+
+TEST_CASE("a reading that began with the suspicion does not delay the failover") {
+  majority healthy({path::fast, path::fast, path::fast, path::fast}, true);
+  healthy.suspect_for(1s);
+  CHECK(healthy.time_to_fence(gives_up_after) == 2 * fast_call);
+  majority dead_bmc({path::silent, path::fast, path::silent, path::fast}, true);
+  dead_bmc.suspect_for(1s);
+  CHECK(dead_bmc.time_to_fence(gives_up_after) == 3s + 2 * fast_call);
 }
 
 // Two voters have lost each other at the start. Each of `sides` runs, and n1 has the first turn.

@@ -283,8 +283,6 @@ TEST_CASE("an executor that cannot be heard is given up after late-margin, and a
   CHECK(c.plan.next_deadline() == c.now + 10s);
   c.pass(10s);
   CHECK(c.look_and_commit() == "n1 failed: no result from n3 for 10s; ");
-  CHECK(c.look().empty());
-  c.pass(first_fence_pause);
   CHECK(c.look_and_commit() == "n1 by n2 level 1; ");
 }
 

@@ -49,4 +49,14 @@ TEST_CASE("a node that is powering one target on does not fence another with the
   CHECK(c.look() == "n2 by n4 level 1; ");
 }
 
+TEST_CASE("after a shared device has refused a second caller, its first caller takes the target") {
+  scene c({device("pdu"), device("host", 2)});
+  c.s.lose("n1");
+  REQUIRE(c.look_and_commit() == "n1 by n3 level 1; ");
+  c.s.lose("n2");
+  REQUIRE(c.look_and_commit() == "n2 by n4 level 1; ");
+  c.fail("n2");
+  CHECK(c.look() == "n2 by n3 level 1; ");
+}
+
 } // namespace troupe::route_choice_test
