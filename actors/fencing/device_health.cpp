@@ -146,7 +146,8 @@ void device_work::learn_health(instant now, const job_over& how, outputs& out) {
   if (how.reached && how.what.what == aim::confirm_on && good_ != true) check_at_ = now;
   if (!how.called || how.opposite_state) return;
   const auto& target = how.what.target;
-  if (how.what.what != aim::off || !has_power_plugs(device_)) {
+  bool shows_fencing = how.what.what == aim::off || (how.what.for_off && !how.reached);
+  if (!shows_fencing || !has_power_plugs(device_)) {
     if (!how.reached && good_ == true) check_at_ = std::min(check_at_, now + check_again);
   } else if (how.reached) {
     plugs_.fencing_succeeded(target);

@@ -62,6 +62,7 @@ struct job {
   duration rejoin_wait{};
   bool yields = false;     // no failover waits for it, so other jobs interrupt it
   bool survey = false;     // a reading of level_survey.hpp: job_silent reports a missing answer
+  bool for_off = false;    // an attempt needs this reading, so its failure counts as that of an `off`
   bool single_try = false; // another route is tried before this one is retried
   agents::fence::power just_read = agents::fence::power::unknown; // see agents::fence::attempt::rules
   bool operator==(const job&) const = default;

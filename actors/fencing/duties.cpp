@@ -195,6 +195,7 @@ void duties::reconsider(outputs& out) {
   std::erase_if(duties_, [](const auto& each) { return each.second.closed && !busy(each.second); });
   end_surveys(out);
   if (more_) return;
+  power_on_failed_routes(out);
   tell_losses(out);
   pass_on_words(out);
   for (const auto& [target, row] : attempts_) {

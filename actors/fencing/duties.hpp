@@ -140,11 +140,15 @@ private:
     level_survey readings{};
     bool before_attempt = false;
   };
+  struct failed_off { // it may have switched the plug all the same
+    log_index attempt, boot;
+  };
   struct off_level {
     std::uint32_t level = 0;
     std::map<device_name, std::string> failures{};
   };
 
+  void power_on_failed_routes(outputs& out);
   [[nodiscard]] std::size_t routes_to(const node_name& target) const;
   void read_power(log_index id, duty& d, outputs& out);
   void take_readings(const node_name& target, outputs& out);
@@ -191,6 +195,7 @@ private:
   std::map<log_index, duty> duties_; // by attempt
   std::map<node_name, survey> surveys_;
   std::uint64_t early_surveys_ = 0;
+  std::map<cluster::plug_key, failed_off> failed_offs_;
   std::map<node_name, off_level> off_levels_; // of the entries of `off_`
   std::vector<voter> voters_;
   std::map<node_name, log_index> off_; // the last boot of each that was read as off

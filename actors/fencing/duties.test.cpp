@@ -417,6 +417,21 @@ TEST_CASE("who has lost his vote by a proof is lost at once, and once") {
   CHECK(c.s.say(c.spoken.what, "n2", c.spoken.from.by.user) == refusal::none);
 }
 
+TEST_CASE("a device whose `off` has failed is powered on after the proof of another level") {
+  for (const bool reboots : {true, false}) {
+    scene c({device("bmc"), device("pdu", 2, reboots)});
+    c.lose_n1();
+    c.attempt_on_n1(1);
+    c.over("bmc", aim::off, false);
+    REQUIRE(c.commit() == refusal::none);
+    c.attempt_on_n1(2);
+    c.over("pdu", aim::off, true);
+    c.told();
+    REQUIRE(c.commit() == refusal::none);
+    CHECK(c.told() == (reboots ? "on:bmc " : ""));
+  }
+}
+
 TEST_CASE("the proof of an even split is logged at the level that gave it") {
   scene c({device("bmc"), device("pdu", 2)});
   c.mine.was_off(node_name{"n1"}, c.s.node("n1").boot);

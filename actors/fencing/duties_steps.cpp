@@ -167,8 +167,31 @@ void duties::fail(log_index id, duty& d, const std::string& why, outputs& out) {
   // What is known to be off is not left so: it may be half of a node's power. And what may have gone off, if the
   // target is here again. Else the next attempt decides: an `on` now would only get into its way.
   bool back = needless(d);
-  for (auto& [name, p] : d.parts) p.tried = back ? p.tried : p.off;
+  for (auto& [name, p] : d.parts) {
+    if (p.reboot && p.tried && !p.off && !back) failed_offs_[{d.target, name}] = {id, d.of.boot};
+    p.tried = back ? p.tried : p.off;
+  }
   back ? take_back(id, d, out) : restore(id, d, out);
+}
+
+// The proof powers on only its own level. A node would stay off if a failed `off` of another level has landed.
+void duties::power_on_failed_routes(outputs& out) {
+  std::erase_if(failed_offs_, [&](const auto& each) {
+    const auto& plug = each.first;
+    const auto target = members_.find(plug.target);
+    if (target == members_.end() || target->second.boot != each.second.boot) return true;
+    const auto last = attempts_.find(plug.target);
+    if (!std::holds_alternative<cluster::down>(target->second.here) || last == attempts_.end()) return false;
+    const auto& proof = last->second.value;
+    if (proof.ended != cluster::attempt::end::proved || proof.by_operator) return true;
+    const auto is_covered = [&](const config::fence_device& d) {
+      return d.level == proof.level && config::switches_power_of(d, plug.target) && (d.name == plug.device || !d.reboot);
+    };
+    if (std::ranges::none_of(devices_, is_covered) && distrust_of(plug.device, plug.target) == nullptr)
+      out.push_back(
+          order{plug.device, {.attempt = each.second.attempt, .what = aim::on, .target = plug.target, .yields = true}});
+    return true;
+  });
 }
 
 void duties::take_back(log_index id, duty& d, outputs& out) {

@@ -45,16 +45,15 @@ void duties::read_power(log_index id, duty& d, outputs& out) {
   auto& open = kept.readings;
   if (!std::exchange(kept.before_attempt, false) && d.of.failures == 0) open.forget_answers();
   d.at = phase::reading;
-  const job reading{.attempt = id, .target = d.target, .single_try = true};
   bool waits = false;
   for (const auto& device : devices_) {
     if (!can_be_read(device, d.target)) continue;
     std::optional<order> call;
     if (auto own = d.parts.find(device.name); own != d.parts.end()) {
       waits = own->second.unread = true;
-      call = open.await(device.name, reading);
+      call = open.await(device.name, {.attempt = id, .target = d.target, .for_off = true, .single_try = true});
     } else if (distrust_of(device.name, d.target) == nullptr) {
-      call = open.read_ahead(device.name, reading);
+      call = open.read_ahead(device.name, {.attempt = id, .target = d.target});
     }
     if (call) out.emplace_back(std::move(*call));
   }

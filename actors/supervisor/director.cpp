@@ -85,6 +85,7 @@ void place(director_actor* self) {
   auto& state = self->state;
   if (state.assigned_on_its_way || !state.places.wanted(seen(self)) || env::now_of(self) < next_placement(state)) return;
   state.pace.ran(env::now_of(self), seen(self).config().resources.size());
+  state.places_after_gate = state.places.gate_has_opened();
   state.placing_causes = state.places.started();
   place_now ask{{}, std::exchange(state.unplaced, {})};
   if (!std::exchange(state.planner_follows, true)) ask.whole = std::make_shared<const cluster::state>(seen(self));
@@ -148,8 +149,16 @@ instant happened_at(director_actor* self, stamp when) {
   return env::now_of(self) - span_within(when, time_now(self), {}, longest_past);
 }
 
+bool waits_for_placement(director_actor* self) {
+  const auto& state = self->state;
+  if (state.places.running()) return state.places_after_gate || state.places.gate_has_opened();
+  return (state.places_after_gate && state.assigned_on_its_way) ||
+         (state.places.gate_has_opened() && state.places.wanted(seen(self)));
+}
+
 void advise_all(director_actor* self) {
   auto& state = self->state;
+  if (waits_for_placement(self)) return;
   auto late = state.late.update(seen(self), env::now_of(self));
   if (!late) return; // the replica's first list of contacts is on its way
   state.ready.set_time(time_now(self));

@@ -62,6 +62,7 @@ struct director_state {
   std::vector<command::command> outbox;
   std::vector<log_index> placing_causes;
   std::vector<voter> candidates;  // for a vote
+  bool places_after_gate = false; // the latest placement; see placing::gate_has_opened()
   std::vector<voter> should_vote; // if all is well
   instant elect_at{};             // not before
   instant grow_at{};              // the same while there is one voter, and others are to join him

@@ -53,12 +53,13 @@ def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
     c = make_lab()
     form(c, resource(c, "db"))
     assert c["n2"].says()["last_failover"] is None
-    repaired, act = threading.Event(), c.power.act
+    refused, repaired, act = threading.Event(), threading.Event(), c.power.act
 
     def failing(action, plug):
         if action == "off" and not repaired.is_set():
+            refused.set()
             return 1, "no route to the BMC"
-        if action == "status" and plug == "n1":
+        if action == "status" and plug == "n1" and refused.is_set():
             repaired.wait(60)
         return act(action, plug)
 

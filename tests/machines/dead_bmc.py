@@ -3,7 +3,7 @@ import pytest
 
 from lab import bmc
 from lab.cluster import toml
-from lab.events import events
+from lab.events import actions, events
 
 pytestmark = pytest.mark.skipif(bool(bmc.missing()), reason=bmc.missing() or "")
 
@@ -28,3 +28,20 @@ def test_the_pdu_fences_while_the_bmc_is_silent(make_lab, names):
     assert [each["subjects"]["devices"] for each in events(survivor, "fenced", node=names[-1])] == [["pdu"]]
     failure, = events(survivor, "fence_failed", node=names[-1])
     assert failure["subjects"]["devices"] == [f"bmc-{names[-1]}"] and "no answer within" in failure["what"], failure
+
+
+@pytest.mark.slow
+def test_a_node_that_returns_before_the_off_keeps_its_resource(make_lab):
+    lab = make_lab()
+    service = (f'[resource.db]\nagent = "ocf:troupe:service"\n'
+               f'params = {{ log = {toml(lab.run_log.path)}, run = "/run" }}\n'
+               '[[location]]\nresource = "db"\nnode = "n3"\nscore = 100\n')
+    lab.form(lab.config(service, late_margin="5s"))
+    lab.wait("db runs", lambda: lab.holders() == {"db": ["n3"]})
+    lab.power.broken.add("n3")
+    lab["n3"].cable.cut()
+    lab.wait("fencing fails", lambda: events(lab["n1"], "fence_failed", node="n3"))
+    lab["n3"].cable.mend()
+    lab.wait("db is assigned to n3 again",
+             lambda: len(events(lab["n1"], "resource_placed", resource="db", nodes=["n3"])) == 2)
+    assert not actions(lab["n1"], "stop", "db")

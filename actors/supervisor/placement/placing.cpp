@@ -174,6 +174,8 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
     if (std::exchange(node.rests, rests) != rests) dirty(changed.at);
     if (node.gate != stamp{} && node.gate <= s.now()) {
       node.gate = stamp{};
+      if (cluster::acting_session(s, name))
+        cluster::for_each_holder_on(s, name, [&](const auto&, const auto&) { gate_opened_ = true; });
       dirty(s.version_of(cluster::member_key{name}));
     }
   }
@@ -188,7 +190,7 @@ std::vector<log_index> placing::started() {
   running_ = true;
   found_late_.clear();
   plain_.clear();
-  dirty_ = urgent_ = false;
+  dirty_ = urgent_ = gate_opened_ = false;
   return std::exchange(causes_, {});
 }
 

@@ -35,6 +35,9 @@ public:
   [[nodiscard]] bool wanted(const cluster::state& s) const;
   // False if only progress has been made since the last run, such as probes and stops. That may wait (pace.hpp).
   [[nodiscard]] bool urgent() const { return urgent_; }
+  // The gate of a node with instances has opened, and no run has started since. The assignments still avoid that node, so
+  // actions on them would stop instances that may now stay.
+  [[nodiscard]] bool gate_has_opened() const { return gate_opened_; }
   std::vector<log_index> started();
   void ended();
   [[nodiscard]] bool running() const { return running_; }
@@ -54,6 +57,7 @@ private:
   bool dirty_ = false;
   bool urgent_ = false;
   bool running_ = false;
+  bool gate_opened_ = false;
   std::set<cluster::holder_key> plain_; // see skip_plain_stops()
   mutable adoption adoption_;           // a cache
   std::vector<log_index> causes_; // newest last, at most max_causes
