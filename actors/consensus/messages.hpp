@@ -57,6 +57,7 @@ struct off_for_sure { // a voter of the other half, by a reading that was begun 
 };
 struct no_proof { // every way to one has failed once
   std::uint64_t round = 0;
+  bool keeps_serving = false; // the policy `no-quorum` does not apply yet
 };
 struct fence_without_leader { // answered with a bool: see replica::request_fencing
   node_name target;

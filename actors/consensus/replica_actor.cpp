@@ -331,9 +331,10 @@ caf::behavior running(replica_actor* self) {
         carry_out(self);
       },
       [=](no_proof n) {
+        self->state.core->fencing_failed(n.round);
+        if (n.keeps_serving) return;
         self->state.no_proof_in = n.round;
         self->state.search_ended.reset();
-        self->state.core->fencing_failed(n.round);
       },
       [=](const fence_without_leader& f) {
         bool taken = self->state.core->request_fencing(f.target, now(), self->state.effects);

@@ -132,6 +132,7 @@ void device_work::end_job(instant now, job_over how, outputs& out) {
     return go_on(now, out);
   }
   if (how.reached && at.off_since) how.off_took = now - *at.off_since;
+  how.usual_reading = at.usual_reading;
   out.push_back(how);
   if (how.reached || !at.withdrawn) learn_health(now, how, out);
   if (how.reached)

@@ -55,12 +55,15 @@ void device_work::interrupt(instant now, bool repeat, outputs& out) {
   carry(now, at.core->cancel(), out);
 }
 
+duration device_work::usual_reading(const node_name& target) const {
+  return std::ssize(agents::fence::plugs_of(device_, target, description())) * usual_status_.value_or(duration{});
+}
+
 std::optional<instant> device_work::silent_from() const {
   const auto* at = std::get_if<working>(&now_);
   if (at == nullptr || !at->what.survey || at->silent || at->withdrawn) return std::nullopt;
   if (!usual_status_) return since_ + unknown_answer_wait;
-  const auto plugs = std::ssize(agents::fence::plugs_of(device_, at->what.target, description()));
-  return since_ + std::max(least_answer_wait, answer_wait_factor * plugs * *usual_status_);
+  return since_ + std::max(least_answer_wait, answer_wait_factor * usual_reading(at->what.target));
 }
 
 void device_work::notice_silence(instant now, outputs& out) {

@@ -71,6 +71,7 @@ device_work::outputs device_work::retire(instant now) {
     out.push_back(job_over{w.what, false, false, "the device is no longer configured"});
   give_way(out);
   if (auto* at = std::get_if<working>(&now_)) {
+    if (at->what.survey) return interrupt(now, false, out), out;
     at->withdrawn = true;
     at->repeat = false;
     if (at->core) carry(now, at->core->cancel(), out);
@@ -144,6 +145,7 @@ void device_work::begin_job(instant now, outputs& out) {
     return end_job(now, false, false, "the device's `proves` setting has changed", out);
   if (auto why = fence::unfit(device_, description()); !why.empty())
     return end_job(now, false, false, std::move(why), out, false);
+  if (at.what.survey) at.usual_reading = usual_reading(at.what.target);
   auto asked = fence::times_of(device_.params, description());
   bool lets_in = at.what.storage && at.what.what == aim::on; // probes wait for its first word; it is tried again
   // The status of SBD would wait for a pending message.

@@ -76,6 +76,7 @@ struct job_over {
   duration off_took{}; // from the call that did it until the power was read as off
   bool opposite_state = false; // the device works, and reports the opposite of the state to confirm
   bool was_off = false;        // with `read_first`: the plug was off before
+  duration usual_reading{};    // of a survey: how long the device needed for it before; 0: unknown
   bool operator==(const job_over&) const = default;
 };
 
@@ -176,6 +177,7 @@ private:
     bool withdrawn = false;
     std::optional<instant> off_since{}; // the last try
     bool error_reported = false;
+    duration usual_reading{};
     bool silent = false;
     bool repeat = false; // it was interrupted, and returns to the queue
   };
@@ -200,6 +202,7 @@ private:
   void cancel_power_ons(instant now, const node_name& target, outputs& out);
   void preempt(instant now, outputs& out);
   void interrupt(instant now, bool repeat, outputs& out);
+  [[nodiscard]] duration usual_reading(const node_name& target) const;
   [[nodiscard]] std::optional<instant> silent_from() const;
   void notice_silence(instant now, outputs& out);
   void go_on(instant now, outputs& out);

@@ -449,6 +449,15 @@ TEST_CASE("a reading is silent after four times the last answer, and then gives 
   CHECK(b.told() == "5-off.4 5-status.5 5:reached 4-status.6 4:reached ");
 }
 
+TEST_CASE("the removal of a device ends its reading at once") {
+  bench b;
+  b.take({.attempt = log_index{4}, .what = aim::confirm_off, .target = node_name{"n1"}, .survey = true});
+  b.answer(describes("plug"));
+  b.told();
+  b.see(b.work.retire(b.now));
+  CHECK(b.told() == "end:4-status.2 ");
+}
+
 TEST_CASE("retired: nothing new, over when nothing is under way") {
   bench b;
   b.take(job_of(5));

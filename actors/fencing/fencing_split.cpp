@@ -43,6 +43,10 @@ void do_for_half(fencing_actor* self, const split_duties::proved& p) {
   self->send(state.set.replica, consensus::off_for_sure{p.round, p.target});
 }
 
+void do_for_half(fencing_actor* self, const split_duties::failed& f) {
+  self->send(self->state.set.replica, consensus::no_proof{f.round, true});
+}
+
 void do_for_half(fencing_actor* self, const split_duties::gave_up& g) {
   self->send(self->state.set.replica, consensus::no_proof{g.round});
 }

@@ -28,7 +28,7 @@ split_duties::outputs split_duties::begin(instant now, round r) {
   works_.clear();
   round_ = std::move(r);
   failed_at_.reset();
-  given_up_ = false;
+  missed_turn_ = given_up_ = false;
   failures_.clear();
   if (round_.number != 0 && round_.chosen != refuted_at_) refuted_.clear();
   for (auto& t : round_.targets) {
@@ -109,7 +109,7 @@ void split_duties::restore(outputs& out) {
 
 void split_duties::take_level(instant now, work& w, outputs& out) {
   w.parts.clear();
-  w.reading = {};
+  w.reading = w.usual_reading = {};
   w.held_until.reset();
   const bool was_readable = std::exchange(w.readable, false);
   std::vector<route_option> options;
@@ -140,6 +140,7 @@ void split_duties::pause(instant now, work& w, bool was_readable, outputs& out) 
                   "power {0} off and run `troupe fence {0} --confirmed-off --reason TEXT`",
                   w.what.target.text),
       env::log_kind::split_fencing_failed});
+  out.emplace_back(failed{round_.number});
   give_up_if_due(now, out);
 }
 
@@ -179,6 +180,7 @@ void split_duties::take_readings(instant now, work& w, outputs& out) {
   for (const auto& each : results) {
     record(w.parts.at(each.device), each.how);
     w.read_early = w.read_early || each.early;
+    w.usual_reading = std::max(w.usual_reading, each.how.usual_reading);
   }
   if (!busy(w)) all_over(now, w, out);
 }
@@ -356,11 +358,21 @@ void split_duties::wait_out_other_half(instant now, work& w) const {
       now + (round_.first_by_name ? 1 : 2) * (longest_split_pause + turns.fallback + turns.period() + 2 * turns.length);
 }
 
+// An `off` that starts late in the first turn would land in the second. The usual reading fits, because the measured
+// time of an `off` includes one.
+void split_duties::note_readiness(instant now, work& w) {
+  w.ready_at = now;
+  if (round_.turn != 0 || !takes_turns(w)) return;
+  const auto turns = schedule();
+  const auto slack = turns.start_window() + (turns.length - round_.turn_lasts) + std::ssize(works_) * w.usual_reading;
+  if (now > std::max(round_.shoot_from, w.spared_until) + round_.fallback + slack) missed_turn_ = true;
+}
+
 // It may lose its power meanwhile. No reading begins that would make us miss our turn.
 void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
   w.at = phase::waiting;
   w.again_at = instant::max();
-  w.ready_at = now;
+  note_readiness(now, w);
   wait_out_other_half(now, w);
   if ((round_.turn > 0 || is_retry()) && now + read_again + 2 * w.reading < may_shoot(w)) {
     w.again_at = now + read_again;
@@ -370,7 +382,7 @@ void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
 }
 
 void split_duties::shoot(instant now, work& w, outputs& out) {
-  w.ready_at = now;
+  note_readiness(now, w);
   if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
   out.emplace_back(duties::remark{
       true, fmt::format("fencing of {} started: half of the voters are unreachable", w.what.target.text)});

@@ -77,6 +77,9 @@ public:
     std::uint32_t level = 0;
     bool operator==(const proved&) const = default;
   };
+  struct failed { // every level has failed for the first time; to the replica
+    std::uint64_t round = 0;
+  };
   struct gave_up { // every level has failed, `serves_for` ago; to the replica
     std::uint64_t round = 0;
     bool operator==(const gave_up&) const = default;
@@ -85,7 +88,7 @@ public:
     node_name target;
     bool operator==(const may_land&) const = default;
   };
-  using output = std::variant<duties::order, duties::withdraw, duties::remark, proved, gave_up, may_land>;
+  using output = std::variant<duties::order, duties::withdraw, duties::remark, proved, failed, gave_up, may_land>;
   using outputs = std::vector<output>;
 
   outputs begin(instant now, round r);                                       // ends the one before
@@ -138,6 +141,7 @@ private:
     std::optional<instant> held_until{}; // see wait_out_other_half()
     std::set<route> tried{};             // since the last pause
     level_survey survey{};
+    duration usual_reading{};
     bool read_early = false; // a reading of this phase predates it
   };
   struct shot { // that has proved nothing
@@ -166,7 +170,8 @@ private:
   [[nodiscard]] turn_schedule schedule() const;
   [[nodiscard]] bool takes_turns(const work& w) const;
   [[nodiscard]] std::optional<duration> retry_budget(instant now, const work& w) const;
-  [[nodiscard]] bool is_retry() const { return round_.starts_late || !failures_.empty(); }
+  [[nodiscard]] bool is_retry() const { return round_.starts_late || missed_turn_ || !failures_.empty(); }
+  void note_readiness(instant now, work& w);
   [[nodiscard]] instant may_shoot(const work& w) const;
   [[nodiscard]] const work* unread_beside(const work& w) const; // null: none
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;
@@ -180,6 +185,7 @@ private:
   std::map<node_name, shot> shots_;
   std::map<device_name, std::string> failures_;
   std::optional<instant> failed_at_; // when every level had failed for the first time
+  bool missed_turn_ = false;
   bool given_up_ = false;
   std::map<node_name, std::set<device_name>> refuted_;
   slot_number refuted_at_; // round::chosen

@@ -283,6 +283,24 @@ TEST_CASE("a device that is usually slow does not cost the first turn") {
   CHECK(c.take() == "off:pdu ");
 }
 
+TEST_CASE("a reading that ends too late for the first turn waits for a later one") {
+  for (const auto& [took, usual, waits] : {std::tuple{2, 0, 0}, {5, 3, 0}, {5, 0, 15}, {11, 3, 9}}) {
+    scene c({device("ipmi")});
+    c.see(c.mine.begin(
+        c.now,
+        {.number = 8, .targets = {{node_name{"n2"}, {}, c.all}}, .shoot_from = c.now, .turn_lasts = seconds{10}}));
+    c.pass(seconds{took});
+    c.take();
+    c.see(c.mine.over(c.now, device_name{"ipmi"},
+                      {.what = c.last, .called = true, .opposite_state = true, .usual_reading = seconds{usual}}));
+    if (waits > 0) {
+      CHECK(c.mine.waits(c.now) == std::vector<std::string>{"fencing of n2 starts in " + std::to_string(waits) +
+                                                            "s: n2 has priority to fence first"});
+    }
+    CHECK(c.take() == (waits == 0 ? "off:ipmi " : ""));
+  }
+}
+
 TEST_CASE("a proof says whether the target had power") {
   for (bool had_power : {false, true}) {
     scene c({device("ipmi")});

@@ -164,7 +164,7 @@ PLANTED = {
     "erase-other-claims": "1",
     "keep-removed-requests": "1",
     "half-goes-on": "55",
-    "answer-before-sync": "35",
+    "answer-before-sync": "1",
     "count-minority": "5",
     "skip-phase-one-values": "8",
     "let-refetched-voter-vote": "4",

@@ -192,7 +192,7 @@ TEST_CASE(
   t.follow_leader = true;
   t.advance(2s);
   REQUIRE(t.root_told.size() == 2);
-  CHECK(t.root_told[1] == "rejoin: this node stopped its resources (1 stops failed): no quorum for 4s");
+  CHECK(t.root_told[1] == "rejoin: this node stopped its resources (1 stops failed): no quorum for at least 4s");
   t.ledger_open = true;
   t.join();
   CHECK(t.under_way() == "db/probe monitor; redis/probe monitor");

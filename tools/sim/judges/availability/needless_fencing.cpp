@@ -11,6 +11,7 @@
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/user/health.hpp"
 #include "tools/sim/judges/weather.hpp"
+#include "tools/sim/requests/exchange.hpp"
 #include "tools/sim/trace.hpp"
 
 #include <fmt/format.h>
@@ -32,12 +33,20 @@ public:
   void see(const truth_event& event) override {
     weather_.see(event);
     if (event.kind == truth_kind::daemon_up) started_[event.machine] = event.at;
+    if (event.kind == truth_kind::daemon_down) requested_.erase(event.machine);
     if (event.kind == truth_kind::daemon_down) away_since_.try_emplace(event.machine, event.at);
     if (event.kind == truth_kind::power_off) joined_since_boot_.erase(event.machine);
   }
   void struck(instant at, const fault& f) override {
     weather_.struck(at, f);
     health_.struck(at, f);
+  }
+
+  // Without a leader, the request of one of two voters is not in the log (docs/SAFETY_CONSENSUS.md).
+  void answered(instant, const exchange& done) override {
+    const auto* request = std::get_if<console::fence>(&done.call.what);
+    if (request != nullptr && !request->vouched && done.was_applied() && two_voters_)
+      requested_[done.call.where] = request->target;
   }
 
   void operation(const operation_event& op) override {
@@ -50,7 +59,7 @@ public:
       if (!joined_since_boot_.contains(op.machine) && !has_met_stalled(op.machine, target))
         report(op.at, "I9",
                fmt::format("n{} switches {} off and has not joined since it booted", op.machine.value + 1, op.target));
-      else if (was_responsive(op.at, target))
+      else if (requested_[op.machine].text != op.target && was_responsive(op.at, target))
         report(
             op.at, "I9",
             fmt::format("n{} switches {} off as half of the voters, and it answers", op.machine.value + 1, op.target));
@@ -76,7 +85,10 @@ private:
             health_.had<faults::tcp_blocked>(since, is_either));
   }
 
-  void reached(machine_index who, log_index index) override { reached_[who] = index; }
+  void reached(machine_index who, log_index index) override {
+    reached_[who] = index;
+    requested_.erase(who);
+  }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     auto patience = std::pair(configuration()->tolerate, configuration()->restart_grace);
@@ -175,6 +187,7 @@ private:
              {symptom::needless_fencing, {}, shot.target, at});
   }
 
+  std::map<machine_index, node_name> requested_; // by executor, until its log advances or its daemon ends
   weather weather_;
   world_health health_;
   std::map<machine_index, instant> started_; // its daemon
