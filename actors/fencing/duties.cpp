@@ -87,7 +87,7 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
     return out;
   }
   if (how.what.survey) {
-    if (auto open = surveys_.find(how.what.target); open != surveys_.end()) open->second.readings.over(device, said);
+    if (auto open = surveys_.find(how.what.target); open != surveys_.end()) open->second.readings.over(device, how);
     take_readings(how.what.target, out);
     return out;
   }

@@ -80,7 +80,7 @@ def test_off_is_read_back_and_on_again(c):
     assert (c.call("status"), c.said) == (2, "Status: OFF\n")
     assert (c.call("on"), c.state("i-1")) == (0, "running")
     calls = (c.folder / "calls").read_text()
-    assert "stop-instances --output text --profile default --force --skip-os-shutdown --instance-ids i-1\n" in calls, calls
+    assert "stop-instances --output text --profile default --force --skip-os-shutdown --instance-ids i-1\n" in calls
 
 
 def test_an_older_aws_command_still_stops_the_instance(c):

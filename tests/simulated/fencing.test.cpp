@@ -296,7 +296,7 @@ TEST_CASE(
   auto next = t.s.s.config().value;
   next.devices.clear();
   t.committed(t.s.operator_says(command::config_set{t.s.s.version_of(cluster::configuration_key{}), next}));
-  t.run(10s);
+  t.run(60s); // the call ends with its timeout
   CHECK(t.attempt().ended == cluster::attempt::end::failed);
   CHECK(t.attempt().note == "power: canceled: no longer needed");
   CHECK(t.story() == std::vector<std::string>{"on"});
