@@ -38,7 +38,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
     {plant::ignore_orders, "ignore-orders", "I6", "ready() knows no orders"},
     {plant::needless_fence, "needless-fence", "I9", "a daemon that is away is taken for a machine that is", 5,
      theme::machines},
-    {plant::failed_is_off, "failed-is-off", "I4", "a fence call that failed is taken for done"},
+    {plant::failed_is_off, "failed-is-off", "I4", "a fence call that failed is taken for done", 5, {}, "isolation"},
     {plant::skip_probe, "skip-probe", "I3", "whatever a probe finds is told as nothing"},
     {plant::skip_boot_probes, "skip-boot-probes", "I3", "a node that has rebooted counts as probed", 3},
     {plant::tell_first_finding, "tell-first-finding", "I8",
