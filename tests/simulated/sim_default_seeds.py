@@ -38,7 +38,7 @@ def test_seed(seed):
 @pytest.mark.slow
 @pytest.mark.timeout(3600)
 def test_every_gap_has_a_reason():
-    code, out = run("sweep", "--seeds", "1..120", "--require-coverage")
+    code, out = run("sweep", "--seeds", "1..150", "--require-coverage")
     assert code == 0, out
 
 
