@@ -140,7 +140,7 @@ private:
     level_survey readings{};
     bool before_attempt = false;
   };
-  struct failed_off { // it may have switched the plug all the same
+  struct failed_off { // the device may still have cut the power
     log_index attempt, boot;
   };
   struct off_level {
