@@ -49,6 +49,10 @@ public:
       requested_[done.call.where] = request->target;
   }
 
+  void logged(const log_line& line) override {
+    if (line.signal.kind == env::log_kind::split_fencing_failed) requested_.erase(line.machine);
+  }
+
   void operation(const operation_event& op) override {
     if (!op.began() || (op.action != "off" && op.action != "reboot") || op.target.empty()) return;
     auto reached = reached_[op.machine];
@@ -187,7 +191,7 @@ private:
              {symptom::needless_fencing, {}, shot.target, at});
   }
 
-  std::map<machine_index, node_name> requested_; // by executor, until its log advances or its daemon ends
+  std::map<machine_index, node_name> requested_; // by executor, until fencing fails, the log advances or the daemon ends
   weather weather_;
   world_health health_;
   std::map<machine_index, instant> started_; // its daemon
