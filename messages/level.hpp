@@ -150,6 +150,12 @@ enum class feature : std::uint32_t {
   kept_stop_orders = 11, // a configuration is kept while a removed resource has to stop by its orders
   agent_waits = 11, // a turn of an even split includes the `delay` of the agents, and the wait for a silent device
   redundant_supplies = 11, // a plug that was seen on may be off while the node runs on another supply
+  newest_request_wins = 11, // `start` ends a stop request, and a request for a group replaces those for its members
+  lasting_stops = 11, // a resource that an operator has stopped stays stopped when the configuration changes
+  observed_roles = 11, // a monitor records a role that was changed by hand
+  unmonitored_resources = 11, // resource key `monitored`
+  rolling_history = 11, // a rolling update remembers its patched nodes, accepted outages and promotion scores
+  fence_tests = 11, // a request to fence an online node costs neither quorum nor a service where that is possible
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -141,7 +141,10 @@ std::optional<fence_obstacle> fence_conflict_or_delay(const state& s, const comm
   if (!online)
     return conflict_detail::needed_for_quorum(s, wanted.target, conflict_detail::in_progress(s, proposed), time);
   if (auto busy = conflict_detail::powering_on(s, wanted.target, time)) return busy;
-  return conflict_detail::quorum_obstacle(s, wanted, conflict_detail::in_progress(s, proposed), time);
+  if (auto other = conflict_detail::quorum_obstacle(s, wanted, conflict_detail::in_progress(s, proposed), time))
+    return other;
+  if (fencing_ordered(s, wanted.target) == nullptr || !can_give_up_vote(s, wanted.target)) return std::nullopt;
+  return fence_obstacle{fence_obstacle::kind::giving_up_vote, wanted.target};
 }
 
 bool is_being_fenced(const state& s, const node_name& node) {
@@ -184,6 +187,31 @@ std::vector<node_name> other_online_voters(const state& s, const node_name& targ
 bool quorum_depends_on(const state& s, const node_name& node) {
   return conflict_detail::has_vote(s, node) && acting_session(s, node) &&
          2 * other_online_voters(s, node).size() < s.constitution().voters.size();
+}
+
+bool can_give_up_vote(const state& s, const node_name& node) {
+  if (!s.has(feature::fence_tests) || !quorum_depends_on(s, node)) return false;
+  const auto& c = s.config().value;
+  const auto others = other_online_voters(s, node);
+  const auto may_go = [&](const node_name& other) {
+    return fencing_ordered(s, other) != nullptr || is_being_fenced(s, other) || leaves_alone(s, other);
+  };
+  const auto can_lead = [&](const node_name& other) {
+    return !config::is_restricted(c, other) && !config::is_witness(c, other);
+  };
+  return std::ranges::none_of(others, may_go) && std::ranges::any_of(others, can_lead);
+}
+
+bool gives_up_vote(const state& s, const node_name& node) {
+  return fencing_ordered(s, node) != nullptr && can_give_up_vote(s, node) &&
+         !conflict_detail::rebooting_voter(s, s.now());
+}
+
+std::optional<stamp> next_vote_release(const state& s) {
+  for (const auto& v : s.constitution().voters)
+    if (fencing_ordered(s, v.node) != nullptr && can_give_up_vote(s, v.node))
+      if (auto awaited = conflict_detail::rebooting_voter(s, s.now())) return awaited->until;
+  return std::nullopt;
 }
 
 bool stays_off_when_fenced(const state& s, const node_name& node) {

@@ -19,6 +19,7 @@ struct fence_obstacle {
     late_off,           // an earlier `off` may still reach `node`
     powering_on,        // the target has just fenced `node`, and is powering it on
     voter_rebooting,    // quorum needs `node`, which is expected to rejoin
+    giving_up_vote,     // quorum needs the target, which is about to give up its vote
   };
   kind why{};
   node_name node;
@@ -49,6 +50,15 @@ std::vector<node_name> other_online_voters(const state& s, const node_name& targ
 
 // Without this online voter fewer than half of the voters are online. Exactly half can continue after the fencing.
 bool quorum_depends_on(const state& s, const node_name& node);
+
+// Quorum depends on the node, but the other online voters could continue as a smaller set without it.
+bool can_give_up_vote(const state& s, const node_name& node);
+
+// The node does so now, because its fencing was requested. It first waits for a voter that is rebooting.
+bool gives_up_vote(const state& s, const node_name& node);
+
+// The end of such a wait.
+std::optional<stamp> next_vote_release(const state& s);
 
 // One of the node's power devices has `action = "off"`.
 bool stays_off_when_fenced(const state& s, const node_name& node);

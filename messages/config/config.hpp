@@ -223,6 +223,7 @@ struct resource {
   std::vector<std::string> shared{}; // parameters that are exempt from conf/conflicts (level 10)
   std::vector<track> tracks{};       // of an address (level 10)
   std::optional<drill_test> drill{};
+  bool monitored = true; // false: it has no monitor on purpose (level 11)
   bool operator==(const resource&) const = default;
 };
 

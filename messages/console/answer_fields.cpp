@@ -76,6 +76,7 @@ static void fields(wire_fields& w, ordered& x) {
   troupe::fields(w, x.what);
   w("conflicts", x.conflicts, max_named_conflicts);
   w("unchanged", x.unchanged);
+  embedded_list(w, "warnings", x.warnings);
 }
 static void fields(wire_fields& w, plan_answer& x) {
   w("version", x.version);
@@ -253,6 +254,7 @@ static bool is(wire_fields& w, ordered& x) {
   if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts, max_named_conflicts);
   w.maybe("hasReplaced", "replaced", x.replaced);
   w("unchanged", x.unchanged);
+  embedded_list(w, "warnings", x.warnings);
   return true;
 }
 static bool is(wire_fields& w, event_list& x) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/console/status.hpp"
+#include "messages/operations/summary.hpp"
 #include "messages/types/compiled_once.hpp"
 
 #include <string>
@@ -15,6 +16,8 @@ struct ordered { // it stands in the log, applied or refused
   std::vector<std::string> conflicts{}; // of a change with terms: what has changed since it was made
   std::optional<log_index> replaced{};  // the version that such a change was merged with
   bool unchanged = false; // it was applied, and the state had all of it already. Daemons up to level 9 never say so
+  // What the request costs (actors/operations/cost.hpp). Daemons up to level 10 send none.
+  std::vector<operations::explained_cause> warnings{};
   bool operator==(const ordered&) const = default;
 };
 

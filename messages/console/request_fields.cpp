@@ -86,6 +86,9 @@ static bool is(wire_fields& w, ask_versions&) {
 static bool is(wire_fields& w, ask_history& x) {
   w("subjects", x.filter.subjects);
   w.maybe("hasSince", "since", x.filter.since);
+  w.maybe("hasUntil", "until", x.filter.until);
+  w("before", x.filter.before);
+  w("withoutRoutine", x.filter.without_routine);
   w("onlyFencing", x.only_fencing);
   return w.member("history", x.last);
 }

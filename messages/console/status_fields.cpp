@@ -250,6 +250,7 @@ static void fields(wire_fields& w, failover_summary& x) {
   w("over", x.over);
   w("recovered", x.recovered);
   w("notRecovered", x.not_recovered);
+  w("resource", x.resource);
 }
 void fields(wire_fields& w, node_status& x) {
   w("node", x.node);

@@ -6,7 +6,7 @@
 
 namespace troupe::operations {
 
-// For request, change, record, summary, verdict, and the three commands of operation.hpp.
+// For request, change, record, summary, explained_cause, verdict, and the three commands of operation.hpp.
 template <class Value>
 byte_buffer to_bytes(const Value& value);
 template <class Value>

@@ -22,6 +22,29 @@ enum class command_state : std::uint8_t {
   unknown,     // disconnected, and the node has stayed up. The client has ended, but the command may still run
 };
 
+struct patched_node {
+  node_name node{};
+  stamp since{}; // later failures on it stop the update
+  bool operator==(const patched_node&) const = default;
+};
+
+// The promotion score that a replica is expected to regain after its node was patched.
+struct expected_score {
+  resource_name resource{};
+  node_name node{};
+  std::int32_t score = 0;
+  bool operator==(const expected_score&) const = default;
+};
+
+// What an update remembers from node to node, and passes to its resumption (level 11).
+struct rolling_history {
+  std::vector<awaited_resource> without_fallback{}; // these had no other node when the update began
+  std::vector<patched_node> patched{};
+  std::vector<expected_score> scores{};
+  bool operator==(const rolling_history&) const = default;
+};
+inline constexpr std::size_t max_expected_scores = 4096;
+
 struct rolling_update_progress {
   command::rolling_step step{};
   std::vector<node_name> remaining{}; // the current node comes first
@@ -43,6 +66,8 @@ struct rolling_update_progress {
   std::vector<resource_name> failed_probes{};  // these failed there before, and fail again after each boot
   std::vector<resource_name> lost_primaries{}; // the drain has left these without a primary
   std::string failure{};                       // of the command; only for display
+
+  std::optional<rolling_history> history{}; // unset until the first check at level 11
   bool operator==(const rolling_update_progress&) const = default;
 };
 

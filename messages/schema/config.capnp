@@ -189,6 +189,7 @@ struct Resource {
   shared @29 :List(Text) $min(1) $max(.maxName) $maxItems(.maxParameters);
   tracks @30 :List(Track) $maxItems(16);
   drill @31 :DrillTest;
+  monitored @32 :Bool = true;
 }
 
 struct Group {

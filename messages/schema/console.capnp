@@ -55,6 +55,10 @@ struct Request @0xc3a58e2f70d1964b {
   onlyFencing @42 :Bool;    # of history
   withoutSurvival @43 :Bool; # of watchCluster
   complete @44 :Bool;       # of attributes
+  hasUntil @45 :Bool;       # of history
+  until @46 :Int64;
+  before @47 :UInt64;       # of history
+  withoutRoutine @48 :Bool; # of history
 }
 
 struct ChangeTerms {
@@ -450,6 +454,7 @@ struct FailoverSummary @0xf92c70a5d1e6b348 {
   over @3 :Bool;
   recovered @4 :UInt32;
   notRecovered @5 :UInt32;
+  resource @6 :Text;
 }
 
 struct ActorList @0xa0725bfc4dae6318 {
@@ -543,6 +548,7 @@ struct TriedChange {
   refused @1 :UInt8;
   conflicts @2 :List(Text);
   unchanged @3 :Bool;
+  warnings @4 :List(Data); # each is an ExplainedCause of operation.capnp
 }
 
 struct Obstacle @0xd1f3a6c48be20759 {
@@ -721,4 +727,5 @@ struct Answer @0xb1836c0d5ebf7429 {
   hasReplaced @29 :Bool;
   replaced @30 :UInt64;
   unchanged @31 :Bool;           # of ordered
+  warnings @32 :List(Data);      # of ordered; each is an ExplainedCause of operation.capnp
 }

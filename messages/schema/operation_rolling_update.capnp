@@ -25,6 +25,21 @@ struct RollingUpdate {
   resumes @7 :Resumption;
 }
 
+struct RollingHistory {
+  struct PatchedNode {
+    node @0 :Text $max(63);
+    since @1 :Int64;
+  }
+  struct ExpectedScore {
+    resource @0 :Text $max(63);
+    node @1 :Text $max(63);
+    score @2 :Int32;
+  }
+  withoutFallback @0 :List(Common.AwaitedResource) $maxItems(20000);
+  patched @1 :List(PatchedNode) $maxItems(1024);
+  scores @2 :List(ExpectedScore) $maxItems(4096);
+}
+
 struct RollingUpdateProgress {
   enum Step { check @0; drain @1; command @2; rejoin @3; restore @4; }
   enum CommandState {
@@ -48,6 +63,7 @@ struct RollingUpdateProgress {
   failedProbes @16 :List(Text) $max(63) $maxItems(20000);
   lostPrimaries @17 :List(Text) $max(63) $maxItems(20000);
   failure @18 :Text $max(1024);
+  history @19 :RollingHistory;
 }
 
 struct RollingReport {

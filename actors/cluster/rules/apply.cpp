@@ -2,6 +2,7 @@
 
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/failure_pauses.hpp"
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/power_cycle.hpp"
@@ -129,6 +130,7 @@ std::optional<stamp> next_deadline(const state& s) {
   for (auto& [key, found] : s.all<lease_key>())
     if (auto ends = watchdog_proves_at(s, key.node); ends && *ends > s.now()) due(*ends);
   if (auto at = next_power_cycle_retry(s)) due(*at);
+  if (auto at = next_vote_release(s)) due(*at);
   if (auto at = next_failure_pause_end(s)) due(*at);
   if (auto at = locations_change_at(s); at && *at > s.now()) due(*at);
   return first;

@@ -55,11 +55,20 @@ struct use_by_presence {
   node_use operator()(const cluster::left&) const { return node_use::left; }
 };
 
+bool has_open_attempt(const cluster::state& s, const node_name& node) {
+  auto* attempt = s.find(cluster::attempt_key{node});
+  return attempt && attempt->value.ended == cluster::attempt::end::open;
+}
+
+// A requested fencing may fail or be cancelled. So the node keeps its resources until it is fenced.
+bool is_under_test(const cluster::state& s, const node_name& node) {
+  return s.has(feature::fence_tests) && cluster::fencing_ordered(s, node) && has_open_attempt(s, node);
+}
+
 // A node that is up and waits to be fenced. Where no device will come for it, what did not stop is stuck there, and the
 // rest may as well go on.
 bool to_be_fenced(const cluster::state& s, const node_name& node, bool stop_failed) {
-  auto* attempt = s.find(cluster::attempt_key{node});
-  if (attempt && attempt->value.ended == cluster::attempt::end::open) return true;
+  if (has_open_attempt(s, node) && (stop_failed || !is_under_test(s, node))) return true;
   return stop_failed && (s.config().value.fencing == config::fencing_policy::devices || cluster::is_guest(s, node)) &&
          cluster::broken_beyond_node(s, node).empty() && !cluster::failed_stops_are_left_alone(s, node) &&
          !cluster::failed_stops_are_tried_again(s, node) && !cluster::fencing_would_end_quorum(s, node);
@@ -79,7 +88,8 @@ void situation::read_nodes() {
     auto use = m && m->configured ? std::visit(use_by_presence{}, m->here) : node_use::left;
     bool up = use == node_use::candidate || use == node_use::keeps_only;
     if (use == node_use::candidate && cluster::rests_until(state_, name)) use = node_use::resting;
-    if (up && use != node_use::keeps_only && state_.now() < m->acts_from) use = node_use::gated;
+    if (up && use != node_use::keeps_only && (state_.now() < m->acts_from || is_under_test(state_, name)))
+      use = node_use::gated;
     if (up && use != node_use::keeps_only && !m->host.launch_error.empty()) use = node_use::faulty;
     if (up && to_be_fenced(state_, name, stop_failed[i]))
       use = node_use::condemned;

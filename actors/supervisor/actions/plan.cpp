@@ -3,6 +3,7 @@
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/rules/apply.hpp"
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -49,6 +50,7 @@ public:
     clock_ = std::max(clock_, asked.now);
     with_reasons_ = asked.with_reasons;
     incremental_ = asked.incremental;
+    fencing_succeeds_ = asked.fencing_succeeds;
     if (!asked.failing.empty() || !asked.failing_sites.empty()) faults_ = asked.faults;
     out_.refused = suppose(asked);
     if (out_.refused.empty() && out_.quorum_obstacle) {
@@ -263,7 +265,7 @@ private:
       pass_check(key);
     }
     for (auto& [key, found] : std::map(s_.all<cluster::attempt_key>()))
-      if (found.value.ended == cluster::attempt::end::open && room()) prove(key.target, "");
+      if (found.value.ended == cluster::attempt::end::open && fencing_succeeds_ && room()) prove(key.target, "");
     for (auto& [key, found] : std::map(s_.all<cluster::notices_key>())) tell_all(key.resource);
   }
 
@@ -387,14 +389,23 @@ private:
 
   // Until no more is due: who was to shoot may just have been shot, and another does it before anything else happens.
   void fence() {
+    auto goes = [&](const voter& v) { return cluster::gives_up_vote(s_, v.node); };
+    if (std::ranges::any_of(s_.constitution().voters, goes))
+      if (auto next = wanted_voters(s_, {}); next != s_.constitution().voters) say(command::voters_elected{next}, self_);
     while (fence_once()) {
     }
+  }
+
+  static bool calls_a_device(const command::body& what) {
+    auto* attempt = std::get_if<command::fence_attempt>(&what);
+    return attempt && attempt->level != cluster::by_its_machine;
   }
 
   bool fence_once() {
     bool any = false;
     for (auto& c : fences_.look(s_, self_, now_)) {
       if (!room()) return false;
+      if (!fencing_succeeds_ && calls_a_device(c.what)) continue;
       auto refused = say(c.what, self_);
       if (refused != refusal::none) continue;
       any = true;
@@ -535,7 +546,7 @@ private:
     if (!room()) return false; // the state is that after the last step, not after what would be waited for
     std::optional<duration> pause, gate;
     auto& fenced = fences_.waiting();
-    bool again = std::any_of(fenced.begin(), fenced.end(), [&](auto& f) {
+    bool again = fencing_succeeds_ && std::any_of(fenced.begin(), fenced.end(), [&](auto& f) {
       return f.why == fence_wait::pausing && fence_failures_[f.target] < max_planned_fence_failures;
     });
     if (auto next = fences_.next_deadline(); again && next && *next > now_) pause = *next - now_;
@@ -586,6 +597,7 @@ private:
   std::map<node_name, std::size_t> fence_failures_;
   bool with_reasons_ = true;
   bool incremental_ = true;
+  bool fencing_succeeds_ = true;
   std::map<node_name, bool> machine_off_; // of guests, as last seen
   target_roles targets_before_; // empty: the configuration stays
   instant now_{}; // of the fencing's pauses

@@ -41,6 +41,7 @@ struct plan_question { // what if; empty: what is still to be done
   command::restored_state restored{}; // with `configuration`
   bool after_maintenance = false;     // the maintenance of the whole cluster has ended
   bool incremental = true;            // false: each wave repeats all of the leader's work, for the same plan
+  bool fencing_succeeds = true;       // false: no fence device is called, so what needs one stays undone
 };
 
 using console::step_action;

@@ -93,6 +93,21 @@ static void let_unprovable_go(const cluster::state& s, std::vector<voter>& next)
   if (gone != next.end()) next.erase(gone);
 }
 
+// A requested fencing must not end quorum. The target gives up its vote, and so do enough offline voters. It is not
+// elected again while the others would need it for a majority.
+static void let_fence_target_go(const cluster::state& s, const std::vector<voter>& present, std::vector<voter>& next) {
+  auto is_online = [&](const voter& v) { return cluster::acting_session(s, v.node).has_value(); };
+  auto online = [&] { return static_cast<std::size_t>(std::ranges::count_if(next, is_online)); };
+  auto target = std::ranges::find_if(next, [&](const voter& v) {
+    if (find(present, v.node)) return cluster::gives_up_vote(s, v.node);
+    return is_online(v) && cluster::fencing_ordered(s, v.node) && 2 * (online() - 1) <= next.size();
+  });
+  if (target == next.end()) return;
+  bool has_vote = find(present, target->node) != nullptr;
+  next.erase(target);
+  while (has_vote && online() > 0 && 2 * online() <= next.size()) next.erase(std::ranges::find_if_not(next, is_online));
+}
+
 std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates) {
   auto& present = s.constitution().voters;
   if (!s.has(feature::voter_changes)) return present;
@@ -134,6 +149,7 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
   if (s.has(feature::witnesses)) let_witness_go(s, next);
   if (s.has(feature::even_split)) let_one_go(s, present, next);
   if (s.has(feature::unfenceable_voter_removal)) let_unprovable_go(s, next);
+  if (s.has(feature::fence_tests)) let_fence_target_go(s, present, next);
   if (std::ranges::all_of(next, [&](const voter& v) { return config::is_restricted(c, v.node); })) return present;
   return fault_of(next).empty() ? next : present;
 }

@@ -12,6 +12,8 @@
 // A witness that is lost goes as well, while there is a majority: it cannot be proved dead, and the others can. So
 // does a lost one of four or six whose death no device would prove again.
 //
+// A node whose fencing was requested gives up its vote first if quorum would end otherwise, even from 3 to 1.
+//
 // A newcomer is elected once it has the log, because from then on its memory counts. A change that leaves less to lose
 // than there was before waits until all who would vote are well: an operator may want fewer voters, but not just now.
 //

@@ -72,7 +72,7 @@ std::set<std::uint32_t> levels_of(const state& s, const node_name& target) {
   return out;
 }
 
-// An attempt takes the resources off an online node, even if it fails at once.
+// An attempt blocks all actions on an online node, even if it fails at once.
 bool is_futile(const state& s, const node_name& target, std::uint32_t level) {
   if (!acting_session(s, target) || !distrusted_since(s, target, level) || worth_shutting_out(s, target)) return false;
   return !would_test_plugs(s, target, level);

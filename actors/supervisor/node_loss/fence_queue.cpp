@@ -25,6 +25,7 @@ std::string obstacle_text(const cluster::fence_obstacle& obstacle, const node_na
   case cause::late_off: return postponed + fmt::format("an earlier fence action may still power off {}", other);
   case cause::powering_on: return postponed + fmt::format("{} has just fenced {}", target.text, other);
   case cause::voter_rebooting: return postponed + fmt::format("waiting up to boot-grace for {} to rejoin", other);
+  case cause::giving_up_vote: return postponed + fmt::format("{} first gives up its vote, so that quorum holds", other);
   }
   return postponed;
 }
