@@ -65,6 +65,12 @@ census census::of_plan(const cluster::state& now, const cluster::state& after, c
   return out;
 }
 
+bool has_failures(const cluster::state& s, const resource_name& resource) {
+  const auto& all = s.all<cluster::failure_key>();
+  const auto first = all.lower_bound({resource});
+  return first != all.end() && first->first.resource == resource;
+}
+
 cluster::state as_if_healthy(cluster::state s, const node_name& except) {
   const auto before = s;
   cluster::transaction t(s, s.index().next(), s.now(), {});

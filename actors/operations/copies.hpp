@@ -33,6 +33,8 @@ private:
   std::map<resource_name, copies> all_;
 };
 
+bool has_failures(const cluster::state& s, const resource_name& resource);
+
 // The state if all other nodes were online and in service, nothing had failed, and every replica had caught up.
 cluster::state as_if_healthy(cluster::state s, const node_name& except);
 

@@ -105,18 +105,18 @@ TEST_CASE("a drain undoes itself when no other node can start a resource") {
   CHECK(c.held("db", "n3") != nullptr);
 }
 
-TEST_CASE("a removal waits for a start that began before it") {
-  auto c = with_db_on_n3();
-  c.operator_says(command::directive{.subject = "n3"});
-  c.settle();
-  const char* heir = c.held("db", "n1") != nullptr ? "n1" : "n2";
-  c.stop("db", heir);
-  c.done("db", heir);
-  REQUIRE(c.start("db", heir) == refusal::none);
+TEST_CASE("a removal waits for a start that began before it, if the node is the last fallback") {
+  auto c = with_db_on_n3({n1});
+  c.operator_says(command::directive{.kind = command::directive_kind::move, .subject = "db", .to = n2});
+  c.stop("db", "n3");
+  c.done("db", "n3");
+  REQUIRE(c.start("db", "n2") == refusal::none);
   const auto id = c.request(remove_node{n3});
-  CHECK_FALSE(c.advance(id).shutdown);
-  c.done("db", heir);
-  CHECK(c.advance(id).shutdown);
+  CHECK(c.advance(id).waits_for.value().kind == causes::not_ready);
+  CHECK_FALSE(c.in_standby(n3));
+  c.done("db", "n2");
+  c.advance(id);
+  CHECK(c.in_standby(n3));
 }
 
 TEST_CASE("the only ready instance is not drained while the others start") {

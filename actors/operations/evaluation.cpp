@@ -1,6 +1,7 @@
 #include "actors/operations/evaluation.hpp"
 
 #include "actors/cluster/rules/apply.hpp"
+#include "actors/operations/request_warnings.hpp"
 #include "messages/events/text.hpp"
 #include "messages/operations/causes.hpp"
 #include "messages/operations/codec.hpp"
@@ -79,11 +80,13 @@ dry_run rehearse(cluster::state s, const request& what, const command::principal
   const auto refuse = [&](const cause& why) { return dry_run{.judged = {.refusal = explained(what, why)}}; };
   if (!s.has(feature::operations)) return refuse({causes::level_too_low});
   const auto id = s.index().next();
-  const auto applied = cluster::apply(s, id, in_log(s, seen, by, command::operation_requested{what}));
+  const auto asked = in_log(s, seen, by, command::operation_requested{what});
+  auto warnings = warnings_for(s, asked, seen);
+  const auto applied = cluster::apply(s, id, asked);
   if (applied.answer.refused != refusal::none)
     return refuse({.kind = causes::rejected, .detail = std::string(plain_text(applied.answer.refused))});
   const auto r = *cluster::find_operation(s, id);
-  dry_run out{.judged = {.supposed = r}};
+  dry_run out{.judged = {.warnings = std::move(warnings), .supposed = r}};
   if (r.result) {
     if (r.result->how != ending::succeeded) out.judged.refusal = explained(what, r.result->why);
     out.supposed = std::move(s);

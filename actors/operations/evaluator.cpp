@@ -6,6 +6,7 @@
 #include "actors/cluster/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/clock.hpp"
+#include "actors/operations/request_warnings.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 #include "conf/timers.hpp"
@@ -202,6 +203,23 @@ void preview_operation(caf::event_based_actor* self, const evaluator_parts& part
     if (!q->has_leader) return then(dry_run{.judged = {.refusal = explained(what, {causes::no_quorum})}});
     deliberate<dry_run>(
         self, q, [s = q->state, what, by](const observations& seen) { return rehearse(*s, what, by, seen); }, then);
+  });
+}
+
+// Without a leader the state may be old, and the request waits for one anyway.
+void weigh_request(caf::event_based_actor* self, const evaluator_parts& parts, weighed_request asked,
+                   const std::function<void(std::vector<explained_cause>)>& then) {
+  using namespace evaluator_detail;
+  const auto q = std::make_shared<inquiry>(inquiry{parts, 0, [then](const error&) { then({unknown_cost()}); }});
+  observe(self, q, [self, q, then, asked = std::move(asked)] {
+    if (!q->has_leader) return then({});
+    const auto warnings = std::make_shared<std::vector<explained_cause>>();
+    const auto s = asked.supposed ? asked.supposed : q->state;
+    const auto request = std::make_shared<const command::command>(asked.make(*s, q->seen.now));
+    const think task{[warnings, s, request, seen = q->seen] { *warnings = warnings_for(*s, *request, seen); }};
+    const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
+    ask_part<thought>(
+        self, q, worker, task, [warnings, then](const thought&) { then(std::move(*warnings)); }, asked.patience);
   });
 }
 

@@ -2,6 +2,7 @@
 // coordinator and the console's dry runs both use it.
 #pragma once
 
+#include "actors/cluster/changes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/operations/evaluation.hpp"
 #include "actors/watching/directory.hpp"
@@ -28,6 +29,16 @@ void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& par
                         reply_to<evaluation> then);
 void preview_operation(caf::event_based_actor* self, const evaluator_parts& parts, const console::ask_preview& asked,
                        const std::string& user, reply_to<dry_run> then);
+
+// The warnings for a request that is not an operation. It never fails: a cost that is unknown after `patience` is a
+// warning too. `supposed` replaces the ledger's state in a dry run. `make` builds the command for a state and its time.
+struct weighed_request {
+  std::function<command::command(const cluster::state&, stamp)> make;
+  cluster::state_ptr supposed{};
+  duration patience{};
+};
+void weigh_request(caf::event_based_actor* self, const evaluator_parts& parts, weighed_request asked,
+                   const std::function<void(std::vector<explained_cause>)>& then);
 
 // The admission rule alone, for requests of older clients and clusters. Unset: the cluster can spare the node.
 void check_departure(caf::event_based_actor* self, const evaluator_parts& parts, const node_name& going,

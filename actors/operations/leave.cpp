@@ -8,7 +8,9 @@ namespace troupe::operations {
 namespace leave_detail {
 
 // A node-local resource stops with its node. Resources in maintenance keep running below a daemon that restarts.
-constexpr drain_options options{.pinned_may_stop = true, .may_stay = true};
+bool accepts(const loss& each) {
+  return each.pinned || each.kind == loss_kind::stranded;
+}
 
 // How long a drained node waits for the other voters to recover.
 constexpr duration vote_patience = std::chrono::minutes{1};
@@ -37,6 +39,16 @@ cause outage_of(const cluster::state& s, const resource_name& resource, const no
   return {is_elsewhere ? leave_causes::dependent_stops : leave_causes::stops_with_node, node, resource};
 }
 
+std::vector<cause> locked_resources(const cluster::state& s, const node_name& node) {
+  std::vector<cause> out;
+  cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder&) {
+    const bool stays = cluster::left_alone(s, key.resource, node, cluster::group_of(s, key.resource));
+    if (!stays && cluster::may_be_active(s, key.resource).active == 1)
+      out.push_back({leave_causes::stops_with_node, node, key.resource});
+  });
+  return out;
+}
+
 decision prevented_by(const context& c, const cause& why) {
   return ending_with(c.operation.admitted ? final_result{ending::failed, why, true} : refused(why));
 }
@@ -46,8 +58,11 @@ decision begin(const context& c, const leave& what, const leave_progress& p, std
   auto votes = check_votes(c, what);
   if (votes.obstacle) return prevented_by(c, *votes.obstacle);
   // With `shutdown-lock`, resources stop and wait for their node.
-  if (c.state.config().value.shutdown_lock) return stop_daemon(c, what, p, std::move(votes.relies_on));
-  auto drain = plan_drain(c, what.node, options);
+  if (c.state.config().value.shutdown_lock) {
+    if (warnings != nullptr) *warnings = locked_resources(c.state, what.node);
+    return stop_daemon(c, what, p, std::move(votes.relies_on));
+  }
+  auto drain = plan_drain(c, what.node, accepts);
   if (drain.obstacle) return prevented_by(c, *drain.obstacle);
   if (drain.delay && warnings == nullptr) {
     auto delayed = waiting(*drain.delay);
@@ -67,7 +82,7 @@ decision begin(const context& c, const leave& what, const leave_progress& p, std
 }
 
 decision finish_drain(const context& c, const leave& what, const leave_progress& p) {
-  const auto drain = assess_drain(c, what.node, p.drain, options);
+  const auto drain = assess_drain(c, what.node, p.drain, accepts);
   if (drain.is == drain_status::phase::failed) return ending_with({ending::failed, drain.why, true});
   if (drain.is == drain_status::phase::moving) return waiting(drain.why);
   auto votes = check_votes(c, what);

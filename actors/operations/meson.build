@@ -2,12 +2,15 @@
 operation_sources += files(
   'copies.cpp',
   'core.cpp',
+  'cost.cpp',
   'drain.cpp',
   'evaluation.cpp',
   'leave.cpp',
   'remove_node.cpp',
+  'request_warnings.cpp',
   'restart.cpp',
   'revoke_ticket.cpp',
+  'rolling_history.cpp',
   'rolling_update.cpp',
   'switchover.cpp',
   'switchover_plan.cpp',
@@ -18,6 +21,7 @@ console_sources += files('coordinator.cpp', 'evaluator.cpp')
 unit_tests += [['console', files(
   'revoke_ticket.test.cpp',
   'admission.test.cpp',
+  'cost.test.cpp',
   'restart.test.cpp',
   'rolling_update.test.cpp',
   'drain.test.cpp',

@@ -78,7 +78,7 @@ decision begin(const context& c, const node_name& node, std::vector<cause>* warn
   if (votes.obstacle && !(has_only_vote(votes) && has_successor(c, node))) return ending_with(refused(*votes.obstacle));
   if (auto invalid = new_error(s.config().value, configuration_without(s, node).configuration, node))
     return ending_with(refused(*invalid));
-  auto drain = plan_drain(c, node);
+  auto drain = plan_drain(c, node, accept_none);
   if (drain.obstacle) return ending_with(refused(*drain.obstacle));
   if (drain.delay && warnings == nullptr) return waiting(*drain.delay);
   if (drain.delay) warnings->push_back(*drain.delay);
@@ -135,7 +135,7 @@ decision next_step(const context& c, const node_name& node, const removal_progre
   if (auto ended = interruption(c)) return ending_with(*ended);
   if (p.step == removal_step::check) return begin(c, node);
   if (p.step == removal_step::shut_down && !cluster::acting_session(c.state, node)) return take_offline(c, node, p);
-  const auto drain = assess_drain(c, node, p.drain);
+  const auto drain = assess_drain(c, node, p.drain, accept_none);
   if (drain.is == drain_status::phase::failed) return ending_with({ending::failed, drain.why, true});
   return drain.is == drain_status::phase::moving ? waiting(drain.why) : take_offline(c, node, p);
 }

@@ -5,7 +5,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/restarts.hpp"
-#include "actors/operations/core.hpp"
+#include "actors/operations/cost.hpp"
 #include "messages/operations/causes.hpp"
 
 #include <algorithm>
@@ -51,12 +51,9 @@ std::optional<cause> failing_instance(const cluster::state& s, const restart& wh
   return std::nullopt;
 }
 
-// A plan assumes that fencing succeeds. A restart must not depend on that.
-cluster::state without_fencing(const context& c, const restart_progress& p) {
+cluster::state at_step(const context& c, const restart_progress& p) {
   auto s = c.state;
   cluster::transaction t(s, s.index().next(), s.now(), {});
-  t.update(cluster::configuration_key{}, [](cluster::configuration& each) { each.value.devices.clear(); });
-  for (const auto& [key, found] : c.state.all<cluster::attempt_key>()) t.erase(key);
   auto supposed = c.operation;
   supposed.step = p;
   supposed.admitted = true;
@@ -66,24 +63,13 @@ cluster::state without_fencing(const context& c, const restart_progress& p) {
 }
 
 std::optional<cause> would_not_start(const context& c, const restart_progress& p, const restart_progress& next) {
-  const auto with_step = plan_of(c, without_fencing(c, next));
-  if (with_step.cut) return cause{.kind = causes::plan_incomplete};
-  std::optional<supervisor::plan> without_step;
-  for (const auto& before : p.awaited) {
-    const auto after = cluster::healthy_instances(with_step.after, before.resource);
-    const auto is_less_than = [&](const auto& other) {
-      return after.running < other.running || after.promoted < other.promoted;
-    };
-    if (!is_less_than(before)) continue;
-    // It may be about to stop for another reason.
-    if (!without_step) without_step = plan_of(c, without_fencing(c, p));
-    if (!is_less_than(cluster::healthy_instances(without_step->after, before.resource))) continue;
-    cause why{own::would_not_start, next.node, before.resource};
-    for (const auto& w : with_step.waits)
-      if (w.at.resource == before.resource && !w.other.empty() && why.nodes.empty()) why.nodes = {w.other};
-    return why;
-  }
-  return std::nullopt;
+  const auto found = cost_of({at_step(c, p), at_step(c, next), c.seen});
+  if (found.incomplete) return cause{.kind = causes::plan_incomplete};
+  if (found.losses.empty()) return std::nullopt;
+  const auto blocked = std::ranges::find_if(
+      found.losses, [](const loss& each) { return each.kind == loss_kind::blocked && !each.nodes.empty(); });
+  if (blocked == found.losses.end()) return cause{own::would_not_start, next.node, found.losses.front().resource};
+  return cause{.kind = own::would_not_start, .node = next.node, .resource = blocked->resource, .nodes = blocked->nodes};
 }
 
 bool can_be_promoted(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {

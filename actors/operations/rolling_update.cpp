@@ -3,7 +3,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/operations/admission.hpp"
-#include "actors/operations/drain.hpp"
+#include "actors/operations/rolling_history.hpp"
 #include "messages/operations/causes.hpp"
 
 #include <algorithm>
@@ -97,17 +97,20 @@ private:
 
   [[nodiscard]] decision check() const {
     if (c_.operation.admitted) {
+      if (auto why = failure_on_patched_node(c_, p_)) return fail(*why);
       if (p_.client == command_state::none) return await_client(); // no node is drained for a client that has gone
       if (auto why = unfinished_work(c_)) return waiting(*why);
     }
     const auto votes = votes_without(c_, what_, node_);
     if (votes.obstacle) return held_up_by(*votes.obstacle);
-    auto planned = plan_drain(c_, node_, options());
+    auto planned = plan_drain(c_, node_, accepted_outages(c_, what_, p_));
     if (planned.obstacle) return held_up_by(*planned.obstacle);
     if (!c_.operation.admitted) return advance(p_);
     if (planned.delay) return waiting(*planned.delay);
+    if (auto why = lagging_successor(s_, p_, planned)) return held_up_by(*why);
 
     auto p = at(rolling_step::drain);
+    if (p.history) remember_scores(s_, node_, *p.history);
     p.drain = std::move(planned.progress);
     for (const auto& resource : planned.stopping)
       if (has_primary(s_, resource)) p.lost_primaries.push_back(resource);
@@ -118,10 +121,19 @@ private:
     return d;
   }
 
-  [[nodiscard]] decision drain() const {
-    const auto status = assess_drain(c_, node_, p_.drain, options());
-    if (status.is == drain_status::phase::failed) return fail(status.why); // the end of the operation undoes the drain
+  // Unset: the node may go offline without a loss of services. The end of the operation undoes the drain.
+  [[nodiscard]] std::optional<decision> unfinished_drain() const {
+    // A node on which an earlier attempt has run the command is no fallback, so only what it serves now counts.
+    const outage_policy not_served = [](const loss& each) { return each.kind != loss_kind::stranded; };
+    const auto status = assess_drain(c_, node_, p_.drain, p_.touched ? not_served : accepted_outages(c_, what_, p_));
+    if (status.is == drain_status::phase::failed) return fail(status.why);
+    if (auto why = failure_on_patched_node(c_, p_)) return fail(*why);
     if (status.is == drain_status::phase::moving) return waiting(status.why);
+    return std::nullopt;
+  }
+
+  [[nodiscard]] decision drain() const {
+    if (auto d = unfinished_drain()) return *d;
     const auto votes = votes_without(c_, what_, node_); // another node may have failed during a long drain
     if (votes.obstacle) return held_up_by(*votes.obstacle);
     auto p = at(rolling_step::command);
@@ -134,7 +146,9 @@ private:
   [[nodiscard]] decision await_command() const {
     if (p_.client == command_state::logged_in) {
       const auto votes = votes_without(c_, what_, node_);
-      return votes.obstacle ? held_up_by(*votes.obstacle) : await_client();
+      if (votes.obstacle) return held_up_by(*votes.obstacle);
+      if (auto d = unfinished_drain()) return *d;
+      return await_client();
     }
     if (!is_online()) return waiting({causes::node_offline, node_});
     if (has_rebooted()) {
@@ -177,6 +191,8 @@ private:
     }
     if (auto why = unfinished_work(c_)) return waiting(*why);
     if (auto why = missing_primary()) return waiting(*why);
+    // With more nodes to come, the next check reports it.
+    if (auto why = p_.remaining.size() == 1 ? failure_on_patched_node(c_, p_) : std::nullopt) return fail(*why);
     return to_next_node(true);
   }
 
@@ -211,6 +227,7 @@ private:
   [[nodiscard]] decision to_next_node(bool updated) const {
     auto p = for_nodes({p_.remaining.begin() + 1, p_.remaining.end()});
     if (updated) p.done.push_back(node_);
+    if (updated && p.history) p.history->patched.push_back({node_, s_.now()});
     if (p.remaining.empty()) return {{.step = std::move(p), .result = final_result{ending::succeeded}}};
     auto d = advance(std::move(p));
     d.next.effects = {undo_drain(node_)};
@@ -242,10 +259,9 @@ private:
     return p;
   }
   [[nodiscard]] rolling_update_progress for_nodes(std::vector<node_name> remaining) const {
-    return {.remaining = std::move(remaining), .done = p_.done, .client_boot = p_.client_boot};
+    return {.remaining = std::move(remaining), .done = p_.done, .client_boot = p_.client_boot, .history = p_.history};
   }
 
-  [[nodiscard]] drain_options options() const { return {.allow_outage = what_.allow_outage}; }
   [[nodiscard]] bool is_online() const { return cluster::acting_session(s_, node_).has_value(); }
   [[nodiscard]] bool has_been_online_for(duration pause) const {
     return p_.online_since && c_.seen.now - *p_.online_since >= pause;
@@ -264,7 +280,14 @@ private:
 } // namespace rolling_core
 
 decision decide(const context& c, const rolling_update& what, const rolling_update::progress& p) {
-  return rolling_core::update(c, what, p).next();
+  using namespace rolling_core;
+  if (p.history || p.step != rolling_step::check || !c.state.has(feature::rolling_history))
+    return update(c, what, p).next();
+  auto surveyed = p;
+  surveyed.history = survey(c, p.remaining);
+  auto d = update(c, what, surveyed).next();
+  if (c.operation.admitted && !d.next.step && !d.next.result) d.next.step = std::move(surveyed);
+  return d;
 }
 
 // Finds what would stop the update halfway. Each node is checked again when its turn comes.
@@ -276,7 +299,7 @@ forecast preview(const context& c, const rolling_update& what, const rolling_upd
     out.refusal = votes_without(c, what, node).obstacle;
     if (out.refusal) break;
     if (!cluster::holds_anything(c.state, node)) continue;
-    auto planned = plan_drain(c, node, {.allow_outage = what.allow_outage});
+    auto planned = plan_drain(c, node, accepted_outages(c, what, p));
     out.refusal = planned.obstacle;
     if (out.refusal) break;
     if (!planned.stopping.empty())

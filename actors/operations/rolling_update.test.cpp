@@ -15,7 +15,8 @@ using event = rolling_event;
 struct updating : stage {
   log_index id{};
 
-  explicit updating(rolling_update what = {.nodes = {n2, n3}}) {
+  explicit updating(rolling_update what = {.nodes = {n2, n3}}, const std::function<void(stage&)>& prepare = {}) {
+    if (prepare) prepare(*this);
     operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = n2});
     settle();
     operator_says(command::directive{directive_kind::move, "db", true});
@@ -69,7 +70,9 @@ struct updating : stage {
     REQUIRE(say(command::node_left{node_name{name}, session(name)}, name) == refusal::none);
   }
   void resume(bool skip = false) {
-    id = request(rolling_update{.resumes = rolling_resumption{shown()->sequence, skip, true}});
+    const bool allow_outage = std::get<rolling_update>(operation(id).what).allow_outage;
+    id = request(
+        rolling_update{.allow_outage = allow_outage, .resumes = rolling_resumption{shown()->sequence, skip, true}});
     advance(id);
   }
 };
@@ -327,6 +330,87 @@ TEST_CASE("rolling update: one whose result is unknown can be resumed without a 
   c.start_command();
   c.complete_command();
   CHECK_FALSE(c.in_standby(n2));
+}
+
+void ban(stage& c, const char* resource, const node_name& node) {
+  REQUIRE(c.operator_says(command::directive{.kind = directive_kind::ban, .subject = resource, .node = node}) ==
+          refusal::none);
+}
+
+void fail_start_on_n2(updating& c) {
+  c.clock += 1s;
+  c.stop("db", "n3");
+  c.done("db", "n3");
+  REQUIRE(c.start("db", "n2") == refusal::none);
+  c.done("db", "n2", command::act_end::failed, 1);
+  c.stop("db", "n2");
+  c.done("db", "n2");
+}
+
+// n2 has been patched, and the drain of n3, which runs db, has begun.
+void drain_second_node(updating& c) {
+  c.start_command();
+  c.operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = n3});
+  c.complete_command();
+  REQUIRE(c.held("db", "n3") != nullptr);
+  REQUIRE(c.tell(event::logged_in) == refusal::none);
+  c.advance(c.id);
+  REQUIRE(c.in_standby(n3));
+}
+
+TEST_CASE("rolling update: a later failure on a patched node stops it, although another node takes over") {
+  updating c;
+  drain_second_node(c);
+  fail_start_on_n2(c);
+  c.work();
+  CHECK(c.failure() == own::failed_after_command);
+  CHECK(c.operation(c.id).result->why.node == n2);
+  CHECK_FALSE(c.in_standby(n3));
+  c.resume(); // the operator has seen that failure
+  c.start_command();
+}
+
+TEST_CASE("rolling update: an outage is allowed only for what had no other node at first, also after a resumption") {
+  updating c({.nodes = {n2, n3}, .allow_outage = true}, [](stage& before) {
+    ban(before, "db", n1);
+    for (const auto& node : {n1, n3}) ban(before, "redis", node);
+  });
+  CHECK(c.progress().history.value().without_fallback == std::vector<awaited_resource>{{resource_name{"redis"}}});
+  drain_second_node(c);
+  fail_start_on_n2(c);
+  c.work();
+  CHECK(c.failure() == causes::start_failed);
+  c.resume();
+  REQUIRE(c.tell(event::logged_in) == refusal::none);
+  c.work();
+  CHECK(c.operation(c.id).waits_for.value().kind == causes::start_failed);
+  CHECK(c.held("db", "n3") != nullptr);
+}
+
+TEST_CASE("rolling update: a replica is promoted only when its score is near its own earlier one") {
+  const auto set_score = [](stage& c, const node_name& node, int value) {
+    const auto name = promotion_attribute(resource_name{"redis"});
+    c.say(command::attributes{{{node, command::lifetime::reboot, name, std::to_string(value)}}}, node.text.c_str());
+  };
+  for (const auto& [earlier, later] : {std::pair{1000, 5}, {1000, 990}, {1, 1}}) {
+    updating c({.nodes = {n2, n3}}, [&, first = earlier](stage& before) {
+      before.operator_says(
+          command::directive{.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
+      set_score(before, n3, 1001);
+      set_score(before, n2, first);
+    });
+    c.start_command();
+    set_score(c, n2, later);
+    c.complete_command();
+    REQUIRE(c.tell(event::logged_in) == refusal::none);
+    c.advance(c.id);
+    CHECK(c.in_standby(n3) == (later != 5));
+    if (later != 5) continue;
+    CHECK(c.operation(c.id).waits_for.value().kind == causes::replica_behind);
+    set_score(c, n2, earlier);
+    c.advance(c.id);
+    CHECK(c.in_standby(n3));
+  }
 }
 
 } // namespace troupe::operations::rolling_test

@@ -148,6 +148,8 @@ decision check_target(const context& c, const switchover& what) {
 decision turn_back(const context& c, switchover_progress p, final_result why) {
   why.needs_attention = true;
   if (p.promotion_begun || node_obstacle(c.state, p.route.from)) return ending_with(std::move(why));
+  if (auto lost = loss_by(c, return_claims(p.route), p.route.from); lost && lost->kind == causes::would_stop)
+    return ending_with(std::move(why));
   const duration allowed = c.operation.deadline ? duration{*c.operation.deadline - p.since} : move_margin;
   p.phase = switchover_phase::returning;
   p.since = c.seen.now;

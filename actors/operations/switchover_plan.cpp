@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
+#include "actors/operations/cost.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/operations/causes.hpp"
@@ -62,7 +63,7 @@ public:
     if (!goes_to(supposing(c_, outward_claims(c_.state, route_)), route_, route_.to)) // the plan has waited for it
       object(cause{.kind = causes::node_unusable, .node = route_.to});
     if (auto why = earlier_failure()) target_was_named ? warn(*why) : void(object(why));
-    object(stopped_resource());
+    object(loss_by(c_, outward_claims(c_.state, route_), route_.to));
     object(move_back());
   }
 
@@ -219,16 +220,6 @@ private:
     return std::nullopt;
   }
 
-  [[nodiscard]] std::optional<cause> stopped_resource() const {
-    for (const auto& step : plan_.steps)
-      for (const bool promoted : {false, true}) {
-        const auto before = ready_nodes(baseline_.after, step.resource, promoted);
-        if (ready_nodes(plan_.after, step.resource, promoted).size() < before.size())
-          return cause{.kind = causes::would_stop, .node = route_.to, .resource = step.resource};
-      }
-    return std::nullopt;
-  }
-
   // A new primary gets the score of the old one, from its agent or from the switchover.
   [[nodiscard]] std::optional<cause> move_back() const {
     auto after = plan_.after;
@@ -300,6 +291,19 @@ examination examine(const context& c, const switchover& what) {
     examiner(c, baseline, *route, out).run(true);
   TROUPE_ASSERT(out.checks.size() <= max_checks, "a switchover asks for a limited number of checks");
   return out;
+}
+
+// After a failed start the resource returns, so earlier failures are no loss.
+std::optional<cause> loss_by(const context& c, const std::vector<effect>& claims, const node_name& to) {
+  const auto found = cost_of({c.state, supposing(c, claims), c.seen});
+  if (found.incomplete) return cause{causes::plan_incomplete};
+  for (const auto& each : found.losses) {
+    if (each.kind == loss_kind::failed && std::ranges::count(each.nodes, to) > 0) continue;
+    if (each.kind == loss_kind::unconfirmed) return cause{causes::not_ready, {}, each.resource};
+    const auto awaited = each.kind == loss_kind::blocked ? each.nodes : std::vector<node_name>{};
+    return cause{.kind = causes::would_stop, .node = to, .resource = each.resource, .nodes = awaited};
+  }
+  return std::nullopt;
 }
 
 std::optional<cause> next_move(const context& c, const switchover_progress& p, const char* kind) {

@@ -18,6 +18,9 @@ struct examination {
 
 examination examine(const context& c, const switchover& what);
 
+// The first resource that these claims would stop or demote for good. `to`: where they move the subject.
+std::optional<cause> loss_by(const context& c, const std::vector<effect>& claims, const node_name& to);
+
 // The first of the switched resources that would not stay where it is assigned.
 std::optional<cause> next_move(const context& c, const switchover_progress& p, const char* kind);
 

@@ -39,7 +39,7 @@ struct failover_summary {
   stamp from{}, to{}; // dates of its last response, and of the last step so far
   bool over = false;
   std::uint32_t recovered = 0, not_recovered = 0; // resources
-  resource_name resource{}; // if set, this resource failed on `node`, and the node was not lost
+  resource_name resource{};                       // if set, this resource failed on `node`, and the node was not lost
   bool operator==(const failover_summary&) const = default;
 };
 

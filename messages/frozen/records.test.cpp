@@ -224,6 +224,12 @@ void pin_operations(record_pins& p, sample_round r) {
   pin("bd5c528d", a_leave(r));
   pin("f306fab5", a_removal(r));
   pin("791f71de", a_rolling_update(r));
+  auto with_history = a_rolling_update(r); // level 11
+  std::get<operations::rolling_update_progress>(with_history.step).history = {
+      .without_fallback = {{.resource = db, .promoted = r.is(1)}},
+      .patched = {{.node = n2, .since = stamp{10s}}},
+      .scores = {{.resource = web, .node = n3, .score = 11}}};
+  pin("00000000", with_history);
   pin("4faa7ea9", a_restart(r));
   pin("5d123eaa", a_switchover(r));
   pin("1b936345", a_revocation(r));

@@ -42,10 +42,10 @@ constexpr row rows[] = {
      "first"},
     {causes::cannot_move,
      "{resource} cannot be moved off {node}: it is in maintenance, unmanaged or blocked. Run `troupe why {resource}`"},
-    {causes::last_copy, "no other node can take over {resources} from {node}. Run `troupe plan --standby {node}` for "
-                        "details, or stop {resources} first"},
+    {causes::last_copy, "no other node can take over {resources} from {node}{blocked}. Run `troupe plan --standby "
+                        "{node}` for details, or stop {resources} first"},
     {causes::last_primary,
-     "no other node can take over {resources} from {node}: no replica can be promoted. Wait until "
+     "no other node can take over {resources} from {node}{blocked}: no replica can be promoted. Wait until "
      "a replica has caught up, and check it with `troupe plan --standby {node}`"},
     {causes::start_failed,
      "{resource} failed to start on {nodes}{error}. Fix the cause, then run `troupe cleanup {resource}`"},
@@ -57,6 +57,12 @@ constexpr row rows[] = {
     {causes::not_ready, "{resource} is not ready yet"},
     {causes::not_promoted, "{resource} has no primary yet"},
     {causes::late_fencing, "{nodes} cannot take over {resource} while an earlier fence action may still take effect"},
+    {causes::would_stop, "{resources} will be unavailable{blocked}. For the cause, run `troupe why {resource}`"},
+    {causes::would_demote, "{resources} will have no primary{blocked}. For the cause, run `troupe why {resource}`"},
+    {causes::start_unconfirmed, "{resources} will have no other node if the start or promotion in progress fails"},
+    {causes::would_fence, "{nodes} will be fenced"},
+    {causes::gives_up_vote, "without {node} only {count} of {total} votes remain, which is no quorum. So {node} gives "
+                            "up its vote first, and the cluster tolerates no further failure until it has rejoined"},
     {causes::node_offline, "{node} is offline"},
     {causes::node_lost, "{node} has failed or restarted"},
     {causes::no_quorum, "no quorum. Run `troupe status` for the next step"},
@@ -84,6 +90,10 @@ std::string quorum_loss_text(const cause& c) {
       c.node.text, c.count, c.total);
 }
 
+std::string blocked_text(const cause& c) {
+  return c.nodes.empty() ? "" : fmt::format(" until {} is fenced or rejoins", c.nodes.front().text);
+}
+
 std::string cause_text(const cause& c) {
   using namespace cause_detail;
   const auto* found = std::ranges::find(rows, c.kind, &row::kind);
@@ -94,6 +104,7 @@ std::string cause_text(const cause& c) {
                      fmt::arg("resources", c.resources.empty() ? c.resource.text : listed(c.resources)),
                      fmt::arg("operation", c.operation.value), fmt::arg("detail", c.detail),
                      fmt::arg("error", c.detail.empty() ? "" : " (" + c.detail + ")"),
+                     fmt::arg("blocked", blocked_text(c)), fmt::arg("count", c.count), fmt::arg("total", c.total),
                      fmt::arg("loss", quorum_loss_text(c)));
 }
 

@@ -42,6 +42,13 @@ inline constexpr const char* not_ready = "not-ready";       // resource
 inline constexpr const char* not_promoted = "not-promoted"; // resource
 inline constexpr const char* late_fencing = "late-fencing"; // resource would move to nodes
 
+// Warnings: the cost of a request that is carried out in any case
+inline constexpr const char* would_stop = "would-stop";     // resources; nodes: whose fencing they would wait for
+inline constexpr const char* would_demote = "would-demote"; // likewise
+inline constexpr const char* start_unconfirmed = "start-unconfirmed"; // resources
+inline constexpr const char* would_fence = "would-fence";             // nodes
+inline constexpr const char* gives_up_vote = "gives-up-vote";         // as for admission
+
 // Nodes
 inline constexpr const char* node_offline = "node-offline"; // node
 inline constexpr const char* node_lost = "node-lost";       // node
@@ -135,7 +142,6 @@ inline constexpr const char* no_target = "no-target";                   // name
 inline constexpr const char* node_unusable = "node-unusable";           // node: in standby or maintenance, or a witness
 inline constexpr const char* node_unresponsive = "node-unresponsive";   // node
 inline constexpr const char* not_allowed = "not-allowed";               // name, node
-inline constexpr const char* would_stop = "would-stop";                 // resource, node: the target
 inline constexpr const char* would_move_back = "would-move-back";       // resource, from node to nodes
 inline constexpr const char* pinned = "pinned";                         // name, node: by a move request
 inline constexpr const char* too_many_instances = "too-many-instances"; // count, total: the limit
@@ -143,13 +149,14 @@ inline constexpr const char* no_replica = "no-replica";                 // resou
 inline constexpr const char* no_score = "no-score";                     // resource, node
 inline constexpr const char* replica_behind =
     "replica-behind"; // resource, node; nodes: ahead of it; detail: the scores
-inline constexpr const char* checks_running = "checks-running";         // node
-inline constexpr const char* check_failed = "check-failed";             // resource, node; name: the check; detail
-inline constexpr const char* check_incomplete = "check-incomplete";     // likewise
-inline constexpr const char* check_inconclusive = "check-inconclusive"; // likewise; resources: the missing dependency
-inline constexpr const char* instance_failed = "instance-failed";       // resource, node; detail
-inline constexpr const char* source_not_stopped = "source-not-stopped"; // resource, node
-inline constexpr const char* moves_back = "moves-back";                 // resource, from node to nodes
+inline constexpr const char* checks_running = "checks-running";           // node
+inline constexpr const char* check_failed = "check-failed";               // resource, node; name: the check; detail
+inline constexpr const char* check_incomplete = "check-incomplete";       // likewise
+inline constexpr const char* check_inconclusive = "check-inconclusive";   // likewise; resources: the missing dependency
+inline constexpr const char* instance_failed = "instance-failed";         // resource, node; detail
+inline constexpr const char* source_not_stopped = "source-not-stopped";   // resource, node
+inline constexpr const char* source_needs_repair = "source-needs-repair"; // a warning: resource, node; detail
+inline constexpr const char* moves_back = "moves-back";                   // resource, from node to nodes
 } // namespace causes
 
 } // namespace troupe::operations

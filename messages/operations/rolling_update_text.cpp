@@ -45,6 +45,7 @@ constexpr std::pair<std::string_view, std::string_view> texts[] = {
     {own::result_unknown, "{0} has not rebooted after the connection was closed, so the result of the command is "
                           "unknown. Check {0}, then run `troupe rolling` with --resume"},
     {own::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
+    {causes::replica_behind, "the replica of {1} on {0} is behind{3}. Wait until it has caught up"},
     {own::reserved_for_command,
      "the update has stopped, but {0} stays reserved, because the command may still run there or reboot it. Wait, or "
      "check {0} and run `troupe rolling --cancel --force`"},
@@ -69,7 +70,7 @@ description describe(const rolling_update&, const rolling_update_progress& p) {
   return d;
 }
 
-std::string explain(const rolling_update&, const cause& c) {
+std::string explain(const rolling_update& what, const cause& c) {
   using namespace rolling_text_detail;
   const auto aside = c.detail.empty() ? "" : " (" + c.detail + ")";
   for (const auto& [kind, text] : texts)
@@ -79,7 +80,9 @@ std::string explain(const rolling_update&, const cause& c) {
   if (c.kind == causes::voter_offline)
     return quorum_loss_text(c) + ". Bring the other voters online, or add --allow-outage";
   if (c.kind == causes::last_copy || c.kind == causes::last_primary)
-    return cause_text(c) + ". To accept the outage, add --allow-outage";
+    return cause_text(c) + (what.allow_outage ? ". --allow-outage covers only resources that had no other node when "
+                                                "the update began"
+                                              : ". To accept the outage, begin the update with --allow-outage");
   if (c.kind != own::outage || c.resources.empty()) return {};
   std::string names;
   for (const auto& r : c.resources) names += (names.empty() ? "" : ", ") + r.text;

@@ -1,5 +1,5 @@
 #include "messages/operations/causes.hpp"
-#include "messages/operations/switchover.hpp"
+#include "messages/operations/text.hpp"
 
 #include <fmt/format.h>
 
@@ -20,7 +20,7 @@ constexpr std::pair<const char*, const char*> sentences[] = {
     {causes::node_unresponsive, "{node} is stalled or does not respond"},
     {causes::not_allowed,
      "constraints, directives or failures keep {name} from moving to {node}. Run `troupe why {name}`"},
-    {causes::would_stop, "the move to {node} would stop or demote {resource}, with no node to take it over"},
+    {causes::would_stop, "the move to {node} would stop or demote {resource}, with no node to take it over{blocked}"},
     {causes::would_move_back, "{resource} would not stay on {node}: its scores prefer {nodes}. Raise its stickiness, "
                               "change its constraints, or use `troupe move`"},
     {causes::pinned, "a move request keeps {name} on {node}. Run `troupe unmove {name}` first"},
@@ -38,6 +38,7 @@ constexpr std::pair<const char*, const char*> sentences[] = {
     {causes::instance_failed,
      "{resource} failed on {node}{detail}. Fix the cause, then run `troupe cleanup {resource}`"},
     {causes::source_not_stopped, "{resource} failed to stop on {node}. See `troupe status`"},
+    {causes::source_needs_repair, "{resource} may not come back as a replica on {node}{detail}"},
     {causes::moves_back, "{resource} reached {node}, but its scores now prefer {nodes}, so it moves again. Use "
                          "`troupe move` to keep it on {node}"},
 };
@@ -84,7 +85,8 @@ std::string explain(const switchover&, const cause& c) {
   const auto detail = c.detail.empty() ? std::string() : ": " + c.detail;
   return fmt::format(fmt::runtime(found->second), fmt::arg("name", c.name), fmt::arg("resource", c.resource.text),
                      fmt::arg("node", c.node.text), fmt::arg("nodes", nodes), fmt::arg("dependency", dependency),
-                     fmt::arg("count", c.count), fmt::arg("total", c.total), fmt::arg("detail", detail));
+                     fmt::arg("count", c.count), fmt::arg("total", c.total), fmt::arg("blocked", blocked_text(c)),
+                     fmt::arg("detail", detail));
 }
 
 } // namespace troupe::operations

@@ -277,7 +277,13 @@ def test_standby_of_the_last_node_asks(c, agent):
     assert [d["subject"] for d in directives(c)] == ["n2", "n3"]
     assert at_terminal(c["n1"], "standby", "n1", types="yes\n")[0] == 0
     run(c, "unstandby", "n1")
-    run(c, "standby", "n1")  # a script is not asked
+    for dry_run in (["--dry-run"], []):  # a script is not asked
+        answer = c["n1"].troupe("standby", "n1", "--json", *dry_run)
+        assert answer.status == 0 and "warning: db " in answer.err, answer
+        assert [(w["kind"], w["subjects"]["resources"]) for w in answer.json["warnings"]] == [("would-stop", ["db"])]
+    assert "warnings" not in c["n1"].troupe("unstandby", "n1", "--json").json
+    forced = c["n1"].troupe("leave", "--force", "--dry-run", "--json").json
+    assert [w["kind"] for w in forced["warnings"]] == ["last-copy"]
 
 
 def test_history_by_name_and_time(c, agent):

@@ -8,6 +8,7 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/compat/reloadable.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/unset_secrets.hpp"
 
@@ -71,17 +72,23 @@ int report_done_meanwhile(const change_options& o) {
 
 } // namespace change_detail
 
+static console::order request_for(const change_options& o, std::uint64_t replaces, config::cluster next,
+                                  const std::string& note) {
+  command::config_set order{log_index{replaces}, std::move(next), note};
+  order.restored = o.restored;
+  order.reloadable = reloadable_resources(o, order.configuration);
+  return {std::move(order), console::change_terms{o.basis}};
+}
+
 static int submit_configuration(const change_options& o, std::uint64_t replaces, config::cluster next,
                                 const std::string& note, const conf::diagnostics& found) {
   std::vector<node_name> kept;
   for (const auto& n : next.nodes) kept.push_back(n.name);
-  command::config_set order{log_index{replaces}, std::move(next), note};
-  order.restored = o.restored;
-  order.reloadable = reloadable_resources(o, order.configuration);
-  const console::order request{std::move(order), console::change_terms{o.basis}};
+  const auto request = request_for(o, replaces, std::move(next), note);
   const auto answer = o.dry_run ? try_changes(o, {request}, false).map([](const auto& p) { return p.tried.front(); })
                                 : answer_to<console::ordered>(o, request);
   if (!answer) return fail(o, answer.error());
+  report_warnings(answer->warnings);
   const auto refused = answer->what.refused;
   if (refused == refusal::stale_config &&
       change_detail::was_done_meanwhile(o, std::get<command::config_set>(request.what).configuration))
@@ -108,6 +115,10 @@ int give_configuration(const change_options& o, std::uint64_t replaces, config::
   auto wanted = goal_of_configuration(o, next);
   return with_settle(o, std::move(wanted),
                      [&] { return submit_configuration(o, replaces, std::move(next), note, found); });
+}
+
+bool warn_of_cost(const change_options& o, std::uint64_t replaces, const config::cluster& next) {
+  return asks_for_confirmation(o) && warn_before_confirmation(o, {request_for(o, replaces, next, o.note)});
 }
 
 console::ask_plan plan_question(const talk_options& o, config::cluster next,
@@ -137,6 +148,7 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
   if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
   if (!p.refused.empty())
     return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
+  warn_of_cost(o, replaces, next);
   if (!confirmed(o)) return fail_unconfirmed(o);
   const auto give = [&] { return give_configuration(o, replaces, std::move(next), o.note, found); };
   if (!o.dry_run || !o.json) return give();

@@ -26,6 +26,8 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
 // The same for a change of single keys or sections of `read`. It does not conflict with changes of others.
 int change_part(change_options o, const console::config_answer& read, config::cluster next,
                 const conf::diagnostics& found);
+// See warn_before_confirmation().
+bool warn_of_cost(const change_options& o, std::uint64_t replaces, const config::cluster& next);
 // The question for the plan of a new configuration.
 console::ask_plan plan_question(const talk_options& o, config::cluster next,
                                 const std::optional<config::cluster>& basis = {});

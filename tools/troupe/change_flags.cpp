@@ -1,6 +1,7 @@
 #include "tools/troupe/change_flags.hpp"
 
 #include "messages/types/assert.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -78,6 +79,8 @@ nlohmann::ordered_json with_changed(const talk_options& o, nlohmann::ordered_jso
     result["dry_run"] = true;
     result["would_change"] = changes;
   }
+  if (auto warnings = reported_warnings(); !warnings.empty() && !result.contains("warnings"))
+    result["warnings"] = std::move(warnings);
   return result;
 }
 

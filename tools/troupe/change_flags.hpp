@@ -37,7 +37,7 @@ CLI::Option* add_names(CLI::App& sub, const std::string& word, std::vector<std::
 CLI::Option* add_name_list(CLI::App& sub, const std::string& word, std::vector<std::string>& names,
                            const std::string& what);
 
-// Adds "changed" to a result. `changes`: the command has changed something, or would in a real run.
+// Adds "changed" and "warnings" to a result. `changes`: the command has changed something, or would in a real run.
 nlohmann::ordered_json with_changed(const talk_options& o, nlohmann::ordered_json result, bool changes);
 
 // These print the result, with --json as `fields`, and return the exit status.

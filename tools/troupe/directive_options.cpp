@@ -39,26 +39,6 @@ std::string why_unsupported(const console::node_status& s, command::directive_ki
       name_of(kind), level_for(needed), s.cluster->level);
 }
 
-bool accepts_warning(const talk_options& o, const std::string& warning) {
-  if (warning.empty()) return true;
-  fail("warning: " + warning);
-  return confirmed(o, "Type yes to continue: ");
-}
-
-std::string last_node_warning(const console::cluster_status& c, const std::vector<std::string>& subjects) {
-  std::string last;
-  for (const auto& m : c.members) {
-    if (m.witness || !m.runs_in.empty() || m.here != console::presence::joined) continue;
-    if (find_directive(c, command::directive_kind::standby, m.node.text) != nullptr) continue;
-    if (std::ranges::any_of(subjects, [&](const auto& subject) { return settle::is_named(m, subject); }))
-      last += (last.empty() ? "" : ", ") + m.node.text;
-    else if (find_directive(c, command::directive_kind::maintenance, m.node.text) == nullptr)
-      return {};
-  }
-  if (last.empty() || c.services.empty()) return {};
-  return "no other node can take over from " + last + ". All resources there will stop.";
-}
-
 result<node_name> current_node(const console::cluster_status& c, const std::string& subject, bool promoted) {
   if (std::ranges::none_of(c.services, [&](const auto& s) { return settle::is_named(s, subject); }))
     return failure("there is no resource or group '" + subject + "'. Run `troupe status` to list the names.");
@@ -86,11 +66,6 @@ static result<std::set<node_name>> nodes_after(const talk_options& o, const cons
   return nodes_running(c, plan->after, subject, promoted);
 }
 
-result<std::set<node_name>> nodes_after_ban(const talk_options& o, const console::cluster_status& c,
-                                            const command::directive& ban) {
-  return nodes_after(o, c, ban.subject, ban.node, ban.role == config::role::promoted, score{-score::limit});
-}
-
 result<node_name> best_other_node(const talk_options& o, const console::cluster_status& c, const std::string& subject) {
   const bool promoted = std::ranges::any_of(c.services, [&](const auto& s) {
     return settle::is_named(s, subject) && s.promotable && s.wanted == config::role::promoted;
@@ -102,7 +77,7 @@ result<node_name> best_other_node(const talk_options& o, const console::cluster_
                                .role = promoted ? config::role::promoted : config::role::stopped,
                                .node = *from};
   if (auto why = request_obstacle(c, ban); !why.empty()) return failure("cannot move " + subject + ": " + why);
-  auto nodes = nodes_after_ban(o, c, ban);
+  auto nodes = nodes_after(o, c, subject, *from, promoted, score{-score::limit});
   if (!nodes) return failure("cannot choose a node: " + nodes.error().text);
   nodes->erase(*from);
   if (nodes->empty())

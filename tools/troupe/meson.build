@@ -17,6 +17,7 @@ command_sources += files(
   'change_flags.cpp',
   'command_words.cpp',
   'orders.cpp',
+  'request_warnings.cpp',
   'time_options.cpp',
   'commands/check.cpp',
   'commands/cleanup.cpp',

@@ -4,6 +4,7 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/change_flags.hpp"
+#include "tools/troupe/request_warnings.hpp"
 
 #include <fmt/format.h>
 
@@ -68,6 +69,7 @@ accepted_trial(const talk_options& o, const std::vector<console::change_request>
 int show_dry_run(const talk_options& o, const std::vector<console::change_request>& changes) {
   const auto plan = accepted_trial(o, changes, true);
   if (!plan) return fail(o, plan.error());
+  for (const auto& each : plan->tried) report_warnings(each.warnings);
   if (!o.json) std::puts(plan_text(*plan).c_str());
   return end_dry_run(o, std::ranges::any_of(plan->tried, has_changed),
                      {{"applied", false}, {"plan", plan_json(*plan)}});
@@ -88,6 +90,7 @@ try_changes(const talk_options& o, std::vector<console::change_request> changes,
 
 int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,
                 const std::string& done) {
+  report_warnings(told_of.warnings);
   const auto index = told_of.what.index.value;
   const bool applied = told_of.what.refused == refusal::none;
   const auto failure = order_outcomes::failure_of(o, r, told_of.what.refused);

@@ -78,6 +78,18 @@ void resume_at(const state& s, const command::rolling_progress& earlier, bool sk
   p.boot = earlier.boot;
 }
 
+// The operator has seen the failures so far. Records below level 11 have no history.
+std::optional<operations::rolling_history> inherited_history(const state& s, log_index successor) {
+  std::optional<operations::rolling_history> latest;
+  for (const auto& [key, found] : s.all<operation_key>())
+    if (const auto* p = std::get_if<update_progress>(&found.value.step);
+        p != nullptr && found.value.admitted && key.id < successor)
+      latest = p->history;
+  if (latest)
+    for (auto& each : latest->patched) each.since = s.now();
+  return latest;
+}
+
 void set_deadline(const state& s, operations::record& r, duration timeout) {
   r.deadline = s.now() + std::chrono::ceil<std::chrono::milliseconds>(timeout);
 }
@@ -156,6 +168,7 @@ objection prepare(const state& s, const operations::rolling_update& what, operat
   update_progress p{.remaining = choose_nodes(s, what, r.origin, earlier)};
   if (p.remaining.empty()) return operations::cause{.kind = own::no_node_left};
   if (const auto* client = member_of(s, r.origin)) p.client_boot = client->boot;
+  if (what.resumes) p.history = inherited_history(s, r.id);
   const auto node = p.remaining.front();
   const bool begun = earlier && earlier->step != rolling_step::check && node == earlier->remaining.front();
   if (!begun && what.resumes && what.resumes->skip) return operations::cause{.kind = own::not_begun, .node = node};

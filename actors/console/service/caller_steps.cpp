@@ -2,6 +2,7 @@
 
 #include "actors/consensus/messages.hpp"
 #include "actors/console/service/veil.hpp"
+#include "actors/operations/request_warnings.hpp"
 
 namespace troupe::console::serving {
 
@@ -60,11 +61,43 @@ static bool sets_masked_value(const command::body& what) {
          });
 }
 
-void submit(caller_actor* self, command::body what, std::vector<log_index> causes) {
+static operations::evaluator_parts evaluator_of(const caller_actor* self, const node::node_parts& parts) {
+  const auto& state = self->state;
+  return {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)};
+}
+
+void weigh_and_submit(caller_actor* self, command::body what, std::vector<log_index> causes,
+                      const std::function<void(ordered)>& use) {
   const bool may_know = self->state.may_all || !sets_masked_value(what);
-  submit_then(self, std::move(what), std::move(causes), [self, may_know](const committed& became) {
-    reply(self, ordered{.what = static_cast<const outcome&>(became), .unchanged = may_know && became.unchanged});
+  const auto request = std::make_shared<command::body>(std::move(what)); // handlers are copied
+  const auto send = [=, causes = std::move(causes)](std::vector<operations::explained_cause> warnings) {
+    submit_then(self, std::move(*request), causes, [=](const committed& became) {
+      ordered done{.what = static_cast<const outcome&>(became), .unchanged = may_know && became.unchanged};
+      if (may_know && became.refused == refusal::none) done.warnings = warnings;
+      use(std::move(done));
+    });
+  };
+  if (!operations::may_have_cost(*request)) return send({});
+  with_cluster_parts(self, [self, request, send](const node::node_parts& parts) {
+    const auto& state = self->state;
+    const auto make = [self, request](const cluster::state& s, stamp now) {
+      return as_logged(self, {{}, self->state.user, *request}, s, now);
+    };
+    // Two thirds of the caller's time are left for the request itself, also after the earlier ones of a dry run.
+    const duration patience = state.until ? *state.until - env::now_of(self) - 2 * state.wait / 3 : inquiry_patience;
+    if (patience <= duration{}) return send({operations::unknown_cost()});
+    const auto weighed = [self, send](std::vector<operations::explained_cause> warnings) {
+      if (auto& trial = self->state.trial; trial && warnings == std::vector{operations::unknown_cost()})
+        trial->copy = std::make_shared<cluster::state>(*trial->copy); // the worker may still read the old one
+      send(std::move(warnings));
+    };
+    operations::weigh_request(self, evaluator_of(self, parts),
+                              {make, state.trial ? state.trial->copy : nullptr, patience}, weighed);
   });
+}
+
+void submit(caller_actor* self, command::body what, std::vector<log_index> causes) {
+  weigh_and_submit(self, std::move(what), std::move(causes), [self](ordered done) { reply(self, std::move(done)); });
 }
 
 void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use) {
@@ -75,7 +108,7 @@ void with_channel(caller_actor* self, const std::function<void(const request_cha
          .user = state.user,
          .parts = parts,
          .state = s,
-         .evaluator = {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)},
+         .evaluator = evaluator_of(self, parts),
          .reply = [self](answer a) { reply(self, std::move(a)); },
          .submit =
              [self](command::body what, std::function<void(const outcome&)> then) {

@@ -66,19 +66,24 @@ void answer_dry_run(caller_actor* self, ask_plan asked) {
   });
 }
 
+command::command as_logged(const caller_actor* self, node::operator_command said, const cluster::state& s, stamp now) {
+  now = std::max(now, s.now());
+  command::command c;
+  c.from.why = said.why;
+  c.from.causes = std::move(said.causes);
+  c.from.by = {self->state.set.self, said.user};
+  c.from.level = s.constitution().level;
+  c.what = std::move(said.what);
+  cluster::dates_to_cluster_time(c, self->state.env->calendar.now(), now);
+  c.from.at = now;
+  return c;
+}
+
 void apply_to_copy(caller_actor* self, node::operator_command said,
                    std::function<void(const cluster::told_outcome&)> then) {
   const auto& state = self->state;
   const auto copy = state.trial.value().copy;
-  const auto now = std::max(state.trial->now, copy->now());
-  const auto c = std::make_shared<command::command>();
-  c->from.why = said.why;
-  c->from.causes = std::move(said.causes);
-  c->from.by = {state.set.self, said.user};
-  c->from.level = copy->constitution().level;
-  c->what = std::move(said.what);
-  cluster::dates_to_cluster_time(*c, state.env->calendar.now(), now);
-  c->from.at = now;
+  const auto c = std::make_shared<command::command>(as_logged(self, std::move(said), *copy, state.trial->now));
   if (auto why = cluster::ledger_parts::why_not_yet(*copy, c->what); !why.empty())
     return reply(self, failed{cut(std::move(why), max_shown), because(refusal_kind::failed)});
   if (config::is_restricted(copy->config().value, state.set.self) && !cluster::only_concerns_author(*copy, *c))

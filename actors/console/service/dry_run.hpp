@@ -10,6 +10,9 @@ namespace troupe::console::serving {
 // Answers a question that has `tried`.
 void answer_dry_run(caller_actor* self, ask_plan asked);
 
+// The command as the ledger would write it at the cluster time `now`.
+command::command as_logged(const caller_actor* self, node::operator_command said, const cluster::state& s, stamp now);
+
 // Stands in for the ledger while caller_state::trial is set. Answers the request itself if the ledger would fail.
 void apply_to_copy(caller_actor* self, node::operator_command said,
                    std::function<void(const cluster::told_outcome&)> then);

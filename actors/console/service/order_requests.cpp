@@ -55,11 +55,13 @@ static void apply_unless_same(caller_actor* self, const std::shared_ptr<command:
 
 // One after the other, as a lane takes them anyway; the first that is refused is the answer, else the last.
 using cleanups = std::shared_ptr<const std::vector<command::cleanup>>;
-static void clean_up_from(caller_actor* self, const cleanups& all, std::size_t next, bool unchanged = true) {
-  submit_then(self, (*all)[next], {}, [=](const committed& became) {
-    const ordered so_far{.what = static_cast<const outcome&>(became), .unchanged = unchanged && became.unchanged};
-    if (became.refused != refusal::none || next + 1 == all->size()) return reply(self, so_far);
-    clean_up_from(self, all, next + 1, so_far.unchanged);
+static void clean_up_from(caller_actor* self, const cleanups& all, std::size_t next,
+                          const ordered& earlier = {.unchanged = true}) {
+  weigh_and_submit(self, (*all)[next], {}, [=](ordered so_far) {
+    so_far.unchanged = so_far.unchanged && earlier.unchanged;
+    if (so_far.warnings.empty()) so_far.warnings = earlier.warnings;
+    if (so_far.what.refused != refusal::none || next + 1 == all->size()) return reply(self, so_far);
+    clean_up_from(self, all, next + 1, so_far);
   });
 }
 

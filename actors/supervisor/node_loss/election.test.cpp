@@ -1,6 +1,7 @@
 #include "actors/supervisor/node_loss/election.hpp"
 
 #include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 
@@ -50,6 +51,48 @@ TEST_CASE("a voter that is back with another journal votes with that one") {
   CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == voters{v("n1", 1), v("n2", 2), v("n3", 33)});
   c.lose("n3");
   CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == formed); // not while it is lost
+}
+
+TEST_CASE("the target of a requested fencing gives up its vote exactly if quorum would end") {
+  for (const std::size_t total : {3U, 5U})
+    for (std::size_t offline = 0; 2 * offline < total; ++offline) {
+      auto c = total == 3 ? cluster_of({"n1", "n2", "n3"}) : cluster_of({"n1", "n2", "n3", "n4", "n5"});
+      voters all = formed;
+      if (total == 5) all.insert(all.end(), {v("n4", 4), v("n5", 5)});
+      c.say(command::voters_elected{all});
+      for (std::size_t i = total - offline; i < total; ++i)
+        REQUIRE(c.say(command::node_left{all[i].node, c.session(all[i].node.text.c_str())}, all[i].node.text.c_str()) ==
+                refusal::none);
+      const command::fence_attempt attempt{node_name{"n2"}, c.node("n2").boot, node_name{"n1"}, c.session("n1"), 1};
+      REQUIRE(c.operator_says(command::directive{
+                  .kind = command::directive_kind::fence, .subject = "n2", .boot = attempt.boot}) == refusal::none);
+      const auto next = wanted_voters(c.s, {});
+      const auto staying = total - offline - 1;
+      CAPTURE(total);
+      CAPTURE(offline);
+      CHECK((next == all) == (2 * staying > total));
+      CHECK(2 * staying > next.size());
+      CHECK(cluster::fence_conflict_or_delay(c.s, attempt, c.clock).has_value() == (next != all));
+      if (next == all) continue;
+      c.say(command::voters_elected{next});
+      CHECK_FALSE(cluster::fence_conflict_or_delay(c.s, attempt, c.clock));
+      CHECK(wanted_voters(c.s, voters{v("n2", 2)}) == next);
+    }
+}
+
+TEST_CASE("the target of a requested fencing keeps its vote while a lost voter may still return") {
+  auto configuration = nodes({"n1", "n2", "n3"});
+  configuration.boot_grace = 60s;
+  script c(configuration);
+  c.assemble();
+  c.lose("n3");
+  REQUIRE(c.operator_says(command::directive{
+              .kind = command::directive_kind::fence, .subject = "n2", .boot = c.node("n2").boot}) == refusal::none);
+  CHECK(wanted_voters(c.s, {}) == formed);
+  CHECK(cluster::next_deadline(c.s) == c.clock + 60s);
+  c.clock += 60s;
+  c.say(command::tick{});
+  CHECK(wanted_voters(c.s, {}) == voters{v("n1", 1)});
 }
 
 TEST_CASE("a node that may still be powered off gets no vote while a voter is offline") {

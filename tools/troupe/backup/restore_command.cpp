@@ -20,6 +20,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/reloadable.hpp"
 #include "tools/troupe/compat/restore_preview.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
@@ -113,6 +114,7 @@ int finish(const options& o, nlohmann::ordered_json report, bool differs, const 
 int submit(const options& o, const command::config_set& order, const nlohmann::ordered_json& report) {
   return cli::ask_for<console::ordered>(
       o, console::order{order, console::change_terms{}}, [&](const console::ordered& done) {
+        cli::report_warnings(done.warnings);
         if (done.what.refused == refusal::nothing_changes) return finish(o, report, false, "Nothing to restore.");
         if (!done.conflicts.empty())
           return refuse(o, cli::cause_of(done),

@@ -34,9 +34,10 @@ std::optional<std::string> losses_of(const options& o, const config::cluster& ne
 }
 
 // False: somebody was asked, and does not want it.
-bool wanted(const options& o, const config::cluster& next) {
+bool wanted(const options& o, std::uint64_t version, const config::cluster& next) {
   auto losses = losses_of(o, next);
-  if (losses && losses->empty()) return true;
+  const bool costs = warn_of_cost(o, version, next);
+  if (losses && losses->empty()) return !costs || confirmed(o);
   auto text = losses ? "this configuration removes or stops the following:\n" +
                        *losses : "cannot determine what this configuration removes or stops\n";
   if (losses || asks_for_confirmation(o)) std::fprintf(stderr, "troupe: %s", text.c_str());
@@ -61,7 +62,7 @@ int replace(const options& o, std::uint64_t present, cluster_file file) {
   const auto version = o.version.value_or(present);
   if (o.dry_run || (is_outdated && on_terminal())) return change_to(o, version, std::move(*file.cluster), file.found);
   // One that is not the present one is refused: nothing is lost.
-  if (version == present && !wanted(o, *file.cluster)) return fail_unconfirmed(o);
+  if (version == present && !wanted(o, version, *file.cluster)) return fail_unconfirmed(o);
   return give_configuration(o, version, std::move(*file.cluster), o.note, file.found);
 }
 

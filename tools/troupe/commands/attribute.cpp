@@ -4,6 +4,7 @@
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
@@ -21,6 +22,7 @@ int give_quietly(const options& o, const named_order& order) {
   const console::request request = console::order{order.what};
   return ask_for<console::ordered>(o, request, [&](const console::ordered& told_of) {
     if (told_of.what.refused != refusal::none) return say_outcome(o, request, told_of, {});
+    report_warnings(told_of.warnings);
     std::puts(order.done.c_str());
     return int{good};
   });

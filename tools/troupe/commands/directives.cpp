@@ -9,7 +9,7 @@
 #include "tools/troupe/commands/move_warnings.hpp"
 #include "tools/troupe/compat/group_start.hpp"
 #include "tools/troupe/directive_options.hpp"
-#include "tools/troupe/terminal.hpp"
+#include "tools/troupe/request_warnings.hpp"
 
 #include <algorithm>
 
@@ -159,10 +159,13 @@ int start(const options& given) {
   return given.what.lifted ? record(given, all) : request(given, all);
 }
 
-bool confirms_standby(const options& given) {
-  if (!on_terminal()) return true;
-  auto s = settle::query<console::node_status>(given, console::ask_status{});
-  return !s || !s->cluster || accepts_warning(given, last_node_warning(*s->cluster, given.subjects));
+// On a terminal, a request that has a cost must be confirmed.
+int request_if_confirmed(const options& given, const requests& all) {
+  std::vector<console::change_request> changes;
+  for (const auto& each : all) changes.emplace_back(console::order{each.what});
+  if (warn_before_confirmation(given, std::move(changes)) && !confirmed(given, "Type yes to continue: "))
+    return fail_unconfirmed(given);
+  return request(given, all);
 }
 
 console::refusal_cause immovable(const console::cluster_status& c, const command::directive& d) {
@@ -186,16 +189,10 @@ int ban(const options& given, const console::node_status& s, bool names_node) {
     const auto here = current_node(*s.cluster, subject, promoted);
     if (!names_node && !here) return fail(given, immovable(*s.cluster, d), here.error().text);
     if (!names_node) d.node = *here;
-    if (here && *here == d.node) {
-      const auto after = nodes_after_ban(given, *s.cluster, d);
-      const auto warning =
-          "no other node can take over " + subject + (promoted ? ". It will be demoted." : ". It will stop.");
-      if (after && after->empty() && !accepts_warning(given, warning)) return fail_unconfirmed(given);
-    }
     all.push_back(
         {subject, d, "Ban of " + subject + (promoted ? " from promotion on " : " from ") + d.node.text + " requested"});
   }
-  return request(given, all);
+  return request_if_confirmed(given, all);
 }
 
 int move_all(const options& given, const console::node_status& s, bool names_node) {
@@ -234,12 +231,12 @@ void add_standby(CLI::App& troupe, work& chosen) {
                       "  troupe standby n2 --reason 'new disk' --settle\n\n"
                       "The node stays online and keeps its quorum vote. Resources that cannot run\n"
                       "elsewhere are stopped. With --settle, the command returns when the resources\n"
-                      "have moved. For the last node, it asks for confirmation on a terminal.");
+                      "have moved. If a resource would stay down, it warns, and asks on a terminal.");
   auto o = std::make_shared<directive_detail::options>();
   add_names(sub, "NODE", o->subjects, "The nodes or sites")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    if (!directive_detail::confirms_standby(given)) return fail_unconfirmed(given);
-    return request(given, for_subjects(given, [](const auto& d) { return "Standby requested for " + d.subject; }));
+    return request_if_confirmed(
+        given, for_subjects(given, [](const auto& d) { return "Standby requested for " + d.subject; }));
   });
 }
 

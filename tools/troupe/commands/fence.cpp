@@ -8,6 +8,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/confirm_site.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -105,6 +106,7 @@ int run(const options& o) {
   if (!asks_for_confirmation(o)) return order(o);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     auto question = s.cluster ? shot_text(*s.cluster, node) : std::string();
+    if (!question.empty()) warn_before_confirmation(o, {o.what});
     if (!question.empty() && !typed(question, node.text)) return fail_unconfirmed(o);
     return order(o);
   });
@@ -121,7 +123,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
                       "Fencing powers off the node through its fence devices (such as a BMC), without\n"
                       "stopping its resources first. The request stays active until the node is fenced,\n"
                       "the node reboots, or you cancel it. On a terminal, fencing an online node asks\n"
-                      "for confirmation.\n\n"
+                      "for confirmation. --dry-run shows whether quorum or a resource would be lost.\n\n"
                       "Use --confirmed-off for an unclean node that no device can fence. Its resources\n"
                       "then start on other nodes. Make sure that the node is off first: a wrong\n"
                       "confirmation causes split brain and can corrupt data. You must type the node's\n"

@@ -5,6 +5,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/compat/leave_check.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 
 #include <unistd.h>
@@ -34,7 +35,7 @@ int announce(const options& o, const node_name& node, std::optional<log_index> o
     if (!o.json) std::printf("Warning: %s.\n", w.text.c_str());
   }
   if (o.json)
-    print(out);
+    print(with_changed(o, out, true));
   else
     std::printf("%s is leaving the cluster. Its resources will be moved or stopped, then trouped will exit.\n"
                 "Run `troupe status` on another node to follow the progress.\n",
@@ -92,12 +93,21 @@ int show_drain(const options& o, const node_name& node) {
   });
 }
 
+// What the operation would refuse is the cost of --force.
+void warn_of_forced_leave(const options& o, const node_name& node) {
+  const auto preview = answer_to<console::operation_preview>(o, console::ask_preview{operations::leave{node}});
+  if (!preview) return;
+  if (const auto& why = preview->judged.refusal) report_warnings({{why->what, operations::cause_text(why->what)}});
+  report_warnings(preview->judged.warnings);
+}
+
 int request(const options& o, std::optional<log_index>& begun) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
     if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force)
       return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
+    if (o.force && has_operations(s) && s.session && !s.unled) warn_of_forced_leave(o, s.node);
     if (o.dry_run) return show_drain(o, s.node);
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const auto&) { return announce(o, s.node); });
   });

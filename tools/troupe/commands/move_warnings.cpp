@@ -14,7 +14,7 @@ constexpr unsigned max_answer_wait = 3; // seconds
 
 bool is_danger(const operations::cause& c) {
   namespace causes = operations::causes;
-  constexpr std::array kinds{causes::check_failed, causes::replica_behind, causes::no_score, causes::would_stop};
+  constexpr std::array kinds{causes::check_failed, causes::replica_behind, causes::no_score};
   return std::ranges::any_of(kinds, [&](const char* kind) { return c.kind == kind; });
 }
 

@@ -10,6 +10,7 @@
 #include "tools/troupe/compat/ticket_policies.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -110,6 +111,7 @@ int grant_or_standby(const options& o, command::ticket_state state, const consol
   const auto done = answer_to<console::ordered>(o, request);
   if (!done) return fail(o, done.error().why);
   if (done->what.refused != refusal::none) return fail(o, refusal_text(request, done->what.refused));
+  report_warnings(done->warnings);
   report(o, state, !done->unchanged);
   const command::directive_origin own{command::origin_kind::ticket, o.name};
   for (const auto& d : before.directives) {

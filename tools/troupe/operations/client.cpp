@@ -5,6 +5,7 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/change_flags.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
@@ -36,7 +37,10 @@ or_error<Wanted> request(const talk_options& o, const console::request& r) {
 }
 
 or_error<outcome> submit(const talk_options& o, command::body what) {
-  return request<console::ordered>(o, console::order{std::move(what)}).map([](const auto& done) { return done.what; });
+  return request<console::ordered>(o, console::order{std::move(what)}).map([](const auto& done) {
+    report_warnings(done.warnings);
+    return done.what;
+  });
 }
 
 or_error<log_index> index_if_applied(const outcome& became) {
@@ -83,7 +87,7 @@ or_error<console::operation_preview> accepted_preview(const talk_options& o, con
 }
 
 int show_preview(const talk_options& o, const console::operation_preview& preview, nlohmann::ordered_json fields) {
-  for (const auto& warning : preview.judged.warnings) fail("warning: " + warning.text + ".");
+  report_warnings(preview.judged.warnings);
   if (!o.json) std::puts(plan_text(preview.plan).c_str());
   fields["plan"] = plan_json(preview.plan);
   return end_dry_run(o, true, std::move(fields));

@@ -99,7 +99,7 @@ void add_rolling(CLI::App& troupe, work& chosen) {
   sub.add_flag("--expect-reboot", o->expect_reboot, "Continue only after the node has rebooted");
   auto* pause = add_duration_option(sub, "--pause", o->pause, "How long to watch for a reboot after the command");
   add_duration_option(sub, "--timeout", o->settle_timeout, "Limit for each step (default: 30m)");
-  sub.add_flag("--allow-outage", o->allow_outage, "Continue even if resources stop or quorum is lost");
+  sub.add_flag("--allow-outage", o->allow_outage, "Accept a loss of quorum, and of resources with only one node");
   sub.add_option("--ssh", o->ssh, "The ssh command, such as 'ssh -l admin'");
   auto* resume = sub.add_flag("--resume", o->resume, "Continue an update that has stopped")->excludes(nodes);
   sub.add_flag("--skip", o->skip, "Do not repeat the command on the current node")->needs(resume);

@@ -1,0 +1,226 @@
+#include "actors/operations/cost.hpp"
+
+#include "actors/cluster/group_index.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/record_text.hpp"
+
+#include <algorithm>
+
+namespace troupe::operations {
+
+namespace cost_detail {
+
+using config::role;
+
+struct outlook {
+  supervisor::plan plan;
+  census counted;
+};
+
+std::set<node_name> fence_targets(const supervisor::plan& plan) {
+  std::set<node_name> out;
+  for (const auto& step : plan.steps)
+    if (step.kind == supervisor::step_kind::fence) out.insert(step.node);
+  return out;
+}
+
+// The daemon was stopped in maintenance. The node is fenced if its resources are managed again before it is back.
+bool loses_its_grace(const cost_question& asked, const cluster::holder_key& key) {
+  const auto* m = cluster::member_of(asked.before, key.node);
+  if (m == nullptr || !std::holds_alternative<cluster::detached>(m->here)) return false;
+  const auto is_left_alone = [&](const cluster::state& s) {
+    return cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource));
+  };
+  return is_left_alone(asked.before) && !is_left_alone(asked.after);
+}
+
+void add_failures(const cluster::state& s, const std::optional<node_name>& except, loss& found) {
+  const auto& all = s.all<cluster::failure_key>();
+  for (auto at = all.lower_bound({found.resource}); at != all.end() && at->first.resource == found.resource; ++at) {
+    const auto& f = at->second.value;
+    const bool counts = found.primary ? f.failed_promotes > tolerated_failed_promotions : f.failed_starts > 0;
+    if (!counts || at->first.node == except) continue;
+    found.kind = loss_kind::failed;
+    found.nodes.push_back(at->first.node);
+    found.detail = cluster::failure_detail(f);
+    found.failed_at = std::max(found.failed_at, f.last);
+  }
+}
+
+cluster::state with_bans(cluster::state s, const std::map<cluster::directive_key, role>& bans) {
+  cluster::transaction t(s, s.index().next(), s.now(), {});
+  for (const auto& [key, banned] : bans)
+    if (banned == role::stopped || t.now().find(key) == nullptr) t.put(key, {.role = banned});
+  t.commit();
+  return s;
+}
+
+class comparison {
+public:
+  explicit comparison(const cost_question& asked)
+    : asked_(asked)
+    , ignored_(unresponsive_nodes(asked.seen)) {
+    if (asked.departing) ignored_.erase(*asked.departing);
+    const cluster::group_index groups(asked.after.config().value);
+    for (const auto& r : asked.after.config().value.resources)
+      wanted_.emplace(r.name, cluster::wanted_role(asked.after, r, groups.of(r.name)));
+  }
+
+  cost run() && {
+    if (asked_.departing)
+      out_.votes = cluster::can_spare(asked_.before, *asked_.departing, asked_.seen.faults, asked_.asking);
+    auto without = look_at(asked_.before), with = look_at(asked_.after);
+    for (auto& each : differences(with_promises(without.counted), with.counted)) add(each, with.plan);
+    add_stranded(with.plan);
+    add_fenced(without.plan, with.plan);
+    if (!fence_targets(with.plan).empty()) suppose_fencing_fails();
+    suppose_starts_fail(without.counted, with.counted);
+    mark_pinned();
+    out_.plan = std::move(with.plan);
+    out_.without = std::move(without.counted);
+    out_.with = std::move(with.counted);
+    return std::move(out_);
+  }
+
+private:
+  using counts = std::map<resource_name, copies>;
+
+  outlook look_at(const cluster::state& s, bool fencing_succeeds = true) {
+    const supervisor::plan_question question{
+        .now = asked_.seen.now, .with_reasons = false, .fencing_succeeds = fencing_succeeds};
+    auto plan = supervisor::make_plan(s, question, asked_.seen.self);
+    out_.incomplete = out_.incomplete || plan.cut;
+    auto counted = census::of_plan(s, plan.after, ignored_);
+    return {std::move(plan), std::move(counted)};
+  }
+
+  // An earlier step may have done damage that undoing it does not repair. A resource that is down without a failure
+  // depends on one that an operator has stopped.
+  [[nodiscard]] counts with_promises(const census& without) const {
+    auto expected = without.all();
+    const bool can_return = asked_.departing && cluster::acting_session(asked_.before, *asked_.departing);
+    for (const auto& each : asked_.promised) {
+      auto& counted = expected[each.resource];
+      if (!can_return || has_failures(asked_.after, each.resource)) counted.running = std::max(counted.running, 1U);
+      if (each.promoted && counted.running > 0) counted.promoted = std::max(counted.promoted, 1U);
+    }
+    return expected;
+  }
+
+  [[nodiscard]] std::vector<loss> differences(const counts& expected, const census& with) const {
+    std::vector<loss> found;
+    for (const auto& [resource, was] : expected) {
+      const auto wanted = wanted_.find(resource);
+      if (wanted == wanted_.end() || wanted->second == role::stopped) continue;
+      const auto& will = with.of(resource);
+      if (will.running < was.running) found.push_back({.resource = resource, .remaining = will.running});
+      if (will.running > 0 && will.promoted < was.promoted && wanted->second == role::promoted)
+        found.push_back({.resource = resource, .primary = true, .remaining = will.promoted});
+    }
+    return found;
+  }
+
+  void add(loss found, const supervisor::plan& plan) {
+    for (const auto& w : plan.waits)
+      if (w.at.resource == found.resource && !w.other.empty() && !cluster::acting_session(asked_.after, w.other)) {
+        found.kind = loss_kind::blocked;
+        found.nodes = {w.other};
+        break;
+      }
+    if (found.kind == loss_kind::no_node) add_failures(asked_.after, asked_.departing, found);
+    if (found.is_outage() && found.kind != loss_kind::failed) certain_.emplace(found.resource, found.primary);
+    out_.losses.push_back(std::move(found));
+  }
+
+  [[nodiscard]] bool is_certain(const loss& found) const {
+    return certain_.contains({found.resource, false}) || certain_.contains({found.resource, found.primary});
+  }
+
+  void add_stranded(const supervisor::plan& plan) {
+    for (const auto& [key, found] : plan.after.all<cluster::holder_key>())
+      if (key.node == asked_.departing) out_.losses.push_back({loss_kind::stranded, key.resource});
+  }
+
+  void add_fenced(const supervisor::plan& without, const supervisor::plan& with) {
+    if (asked_.after.config().value.fencing == config::fencing_policy::off) return;
+    auto targets = fence_targets(with);
+    for (const auto& [key, found] : asked_.before.all<cluster::holder_key>())
+      if (loses_its_grace(asked_, key)) targets.insert(key.node);
+    std::ranges::set_difference(targets, fence_targets(without), std::back_inserter(out_.fenced));
+  }
+
+  void suppose_fencing_fails() {
+    const auto without = look_at(asked_.before, false), with = look_at(asked_.after, false);
+    for (auto& each : differences(without.counted.all(), with.counted)) {
+      each.kind = loss_kind::blocked;
+      if (!is_certain(each)) add(each, with.plan);
+    }
+  }
+
+  // The starts and promotions that the result depends on, except those that the request itself causes.
+  [[nodiscard]] std::map<cluster::directive_key, role> pending_starts(const census& without, const census& with) const {
+    const auto present = census::of_present(asked_.before);
+    std::map<cluster::directive_key, role> bans;
+    for (const auto& [resource, planned] : with.all())
+      for (const auto& [node, as] : planned.places) {
+        const auto& ready = present.of(resource).places;
+        if (ready.contains({node, as}) || ready.contains({node, role::promoted})) continue;
+        std::optional<config::action> begun;
+        bool has_run = false;
+        cluster::for_each_holder_of(asked_.before, resource, [&, &on = node](const auto& key, const auto& h) {
+          if (key.node != on) return;
+          begun = cluster::unfinished_action(h);
+          has_run = cluster::is_ready(h);
+        });
+        const auto& anyway = without.of(resource).places;
+        const cluster::directive_key key{command::directive_kind::ban, resource.text, node};
+        const bool starts = anyway.contains({node, role::started}) || anyway.contains({node, role::promoted});
+        if (begun == config::action::start || (starts && !has_run))
+          bans.emplace(key, role::stopped);
+        else if (as == role::promoted && (begun == config::action::promote || anyway.contains({node, as})))
+          bans.emplace(key, role::promoted);
+      }
+    return bans;
+  }
+
+  void suppose_starts_fail(const census& planned_without, const census& planned_with) {
+    const auto bans = pending_starts(planned_without, planned_with);
+    if (bans.empty()) return;
+    const auto without = look_at(with_bans(asked_.before, bans)), with = look_at(with_bans(asked_.after, bans));
+    for (auto& each : differences(without.counted.all(), with.counted)) {
+      each.kind = loss_kind::unconfirmed;
+      if (each.is_outage() && !is_certain(each)) out_.losses.push_back(std::move(each));
+    }
+  }
+
+  void mark_pinned() {
+    const auto is_candidate = [](const loss& each) { return each.is_outage() && each.kind != loss_kind::stranded; };
+    if (!asked_.departing || std::ranges::none_of(out_.losses, is_candidate)) return;
+    const auto at_best = census::of_present(look_at(as_if_healthy(asked_.after, *asked_.departing)).plan.after);
+    for (auto& each : out_.losses) {
+      const auto& best = at_best.of(each.resource);
+      each.pinned = is_candidate(each) && (each.primary ? best.promoted : best.running) == 0;
+    }
+  }
+
+  const cost_question& asked_;
+  std::set<node_name> ignored_;
+  std::map<resource_name, role> wanted_;
+  std::set<std::pair<resource_name, bool>> certain_; // outages that need no further bad luck; true: of the primary
+  cost out_;
+};
+
+} // namespace cost_detail
+
+cost cost_of(const cost_question& asked) {
+  return cost_detail::comparison(asked).run();
+}
+
+std::set<node_name> unresponsive_nodes(const observations& seen) {
+  auto nodes = seen.faults.stalled;
+  nodes.insert(seen.faults.silent.begin(), seen.faults.silent.end());
+  return nodes;
+}
+
+} // namespace troupe::operations

@@ -1,0 +1,62 @@
+// What would this request cost? The one safety check of all requests and dry runs. Pure.
+//
+// It compares two plans: that of the state without the request, and that of the state with it. Both have the claims of
+// the open operations. A plan assumes that everything succeeds, so the comparison is repeated for each thing that is
+// still uncertain: once with every fence device failing, and once with every pending start and health check failing.
+//
+// Operations refuse or wait (drain.hpp, restart.cpp, switchover_plan.cpp). Other requests warn (request_warnings.hpp).
+#pragma once
+
+#include "actors/operations/copies.hpp"
+#include "actors/operations/core.hpp"
+
+namespace troupe::operations {
+
+enum class loss_kind : std::uint8_t {
+  no_node,     // constraints, directives, scores or dependencies leave no node for it
+  failed,      // its start or promotion has failed on `nodes`
+  blocked,     // it would wait for the fencing or the probes of `nodes`
+  unconfirmed, // it would have no other node if a pending start or promotion failed
+  stranded,    // it cannot be moved off the departing node
+};
+
+// A resource that is still wanted, and would have fewer instances or primaries.
+struct loss {
+  loss_kind kind{};
+  resource_name resource{};
+  bool primary = false;        // it keeps running, but loses a primary
+  std::uint32_t remaining = 0; // instances or primaries
+  bool pinned = false;         // no other node would take over from the departing one, even if all were healthy
+  std::vector<node_name> nodes{};
+  std::string detail{}; // of the last failure
+  stamp failed_at{};
+
+  [[nodiscard]] bool is_outage() const { return remaining == 0; }
+};
+
+struct cost_question {
+  const cluster::state& before;
+  const cluster::state& after; // with the request; a departing node is in standby
+  const observations& seen;
+  std::optional<node_name> departing{};     // it goes offline
+  log_index asking{};                       // the operation
+  std::vector<awaited_resource> promised{}; // they worked before an earlier step of the operation
+};
+
+struct cost {
+  bool incomplete = false; // a plan is too long, so the losses are unknown
+  std::vector<loss> losses{};
+  cluster::vote_check votes{};     // without the departing node
+  std::vector<node_name> fenced{}; // only because of the request
+
+  // If everything succeeds.
+  supervisor::plan plan{};
+  census without{}, with{};
+};
+
+cost cost_of(const cost_question& asked);
+
+// Stalled or silent nodes. Their instances do not count.
+std::set<node_name> unresponsive_nodes(const observations& seen);
+
+} // namespace troupe::operations

@@ -1,0 +1,88 @@
+#include "actors/operations/request_warnings.hpp"
+
+#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/request_effect.hpp"
+#include "actors/operations/cost.hpp"
+#include "messages/operations/causes.hpp"
+#include "messages/operations/text.hpp"
+
+#include <algorithm>
+
+namespace troupe::operations {
+
+namespace warning_detail {
+
+const char* kind_of(const loss& each) {
+  if (each.kind == loss_kind::unconfirmed) return causes::start_unconfirmed;
+  return each.primary ? causes::would_demote : causes::would_stop;
+}
+
+std::vector<cause> causes_of(const cost& found) {
+  if (found.incomplete) return {unknown_cost().what};
+  std::vector<cause> out;
+  std::set<resource_name> named;
+  for (const auto& each : found.losses) {
+    if (!each.is_outage() || !named.insert(each.resource).second) continue;
+    auto same = std::ranges::find(out, kind_of(each), &cause::kind);
+    if (same == out.end()) same = out.insert(same, {.kind = kind_of(each), .resource = each.resource});
+    same->resources.push_back(each.resource);
+    if (each.kind == loss_kind::blocked && same->nodes.empty()) same->nodes = each.nodes;
+  }
+  if (!found.fenced.empty()) out.push_back({.kind = causes::would_fence, .nodes = found.fenced});
+  return out;
+}
+
+std::optional<node_name> fence_target(const command::body& what) {
+  if (const auto* attempt = std::get_if<command::fence_attempt>(&what)) return attempt->target;
+  const auto* d = std::get_if<command::directive>(&what);
+  if (d == nullptr || d->kind != command::directive_kind::fence || d->lifted) return std::nullopt;
+  return node_name{d->subject};
+}
+
+// The node is gone until it has rebooted, so its resources need other nodes as after a standby.
+std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& target, const observations& seen) {
+  if (!cluster::is_trusted(*cluster::member_of(s, target))) return {};
+  auto gone = s;
+  cluster::transaction t(gone, gone.index().next(), gone.now(), {});
+  t.put(cluster::directive_key{command::directive_kind::standby, target.text}, {});
+  t.commit();
+  const auto found = cost_of({s, gone, seen, target});
+  auto out = causes_of(found);
+  auto quorum = found.votes.obstacle;
+  if (quorum && cluster::can_give_up_vote(s, target)) quorum->kind = causes::gives_up_vote;
+  if (quorum) out.insert(out.begin(), std::move(*quorum));
+  return out;
+}
+
+} // namespace warning_detail
+
+bool may_have_cost(const command::body& what) {
+  if (const auto* d = std::get_if<command::directive>(&what))
+    return d->kind != command::directive_kind::shutdown && d->kind != command::directive_kind::rolling;
+  if (const auto* asked = std::get_if<command::operation_requested>(&what))
+    return std::holds_alternative<revoke_ticket>(asked->what); // it cannot be refused
+  return !std::holds_alternative<command::operation_reported>(what) &&
+         !std::holds_alternative<command::evacuation>(what) && !std::holds_alternative<command::token_created>(what) &&
+         !std::holds_alternative<command::token_revoked>(what);
+}
+
+std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& request,
+                                          const observations& seen) {
+  using namespace warning_detail;
+  if (!may_have_cost(request.what)) return {};
+  auto after = s;
+  const auto effect = cluster::apply_request(after, request);
+  if (effect.done.answer.refused != refusal::none || effect.unchanged) return {};
+  const auto target = fence_target(request.what);
+  std::vector<explained_cause> out;
+  for (const auto& each : target ? causes_of_fencing(s, *target, seen) : causes_of(cost_of({s, after, seen})))
+    out.push_back({limited(each), cause_text(each)});
+  return out;
+}
+
+explained_cause unknown_cost() {
+  return {{causes::plan_incomplete}, "the effect of this request could not be checked. Run `troupe status`"};
+}
+
+} // namespace troupe::operations

@@ -1,0 +1,19 @@
+// The cost of a request that is carried out in any case, as warnings for its sender. Pure.
+#pragma once
+
+#include "actors/operations/core.hpp"
+#include "messages/operations/summary.hpp"
+
+namespace troupe::operations {
+
+// False: it changes nothing that a plan reads, it is meant to stop everything, or its operation asks for the cost.
+bool may_have_cost(const command::body& what);
+
+// Empty if the request costs nothing, or would be refused.
+std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& request,
+                                          const observations& seen);
+
+// For a request whose cost could not be determined in time.
+explained_cause unknown_cost();
+
+} // namespace troupe::operations

@@ -1,0 +1,48 @@
+#include "tools/troupe/request_warnings.hpp"
+
+#include "tools/client/views/operation_text.hpp"
+#include "tools/troupe/change_flags.hpp"
+
+#include <algorithm>
+
+namespace troupe::cli {
+
+static std::vector<operations::explained_cause>& warnings_so_far() {
+  static std::vector<operations::explained_cause> all;
+  return all;
+}
+
+void report_warnings(const std::vector<operations::explained_cause>& warnings) {
+  for (const auto& each : warnings) {
+    if (std::ranges::count(warnings_so_far(), each) > 0) continue;
+    warnings_so_far().push_back(each);
+    fail("warning: " + each.text + ".");
+  }
+}
+
+nlohmann::ordered_json reported_warnings() {
+  const auto text_or_null = [](const std::string& text) {
+    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
+  };
+  auto out = nlohmann::ordered_json::array();
+  for (const auto& each : warnings_so_far())
+    out.push_back({{"kind", each.what.kind},
+                   {"node", text_or_null(each.what.node.text)},
+                   {"resource", text_or_null(each.what.resource.text)},
+                   {"subjects", subjects_json(each.what)},
+                   {"text", each.text}});
+  return out;
+}
+
+// Without quorum there is no dry run, and the real request says why.
+bool warn_before_confirmation(const talk_options& o, std::vector<console::change_request> changes) {
+  if (!asks_for_confirmation(o)) return false;
+  const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
+  if (!status || status->unled) return false;
+  const auto trial = try_changes(o, std::move(changes), false);
+  if (!trial) return false;
+  for (const auto& each : trial->tried) report_warnings(each.warnings);
+  return std::ranges::any_of(trial->tried, [](const auto& each) { return !each.warnings.empty(); });
+}
+
+} // namespace troupe::cli
