@@ -12,9 +12,9 @@ using texts = std::vector<std::string>;
 // db runs on n1, and may also run on n2.
 struct serving : stage {
   static config::cluster placed(config::cluster c) {
-    c.locations.push_back({.what = "db", .node = n1, .weight = score{10}});
-    c.locations.push_back({.what = "db", .node = n3, .weight = score::minus_infinity()});
-    c.resources.front().stickiness = score{100};
+    c.locations.push_back({.what = "db", .node = n1, .weight = troupe::score{10}});
+    c.locations.push_back({.what = "db", .node = n3, .weight = troupe::score::minus_infinity()});
+    c.resources.front().stickiness = troupe::score{100};
     return c;
   }
   explicit serving(config::cluster c = cluster::test::on_one_pdu())
@@ -25,9 +25,9 @@ struct serving : stage {
 
   // Each is the kind, followed by its resources and nodes.
   [[nodiscard]] texts warnings(command::body what) const {
-    const command::command request{{.level = known_level, .at = clock, .by = {n1, "alice"}}, std::move(what)};
+    const command::command asked{{.level = known_level, .at = clock, .by = {n1, "alice"}}, std::move(what)};
     texts out;
-    for (const auto& each : warnings_for(s, request, {n1, clock, faults})) {
+    for (const auto& each : warnings_for(s, asked, {n1, clock, faults})) {
       auto& line = out.emplace_back(each.what.kind);
       for (const auto& r : each.what.resources) line += " " + r.text;
       for (const auto& n : each.what.nodes) line += " " + n.text;

@@ -215,8 +215,8 @@ void weigh_request(caf::event_based_actor* self, const evaluator_parts& parts, w
     if (!q->has_leader) return then({});
     const auto warnings = std::make_shared<std::vector<explained_cause>>();
     const auto s = asked.supposed ? asked.supposed : q->state;
-    const auto request = std::make_shared<const command::command>(asked.make(*s, q->seen.now));
-    const think task{[warnings, s, request, seen = q->seen] { *warnings = warnings_for(*s, *request, seen); }};
+    const auto logged = std::make_shared<const command::command>(asked.make(*s, q->seen.now));
+    const think task{[warnings, s, logged, seen = q->seen] { *warnings = warnings_for(*s, *logged, seen); }};
     const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
     ask_part<thought>(
         self, q, worker, task, [warnings, then](const thought&) { then(std::move(*warnings)); }, asked.patience);

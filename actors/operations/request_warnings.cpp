@@ -67,14 +67,14 @@ bool may_have_cost(const command::body& what) {
          !std::holds_alternative<command::token_revoked>(what);
 }
 
-std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& request,
+std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& asked,
                                           const observations& seen) {
   using namespace warning_detail;
-  if (!may_have_cost(request.what)) return {};
+  if (!may_have_cost(asked.what)) return {};
   auto after = s;
-  const auto effect = cluster::apply_request(after, request);
-  if (effect.done.answer.refused != refusal::none || effect.unchanged) return {};
-  const auto target = fence_target(request.what);
+  const auto tried = cluster::apply_request(after, asked);
+  if (tried.done.answer.refused != refusal::none || tried.unchanged) return {};
+  const auto target = fence_target(asked.what);
   std::vector<explained_cause> out;
   for (const auto& each : target ? causes_of_fencing(s, *target, seen) : causes_of(cost_of({s, after, seen})))
     out.push_back({limited(each), cause_text(each)});

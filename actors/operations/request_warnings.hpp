@@ -10,7 +10,7 @@ namespace troupe::operations {
 bool may_have_cost(const command::body& what);
 
 // Empty if the request costs nothing, or would be refused.
-std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& request,
+std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& asked,
                                           const observations& seen);
 
 // For a request whose cost could not be determined in time.

@@ -76,6 +76,24 @@ def test_stops_fail_on_all_nodes(form, names):
     wait_until_healthy(lab, [f"data-{name}" for name in names])
 
 
+def test_requested_fencing_keeps_quorum(form):
+    lab = form(THREE, [("db", "n1")])
+    n1 = lab["n1"]
+    lab["n3"].order("leave", "--settle")
+    assert [w["kind"] for w in n1.troupe("fence", "n2", "--dry-run", "--json").json["warnings"]] == ["gives-up-vote"]
+    act, voters_at_off = lab.power.act, []
+
+    def watch(action, plug):
+        if action == "off":
+            voters_at_off.append([v["node"] for v in n1.says()["cluster"]["voters"]])
+        return act(action, plug)
+    lab.power.act = watch
+    n1.order("fence", "n2", "--settle")
+    assert voters_at_off[0] == ["n1"]
+    lab.wait("n2 votes again", lambda: len(n1.says()["cluster"]["voters"]) == 2)
+    assert running_on(n1) == ["db"]
+
+
 @pytest.mark.slow
 def test_daemon_restart_during_a_cut(form):
     lab = form(TWO, [("db", "n1")])

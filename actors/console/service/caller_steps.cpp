@@ -69,19 +69,19 @@ static operations::evaluator_parts evaluator_of(const caller_actor* self, const 
 void weigh_and_submit(caller_actor* self, command::body what, std::vector<log_index> causes,
                       const std::function<void(ordered)>& use) {
   const bool may_know = self->state.may_all || !sets_masked_value(what);
-  const auto request = std::make_shared<command::body>(std::move(what)); // handlers are copied
+  const auto body = std::make_shared<command::body>(std::move(what)); // handlers are copied
   const auto send = [=, causes = std::move(causes)](std::vector<operations::explained_cause> warnings) {
-    submit_then(self, std::move(*request), causes, [=](const committed& became) {
+    submit_then(self, std::move(*body), causes, [=](const committed& became) {
       ordered done{.what = static_cast<const outcome&>(became), .unchanged = may_know && became.unchanged};
       if (may_know && became.refused == refusal::none) done.warnings = warnings;
       use(std::move(done));
     });
   };
-  if (!operations::may_have_cost(*request)) return send({});
-  with_cluster_parts(self, [self, request, send](const node::node_parts& parts) {
+  if (!operations::may_have_cost(*body)) return send({});
+  with_cluster_parts(self, [self, body, send](const node::node_parts& parts) {
     const auto& state = self->state;
-    const auto make = [self, request](const cluster::state& s, stamp now) {
-      return as_logged(self, {{}, self->state.user, *request}, s, now);
+    const auto make = [self, body](const cluster::state& s, stamp now) {
+      return as_logged(self, {{}, self->state.user, *body}, s, now);
     };
     // Two thirds of the caller's time are left for the request itself, also after the earlier ones of a dry run.
     const duration patience = state.until ? *state.until - env::now_of(self) - 2 * state.wait / 3 : inquiry_patience;
