@@ -64,6 +64,7 @@ TEST_CASE("the kernel refuses a step that counts on a voter which has begun to l
 
 TEST_CASE("admission is checked again before the shutdown") {
   stage c;
+  c.settle();
   const auto id = c.request(remove_node{n3});
   REQUIRE(c.say(c.decision_on(id).value()) == refusal::none);
   c.settle();

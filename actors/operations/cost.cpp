@@ -128,6 +128,11 @@ private:
         found.nodes = {w.other};
         break;
       }
+    cluster::for_each_holder_of(plan.after, found.resource, [&](const auto& key, const cluster::holder& h) {
+      if (!ignored_.contains(key.node) || (found.primary && h.role != role::promoted)) return;
+      found.kind = loss_kind::blocked;
+      found.nodes = {key.node};
+    });
     if (found.kind == loss_kind::no_node) add_failures(asked_.after, asked_.departing, found);
     if (found.is_outage() && found.kind != loss_kind::failed) certain_.emplace(found.resource, found.primary);
     out_.losses.push_back(std::move(found));

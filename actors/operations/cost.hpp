@@ -15,7 +15,7 @@ namespace troupe::operations {
 enum class loss_kind : std::uint8_t {
   no_node,     // constraints, directives, scores or dependencies leave no node for it
   failed,      // its start or promotion has failed on `nodes`
-  blocked,     // it would wait for the fencing or the probes of `nodes`
+  blocked,     // it would wait for `nodes`, which are unresponsive or not yet fenced
   unconfirmed, // it would have no other node if a pending start or promotion failed
   stranded,    // it cannot be moved off the departing node
 };

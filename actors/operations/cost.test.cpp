@@ -102,7 +102,15 @@ TEST_CASE("cost: the last primary counts") {
 TEST_CASE("cost: a node that is stalled takes nothing over") {
   serving c;
   c.faults.stalled = {n2};
-  CHECK(c.warnings(directive{.subject = "n1"}) == texts{"would-stop db"});
+  CHECK(c.warnings(directive{.subject = "n1"}) == texts{"would-stop db n2"});
+  CHECK(c.refusal_of(leave{n1}) == causes::voter_stalled);
+  c.faults = {};
+  const auto id = c.request(leave{n1});
+  REQUIRE(c.advance(id).admitted);
+  c.faults.silent = {n2}; // it may answer again, or be fenced
+  CHECK_FALSE(c.advance(id).result);
+  c.clock += 1min;
+  CHECK(c.advance(id).result.value().why.kind == causes::last_copy);
 }
 
 TEST_CASE("cost: nothing that works is stopped while its start would wait for a fencing") {

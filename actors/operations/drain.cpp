@@ -107,7 +107,8 @@ drain_status status_of(const context& c, const std::vector<loss>& lost, const no
     return {phase::failed, std::move(why)};
   if (first.primary && is_changing(c.state, first.resource))
     return {phase::moving, {causes::not_promoted, {}, first.resource}};
-  const bool lasts = waited_for(c, why.kind) >= patience;
+  const auto detection = first.kind == loss_kind::blocked ? c.state.config().value.tolerate : duration{};
+  const bool lasts = waited_for(c, why.kind) >= patience + detection;
   return {lasts ? phase::failed : phase::moving, std::move(why)};
 }
 

@@ -26,6 +26,7 @@ TEST_CASE("a removal goes from its request to the new voters") {
 
 TEST_CASE("a cancelled removal gives the only voter its vote back") {
   stage c;
+  c.settle();
   c.say(command::voters_elected{{{n3, journal_id{3}}}});
   const auto before = c.s.config().value;
   const auto id = c.request(remove_node{n3});

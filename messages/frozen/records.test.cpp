@@ -229,7 +229,7 @@ void pin_operations(record_pins& p, sample_round r) {
       .without_fallback = {{.resource = db, .promoted = r.is(1)}},
       .patched = {{.node = n2, .since = stamp{10s}}},
       .scores = {{.resource = web, .node = n3, .score = 11}}};
-  pin("00000000", with_history);
+  pin("6aaf5589", with_history);
   pin("4faa7ea9", a_restart(r));
   pin("5d123eaa", a_switchover(r));
   pin("1b936345", a_revocation(r));

@@ -60,6 +60,8 @@ TEST_CASE("the target of a requested fencing gives up its vote exactly if quorum
       voters all = formed;
       if (total == 5) all.insert(all.end(), {v("n4", 4), v("n5", 5)});
       c.say(command::voters_elected{all});
+      for (const auto& each : all)
+        for (const auto* resource : {"db", "redis"}) c.probe(each.node.text.c_str(), resource);
       for (std::size_t i = total - offline; i < total; ++i)
         REQUIRE(c.say(command::node_left{all[i].node, c.session(all[i].node.text.c_str())}, all[i].node.text.c_str()) ==
                 refusal::none);
