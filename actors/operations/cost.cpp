@@ -1,6 +1,7 @@
 #include "actors/operations/cost.hpp"
 
 #include "actors/cluster/group_index.hpp"
+#include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
@@ -70,7 +71,8 @@ public:
   cost run() && {
     if (asked_.departing)
       out_.votes = cluster::can_spare(asked_.before, *asked_.departing, asked_.seen.faults, asked_.asking);
-    auto without = look_at(asked_.before), with = look_at(asked_.after);
+    auto with = look_at(asked_.after);
+    auto without = serves_everything(with) ? outlook{{}, with.counted} : look_at(asked_.before);
     for (auto& each : differences(with_promises(without.counted), with.counted)) add(each, with.plan);
     add_stranded(with.plan);
     add_fenced(without.plan, with.plan);
@@ -93,6 +95,15 @@ private:
     out_.incomplete = out_.incomplete || plan.cut;
     auto counted = census::of_plan(s, plan.after, ignored_);
     return {std::move(plan), std::move(counted)};
+  }
+
+  // Most requests leave nothing to do and nothing down. They need no second plan.
+  [[nodiscard]] bool serves_everything(const outlook& with) const {
+    return with.plan.steps.empty() && std::ranges::all_of(wanted_, [&](const auto& each) {
+             const auto& counted = with.counted.of(each.first);
+             return each.second == role::stopped ||
+                    (each.second == role::promoted ? counted.promoted : counted.running) > 0;
+           });
   }
 
   // An earlier step may have done damage that undoing it does not repair. A resource that is down without a failure
@@ -152,6 +163,7 @@ private:
     auto targets = fence_targets(with);
     for (const auto& [key, found] : asked_.before.all<cluster::holder_key>())
       if (loses_its_grace(asked_, key)) targets.insert(key.node);
+    std::erase_if(targets, [&](const auto& node) { return cluster::is_guest(asked_.after, node); }); // it is a resource
     std::ranges::set_difference(targets, fence_targets(without), std::back_inserter(out_.fenced));
   }
 
