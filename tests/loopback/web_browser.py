@@ -92,3 +92,6 @@ def test_a_failover_is_seen(c, page):
                            ".filter((name) => !name.startsWith(location.origin))")
         assert foreign == []
         assert page.complaints() == []
+        assert page.run("return document.title").startswith("! loopback – WARNING")
+    page.wait("the title shows that the server has gone",
+              lambda: page.run("return document.title") == "! loopback – No connection")

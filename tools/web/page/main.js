@@ -109,8 +109,17 @@ function pages(cluster) {
     name[0].toUpperCase() + name.slice(1)));
 }
 
+// A hidden page has no connection, so its title must not state the health.
+function title() {
+  const { cluster } = known, name = place.subject || cluster?.name || "Troupe";
+  if (document.hidden) return name;
+  if (known.trouble) return `! ${name} – No connection`;
+  return `${cluster?.is === "good" ? "" : "! "}${name}${cluster?.headline ? ` – ${cluster.headline}` : ""}`;
+}
+
 let due = false;
 function show() { // at most once for each picture of the screen
+  document.title = title();
   if (due) return;
   due = true;
   requestAnimationFrame(() => {
@@ -121,8 +130,6 @@ function show() { // at most once for each picture of the screen
       && ` ${cluster.leader ? `leader ${cluster.leader}` : "no leader"}, connected to ${cluster.seen_by}`);
     draw(at("pages"), pages(cluster));
     draw(at("main"), content(at("main").clientWidth - MARGINS));
-    document.title = `${cluster?.is === "good" ? "" : "! "}${place.subject || cluster?.name || "Troupe"}${
-      cluster?.headline ? ` – ${cluster.headline}` : ""}`;
   });
 }
 
@@ -146,7 +153,11 @@ document.querySelector(".skip").addEventListener("click", (click) => { // its ad
 });
 addEventListener("resize", show);
 // A browser has six connections for one address: pages that nobody sees leave them to the others.
-document.addEventListener("visibilitychange", () => (document.hidden ? stream?.close() : connect()));
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden) return connect();
+  stream?.close();
+  show();
+});
 at("main").addEventListener("input", (input) => {
   if (input.target.id !== "filter") return;
   view.filter = input.target.value;
