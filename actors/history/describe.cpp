@@ -321,7 +321,9 @@ struct of_command {
   event_data operator()(const command::attribute_delayed&) { return {.kind = kind::attributes}; } // see is_for_people()
   event_data operator()(const command::alert_progress&) { return {.kind = kind::attributes}; } // see is_for_people()
   event_data operator()(const command::attributes& c) {
-    for (const auto& item : c.items) add(of_attribute(item));
+    for (const auto& item : c.items) // each node has its own copy of a secret
+      if (auto part = of_attribute(item); part.kind != kind::secret_set || std::ranges::count(out.parts, part) == 0)
+        add(std::move(part));
     return {.kind = kind::attributes};
   }
   event_data operator()(const command::secret_copies& c) { return (*this)(command::attributes{c.items}); }

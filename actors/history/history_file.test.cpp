@@ -320,6 +320,32 @@ TEST_CASE("a search finds entries that only the files have, and those that only 
   CHECK(numbers_of(search(disk, book, {{"n3"}, numbered(2).at}).events) == numbers{3, 5001});
 }
 
+TEST_CASE("a search continues before an entry, and ends at a date") {
+  folder disk;
+  auto book = disk.open();
+  fill(disk, book, 1, 5000);
+  const event_filter next_page{.before = log_index{700}};
+  CHECK(book.needs_files(3, next_page));
+  CHECK(numbers_of(search(disk, book, next_page, 3).events) == numbers{697, 698, 699});
+  CHECK(numbers_of(search(disk, book, {.since = numbered(5).at, .until = numbered(7).at}).events) == numbers{5, 6, 7});
+  CHECK(numbers_of(book.newest(2, {.until = numbered(4500).at})) == numbers{4499, 4500});
+}
+
+TEST_CASE("routine entries are notifications, and probes that found nothing") {
+  const event_filter eventful{.without_routine = true};
+  CHECK_FALSE(filtered(numbered(1, "", event_kind::notify_pre_done), eventful));
+  auto report = numbered(2, "", event_kind::report);
+  report.parts = {{.kind = event_kind::notify_result},
+                  {.kind = event_kind::probe_result, .result = event_result::stopped}};
+  CHECK(filtered(report, {}) == report);
+  CHECK_FALSE(filtered(report, eventful));
+  report.parts_left_out = 1;
+  CHECK(filtered(report, eventful));
+  const event_data running{.kind = event_kind::probe_result, .result = event_result::started};
+  report.parts.push_back(running);
+  CHECK(filtered(report, eventful).value().parts == std::vector{running});
+}
+
 TEST_CASE("fencing and failures outlive both files, and a restart") {
   folder disk;
   auto book = disk.open();
