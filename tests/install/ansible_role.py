@@ -22,7 +22,7 @@ agent = "ocf:heartbeat:Dummy"
 params = {{ fake = {{ secret = "db" }} }}
 [resource.plain]
 agent = "ocf:heartbeat:Dummy"
-params = {{ fake = "HIDDEN-inline" }}
+params = {{ fake = "password=HIDDEN-inline" }}
 """
 
 
@@ -90,7 +90,7 @@ def reconfigure(ansible, n1):
     for options in ("--check", ""):
         assert n1.cluster()["version"] == version
         ansible.play(f"--limit n1 {options}")
-        assert "changed=2 " in ansible.output and "changed: resource plain" in ansible.output
+        assert "changed=2 " in ansible.output and "~ resource plain (requires a restart)" in ansible.output
     assert "HIDDEN-new" in n1.must("troupe config") and "rack" in n1.must("troupe config")
 
 

@@ -8,3 +8,4 @@ troupe_addresses: []
 troupe_site: ""
 troupe_config: ""
 troupe_secrets: {}
+troupe_wait_timeout: 600

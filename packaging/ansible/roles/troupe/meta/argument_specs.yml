@@ -21,6 +21,9 @@ argument_specs:
         elements: str
       troupe_site:
         description: The site of a new node.
+      troupe_wait_timeout:
+        description: Seconds to wait until all resources are in their target state. 0 skips the wait.
+        type: int
       # The modules check these two. A type error here would print their values.
       troupe_config:
         description: The text of cluster.toml. Nodes may be omitted. Empty to leave the configuration alone.
