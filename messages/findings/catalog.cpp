@@ -385,7 +385,8 @@ constexpr kind_entry entries[] = {
 
     // Operations
     {operation_failed, "operation-failed", warning, scope::none, general, "Operation {name} did not complete, {cause}",
-     "", "Repeat the command, or dismiss this warning with `troupe operation cancel {name}`"},
+     "", "Fix the cause and repeat the command (`troupe rolling` needs --resume), or abandon it with {command}",
+     "troupe operation cancel {name}"},
     {operation_running, "operation-running", progress, scope::none, general, "Operation {name} is running, {cause}"},
 
     // Replicated services

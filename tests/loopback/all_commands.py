@@ -22,7 +22,7 @@ READING = {
     "import-cib", "import-keepalived", "simulate", "trace", "actors", "timers", "completion", "manual", "schema",
     "operation list", "operation wait", "ticket list", "token list", "node list", "node show", "secret list",
     "resource list", "resource show", "group list", "group show", "constraint list", "address list",
-    "device list", "device show", "device test", "alert list", "alert show",
+    "address show", "device list", "device show", "device test", "alert list", "alert show",
 }
 EXEMPT = {
     "console": "interactive; it runs the other commands",
@@ -168,6 +168,7 @@ def assert_refused(c, words, status=1):
     tried, real = dry_run(c, words), run(c, *words, "--yes")
     assert (tried.status, real.status) == (status, status), (words, tried, real)
     assert tried.json["kind"] == real.json["kind"], (words, tried, real)
+    assert tried.json["error"] and real.json["error"], (words, tried, real)
 
 
 def assert_nothing_to_do(c, words, status):

@@ -19,11 +19,12 @@ OFFERS = {  # behind `troupe`
     "fence ": NODES, "attributes ": NODES, "attribute set ": NODES, "attribute set n1 ": set(),
     "start ": RESOURCES, "cleanup ": RESOURCES, "cleanup --node ": NODES, "move ": RESOURCES, "move db ": NODES,
     "why ": NODES | RESOURCES, "maintenance ": {"on", "off"}, "maintenance on ": NODES | RESOURCES,
-    "status ": set(), "status --state w": {"waits", "wrong"}, "status --state ru": {"running"},
+    "status ": NODES | RESOURCES, "status --state w": {"waits", "wrong"}, "status --state ru": {"running"},
     "status --name ": RESOURCES, "status --node ": NODES, "plan --fail ": NODES, "plan --fail n1 ": FILES,
     "apply ": FILES, "apply a-file -m ": set(), "diff a-file ": FILES, "rehearse --storms ": set(),
     "rollback ": {"0"}, "config --version ": {"0"}, "recover --data ": {"a-folder"}, "simulate --cib ": FILES,
     "set resource.db.t": {"resource.db.target"}, "set cluster.tolerate ": set(), "alert test ": {"pager"},
+    "move db --to ": NODES, "switchover db ": NODES,
     "secret set ": {"ipmi"}, "ticket standby ": {"payments"}, "trace consensus --node ": NODES,
 }
 

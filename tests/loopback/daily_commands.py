@@ -1,4 +1,6 @@
 """restart, wait, --settle, ban, move and history. The tests check the agent's state as soon as a command returns."""
+import os
+import pty
 import signal
 import subprocess
 
@@ -86,6 +88,16 @@ def test_rolling_restart_stops_at_the_first_failure(c, agent):
     assert directives(c) == []
 
 
+@pytest.mark.slow
+def test_operation_cancel_removes_an_aborted_restart(c, agent):
+    form(c, agent, resource("db", "clone = {}"))
+    agent.fail("start db n1")
+    cancel = ["operation", "cancel", run(c, "restart", "db", status=1)["operation"]]
+    assert run(c, *cancel, "--dry-run")["would_change"] and directives(c)
+    assert run(c, *cancel)["changed"] and directives(c) == []
+    assert not run(c, *cancel, "--if-needed")["changed"]
+
+
 def test_restart_outlives_its_client_and_the_leader(c, agent):
     form(c, agent, resource("db", "clone = {}"))
     agent.hold("stop db n1")
@@ -143,7 +155,9 @@ def test_settle_returns_with_the_result(c, agent):
     assert agent.new_calls() == ["stop app n2", "start app n2"]
 
     agent.hold("stop db n1")
-    assert "settled" not in run(c, "standby", "n1", "--wait", "120")
+    early = c["n1"].troupe("standby", "n1", "--wait", "120", "--json")
+    assert early.status == 0 and "settled" not in early.json and "add --settle" in early.err, early
+    assert "--settle" not in c["n1"].troupe("standby", "n1").err + c["n1"].troupe("ticket", "--wait", "120").err
     late = run(c, "wait", "n1", "--timeout", "1", status=1)
     assert late["result"] == "timeout"
     assert_documented("wait", late)
@@ -275,9 +289,39 @@ def test_standby_of_the_last_node_asks(c, agent):
     for name, typed, status in (("n2", "", 0), ("n3", "", 0), ("n1", "no\n", 1)):
         assert at_terminal(c["n1"], "standby", name, types=typed)[0] == status
     assert [d["subject"] for d in directives(c)] == ["n2", "n3"]
-    assert at_terminal(c["n1"], "standby", "n1", types="yes\n")[0] == 0
+    status, seen = at_terminal(c["n1"], "standby", "n1", types="yes\n")
+    assert (status, agent.nodes("db")) == (0, []), seen
     run(c, "unstandby", "n1")
     run(c, "standby", "n1")  # a script is not asked
+
+
+def test_a_terminal_shows_the_progress_until_the_result(c, agent):
+    form(c, agent, DB)
+    agent.hold("stop db n1")
+    keyboard, terminal = pty.openpty()
+    with subprocess.Popen([TROUPE, "stop", "db", "--socket", c["n1"].control], stdin=terminal, stdout=terminal,
+                          stderr=terminal) as client:
+        os.close(terminal)
+        seen = b""
+        while b"waiting:" not in seen:
+            seen += os.read(keyboard, 4096)  # fails when the command has ended
+        client.send_signal(signal.SIGINT)
+    os.close(keyboard)
+    assert [d["subject"] for d in directives(c)] == ["db"]
+    for option in ("--no-settle", "--json", "--dry-run"):
+        assert at_terminal(c["n1"], "stop", "db", option)[0] == 0
+    assert agent.nodes("db") == ["n1"]
+    agent.release()
+    status, seen = at_terminal(c["n1"], "stop", "db")
+    assert (status, agent.nodes("db")) == (0, []) and "Settled" in seen, seen
+
+    agent.fail("start db n1")
+    started = run(c, "start", "db", "--settle")
+    assert [(i["kind"], i["resource"], i["node"]) for i in started["incidents"]] == [("start-failed", "db", "n1")]
+    assert_documented("wait.incidents", started["incidents"][0])
+    assert run(c, "maintenance", "on", "db", "--settle")["incidents"] == []
+    status, seen = at_terminal(c["n1"], "stop", "db")
+    assert status == 0 and "not settled" in seen, seen
 
 
 def test_history_by_name_and_time(c, agent):
@@ -296,3 +340,24 @@ def test_history_by_name_and_time(c, agent):
     assert "node_joined" in [e["kind"] for e in run(c, "history", "n3")]
     run(c, "history", "nothing", status=1)
     run(c, "history", "--since", "soon", status=2)
+    run(c, "history", "--since", "1m", "--until", "1h", status=2)
+    assert run(c, "history", "db", "--since", "1h", "--until", at) == [e for e in everything if e["at"] <= at]
+    assert "probe: db is stopped" in c["n1"].troupe("history", "--all", "--verbose").out
+    assert "probe:" not in c["n1"].troupe("history", "--all").out
+    assert "probe_result" in [part["kind"] for e in everything for part in e["parts"]]
+    assert len(c["n1"].troupe("history", "--last", 7).out.splitlines()) == 7
+
+
+@pytest.mark.slow
+def test_history_shows_more_entries_than_one_answer_has(c, agent):
+    names = [f"r{i}" for i in range(40)]
+    form(c, agent, "".join(resource(name, 'target = "stopped"') for name in names))
+    for _ in range(55):
+        run(c, "stop", *names)
+    newest = [e["index"] for e in run(c, "history", "--last", 1500)]
+    everything = run(c, "history", "--all")
+    indexes = [e["index"] for e in everything]
+    assert indexes == sorted(set(indexes)) and [e["kind"] for e in everything].count("target_role_set") == 2200
+    assert newest == [index for index in indexes if index <= newest[-1]][-1500:]
+    text = c["n1"].troupe("history", "--since", "1h")
+    assert (text.out.count("set to stopped"), text.err) == (2200, "")

@@ -10,7 +10,7 @@ from restricted_nodes import apply, form, start, succeeds
 
 def refusal(answer):
     assert answer.status != 0, answer
-    assert answer.json["kind"] in fields_under("Kinds of refusals"), answer
+    assert answer.json["error"] and answer.json["kind"] in fields_under("Kinds of refusals"), answer
     return answer.json["kind"], answer.json["subjects"]
 
 
@@ -53,6 +53,9 @@ def test_refusals_name_their_subjects(c):
         "drill rx": resource, "switchover rx": resource,
         "maintenance on x": ("unknown-name", {"name": "x"}),
         "why x": ("unknown-name", {"name": "x"}),
+        "status x": ("unknown-name", {"name": "x"}),
+        "address show db": ("unknown-resource", {"resource": "db"}),
+        f"apply {c.folder}/cluster.toml --version 999": ("conflict", {}),
         "history y": ("unknown-name", {"name": "y"}),
         "unstandby n2": ("no-directive", {"node": "n2"}),
         "start db --role promoted": ("not-promotable", {"resource": "db"}),

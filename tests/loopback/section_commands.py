@@ -312,3 +312,68 @@ def test_a_guess_names_the_right_command(c):
                          "set location.a.score 5": "`troupe constraint add location --replace`"}.items():
         answer = c["n1"].troupe(*shlex.split(line))
         assert answer.status != 0 and advice in answer.err, answer
+
+
+def test_a_node_and_a_reason_have_the_same_spellings_everywhere(c):
+    do(c, "wait a")
+    target = next(name for name in ("n1", "n2") if [name] != runs_on(c, "a"))
+    for line in f"switchover a {target}", f"switchover a --to {target}":
+        assert do(c, line + " --dry-run --json").json["to"] == target
+    for line in "move a --to n2 -m one", "ban b --node n3 --message two", "standby n3 -m three":
+        do(c, line)
+    assert {(d["kind"], d["subject"], d["to"] or d["node"] or None, d["note"])
+            for d in c["n1"].status()["cluster"]["directives"]} == {
+        ("move", "a", "n2", "one"), ("ban", "b", "n3", "two"), ("standby", "n3", None, "three")}
+    for line in "unmove a", "unban b --node n3", "unstandby n3", "set resource.a.priority 1 --reason four":
+        do(c, line)
+    assert do(c, "history --versions --json").json["versions"][0]["message"] == "four"
+    assert refusal(c, "move a n1 --to n2") == (2, "usage")
+    assert refusal(c, "fence n2 --confirmed-off -m x") == (1, "node-online")
+    assert refusal(c, "shutdown --all -m x") == (1, "not-confirmed")
+
+
+def test_set_takes_assignments_and_plain_values(c):
+    def versions():
+        return [each["version"] for each in do(c, "history --versions --json").json["versions"]]
+    active = versions()[0]
+    do(c, "set resource.a.priority=5 resource.a.params.login=x=1,y access.cleanup=alice,bob resource.b.target=Stopped "
+          "resource.c.stickiness=+INFINITY 'access.standby=[\"carol\", \"dave\"]'")
+    assert versions()[1] == active
+    now = configured(c)
+    assert (now["resource"]["a"]["priority"], now["resource"]["a"]["params"]["login"]) == (5, "x=1,y")
+    assert (now["resource"]["b"]["target"], now["resource"]["c"]["stickiness"]) == ("stopped", "infinity")
+    assert now["access"] == {"cleanup": ["alice", "bob"], "standby": ["carol", "dave"]}
+    do(c, "set access.cleanup erin")
+    do(c, "set resource.a.params.login INFINITY")
+    do(c, "constraint add location a n1 score=-INFINITY")
+    now = configured(c)
+    assert (now["access"]["cleanup"], now["resource"]["a"]["params"]["login"]) == (["erin"], "INFINITY")
+    assert constraints(c) == ["location a n1 score=-infinity"]
+
+    active = versions()[0]
+    for line in ("resource.a.priority=1 resource.b.priority", "resource.a.priority 1 resource.b.priority 2",
+                 "resource.a.priority=1 resource.a.priority=2", "resource.a.priority=1 --unset"):
+        assert refusal(c, "set " + line) == (2, "usage"), line
+    for line in "resource.a.priority=1 cluster.tolerate=never", "resource.a.check.command '/bin/test -d /'":
+        assert refusal(c, "set " + line) == (1, "invalid-configuration"), line
+    assert versions()[0] == active
+
+
+def test_status_and_address_show_take_a_name(c):
+    def shown(name):
+        cluster = c["n1"].troupe("status", name, "--json").json["cluster"]
+        return [each["resource"] for each in cluster["services"]], len(cluster["members"])
+    do(c, "group add g a b")
+    assert [shown("c"), shown("g"), shown("d*"), shown("n2")[1]] == [(["c"], 3), (["a", "b"], 3), (["db"], 3), 1]
+    assert do(c, "address show --json").json == {"resources": []}
+    for name, ip in ("vip", "192.0.2.10/24"), ("vip2", "192.0.2.11/24"):
+        do(c, f"address add {name} {ip} --stopped")
+    for line, key, names in (("show vip", "resources", ["vip"]), ("show", "resources", ["vip", "vip2"]),
+                             ("list vip2", "addresses", ["vip2"])):
+        assert [each["name"] for each in do(c, f"address {line} --json").json[key]] == names
+
+
+def test_the_history_has_a_secret_once(c):
+    seal(c["n1"], "once", "a-long-value")
+    assert do(c, "history").out.count("secret once set") == 1
+    do(c, "secret remove once")

@@ -63,7 +63,7 @@ def test_a_wrong_address_changes_nothing(c):
                       ([IP, "--prefer", "nx"], "location[0].node")):
         answer = n1.troupe("address", "add", "vip", *args, "--json")
         assert answer.status == 1 and key in [each["key"] for each in answer.json["diagnostics"]], answer
-    for args in (["add", "vip"], ["add", "vip", IP, "--fall", "3"], ["list", "vip"], ["remove"]):
+    for args in (["add", "vip"], ["add", "vip", IP, "--fall", "3"], ["remove"]):
         assert n1.troupe("address", *args).status == 2, args
     assert n1.troupe("address", "remove", "vip", "--json").json["kind"] == "unknown-resource"
     assert configured(c) == before

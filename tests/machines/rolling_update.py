@@ -151,6 +151,38 @@ def test_refuses_before_it_changes_anything(form, agent):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("cleaned_up", [False, True], ids=["advised", "after_cleanup"])
+def test_operation_cancel_abandons_a_failed_update(form, cleaned_up):
+    c, operator = form(DB)
+    process = operator.start()
+    operator.serve("n2", code=100)
+    outcome(process, 1)
+    [finding] = c["n1"].findings("operation-failed")
+    assert "--resume" in finding["way_out"]
+    if cleaned_up:
+        c["n1"].order("cleanup")
+        assert "troupe rolling --resume" in c["n1"].troupe("status").out
+    cancelled = c["n1"].troupe(*finding["command"].split()[1:])
+    assert cancelled.status == 0 and "troupe unstandby n2" in cancelled.out, cancelled
+    c.wait("only the standby remains", lambda: requests(c) == [("standby", "n2")])
+    assert not c["n1"].findings("operation-failed")
+    c["n1"].order("unstandby", "n2", "--settle")
+    outcome(operator.start("--dry-run"))
+
+
+@pytest.mark.slow
+def test_a_wait_reports_a_failed_stop_and_the_fencing(form, agent):
+    c, _ = form(DB)
+    agent.fail("stop db n2")
+    agent.crash("db n2")  # no monitor notices it. The agent's state would outlast the fencing
+    drained = c["n1"].troupe("standby", "n2", "--settle", "--json")
+    assert [(i["kind"], i["node"]) for i in drained.json["incidents"]] == [("stop-failed", "n2"), ("node-fenced", "n2")]
+    assert drained.status == 0 and "db failed to stop on n2" in drained.err, drained
+    c.settled()
+    assert c["n1"].troupe("fence", "n2", "--settle", "--json").json["incidents"] == []
+
+
+@pytest.mark.slow
 def test_stops_if_the_command_breaks_the_node(form, agent):
     c, operator = form(resource("db", "stickiness = 0", prefers="n2"))
     process = operator.start()

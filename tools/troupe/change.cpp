@@ -4,7 +4,6 @@
 #include "messages/command/command_pieces.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/text.hpp"
-#include "messages/types/utf8.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/compat/reloadable.hpp"
@@ -95,7 +94,9 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
                                       {"index", answer->what.index.value},
                                       {"replaced", replaced},
                                       {"diagnostics", json_of(found)}};
-  if (o.json)
+  if (o.json && !succeeds)
+    print(with_changed(o, error_json(std::string(plain_text(refused)), cause_of(*answer), report), false));
+  else if (o.json)
     print(with_changed(o, accepted ? report : with_cause(report, cause_of(*answer)), accepted));
   else
     change_detail::say_outcome(o, replaced, *answer, kept);
@@ -158,16 +159,8 @@ int with_current_configuration(const talk_options& o, const std::function<int(co
   return after_catch_up(o, [&] { return with_configuration(o, {}, use); });
 }
 
-void add_message(CLI::App& sub, std::string& note) {
-  sub.add_option("-m,--message", note, "The reason, recorded in the history")->check([](const std::string& text) {
-    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
-    bool plain = std::ranges::none_of(text, [](unsigned char c) { return c == 127 || c < ' '; });
-    return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
-  });
-}
-
 void add_change_options(CLI::App& sub, change_options& o) {
-  add_message(sub, o.note);
+  add_reason_option(sub, o.note);
   add_change_flags(sub, o);
   add_no_agents(sub, o);
   add_settle_options(sub, o);

@@ -15,7 +15,6 @@ struct change_options : file_options {
   std::optional<config::cluster> basis;
   command::restored_state restored; // is set together with the configuration
 };
-void add_message(CLI::App& sub, std::string& note);
 void add_change_options(CLI::App& sub, change_options& o); // with add_change_flags() and add_talk_options()
 
 // Gives it to the cluster and says what became of it.

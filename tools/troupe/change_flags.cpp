@@ -1,6 +1,7 @@
 #include "tools/troupe/change_flags.hpp"
 
 #include "messages/types/assert.hpp"
+#include "messages/types/utf8.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +14,14 @@ void add_change_flags(CLI::App& sub, talk_options& o) {
   sub.add_flag("--dry-run", o.dry_run, "Check and show the plan, but change nothing");
   sub.add_flag("--yes", o.yes, "Do not ask for confirmation");
   sub.add_flag("--if-needed", o.if_needed, "Succeed if there is nothing to do");
+}
+
+void add_reason_option(CLI::App& sub, std::string& note) {
+  sub.add_option(reason_names, note, "The reason, recorded in the history")->check([](const std::string& text) {
+    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
+    const bool plain = std::ranges::none_of(text, [](unsigned char c) { return c == 127 || c < ' '; });
+    return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
+  });
 }
 
 int after_catch_up(const talk_options& o, const work& run) {
@@ -115,7 +124,7 @@ int for_each_name(const talk_options& o, const std::vector<std::string>& names,
     status = with_json_held(one, [&] { return act(i); });
     changes = changes || one.value("changed", false) || one.value("would_change", false);
     if (status != good) {
-      out["error"] = one.value("error", one.value("outcome", std::string()));
+      out["error"] = one.value("error", std::string());
       for (const auto* field : {"kind", "subjects"})
         if (one.contains(field)) out[field] = one[field];
       const std::vector rest(names.begin() + static_cast<std::ptrdiff_t>(i) + 1, names.end());

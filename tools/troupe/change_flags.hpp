@@ -18,6 +18,9 @@ namespace troupe::cli {
 // Declares --dry-run, --yes and --if-needed. add_change_options() includes them.
 void add_change_flags(CLI::App& sub, talk_options& o);
 
+inline constexpr const char* reason_names = "-m,--reason,--message";
+void add_reason_option(CLI::App& sub, std::string& note);
+
 // Calls `run` when this node has applied all that the cluster has committed. Fails without quorum. A result that the
 // cluster does not confirm, such as "nothing to do", must come from a state that is read inside `run`.
 int after_catch_up(const talk_options& o, const work& run);

@@ -18,7 +18,8 @@ void add_talk_options(CLI::App& sub, talk_options& o) {
       ->type_name("SOCKET")
       ->envname("TROUPE_SOCKET")
       ->capture_default_str();
-  add_wait_option(sub, o.wait, "How long to wait for the daemon's response");
+  add_wait_option(sub, o.wait, "How long to wait for the daemon's response")
+      ->each([&o](const std::string&) { o.wait_is_given = true; });
   sub.add_flag("--json", o.json, "Print the result as JSON");
 }
 

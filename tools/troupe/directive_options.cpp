@@ -1,7 +1,6 @@
 #include "tools/troupe/directive_options.hpp"
 
 #include "actors/console/health/status_rows.hpp"
-#include "messages/types/utf8.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_findings.hpp"
@@ -20,14 +19,6 @@ static std::set<node_name> nodes_running(const console::cluster_status& c, const
       for (const auto& each : instances)
         if (each.resource == s.resource && (!promoted || each.role == config::role::promoted)) nodes.insert(each.node);
   return nodes;
-}
-
-void add_reason_option(CLI::App& sub, std::string& note) {
-  sub.add_option("--reason", note, "The reason, recorded in the history")->check([](const std::string& text) {
-    if (text.size() > command::max_note) return std::string("must be at most 1024 bytes long");
-    const bool plain = std::ranges::none_of(text, [](unsigned char c) { return c == 127 || c < ' '; });
-    return plain && valid_utf8(text) ? std::string() : std::string("must be one line of plain UTF-8 text");
-  });
 }
 
 std::string why_unsupported(const console::node_status& s, command::directive_kind kind) {

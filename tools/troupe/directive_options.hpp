@@ -1,11 +1,10 @@
 // What the commands that create directives share.
 #pragma once
 
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli {
-
-void add_reason_option(CLI::App& sub, std::string& note);
 
 // Why the cluster cannot take this kind of directive; empty: it can.
 std::string why_unsupported(const console::node_status& s, command::directive_kind kind);

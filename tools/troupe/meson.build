@@ -67,6 +67,8 @@ command_sources += files(
   'commands/wait.cpp',
   'directive_options.cpp',
   'settling.cpp',
+  'history_pages.cpp',
+  'incidents.cpp',
   '../client/screens/console.cpp',
   '../client/screens/errand_runner.cpp',
   '../client/manual/completion.cpp',

@@ -95,7 +95,7 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
   const auto report = with_changed(o, {{"applied", applied}, {"outcome", outcome}, {"index", index}},
                                    order_outcomes::has_changed(told_of));
   if (o.json)
-    print(failure == refusal::none ? report : with_cause(report, cause_of(r, failure)));
+    print(failure == refusal::none ? report : error_json(outcome, cause_of(r, failure), report));
   else if (applied)
     fmt::print("{} (history entry {}){}\n", done, index, told_of.unchanged ? "; nothing has changed" : "");
   else if (failure == refusal::none)

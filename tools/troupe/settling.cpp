@@ -1,5 +1,9 @@
 #include "tools/troupe/settling.hpp"
 
+#include "messages/types/printable.hpp"
+#include "tools/troupe/incidents.hpp"
+#include "tools/troupe/terminal.hpp"
+
 #include <algorithm>
 
 namespace troupe::cli {
@@ -47,11 +51,83 @@ verdict wait_after_change(talk_options o, const console::settle_question& wanted
   return settle::wait_for_answer(o, wanted, progress_printer(o));
 }
 
+constexpr unsigned max_quorum_check = 3; // seconds
+
+// Without quorum, the command may be the first of several that restore it. So only --settle waits then.
+bool waits_now(const talk_options& o) {
+  if (!waits_for_result(o)) return false;
+  if (o.settle) return true;
+  auto link = o;
+  link.wait = std::min(o.wait, max_quorum_check);
+  return settle::quorate_status(link).has_value();
+}
+
+int without_wait(const talk_options& o, const work& change) {
+  const int status = change();
+  if (status == good && o.may_follow && o.wait_is_given && !o.dry_run)
+    fail("note: --wait only limits the wait for the daemon's response. To wait for the result, add --settle, and "
+         "limit that with --timeout.");
+  return status;
+}
+
+int report_result(const talk_options& o, nlohmann::ordered_json out, const verdict& v, std::chrono::milliseconds waited,
+                  const std::vector<incident>& incidents) {
+  out["settled"] = v.reached();
+  out["result"] = settle::result_name(v.kind);
+  out["waited_ms"] = waited.count();
+  out["incidents"] = incidents_json(incidents);
+  if (!v.reached())
+    out = error_json(
+        v.reason, because(v.kind == result_kind::unreachable ? refusal_kind::unreachable : refusal_kind::not_settled),
+        std::move(out));
+  for (const auto& each : incidents) fail("warning: " + printable(each.text));
+  if (o.json)
+    print(out);
+  else if (v.reached())
+    std::printf("Settled after %.1f s%s.\n", static_cast<double>(waited.count()) / 1000,
+                incidents.empty() ? "" : ", but with the warnings above. Run `troupe status`");
+  if (v.reached()) return good;
+  fail("not settled: " + v.reason);
+  if (!o.settle) return good; // the exit status must not depend on the terminal
+  return v.kind == result_kind::unreachable ? unreachable : bad;
+}
+
+// The fencing of a node that `requests` name is no incident.
+int change_and_wait(const talk_options& o, const work& change, const std::function<verdict()>& wait,
+                    const std::vector<command::directive>& requests) {
+  const auto earlier_entry = end_of_history(o);
+  nlohmann::ordered_json out;
+  const int status = with_json_held(out, change);
+  if (status != good || out.is_array()) { // a list: nothing was changed
+    if (!out.is_null()) print(out);
+    return status;
+  }
+  std::fflush(stdout);
+  if (!o.settle) std::fputs("Waiting for the result. Ctrl-C ends only the wait.\n", stderr);
+  const auto began = settle::clock_now();
+  const auto v = wait();
+  const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(settle::clock_now() - began);
+  auto incidents = earlier_entry ? incidents_after(o, *earlier_entry) : std::vector<incident>{};
+  for (const auto& d : requests)
+    if (d.kind == command::directive_kind::fence && !d.lifted)
+      std::erase_if(incidents,
+                    [&](const incident& each) { return each.resource.empty() && each.node.text == d.subject; });
+  return report_result(o, std::move(out), v, waited, incidents);
+}
+
 } // namespace settling_detail
 
 void add_settle_options(CLI::App& sub, talk_options& o) {
   auto* flag = sub.add_flag("--settle", o.settle, "Return only when the result is reached");
   add_duration_option(sub, "--timeout", o.settle_timeout, "Limit for --settle (default: 10m)")->needs(flag);
+  o.may_follow = true;
+  sub.add_flag_callback(
+         "--no-settle", [&o] { o.may_follow = false; }, "Do not wait for the result on a terminal")
+      ->excludes(flag);
+}
+
+bool waits_for_result(const talk_options& o) {
+  return !o.dry_run && (o.settle || (o.may_follow && !o.json && on_terminal() && lines_of_output() > 0));
 }
 
 settle::progress_callback progress_printer(const talk_options& o) {
@@ -61,36 +137,12 @@ settle::progress_callback progress_printer(const talk_options& o) {
 
 int with_wait(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait) {
   using namespace settling_detail;
-  if (!o.settle || o.dry_run) return change();
-  nlohmann::ordered_json out;
-  const int status = with_json_held(out, change);
-  if (status != good || out.is_array()) { // a list: nothing was changed
-    if (!out.is_null()) print(out);
-    return status;
-  }
-  std::fflush(stdout);
-  const auto began = settle::clock_now();
-  const auto v = wait();
-  const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(settle::clock_now() - began).count();
-  out["settled"] = v.reached();
-  out["result"] = settle::result_name(v.kind);
-  out["waited_ms"] = waited;
-  if (!v.reached()) {
-    out["error"] = v.reason;
-    out = with_cause(std::move(out), because(v.kind == result_kind::unreachable ? refusal_kind::unreachable
-                                                                                : refusal_kind::not_settled));
-  }
-  if (o.json)
-    print(out);
-  else if (v.reached())
-    std::printf("Settled after %.1f s.\n", static_cast<double>(waited) / 1000);
-  if (v.reached()) return good;
-  fail("not settled: " + v.reason);
-  return v.kind == result_kind::unreachable ? unreachable : bad;
+  return waits_now(o) ? change_and_wait(o, change, wait, {}) : without_wait(o, change);
 }
 
 int with_settle(const talk_options& o, settle::goal wanted, const work& change) {
-  if (!o.settle || o.dry_run) return change();
+  using namespace settling_detail;
+  if (!waits_now(o)) return without_wait(o, change);
   wanted.before.reset();
   auto question = settle::question_for(wanted);
   question.with_baseline = true;
@@ -100,7 +152,8 @@ int with_settle(const talk_options& o, settle::goal wanted, const work& change) 
     question.before = std::move(s->settling->baseline.resources);
     holders = std::move(s->cluster->holders);
   }
-  return with_wait(o, change, [&] { return settling_detail::wait_after_change(o, question, holders); });
+  const auto wait = [&] { return wait_after_change(o, question, holders); };
+  return change_and_wait(o, change, wait, wanted.requests);
 }
 
 settle::verdict wait_for_daemon_exit(const talk_options& o) {
@@ -126,7 +179,7 @@ settle::verdict wait_for_daemon_exit(const talk_options& o) {
 
 settle::goal goal_of_configuration(const talk_options& o, const config::cluster& next) {
   settle::goal wanted;
-  if (!o.settle) return wanted;
+  if (!waits_for_result(o)) return wanted;
   const auto now = settle::query<console::config_answer>(o, console::ask_config{});
   wanted.repairs_all = !now || now->configuration == next; // a repeated command must not succeed where the first failed
   if (wanted.repairs_all) return wanted;

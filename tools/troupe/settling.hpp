@@ -1,4 +1,6 @@
-// The options --settle and --timeout of commands that change something.
+// The options --settle, --no-settle and --timeout of commands that change something.
+//
+// On a terminal, such a command also waits without --settle. Its exit status then remains that of the request.
 #pragma once
 
 #include "tools/client/settle/wait.hpp"
@@ -9,7 +11,9 @@ namespace troupe::cli {
 
 void add_settle_options(CLI::App& sub, talk_options& o);
 
-// Runs `change`, which prints its own result. With --settle and after a success, waits for the goal. The result of the
+bool waits_for_result(const talk_options& o);
+
+// Runs `change`, which prints its own result. After a success, waits for the goal as the options say. The result of the
 // wait is added to the change's JSON object. Returns the exit status.
 int with_settle(const talk_options& o, settle::goal wanted, const work& change);
 // The same with another way to wait.

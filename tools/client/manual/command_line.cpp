@@ -73,7 +73,9 @@ option read(const CLI::Option& from) {
 void read_options(const CLI::App& app, command& into) {
   for (const auto* each : app.get_options()) {
     auto o = read(*each);
-    (o.names.empty() ? into.places : into.options).push_back(std::move(o));
+    if (!o.names.empty()) into.options.push_back(o);
+    o.names.clear(); // a value may be both a positional argument and an option
+    if (each->get_positional()) into.places.push_back(std::move(o));
   }
   for (const auto* group : app.get_subcommands({}))
     if (group->get_name().empty()) read_options(*group, into); // options of which one is to be chosen

@@ -48,8 +48,10 @@ nlohmann::ordered_json with_cause(nlohmann::ordered_json object, const console::
   return object;
 }
 
-nlohmann::ordered_json error_json(const std::string& why, const console::refusal_cause& cause) {
-  return with_cause({{"error", why}}, cause);
+nlohmann::ordered_json error_json(const std::string& why, const console::refusal_cause& cause,
+                                  nlohmann::ordered_json object) {
+  object["error"] = why;
+  return with_cause(std::move(object), cause);
 }
 
 console::refusal_cause cause_of(const console::ordered& configuration_change) {

@@ -1,10 +1,11 @@
-// troupe address add, list and remove: `troupe resource` for the agent troupe:address.
+// troupe address add, list, show and remove: `troupe resource` for the agent troupe:address.
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/catalog/actions.hpp"
+#include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/catalog/resource_command.hpp"
 #include "tools/troupe/commands.hpp"
 
@@ -67,15 +68,25 @@ int add(const options& o) {
   });
 }
 
+std::vector<std::string> address_names(const config::cluster& c) {
+  std::vector<std::string> out;
+  for (const auto& r : c.resources)
+    if (config::is_address(r)) out.push_back(r.name.text);
+  return out;
+}
+
+int refuse_unknown(const options& o, const std::string& name) {
+  return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}),
+              "there is no address '" + name + "'. Run `troupe address list` to see the addresses.");
+}
+
 int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the address to remove", usage);
   return with_current_configuration(o, [&](const console::config_answer& now) {
+    const auto known = address_names(now.configuration);
     for (const auto& name : o.names()) {
       if (o.if_needed && !conf::resources_named(now.configuration, name)) continue;
-      const auto is_named = [&](const config::resource& r) { return r.name.text == name && config::is_address(r); };
-      if (std::ranges::none_of(now.configuration.resources, is_named))
-        return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}),
-                    "there is no address '" + name + "'. Run `troupe address list` to see the addresses.");
+      if (std::ranges::count(known, name) == 0) return refuse_unknown(o, name);
     }
     return resource_command::remove(o);
   });
@@ -92,10 +103,11 @@ std::string serving_node(const console::node_status& s, const resource_name& nam
 int print_list(const options& o, const config::cluster& c, const console::node_status& s) {
   using json = nlohmann::ordered_json;
   const auto or_null = [](const std::string& text) { return text.empty() ? json() : json(text); };
+  const auto names = o.names();
   auto items = json::array();
   std::vector<table_row> rows{{"NAME", "ADDRESS", "INTERFACE", "RUNS ON"}};
   for (const auto& r : c.resources) {
-    if (!config::is_address(r)) continue;
+    if (!config::is_address(r) || (!names.empty() && std::ranges::count(names, r.name.text) == 0)) continue;
     const auto address = config::virtual_ip_of(r);
     if (!address) return fail(o, r.name.text + ": " + address.error().text);
     const auto node = serving_node(s, r.name);
@@ -115,8 +127,16 @@ int print_list(const options& o, const config::cluster& c, const console::node_s
 }
 
 int list(const options& o) {
-  if (!o.name.empty()) return fail(o, "`list` takes no name", usage);
   return with_configuration(o, {}, [&](const console::config_answer& now) {
+    const auto known = address_names(now.configuration);
+    for (const auto& name : o.names())
+      if (std::ranges::count(known, name) == 0) return refuse_unknown(o, name);
+    if (o.action == "show" && !known.empty())
+      return list_sections(o, "resource", o.action, o.names().empty() ? known : o.names());
+    if (o.action == "show" && o.json) {
+      print({{"resources", nlohmann::ordered_json::array()}});
+      return int{good};
+    }
     return ask_for<console::node_status>(
         o, console::ask_status{}, [&](const console::node_status& s) { return print_list(o, now.configuration, s); });
   });
@@ -151,7 +171,7 @@ void declare_track_options(CLI::App& sub, options& o) {
 }
 
 int run(const options& o) {
-  if (o.action == "list") return list(o);
+  if (is_listing(o.action)) return list(o);
   return o.action == "add" ? add(o) : remove(o);
 }
 
@@ -160,22 +180,21 @@ int run(const options& o) {
 void add_address(CLI::App& troupe, work& chosen) {
   namespace impl = catalog::address_command;
   using catalog::add_only;
-  auto& sub = declare(troupe, "address", "Add, list or remove a virtual IP",
+  auto& sub = declare(troupe, "address", "Add, list, show or remove a virtual IP",
                       "  troupe address add vip 10.0.0.200/24 --check http://127.0.0.1/alive\n"
                       "  troupe address add vip6 fd00::200/64 --interface eth0 --prefer n1\n"
                       "  troupe address add api 10.0.0.201/24 --check-command '/usr/bin/pgrep haproxy'\n"
                       "  troupe address list\n"
+                      "  troupe address show vip\n"
                       "  troupe address remove vip\n\n"
                       "An address has one holder, and fails over without a fence device if the cluster\n"
                       "has three voters. Every node runs the checks. If they fail everywhere, the\n"
                       "address stays where it is. `add` and `remove` show the plan and, on a terminal,\n"
                       "ask for confirmation. `troupe rollback` undoes the change.");
   auto o = std::make_shared<impl::options>();
-  auto guesses = catalog::resource_guesses();
-  guesses.emplace("show", "troupe resource show NAME");
-  catalog::declare_action(sub, o->action, {"add", "list", "remove"}, guesses);
+  catalog::declare_action(sub, o->action, {"add", "list", "show", "remove"}, catalog::resource_guesses());
   sub.add_option("RESOURCE", o->name, "The name of the address");
-  sub.add_option("ARGUMENTS", o->arguments, "For add: IP[/PREFIX]. For remove: more names");
+  sub.add_option("ARGUMENTS", o->arguments, "For add: IP[/PREFIX]. Otherwise: more names");
   sub.add_option("--interface", o->interface, "The interface (default: the one in the address's network)")
       ->type_name("INTERFACE")
       ->group(add_only);

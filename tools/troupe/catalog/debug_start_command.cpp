@@ -202,7 +202,7 @@ void add_debug_start(CLI::App& troupe, work& chosen) {
                       "command, the start continues under the cluster's control.");
   auto o = std::make_shared<catalog::debug_start_command::options>();
   sub.add_option("RESOURCE", o->what.resource.text, "The resource")->required();
-  sub.add_option("--node", o->what.node.text, "Where to start it (default: this node)")->type_name("NODE");
+  sub.add_option("NODE,--node", o->what.node.text, "Where to start it (default: this node)")->type_name("NODE");
   sub.add_flag("--trace", o->what.trace, "Show each shell command of an OCF agent");
   add_change_flags(sub, *o);
   add_talk_options(sub, *o);

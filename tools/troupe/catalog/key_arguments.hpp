@@ -3,6 +3,7 @@
 //   100  false  a,b  promoted:db      are      100  false  ["a", "b"]  { promoted = "db" }
 #pragma once
 
+#include "conf/cluster/set_key.hpp"
 #include "conf/table/key_table.hpp"
 #include "messages/types/result.hpp"
 
@@ -15,5 +16,8 @@ result<assignment> split_assignment(const std::string& text, std::string_view fo
 // The type of the key decides how the text is read. What does not fit stays a string, which the key's reader refuses.
 conf::value argument_value(const conf::value_type& type, const std::string& text);
 std::string argument_text(const conf::value& v);
+
+// For conf::set_key(), which reads TOML: translates a value in the forms above. `key` begins with its section.
+conf::key_change change_of_key(const std::string& key, const std::string& text);
 
 } // namespace troupe::cli::catalog

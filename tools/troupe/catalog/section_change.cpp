@@ -145,7 +145,8 @@ std::optional<no_answer> apply_keys(const section_options& o, std::vector<conf::
   for (const auto& text : o.keys) {
     auto given = split_assignment(text, "--set KEY=VALUE");
     if (!given) return no_answer{usage, given.error().text};
-    auto done = conf::set_key(sections, {kind + "." + conf::toml_key(o.name) + "." + given->first, given->second});
+    const auto key = kind + "." + conf::toml_key(o.name) + "." + given->first;
+    auto done = conf::set_key(sections, change_of_key(key, given->second));
     if (!done)
       return no_answer{bad, done.error().text, because(refusal_kind::invalid_argument, {{"key", given->first}})};
   }

@@ -123,7 +123,7 @@ int record(const options& given, const requests& all) {
 // The cluster only records a request, so the result also says what remains to be done and what blocks it.
 int request(const options& given, const requests& all) {
   auto status = record(given, all);
-  if (status != good || given.json || given.settle || given.dry_run) return status;
+  if (status != good || given.json || waits_for_result(given) || given.dry_run) return status;
   const auto now = status_after(given);
   if (!now) return std::puts(follow_progress), status;
   for (const auto& each : all) std::puts(progress_text(*now, directive_in(each)).c_str());
@@ -220,7 +220,7 @@ int move_all(const options& given, const console::node_status& s, bool names_nod
 void finish_ban(CLI::App& sub, const options_ptr& o, work& chosen, const std::string& about_node) {
   o->what.kind = directive_kind::ban;
   add_name_list(sub, "RESOURCE", o->subjects, "The resource or group")->required();
-  auto* node = sub.add_option("NODE", o->what.node.text, about_node);
+  auto* node = sub.add_option("NODE,--node", o->what.node.text, about_node)->type_name("NODE");
   finish(sub, o, chosen, [node](const options& given) {
     return ask_for<console::node_status>(given, console::ask_status{},
                                          [&](const auto& s) { return ban(given, s, node->count() > 0); });
@@ -285,8 +285,8 @@ void add_start(CLI::App& troupe, work& chosen) {
                       "  troupe start db\n"
                       "  troupe start db --role started\n"
                       "  troupe start db --as-configured\n\n"
-                      "The request overrides `target` in the configuration. The command returns before\n"
-                      "the resource has started, unless you add --settle.");
+                      "The request overrides `target` in the configuration. In a script, add --settle\n"
+                      "to wait until the resource has started.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
@@ -300,9 +300,9 @@ void add_stop(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "stop", "Stop a resource or group",
                       "  troupe stop db --reason 'schema change'\n"
                       "  troupe stop app site --dry-run\n\n"
-                      "The resource stays stopped until you run `troupe start`. The command returns\n"
-                      "before the resource has stopped, unless you add --settle. To stop and start a\n"
-                      "resource, use `troupe restart`.");
+                      "The resource stays stopped until you run `troupe start`. In a script, add\n"
+                      "--settle to wait until the resource has stopped. To stop and start a resource,\n"
+                      "use `troupe restart`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
@@ -327,7 +327,8 @@ void add_move(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   add_name_list(sub, "RESOURCE", o->subjects, "The resource or group")->required();
-  auto* node = sub.add_option("NODE", o->what.to.text, "The destination (default: the best other node)");
+  auto* node = sub.add_option("NODE,--to", o->what.to.text, "The destination (default: the best other node)");
+  node->type_name("NODE");
   directive_detail::finish(sub, o, chosen, [node](const auto& given) {
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
       return directive_detail::move_all(given, s, node->count() > 0);

@@ -87,7 +87,10 @@ void add_evacuation(CLI::App& troupe, work& chosen) {
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
   const work run = [o] { return with_settle(*o, {}, [&] { return evacuation_command::run(*o); }); };
-  sub.callback([o, run, &chosen] { chosen = [o, run] { return o->if_needed ? after_catch_up(*o, run) : run(); }; });
+  sub.callback([o, run, &chosen] {
+    if (o->verb.empty()) o->may_follow = false;
+    chosen = [o, run] { return o->if_needed ? after_catch_up(*o, run) : run(); };
+  });
 }
 
 } // namespace troupe::cli

@@ -130,7 +130,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
   sub.add_option("NODE", o->what.target.text, "The node, or a site with --confirmed-off")->required();
   auto* off = sub.add_flag("--confirmed-off", o->confirmed, "Confirm that the node is powered off");
   auto* reason =
-      sub.add_option("--reason", o->what.note, "How you verified it, recorded in the history")
+      sub.add_option(reason_names, o->what.note, "How you verified it, recorded in the history")
           ->needs(off)
           ->check([](const std::string& text) {
             if (text.empty()) return std::string("state how you verified that the node is off");

@@ -8,6 +8,7 @@
 #include "tools/client/views/versions_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/history_pages.hpp"
 
 namespace troupe::cli {
 
@@ -17,11 +18,12 @@ struct options : talk_options {
   std::uint32_t last = 20;
   bool versions = false;
   std::vector<std::string> names;
-  std::optional<stamp> since;
-  bool all_since = false; // --since without --last
+  std::optional<stamp> since, until;
+  bool all = false;
+  bool verbose = false;
 };
 
-int show(const options& o, const console::event_list& list) {
+int show(const options& o, const history_pages& list) {
   if (o.json) {
     auto out = nlohmann::ordered_json::array();
     for (auto& e : list.events) out.push_back(event_json(e));
@@ -52,26 +54,34 @@ bool is_configured(const config::cluster& c, const std::string& name) {
          std::ranges::count(c.devices, device_name{name}, &config::fence_device::name) > 0;
 }
 
-// A daemon up to level 8 ignores the filter, so it is applied here as well.
 int search(const options& o) {
-  auto now = settle::query<console::config_answer>(o, console::ask_config{});
-  console::event_filter filter{now ? subjects_of(o, now->configuration) : o.names, o.since};
-  return ask_for<console::event_list>(o, console::ask_history{console::max_history, filter}, [&](const console::event_list& all) {
-    console::event_list found;
-    for (auto& e : all.events)
-      if (auto match = filtered(e, filter)) found.events.push_back(std::move(*match));
-    for (auto& name : o.names) // a removed resource still has its history
-      if (now && found.events.empty() && !is_configured(now->configuration, name))
-        return fail(o, because(refusal_kind::unknown_name, {{"name", name}}), "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
-    const bool is_cut = all.events.size() == console::max_history;
-    auto from = is_cut ? all.events.front().at : all.searched_from;
-    if (!o.all_since && found.events.size() >= o.last)
-      found.events.erase(found.events.begin(), found.events.end() - o.last);
-    else if (from && from > o.since)
-      fail("warning: entries before " + text_of(*from) +
-           (is_cut ? " are not shown. See the file `history` in the data directory." : " may be missing."));
-    return show(o, found);
-  });
+  if (o.since && o.until && *o.until < *o.since) return fail(o, "--until must not be earlier than --since", usage);
+  std::optional<config::cluster> now;
+  if (!o.names.empty())
+    if (auto read = settle::query<console::config_answer>(o, console::ask_config{})) now = std::move(read->configuration);
+  const console::event_filter filter{.subjects = now ? subjects_of(o, *now) : o.names,
+                                     .since = o.since,
+                                     .until = o.until,
+                                     .without_routine = !o.json && !o.verbose};
+  const auto found = read_history(o, {filter, o.all ? all_entries : std::size_t{o.last}});
+  if (!found) return fail(o, found.error());
+  for (auto& name : o.names) // a removed resource still has its history
+    if (now && found->events.empty() && !is_configured(*now, name))
+      return fail(o, because(refusal_kind::unknown_name, {{"name", name}}), "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
+  const bool is_search = o.all || o.until || !o.names.empty() || o.since || o.last > console::max_history;
+  if (is_search && found->missing_before > o.since)
+    fail("warning: entries before " + text_of(*found->missing_before) +
+         (found->daemon_too_old ? " are not shown. Upgrade this node's trouped to read them." : " may be missing."));
+  return show(o, *found);
+}
+
+CLI::Option* add_time(CLI::App& sub, const std::string& name, std::optional<stamp>& value, const std::string& what) {
+  const auto read = [name, &value](const std::string& text) {
+    auto at = parse_since(text, env::posix_calendar{}.now());
+    if (!at) throw CLI::ValidationError(name, at.error().text);
+    value = *at;
+  };
+  return sub.add_option_function<std::string>(name, read, what)->type_name("TIME");
 }
 
 int show_versions(const options& o) {
@@ -90,37 +100,32 @@ void add_history(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "history", "Show past events: failures, failovers, fencing and changes",
                       "  troupe history\n"
                       "  troupe history db --since 2h\n"
-                      "  troupe history n2 --since '2026-01-31 14:00'\n"
+                      "  troupe history n2 --since '2026-01-31 14:00' --until '2026-01-31 14:30'\n"
+                      "  troupe history --all --verbose\n"
                       "  troupe history --last 200 --json\n"
                       "  troupe history --versions\n\n"
+                      "The text omits clone notifications, and probes that found nothing, unless you\n"
+                      "add --verbose. JSON includes them. --since shows all entries from that time on,\n"
+                      "unless you add --last.\n\n"
                       "Each node keeps its own history and drops the oldest entries when the file is\n"
                       "full. Fencing and failures are kept longest. --versions shows who applied each\n"
                       "stored configuration, when and why.");
   auto o = std::make_shared<history_detail::options>();
   auto* names = sub.add_option("NAME", o->names, "Only these resources, groups, nodes or devices")->type_name("SUBJECT");
   names->check([](const std::string& text) { return text.empty() ? "must not be empty" : ""; });
-  auto read_since = [o](const std::string& text) {
-    auto at = parse_since(text, env::posix_calendar{}.now());
-    if (!at) throw CLI::ValidationError("--since", at.error().text);
-    o->since = *at;
-  };
-  auto* since = sub.add_option_function<std::string>("--since", read_since, "An age such as 2h or 3d, or a date in UTC");
-  since->type_name("TIME");
+  auto* since = history_detail::add_time(sub, "--since", o->since, "An age such as 2h or 3d, or a date in UTC");
+  auto* until = history_detail::add_time(sub, "--until", o->until, "Omit newer entries; the same forms as --since");
   auto* last = sub.add_option("--last", o->last, "Number of recent entries to show")
-      ->check(CLI::Range(std::size_t{1}, console::max_history))
+      ->check(CLI::PositiveNumber)
       ->capture_default_str();
+  auto* all = sub.add_flag("--all", o->all, "Show all entries that this node has")->excludes(last);
+  sub.add_flag("-v,--verbose", o->verbose, "Also show notifications, and probes that found nothing");
   sub.add_flag("--versions", o->versions, "List the stored configuration versions and their changes")
-      ->excludes(names)
-      ->excludes(since);
+      ->excludes(names, since, until, all);
   add_talk_options(sub, *o);
   sub.callback([o, last, &chosen] {
-    o->all_since = o->since && last->count() == 0;
-    chosen = [o] {
-      if (o->versions) return history_detail::show_versions(*o);
-      if (o->since || !o->names.empty()) return history_detail::search(*o);
-      return ask_for<console::event_list>(*o, console::ask_history{o->last},
-                                          [o](const auto& list) { return history_detail::show(*o, list); });
-    };
+    o->all = o->all || (o->since && last->count() == 0);
+    chosen = [o] { return o->versions ? history_detail::show_versions(*o) : history_detail::search(*o); };
   });
 }
 

@@ -3,6 +3,7 @@
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/operations/remains.hpp"
 #include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>
@@ -57,7 +58,16 @@ int try_cancel(const options& o, const operations::summary& line) {
   return give_request(o, request, {});
 }
 
-int cancel(const options& o, const operations::summary& line) {
+// Cancelling the record would only remove its warning.
+int abandon(const options& o, const operations::summary& line, const command::directive& lift) {
+  if (o.dry_run) return give_order(o, lift, {});
+  return ask_for<console::ordered>(o, console::order{lift}, [&](const console::ordered& answer) {
+    if (answer.what.refused == refusal::none) return succeed(o, line, "was abandoned");
+    return say_outcome(o, console::order{lift}, answer, {});
+  });
+}
+
+int cancel_record(const options& o, const operations::summary& line) {
   if (o.dry_run) return try_cancel(o, line);
   if (const auto sent = cancel_operation(o, line.id, line.kind); !sent) return not_cancelled(o, line, sent.error());
   if (line.ended) return succeed(o, line, "is no longer reported by `troupe status`");
@@ -67,6 +77,18 @@ int cancel(const options& o, const operations::summary& line) {
   if (!has_succeeded(ended->line)) return fail_operation(o, ended->line);
   return fail_request(o, error_of({.kind = operations::causes::too_late, .operation = line.id}),
                       {{"operation", line.id.value}, {"result", state_name(ended->line)}});
+}
+
+int cancel(const options& o, const operations::summary& line, const std::vector<operations::summary>& all) {
+  std::optional<command::directive> lift;
+  if (line.ended) {
+    const auto now = answer_to<console::node_status>(o, console::ask_status{});
+    if (!now) return fail(o, now.error());
+    if (now->cluster) lift = lift_for(line, all, *now->cluster);
+  }
+  const int status = lift ? abandon(o, line, *lift) : cancel_record(o, line);
+  if (status == good && line.kind == operations::rolling_update::kind) report_held_node(o, line.node);
+  return status;
 }
 
 int run(const options& o, const console::node_status& status) {
@@ -79,7 +101,7 @@ int run(const options& o, const console::node_status& status) {
   const auto line = std::ranges::find(*lines, log_index{o.id}, &operations::summary::id);
   if (line == lines->end())
     return fail_request(o, error_of({.kind = operations::causes::unknown_operation, .operation = log_index{o.id}}));
-  return o.action == "wait" ? wait(o) : cancel(o, *line);
+  return o.action == "wait" ? wait(o) : cancel(o, *line, *lines);
 }
 
 } // namespace operation_command
@@ -91,7 +113,8 @@ void add_operation(CLI::App& troupe, work& chosen) {
                       "  troupe operation cancel 412\n\n"
                       "The cluster carries out commands such as `leave`, `node remove` and `restart` by\n"
                       "itself, and stores their results. `wait` exits with 0 if the operation succeeds.\n"
-                      "`cancel` ends a running operation, or removes a failed one from `troupe status`.");
+                      "`cancel` ends a running operation, or abandons a failed one and removes it from\n"
+                      "`troupe status`.");
   auto o = std::make_shared<operation_command::options>();
   sub.add_option("ACTION", o->action, "list, wait or cancel")->check(CLI::IsMember({"list", "wait", "cancel"}));
   auto* id = sub.add_option("ID", o->id, "The operation, as `list` shows it")->check(CLI::PositiveNumber);

@@ -49,7 +49,7 @@ std::vector<part> parts_of(const std::string& self, const std::string& socket) {
   return {
       {"status.txt", ours({"status", "--all"})},
       {"status.json", ours({"status", "--json"})},
-      {"history.txt", ours({"history", "--last", std::to_string(console::max_history)})},
+      {"history.txt", ours({"history", "--verbose", "--last", std::to_string(console::max_history)})},
       {"versions.txt", ours({"history", "--versions"})},
       {"cluster.toml", ours({"config"})},
       {"attributes.txt", ours({"attributes"})},

@@ -43,7 +43,7 @@ void add_shutdown(CLI::App& troupe, work& chosen) {
   sub.add_flag("--all", o->all, "Shut down the whole cluster")->required();
   sub.add_flag_callback(
       "--force", [o] { o->yes = true; }, "The same as --yes");
-  sub.add_option("--reason", o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
+  sub.add_option(reason_names, o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
     return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });
   add_change_flags(sub, *o);

@@ -13,6 +13,7 @@ namespace status_command {
 
 struct options : talk_options {
   selection only;
+  std::string subject; // a node, a resource, a group or a pattern
   bool all = false;
   bool follow = false;
   bool verbose = false;
@@ -35,22 +36,34 @@ void show(const options& o, const console::node_status& s) {
   std::fputs(status_text(s, how).c_str(), stdout);
 }
 
-// Empty: it is one of the cluster's, or none is named.
-std::string unknown_node(const options& o, const console::node_status& s) {
-  if (o.only.node.empty() || !s.cluster) return {};
-  std::vector<std::string> nodes;
-  for (const auto& m : s.cluster->members) nodes.push_back(m.node.text);
-  if (std::ranges::find(nodes, o.only.node) != nodes.end()) return {};
-  return "there is no node '" + o.only.node + "'; " + conf::suggestion(o.only.node, nodes, "nodes");
+// The options with the subject as a part of the selection. The error is an unknown name.
+tl::expected<options, no_answer> resolved(options o, const console::node_status& s) {
+  if (!s.cluster) return o;
+  std::vector<std::string> names;
+  for (const auto& m : s.cluster->members) names.push_back(m.node.text);
+  if (!o.only.node.empty() && std::ranges::count(names, o.only.node) == 0)
+    return tl::unexpected(
+        no_answer{bad, "there is no node '" + o.only.node + "'; " + conf::suggestion(o.only.node, names, "nodes"),
+                  because(refusal_kind::unknown_node, {{"node", o.only.node}})});
+  if (o.subject.empty()) return o;
+  const bool is_resource =
+      std::ranges::any_of(s.cluster->services, [&](const auto& line) { return console::is_named(line, o.subject); });
+  const bool is_node = !is_resource && o.only.node.empty() && std::ranges::count(names, o.subject) > 0;
+  (is_node ? o.only.node : o.only.name) = o.subject;
+  if (is_node || is_resource || s.cluster->left_out > 0 || o.subject.find_first_of("*?[") != std::string::npos) return o;
+  return tl::unexpected(
+      no_answer{bad, "there is no resource, group or node '" + o.subject + "'. Run `troupe status` to list the names.",
+                because(refusal_kind::unknown_name, {{"name", o.subject}})});
 }
 
-int once(const options& o) {
-  return ask_for<console::node_status>(o, console::ask_status{.with_survival = true}, [&](const console::node_status& s) -> int {
-    if (auto why = unknown_node(o, s); !why.empty()) return fail(o, because(refusal_kind::unknown_node, {{"node", o.only.node}}), why);
-    if (o.json)
-      print(status_json(s, o.only, builds_of(o, s)));
+int once(const options& given) {
+  return ask_for<console::node_status>(given, console::ask_status{.with_survival = true}, [&](const console::node_status& s) -> int {
+    const auto o = resolved(given, s);
+    if (!o) return fail(given, o.error());
+    if (o->json)
+      print(status_json(s, o->only, builds_of(*o, s)));
     else
-      show(o, s);
+      show(*o, s);
     return is_healthy(s) ? good : bad;
   });
 }
@@ -99,8 +112,9 @@ void show_trouble(const options& o, const console::failed& trouble) {
 int go_on(const options& o) {
   return follow(o, {}, [&](const console::answer& answer) -> std::optional<exit_status> {
     if (const auto* s = std::get_if<console::node_status>(&answer)) {
-      if (auto why = unknown_node(o, *s); !why.empty()) return static_cast<exit_status>(fail(o, because(refusal_kind::unknown_node, {{"node", o.only.node}}), why));
-      show_next(o, *s);
+      const auto selected = resolved(o, *s);
+      if (!selected) return static_cast<exit_status>(fail(o, selected.error()));
+      show_next(*selected, *s);
     }
     if (const auto* no = std::get_if<console::failed>(&answer)) show_trouble(o, *no);
     return {};
@@ -112,6 +126,7 @@ int go_on(const options& o) {
 void add_status(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "status", "Show health, quorum, nodes, resources and problems",
                       "  troupe status\n"
+                      "  troupe status site\n"
                       "  troupe status --json\n"
                       "  troupe status --follow\n"
                       "  troupe status --node n2 --state wrong --name 'web-*'\n\n"
@@ -119,17 +134,20 @@ void add_status(CLI::App& troupe, work& chosen) {
                       "and each problem with its fix. Run `troupe why RESOURCE` for details. You can\n"
                       "use the exit status as a health check: it is 0 if the cluster is healthy, and 1\n"
                       "if there is a problem or an action is in progress.\n\n"
-                      "--node, --state and --name filter the resources, but not the problems. On a\n"
+                      "NAME and the options filter the resources, but not the problems. On a\n"
                       "terminal, healthy resources are summarized if they do not fit on the screen.");
   auto o = std::make_shared<status_command::options>();
+  auto* subject = sub.add_option("NAME", o->subject, "Show only this resource, group or node")->type_name("SUBJECT");
   sub.add_flag("--follow", o->follow, "Keep running and show every change");
   sub.add_option("--node", o->only.node, "Show only the resources on this node")->type_name("NODE");
   sub.add_option("--state", o->only.state, "Show only resources in this state (wrong: any unhealthy state)")
       ->check(CLI::IsMember(state_words()));
-  sub.add_option("--name", o->only.name, "Show only resources and groups that match (wildcards: * and ?)")->type_name("RESOURCE");
+  sub.add_option("--name", o->only.name, "Show only resources and groups that match (wildcards: * and ?)")->type_name("RESOURCE")
+      ->excludes(subject);
   sub.add_flag("--all", o->all, "List every resource");
   sub.add_flag("-v,--verbose", o->verbose, "Also show problem kinds, all waits, sessions, boots, builds and the lineage");
-  sub.add_flag("--active-here", o->active_here, "Only list the resources that may be active on this node")->excludes("--follow");
+  sub.add_flag("--active-here", o->active_here, "Only list the resources that may be active on this node")->excludes("--follow")
+      ->excludes(subject);
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {

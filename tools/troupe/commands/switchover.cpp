@@ -153,7 +153,7 @@ void add_switchover(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<switchover_command::options>();
   const auto is_name = switchover_command::check_name_length;
   sub.add_option("RESOURCE", o->what.subject, "The resource or group")->required()->check(is_name);
-  sub.add_option("--to", o->what.to.text, "The target (default: the best node that passes the checks)")
+  sub.add_option("NODE,--to", o->what.to.text, "The target (default: the best node that passes the checks)")
       ->type_name("NODE")
       ->check(is_name);
   sub.add_option("--from", o->what.from.text, "The source; needed if several instances are active")

@@ -193,7 +193,10 @@ void add_ticket(CLI::App& troupe, work& chosen) {
   add_change_flags(sub, *o);
   add_settle_options(sub, *o);
   add_talk_options(sub, *o);
-  sub.callback([o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return ticket_detail::run(*o); }); }; });
+  sub.callback([o, &chosen] {
+    if (o->what.empty() || o->what == "list") o->may_follow = false;
+    chosen = [o] { return with_settle(*o, {}, [&] { return ticket_detail::run(*o); }); };
+  });
 }
 
 } // namespace troupe::cli

@@ -1,2 +1,2 @@
 # What commands use to request an operation and to follow it.
-operation_command_sources += files('client.cpp')
+operation_command_sources += files('client.cpp', 'remains.cpp')

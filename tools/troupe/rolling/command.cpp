@@ -6,35 +6,18 @@
 #include "tools/troupe/compat/rolling.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/operations/remains.hpp"
 #include "tools/troupe/rolling/earlier_update.hpp"
 #include "tools/troupe/rolling/output.hpp"
 #include "tools/troupe/rolling/runner.hpp"
-
-#include <fmt/format.h>
 
 #include <fstream>
 
 namespace troupe::cli::rolling {
 
-// A cancelled update that still reserves its node comes before one that has begun since.
-static const operations::summary* open_update(const console::cluster_status& c) {
-  const operations::summary* found = nullptr;
-  for (const auto& line : c.operations)
-    if (line.kind == operations::rolling_update::kind && !line.ended && (found == nullptr || line.id < found->id))
-      found = &line;
-  return found;
-}
-
 static int cancel_update(const options& o, const command::body& request, const node_name& node) {
   const int status = give_order(o, request, "Rolling update cancelled");
-  const auto after = settle::quorate_status(o);
-  if (status != good || o.dry_run || !after) return status;
-  if (const auto* open = open_update(*after->cluster); open != nullptr && open->cancelling)
-    announce(o, fmt::format("{0} stays reserved while the command may still run there or reboot it. Run `troupe "
-                            "operation wait {1}`, or check {0} and repeat this command with --force.",
-                            open->node.text, open->id.value));
-  if (find_directive(*after->cluster, command::directive_kind::standby, node.text) != nullptr)
-    announce(o, fmt::format("{0} stays in standby. Run `troupe unstandby {0}` when it is ready.", node.text));
+  if (status == good) report_held_node(o, node);
   return status;
 }
 
@@ -46,7 +29,7 @@ static int start_update(const options& o) {
   const auto read = [&] { return (s = settle::quorate_status(o, true)) ? verdict{} : s.error(); };
   if (auto v = settle::poll_until(std::chrono::seconds{o.wait}, read, progress_printer(o)); !v.reached())
     return conclude(o, v, {}, {});
-  if (const auto* open = o.cancel && o.force ? open_update(*s->cluster) : nullptr)
+  if (const auto* open = o.cancel && o.force ? open_rolling_update(*s->cluster) : nullptr)
     return cancel_update(o, command::operation_reported{open->id, {open->node, operations::rolling_event::released}},
                          open->node);
   const auto stored = stored_progress(*s->cluster);

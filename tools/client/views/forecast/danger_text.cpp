@@ -103,7 +103,8 @@ std::string unled_refusal(const console::node_status& s, const node_name& about)
     if (m.node == about)
       known = fmt::format(". Last state that {} recorded for {}: {}", s.node.text, about.text, last_state_text(m.here));
   return fmt::format("no quorum{}, so the confirmation cannot be recorded{}. Restore quorum first: start and connect a "
-                     "majority of {}.",
+                     "majority of {}. A minority cannot continue, even if the other nodes are off. If they are lost "
+                     "permanently, see `troupe recover --help`.",
                      s.unled ? " for " + seconds(*s.unled) : "", known, voters);
 }
 

@@ -83,9 +83,11 @@ TEST_CASE("what is left alone outlives a shutdown, and that is said") {
 TEST_CASE("without a leader a refusal says what is known, and how old that is") {
   auto s = three();
   s.unled = 12s;
-  CHECK(unled_refusal(s, n2) ==
-        "no quorum for 12 s, so the confirmation cannot be recorded. Last state that n1 recorded for n2: online. "
-        "Restore quorum first: start and connect a majority of n1, n2, n3.");
+  CHECK(
+      unled_refusal(s, n2) ==
+      "no quorum for 12 s, so the confirmation cannot be recorded. Last state that n1 recorded for n2: online. "
+      "Restore quorum first: start and connect a majority of n1, n2, n3. A minority cannot continue, even if the other "
+      "nodes are off. If they are lost permanently, see `troupe recover --help`.");
 }
 
 } // namespace troupe::danger_text_test

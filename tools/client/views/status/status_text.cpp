@@ -102,6 +102,9 @@ std::string directives_text(const console::cluster_status& c) {
     if (d.restart) what = "restart " + console::restart_text(*d.restart);
     if (d.rolling) what = "rolling update " + console::rolling_text(*d.rolling);
     auto more = d.note + expiry_text(d);
+    if (d.rolling && d.rolling->runner.empty())
+      more += fmt::format("{}(run `troupe rolling --resume -- COMMAND`, or `troupe rolling --cancel`)",
+                          more.empty() ? "" : " ");
     if (no_longer_configured(c, d.subject))
       more += fmt::format("{}(no longer configured; remove with `{}`)", more.empty() ? "" : " ",
                           console::lifting(d.kind, d.subject));
