@@ -26,14 +26,31 @@ std::set<node_name> fence_targets(const supervisor::plan& plan) {
   return out;
 }
 
+bool is_left_alone(const cluster::state& s, const cluster::holder_key& key) {
+  return cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource));
+}
+
 // The daemon was stopped in maintenance. The node is fenced if its resources are managed again before it is back.
 bool loses_its_grace(const cost_question& asked, const cluster::holder_key& key) {
   const auto* m = cluster::member_of(asked.before, key.node);
-  if (m == nullptr || !std::holds_alternative<cluster::detached>(m->here)) return false;
-  const auto is_left_alone = [&](const cluster::state& s) {
-    return cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource));
-  };
-  return is_left_alone(asked.before) && !is_left_alone(asked.after);
+  return m != nullptr && std::holds_alternative<cluster::detached>(m->here) && is_left_alone(asked.before, key) &&
+         !is_left_alone(asked.after, key);
+}
+
+// A start that fails in maintenance is not repeated on any node.
+cluster::state without_abandoned_starts(const cost_question& asked) {
+  auto s = asked.after;
+  cluster::transaction t(s, s.index().next(), s.now(), {});
+  for (const auto& [key, found] : asked.after.all<cluster::holder_key>()) {
+    if (cluster::unfinished_action(found.value) != config::action::start || !is_left_alone(asked.after, key) ||
+        is_left_alone(asked.before, key))
+      continue;
+    t.erase(key);
+    if (!cluster::is_held_elsewhere(asked.after, key))
+      t.put(cluster::directive_key{command::directive_kind::target_role, key.resource.text}, {.role = role::stopped});
+  }
+  t.commit();
+  return s;
 }
 
 void add_failures(const cluster::state& s, const std::optional<node_name>& except, loss& found) {
@@ -204,7 +221,8 @@ private:
   void suppose_starts_fail(const census& planned_without, const census& planned_with) {
     const auto bans = pending_starts(planned_without, planned_with);
     if (bans.empty()) return;
-    const auto without = look_at(with_bans(asked_.before, bans)), with = look_at(with_bans(asked_.after, bans));
+    const auto without = look_at(with_bans(asked_.before, bans));
+    const auto with = look_at(with_bans(without_abandoned_starts(asked_), bans));
     for (auto& each : differences(without.counted.all(), with.counted)) {
       each.kind = loss_kind::unconfirmed;
       if (each.is_outage() && !is_certain(each)) out_.losses.push_back(std::move(each));

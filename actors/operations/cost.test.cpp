@@ -129,6 +129,7 @@ TEST_CASE("cost: the last fallback of a start in progress stays") {
   c.begin_start_on_n2();
   CHECK(c.warnings(directive{.subject = "n1"}) == texts{"start-unconfirmed db"});
   CHECK(c.warnings(directive{.subject = "n3"}).empty());
+  CHECK(c.warnings(directive{.kind = directive_kind::maintenance, .subject = "n2"}) == texts{"start-unconfirmed db"});
   const auto id = c.request(leave{n1});
   CHECK(c.advance(id).waits_for.value().kind == causes::not_ready);
   CHECK_FALSE(c.in_standby(n1));
@@ -189,6 +190,8 @@ TEST_CASE("a requested fencing that fails moves nothing") {
   serving c;
   c.order(c.fence("n1"));
   REQUIRE(c.attempt("n1") == refusal::none);
+  const auto switched = rehearse(c.s, switchover{.subject = "db", .to = n2}, {n1, "alice"}, {n1}).judged;
+  CHECK(switched.refusal.value().what.kind == causes::node_unusable);
   const auto plan = supervisor::make_plan(c.s, {.fencing_succeeds = false}, n2);
   CHECK(plan.after.find(cluster::assignment_key{resource_name{"db"}})->value.places.at(0).node == n1);
   c.settle();

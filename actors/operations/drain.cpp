@@ -29,6 +29,11 @@ int rank_of(const loss& each) {
   return 5;
 }
 
+// The resource stops, even if everything else goes well.
+bool is_final(const loss& each) {
+  return each.kind != loss_kind::stranded && each.kind != loss_kind::unconfirmed;
+}
+
 std::vector<loss> unaccepted(const cost& found, const outage_policy& accepts) {
   std::vector<loss> out;
   std::ranges::copy_if(found.losses, std::back_inserter(out),
@@ -152,17 +157,18 @@ drain_plan plan_drain(const context& c, const node_name& node, const outage_poli
   if (found.incomplete) return {cause{causes::plan_incomplete, node}};
   const auto present = census::of_present(c.state);
   const auto lost = unaccepted(found, accepts);
-  if (!lost.empty() && lost.front().kind != loss_kind::unconfirmed) return {cause_of(lost, node)};
-  for (const auto& each : lost)
-    if (serves_alone(c.state, present, each, node)) return {cause_of({each}, node)};
-
-  drain_plan out{.progress = affected_by(c, node, present, found),
-                 .effects = {claim{claim_kind::standby, node.text}},
-                 .delay = lost.empty() ? gated_successor(c, node, present, found.with) : cause_of(lost, node)};
   std::set<resource_name> stopping;
   for (const auto& each : found.losses)
-    if (each.is_outage() && rank_of(each) < rank_of({loss_kind::stranded})) stopping.insert(each.resource);
-  out.stopping.assign(stopping.begin(), stopping.end());
+    if (each.is_outage() && is_final(each)) stopping.insert(each.resource);
+  drain_plan out{.stopping = {stopping.begin(), stopping.end()}};
+  if (!lost.empty() && lost.front().kind != loss_kind::unconfirmed) out.obstacle = cause_of(lost, node);
+  for (const auto& each : lost)
+    if (!out.obstacle && serves_alone(c.state, present, each, node)) out.obstacle = cause_of({each}, node);
+  if (out.obstacle) return out;
+
+  out.progress = affected_by(c, node, present, found);
+  out.effects = {claim{claim_kind::standby, node.text}};
+  out.delay = lost.empty() ? gated_successor(c, node, present, found.with) : cause_of(lost, node);
   for (const auto& step : found.plan.steps)
     if (step.kind == supervisor::step_kind::act && step.action == supervisor::step_action::promote)
       out.promotions.emplace_back(step.resource, step.node);
@@ -181,7 +187,7 @@ drain_status assess_drain(const context& c, const node_name& node, const drain_p
     };
     return accepts(each) && (each.kind == loss_kind::stranded || std::ranges::none_of(p.awaited, was_promised));
   });
-  if (!lost.empty() && rank_of(lost.front()) < rank_of({loss_kind::stranded})) return status_of(c, lost, node);
+  if (!lost.empty() && is_final(lost.front())) return status_of(c, lost, node);
   if (auto rest = rest_on_node(c.state, node, found.plan)) return {phase::moving, *rest};
   if (!lost.empty()) return status_of(c, lost, node);
   if (auto missing = shortage(c, p, found.with)) return {phase::moving, *missing};

@@ -18,7 +18,7 @@ inline bool accept_none(const loss&) {
 
 struct drain_plan {
   std::optional<cause> obstacle{};
-  std::vector<resource_name> stopping{}; // they will not run, or have no primary, as the policy allows
+  std::vector<resource_name> stopping{}; // they will not run, or have no primary
   drain_progress progress{};
   std::vector<effect> effects{};
   std::optional<cause> delay{};                                  // the drain is possible, but must not begin yet

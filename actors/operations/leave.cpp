@@ -63,6 +63,8 @@ decision begin(const context& c, const leave& what, const leave_progress& p, std
     return stop_daemon(c, what, p, std::move(votes.relies_on));
   }
   auto drain = plan_drain(c, what.node, accepts);
+  if (warnings != nullptr)
+    for (const auto& resource : drain.stopping) warnings->push_back(outage_of(c.state, resource, what.node));
   if (drain.obstacle) return prevented_by(c, *drain.obstacle);
   if (drain.delay && warnings == nullptr) {
     auto delayed = waiting(*drain.delay);
@@ -73,8 +75,6 @@ decision begin(const context& c, const leave& what, const leave_progress& p, std
     return delayed;
   }
   if (drain.delay) warnings->push_back(*drain.delay);
-  if (warnings != nullptr)
-    for (const auto& resource : drain.stopping) warnings->push_back(outage_of(c.state, resource, what.node));
   return {.next = {.step = leave_progress{leave_step::drain, p.session, std::move(drain.progress)},
                    .effects = std::move(drain.effects),
                    .reserved = reserve(c, what),
@@ -107,7 +107,7 @@ decision decide(const context& c, const leave& what, const leave::progress& p) {
 forecast preview(const context& c, const leave& what, const leave::progress& p) {
   std::vector<cause> warnings;
   auto first = leave_detail::begin(c, what, p, &warnings).next;
-  if (first.result) return {first.result->why};
+  if (first.result) return {first.result->why, std::move(warnings)}; // for --force
   return {.warnings = std::move(warnings), .step = first.step, .effects = std::move(first.effects)};
 }
 

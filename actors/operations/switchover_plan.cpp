@@ -78,11 +78,17 @@ private:
     if (warnings.size() < max_switchover_warnings) warnings.push_back(limited(std::move(why)));
   }
 
+  [[nodiscard]] bool will_be_fenced(const node_name& node) const {
+    return std::ranges::any_of(
+        baseline_.steps, [&](const auto& step) { return step.kind == console::step_kind::fence && step.node == node; });
+  }
+
   [[nodiscard]] std::optional<cause> endpoint_obstacle(const node_name& node) const {
     if (auto conflict = cluster::reservation_conflict(c_.state, c_.operation.id, {.nodes = {node}})) return conflict;
     if (!cluster::acting_session(c_.state, node)) return cause{.kind = causes::node_offline, .node = node};
     if (auto why = node_obstacle(c_.state, node)) return why;
-    if (config::is_witness(c_.state.config().value, node)) return cause{.kind = causes::node_unusable, .node = node};
+    if (config::is_witness(c_.state.config().value, node) || will_be_fenced(node))
+      return cause{.kind = causes::node_unusable, .node = node};
     if (c_.seen.faults.stalled.contains(node) || c_.seen.faults.silent.contains(node))
       return cause{.kind = causes::node_unresponsive, .node = node};
     return std::nullopt;

@@ -16,7 +16,7 @@ constexpr std::pair<const char*, const char*> sentences[] = {
     {causes::not_managed, "{resource} is stopped, in maintenance or not managed. Run `troupe why {resource}`"},
     {causes::action_pending, "{resource} has a pending action on {node}. Run `troupe wait`, and try again"},
     {causes::no_target, "no other node can take over {name}. Run `troupe why {name}`"},
-    {causes::node_unusable, "{node} is in standby or maintenance, was just fenced, or is a witness"},
+    {causes::node_unusable, "{node} is in standby or maintenance, is being fenced or was just fenced, or is a witness"},
     {causes::node_unresponsive, "{node} is stalled or does not respond"},
     {causes::not_allowed,
      "constraints, directives or failures keep {name} from moving to {node}. Run `troupe why {name}`"},

@@ -298,7 +298,7 @@ def test_standby_of_the_last_node_asks(c, agent):
         assert [(w["kind"], w["subjects"]["resources"]) for w in answer.json["warnings"]] == [("would-stop", ["db"])]
     assert "warnings" not in c["n1"].troupe("unstandby", "n1", "--json").json
     forced = c["n1"].troupe("leave", "--force", "--dry-run", "--json").json
-    assert [w["kind"] for w in forced["warnings"]] == ["last-copy"]
+    assert [w["kind"] for w in forced["warnings"]] == ["last-copy", "stops-with-node"]
 
 
 def test_a_terminal_shows_the_progress_until_the_result(c, agent):

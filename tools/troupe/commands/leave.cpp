@@ -107,7 +107,7 @@ int request(const options& o, std::optional<log_index>& begun) {
     if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
     if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force)
       return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
-    if (o.force && has_operations(s) && s.session && !s.unled) warn_of_forced_leave(o, s.node);
+    if (o.force && has_operations(s) && s.session) warn_of_forced_leave(o, s.node);
     if (o.dry_run) return show_drain(o, s.node);
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const auto&) { return announce(o, s.node); });
   });
