@@ -2,8 +2,11 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/group_index.hpp"
+#include "actors/cluster/predecessors.hpp"
 #include "messages/config/node_kinds.hpp"
 
+#include <algorithm>
 #include <set>
 
 namespace troupe::cluster {
@@ -17,9 +20,70 @@ std::set<std::string> subjects_of(const config::cluster& c) {
   return names;
 }
 
+bool is_stop(const command::directive& d) {
+  return d.kind == command::directive_kind::target_role && d.role == config::role::stopped;
+}
+
 bool prevents_start(const command::directive& d) {
-  using enum command::directive_kind;
-  return d.kind == maintenance || d.kind == ban || (d.kind == target_role && d.role == config::role::stopped);
+  return d.kind == command::directive_kind::maintenance || d.kind == command::directive_kind::ban || is_stop(d);
+}
+
+using version_iterator = table<kept_version_key>::const_iterator;
+
+// The request that stops a group of this version now, or that stopped it when it was removed.
+std::optional<command::directive> stop_of_group(const state& s, version_iterator at, const std::string& group) {
+  for (; at != s.all<kept_version_key>().end() && at->second.value.what; ++at) {
+    if (std::ranges::count(at->second.value.what->groups, config::group_name{group}, &config::group::name) == 0)
+      return std::nullopt;
+    for (const auto& d : at->second.value.removed_requests)
+      if (d.subject == group && is_stop(d)) return d;
+  }
+  const directive_key key{command::directive_kind::target_role, group};
+  const auto* found = s.find(key);
+  auto request = found != nullptr ? lasting_request(key, found->value) : std::nullopt;
+  return request && is_stop(*request) ? request : std::nullopt;
+}
+
+// For each of these resources, the stop request of the group in which it was last.
+std::vector<command::directive> stops_of_last_groups(const state& s, version_iterator at,
+                                                     std::set<resource_name> resources) {
+  std::map<resource_name, std::optional<command::directive>> last;
+  for (; at != s.all<kept_version_key>().end() && at->second.value.what && !resources.empty(); ++at) {
+    const auto subjects = subjects_of(*at->second.value.what);
+    std::erase_if(resources, [&](const resource_name& r) { return !subjects.contains(r.text); });
+    const group_index groups(*at->second.value.what);
+    std::map<std::string, std::optional<command::directive>> stops{{"", std::nullopt}};
+    for (const auto& r : resources) {
+      const auto& group = groups.of(r);
+      if (!stops.contains(group)) stops[group] = stop_of_group(s, at, group);
+      last[r] = stops[group];
+    }
+  }
+  std::vector<command::directive> out;
+  for (const auto& [r, stop] : last)
+    if (stop && !(stop->expires && *stop->expires <= s.now())) out.emplace_back(*stop).subject = r.text;
+  return out;
+}
+
+// A resource that is still configured, perhaps under another name, keeps its present state (rules/lasting_stops.hpp),
+// so an old stop must not reach it. A removed one comes back stopped, also if only its group was stopped.
+void adjust_stops(const state& s, version_iterator at, std::vector<command::directive>& requests) {
+  const auto& wanted = *at->second.value.what;
+  std::set<std::string> continuing, stopped;
+  const group_index groups(wanted);
+  for (const auto& [r, earlier] : predecessors(s.config().value, wanted)) continuing.insert({r.text, groups.of(r)});
+  std::erase_if(requests, [&](const auto& d) { return is_stop(d) && continuing.contains(d.subject); });
+
+  for (const auto& d : requests)
+    if (is_stop(d)) stopped.insert(d.subject);
+  for (const auto& [key, found] : s.all<directive_key>())
+    if (const auto d = lasting_request(key, found.value); d && is_stop(*d)) stopped.insert(d->subject);
+  std::set<resource_name> starting;
+  for (const auto& r : wanted.resources)
+    if (!continuing.contains(r.name.text) && !stopped.contains(r.name.text) && !stopped.contains(groups.of(r.name)))
+      starting.insert(r.name);
+  const auto inherited = stops_of_last_groups(s, at, std::move(starting));
+  requests.insert(requests.begin(), inherited.begin(), inherited.end());
 }
 
 } // namespace removed_request_detail
@@ -34,6 +98,7 @@ std::vector<command::directive> requests_for_rollback(const state& s, log_index 
   for (const auto& name : subjects_of(s.config().value)) returning.erase(name);
 
   std::vector<command::directive> out;
+  const auto first = at;
   for (; at != versions.end() && at->second.value.what && !returning.empty(); ++at) {
     // After its first removal, a name belongs to another resource.
     const auto subjects = subjects_of(*at->second.value.what);
@@ -41,10 +106,13 @@ std::vector<command::directive> requests_for_rollback(const state& s, log_index 
     for (auto d : at->second.value.removed_requests) {
       if (!returning.contains(d.subject) || (d.expires && *d.expires <= s.now())) continue;
       if (!d.node.empty() && config::find_node(wanted, d.node) == nullptr) continue;
-      if (d.expires) d.expires = date_of(s, *d.expires);
       if (out.size() < command::max_restored_items) out.push_back(std::move(d));
     }
   }
+  if (s.has(feature::lasting_stops)) removed_request_detail::adjust_stops(s, first, out);
+  if (out.size() > command::max_restored_items) out.resize(command::max_restored_items);
+  for (auto& d : out)
+    if (d.expires) d.expires = date_of(s, *d.expires);
   return out;
 }
 

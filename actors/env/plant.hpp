@@ -110,6 +110,8 @@ enum class plant : std::uint8_t {
   keep_attributes,
   erase_other_claims,
   keep_removed_requests,
+  keep_older_requests,
+  forget_stops,
   tell_nobody,
   trust_lease,
   stop_voids_lease,

@@ -91,6 +91,9 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   auto& m = definition_->monitors[monitor];
   if (said.answered) suspects_crash_ = false;
   r.due = now + (said.answered ? m.interval : std::min(m.interval, after_silence));
+  // In maintenance, a stopped instance may be started by hand in the other role.
+  bool differs = maintained_ && r.now == health::failed && said.answered && !said.good && said.exit_code != r.exit_code;
+  if (said.answered) r.exit_code = said.exit_code;
   if (said.good) {
     r.failures = 0;
     r.heard = false;
@@ -104,7 +107,7 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
     if (r.failures > borne) r.now = ignored ? health::good : health::failed;
   }
   auto now_is = together();
-  if (now_is == health::unknown || (now_is == health::good) == told_healthy_) return {};
+  if (now_is == health::unknown || ((now_is == health::good) == told_healthy_ && !differs)) return {};
   told_healthy_ = now_is == health::good;
   return said;
 }

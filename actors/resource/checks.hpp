@@ -57,6 +57,7 @@ private:
     std::uint32_t failures = 0; // in a row
     bool heard = false;         // one of them was an answer
     health now = health::unknown;
+    std::int32_t exit_code = 0; // of the last answer
   };
   [[nodiscard]] health together() const;
 

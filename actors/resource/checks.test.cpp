@@ -36,6 +36,16 @@ TEST_CASE("failures in a row are borne as often as configured") {
   CHECK(w.says(exit_of(0)) == "healthy");
 }
 
+TEST_CASE("in maintenance, a failed monitor reports each new exit code") {
+  for (const bool maintained : {true, false}) {
+    watched w({monitor_every(10s, 0)}, {.maintained = maintained});
+    CHECK(w.says(exit_of(7)) == "failed");
+    CHECK(w.says(exit_of(7)) == "");
+    CHECK(w.says(exit_of(8)) == (maintained ? "failed" : ""));
+    CHECK(w.says(exit_of(8)) == "");
+  }
+}
+
 TEST_CASE("a monitor is overdue from a tolerated timeout until it answers or fails") {
   const agents::outcome timeout = agents::exited{1, true, "", ""};
   watched w({monitor_every(10s, 0)});

@@ -101,7 +101,7 @@ STEPS = [
 ]
 # Each with its exit status without --if-needed.
 NOTHING_TO_DO = {
-    "cleanup app site": 0, "cleanup": 0, "start app --as-configured": 1, "restart app --cancel": 1,
+    "cleanup app site": 0, "cleanup": 0, "start app --as-configured": 0, "restart app --cancel": 1,
     "fence n3 --take-back": 1, "rolling --cancel": 1, "raise-level": 1, "init DIR/cluster.toml": 1,
     "evacuation abandon n3": 1, "evacuation complete n3": 1, "evacuation clear n3": 1, "address remove vip": 1,
 }

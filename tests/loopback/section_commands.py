@@ -111,7 +111,7 @@ def test_existing_resources_are_grouped(c):
 
 
 @pytest.mark.parametrize("restrict, lift", [("constraint add ticket billing g", "constraint remove g --all"),
-                                            ("stop g", "start g --as-configured"), ("ban g n1", "unban g")])
+                                            ("ban g n1", "unban g")])
 def test_a_member_does_not_silently_escape_its_group(c, restrict, lift):
     do(c, "group add g a b c")
     do(c, restrict)
@@ -119,6 +119,16 @@ def test_a_member_does_not_silently_escape_its_group(c, restrict, lift):
     assert changed(c, "group detach g a --force")
     do(c, lift)
     assert changed(c, "group detach g b")
+
+
+def test_a_member_that_leaves_a_stopped_group_stays_stopped(c):
+    do(c, "group add g a b c")
+    do(c, "stop g")
+    assert changed(c, "group detach g a") and changed(c, "group remove g --force")
+    stopped = [d["subject"] for d in c["n1"].status()["cluster"]["directives"]]
+    assert stopped == ["a", "b", "c"]
+    do(c, "start a b c")
+    assert c["n1"].status()["cluster"]["directives"] == []
 
 
 def test_a_group_does_not_silently_change_its_new_members(c):

@@ -5,6 +5,7 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/lasting_stops.hpp"
 #include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
@@ -305,7 +306,9 @@ static std::vector<node_name> replaced_machines(const state& s, const config::cl
 void effect(transaction& t, const provenance& from, const command::config_set& c) {
   auto replaced = replaced_machines(t.now(), c.configuration);
   if (t.now().has(feature::configuration_versions)) keep_version(t, from, c);
+  const auto stops = find_stops(t.now(), from, c);
   install_configuration(t, c.configuration, {c.reloadable.begin(), c.reloadable.end()});
+  keep_stops(t, stops);
   end_unconfigured_locks(t);
   if (!c.token.empty()) t.update(token_key{c.token}, [](token_record& token) { ++token.uses; });
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });

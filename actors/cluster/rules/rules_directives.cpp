@@ -2,6 +2,7 @@
 
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/newest_request.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
 #include "actors/cluster/tickets.hpp"
@@ -108,6 +109,10 @@ std::set<directive_origin> lifted_origins(const state& s, const directive_key& k
 
 refusal check_lift(const state& s, const provenance& from, const command::directive& c) {
   const auto origin = origin_of(s, from, c);
+  // A start may have left no request. Scripts that cancel it afterwards must still succeed.
+  if (c.kind == directive_kind::target_role && s.has(feature::newest_request_wins) &&
+      follows_configured_target(s, c.subject))
+    return refusal::none;
   bool held_by_operation = false;
   for (const auto& key : keys_of(s, c)) {
     if (!lifted_origins(s, key, origin).empty()) return refusal::none;
@@ -214,9 +219,15 @@ void apply_directive(transaction& t, const provenance& from, const command::dire
   directive_rules::replace_directive(t, from, c);
 }
 
-// A member that an operator has stopped stays stopped when its group is started.
+// Up to level 10, a member that an operator has stopped stays stopped when its group is started.
 void effect(transaction& t, const provenance& from, const command::directive& c) {
-  apply_directive(t, from, c);
+  end_overruled_requests(t, c);
+  if (is_needless_start(t.now(), c)) {
+    drop_claim(t, {c.kind, c.subject}, {});
+    directive_rules::end_automatic_stops(t, c.subject);
+  } else {
+    apply_directive(t, from, c);
+  }
   if (!t.now().has(feature::directive_claims) || !directive_rules::is_start(c)) return;
   if (const auto* group = directive_rules::group_named(t.now(), c.subject))
     for (const auto& r : group->members) directive_rules::end_automatic_stops(t, r.text);

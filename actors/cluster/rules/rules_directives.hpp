@@ -5,7 +5,7 @@
 
 namespace troupe::cluster::rules {
 
-// As effect(), but the start of a group does not apply to members that a failure policy has stopped.
+// As effect(), but it stores the directive as it is, and changes no request of another subject.
 void apply_directive(transaction& t, const command::provenance& from, const command::directive& c);
 
 void end_expired_claims(transaction& t);

@@ -2,6 +2,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/rules/delayed_deletions.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>
@@ -62,6 +63,16 @@ void effect(transaction& t, const provenance&, const command::attribute_delayed&
     t.put(delayed_key{c.node, c.name}, *c.change);
   else
     t.erase(delayed_key{c.node, c.name});
+}
+
+void finish_delayed_deletions(transaction& t, const node_name& node) {
+  constexpr feature deletions_at_rejoin{11};
+  if (!t.now().has(deletions_at_rejoin)) return;
+  for (const auto& key : delayed_keys_of(t.now(), node)) {
+    if (t.now().find(key)->value.value) continue;
+    t.erase(attribute_key{node, command::lifetime::reboot, key.name});
+    t.erase(key);
+  }
 }
 
 void forget_published(transaction& t, const node_name& node) {

@@ -6,6 +6,7 @@
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/rules/delayed_deletions.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/sites.hpp"
 
@@ -125,6 +126,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
   bool may_call = same_boot && t.now().has(feature::late_power_off);
   end_attempts_of(t, c.node, may_call ? device_call::may_go_on : device_call::has_ended);
   if (!same_boot) forget_transient(t, c.node);
+  finish_delayed_deletions(t, c.node);
   bool revives = same_boot && was_assumed_dead(before);
   auto boot = same_boot && !revives ? before.boot : t.at();
   if (revives) take_along(t, c.node, before.boot, boot);

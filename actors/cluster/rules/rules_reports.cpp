@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/rules/observed_roles.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/rules/results.hpp"
@@ -228,6 +229,7 @@ void item(reading& in, const command::monitored& m) {
   holder_key key{m.resource, m.ordinal, r.node, boot};
   auto* found = t.now().find(key);
   if (!found || !std::holds_alternative<running>(found->value.now)) return; // overtaken by an act
+  if (observe_role(t, key, m)) return drop_replaced_primaries(t, m.resource);
   bool failed = !m.healthy && !in_watched_maintenance(t.now(), m.resource, r.node);
   if (m.healthy && check_wait_of(found->value)) return; // only the check ends the wait
   bool wrong_role = m.exit_code == command::exit_running_promoted || m.exit_code == command::exit_failed_promoted;
@@ -242,6 +244,7 @@ void item(reading& in, const command::monitored& m) {
     if (promoted) h.role = config::role::promoted;
   });
   if (failed) answer_failure(t, key, reported_policy(t.now(), key, m.on_fail), m.exit_code);
+  drop_replaced_primaries(t, m.resource);
 }
 
 void item(reading& in, command::reloaded done) {

@@ -80,11 +80,11 @@ TEST_CASE("claims: a stop after a failure outlasts an operator's temporary stop,
   c.say(command::tick{});
   CHECK(c.claims(kind::target_role, "db") == origins{origin::failure_policy});
   c.set(kind::target_role, "db", role::started);
-  CHECK(c.claims(kind::target_role, "db") == origins{origin::operator_request});
+  CHECK(c.claims(kind::target_role, "db").empty());
 }
 
-TEST_CASE("claims: the start of a group ends automatic stops of its members, but not an operator's") {
-  claim_script c;
+TEST_CASE("claims: at level 10, the start of a group ends automatic stops of its members, but not an operator's") {
+  claim_script c(test::with_site_and_group(), 10);
   c.run("db", "n1");
   c.fail("db", "n1", config::consequence::stop);
   c.set(kind::target_role, "app");

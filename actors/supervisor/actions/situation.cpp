@@ -102,6 +102,10 @@ std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
   if (!configured) return std::nullopt;
   auto all = cluster::may_be_active(s_, at.resource);
   auto room = promoted ? all.promoted < configured->may.promoted_max : all.active < configured->may.max;
+  if (room && promoted && s_.has(feature::observed_roles)) // a replica may have been promoted by hand
+    for (auto& [key, found] : s_.all<cluster::inventory_key>())
+      if (cluster::acting_session(s_, key.node) && cluster::not_inventoried(s_, at.resource, key.node))
+        return wait{at, hold::not_probed, {}, key.node};
   if (room) return std::nullopt;
   std::optional<wait> because;
   cluster::for_each_holder_of(s_, at.resource, [&](const holder_key& key, const cluster::holder& h) {

@@ -70,6 +70,18 @@ bool needs_recovery(const cluster::state& s, const resource_name& r) {
          });
 }
 
+// No primary is assigned, but a replica that is being probed may have been promoted by hand.
+bool awaits_roles(const cluster::state& s, const config::resource& r) {
+  const auto* assigned =
+      r.promotable && s.has(feature::observed_roles) ? s.find(cluster::assignment_key{r.name}) : nullptr;
+  if (assigned == nullptr) return false;
+  const auto& places = assigned->value.places;
+  return std::ranges::count(places, config::role::promoted, &command::placement::role) == 0 &&
+         std::ranges::any_of(places, [&](const command::placement& p) {
+           return cluster::acting_session(s, p.node) && cluster::not_inventoried(s, r.name, p.node);
+         });
+}
+
 } // namespace adoption_detail
 
 void adoption::learn(const cluster::state& s) {
@@ -88,12 +100,15 @@ std::set<resource_name> adoption::awaiting(const cluster::state& s, const std::v
   std::set<resource_name> out;
   if (found_late.empty() && s.all<cluster::inventory_key>().empty()) return out;
   const auto& resources = s.config().value.resources;
-  if (s.all<cluster::assignment_key>().size() == resources.size()) return out;
+  const auto awaits_roles = [&](const config::resource& r) { return adoption_detail::awaits_roles(s, r); };
+  if (s.all<cluster::assignment_key>().size() == resources.size() && std::ranges::none_of(resources, awaits_roles))
+    return out;
   learn(s);
   auto name_at = [&](std::size_t i) -> const resource_name& { return resources[i].name; };
   auto is_new = [&](const resource_name& r) { return s.find(cluster::assignment_key{r}) == nullptr; };
   auto is_unknown = [&](std::size_t i) {
     const auto& r = resources[i];
+    if (awaits_roles(r)) return true;
     return r.target != config::role::stopped && is_new(r.name) &&
            (found_late.contains(r.name) || probing_node(s, r.name).has_value());
   };

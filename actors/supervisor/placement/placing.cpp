@@ -36,6 +36,12 @@ bool is_assigned_to(const cluster::state& s, const resource_name& r, const node_
   return a && std::ranges::count(a->value.places, node, &command::placement::node) > 0;
 }
 
+bool may_change_role_by_hand(const cluster::state& s, const cluster::holder_key& at) {
+  auto* configured = cluster::standing_of(s, at.resource);
+  return configured && configured->may.promoted_max > 0 && s.has(feature::observed_roles) &&
+         cluster::left_alone(s, at.resource, at.node, cluster::group_of(s, at.resource));
+}
+
 bool waits_for_formation(const cluster::state& s) {
   if (!s.all<cluster::assignment_key>().empty()) return false;
   auto& members = s.all<cluster::member_key>();
@@ -121,7 +127,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       bool at_once = condemns || (h->now && promotion_waited(s, h->key.resource)) ||
                      nodes_[h->key.node].cannot_launch || machines_.contains(h->key.resource);
       if (at_once || (!h->now && !plain_.contains(h->key)) || followed_.contains(h->key.resource) ||
-          !s.find(cluster::assignment_key{h->key.resource}))
+          !s.find(cluster::assignment_key{h->key.resource}) || may_change_role_by_hand(s, h->key))
         dirty(h->now ? h->now->version : changed.at, at_once);
     } else if (auto* to = std::get_if<cluster::row_change<cluster::assignment_key>>(&one)) {
       (void)promotion_waited(s, to->key.resource); // one that takes the promotion away makes the next one a first

@@ -16,6 +16,7 @@ namespace catalog::group_command {
 
 struct options : resource_command::options { // `name` is the group
   bool force = false;
+  bool keeps_stops = false; // the cluster passes a group's stop request on to the members that leave
 };
 using verdict = std::optional<no_answer>; // why the request is refused
 
@@ -53,7 +54,7 @@ verdict check_new_group(const options& o) {
 }
 
 // A member that leaves its group could start although the group must not run, or where it must not run. The cluster
-// passes only maintenance on to it.
+// passes only maintenance and, from level 11 on, a stop request on to it.
 verdict check_departure(const options& o, const config::cluster& c, const std::string& group) {
   if (o.force) return std::nullopt;
   const auto would_lose = [&](const std::string& what) {
@@ -69,7 +70,7 @@ verdict check_departure(const options& o, const config::cluster& c, const std::s
   if (!requests) return requests.error();
   for (const auto& d : *requests) {
     if (d.kind == command::directive_kind::ban) return would_lose("a ban from " + d.node.text);
-    if (d.kind == command::directive_kind::target_role && d.role == config::role::stopped)
+    if (d.kind == command::directive_kind::target_role && d.role == config::role::stopped && !o.keeps_stops)
       return would_lose("a stop request");
   }
   return std::nullopt;
@@ -173,6 +174,7 @@ int detach(const options& o, const console::config_answer& now) {
 int take_out(options o, const console::config_answer& now) {
   const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
   if (!status) return fail(o, status.error());
+  o.keeps_stops = status->cluster && has(status->cluster->level, feature::lasting_stops);
   if (!o.force && status->cluster && has(status->cluster->level, feature::restore_conflicts))
     o.restored.as_of = status->cluster->index;
   return o.action == "remove" ? remove(o, now) : detach(o, now);
@@ -220,8 +222,7 @@ void add_group(CLI::App& troupe, work& chosen) {
       ->excludes(before)
       ->group(add_only);
   sub.add_flag("--clone", o->clone, "Run the group, and so its new members, on every node")->group(add_only);
-  sub.add_flag("--force", o->force,
-               "Let members leave although they lose the group's constraints, bans or stop request");
+  sub.add_flag("--force", o->force, "Let members leave although they lose the group's constraints or bans");
   catalog::declare_section_options(sub, o, chosen, [o] { return impl::run(*o); });
 }
 

@@ -141,22 +141,28 @@ requests starts(const options& given, Promotes promotes) {
   });
 }
 
-int start_in_highest_role(const options& given, const console::node_status& s) {
-  const auto all = starts(given, [&](const std::string& subject) { return is_promotable(s, subject); });
-  if (given.dry_run || !s.cluster || has(s.cluster->level, feature::directive_claims)) return request(given, all);
+int request_roles(const options& given, const std::optional<console::cluster_status>& c, const requests& all) {
+  if (given.dry_run || !c || has(c->level, feature::newest_request_wins)) return request(given, all);
   if (all.size() > 1)
     if (const int status = check_orders(given, all); status != good) return status;
-  for (const auto& subject : given.subjects)
-    if (auto why = group_compat::lift_own_stops(given, s, subject); !why.empty()) return fail(given, why);
+  for (const auto& each : all)
+    if (auto why = group_compat::lift_member_requests(given, *c, directive_in(each)); !why.empty())
+      return fail(given, why);
   return request(given, all);
 }
 
 int start(const options& given) {
   if (given.role.empty() && !given.what.lifted)
-    return ask_for<console::node_status>(given, console::ask_status{},
-                                         [&](const auto& s) { return start_in_highest_role(given, s); });
+    return ask_for<console::node_status>(given, console::ask_status{}, [&](const auto& s) {
+      return request_roles(given, s.cluster, starts(given, [&](const auto& name) { return is_promotable(s, name); }));
+    });
   const auto all = starts(given, [&](const std::string&) { return given.role == "promoted"; });
-  return given.what.lifted ? record(given, all) : request(given, all);
+  return given.what.lifted ? record(given, all) : request_roles(given, status_after(given), all);
+}
+
+int stop(const options& given) {
+  return request_roles(given, status_after(given),
+                       for_subjects(given, [](const auto& d) { return "Stop of " + d.subject + " requested"; }));
 }
 
 bool confirms_standby(const options& given) {
@@ -285,8 +291,9 @@ void add_start(CLI::App& troupe, work& chosen) {
                       "  troupe start db\n"
                       "  troupe start db --role started\n"
                       "  troupe start db --as-configured\n\n"
-                      "The request overrides `target` in the configuration. The command returns before\n"
-                      "the resource has started, unless you add --settle.");
+                      "This ends the stop requests of the resource, or of the group and its members, and\n"
+                      "overrides `target` in the configuration. The command returns before the resource\n"
+                      "has started, unless you add --settle.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
@@ -306,9 +313,7 @@ void add_stop(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
-  directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return request(given, for_subjects(given, [](const auto& d) { return "Stop of " + d.subject + " requested"; }));
-  });
+  directive_detail::finish(sub, o, chosen, directive_detail::stop);
 }
 
 void add_move(CLI::App& troupe, work& chosen) {

@@ -1,19 +1,23 @@
 #include "tools/troupe/compat/group_start.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace troupe::cli::group_compat {
 
-std::string lift_own_stops(const talk_options& given, const console::node_status& s, const std::string& group) {
-  using command::origin_kind;
-  if (!s.cluster || has(s.cluster->level, feature::directive_claims)) return {};
-  for (const auto& d : s.cluster->directives) {
-    auto line = std::ranges::find(s.cluster->services, resource_name{d.subject}, &console::service_line::resource);
-    bool own = d.kind == command::directive_kind::target_role &&
-               (d.origin.kind == origin_kind::failure_policy || d.origin.kind == origin_kind::shutdown_lock);
-    if (!own || line == s.cluster->services.end() || line->group != group) continue;
-    command::directive lifted{.kind = d.kind, .subject = d.subject, .lifted = true};
-    if (auto why = ordered(given, console::order{lifted}); !why.empty()) return d.subject + " stays stopped: " + why;
+std::string lift_member_requests(const talk_options& given, const console::cluster_status& c,
+                                 const command::directive& request) {
+  std::set<std::string> members;
+  for (const auto& d : c.directives) {
+    const auto line = std::ranges::find(c.services, resource_name{d.subject}, &console::service_line::resource);
+    if (d.kind != request.kind || line == c.services.end() || line->group != request.subject) continue;
+    const bool stops = d.role == config::role::stopped || request.role == config::role::stopped;
+    if (d.role != request.role && (stops || line->promotable)) members.insert(d.subject);
+  }
+  for (const auto& member : members) {
+    command::directive lifted{.kind = request.kind, .subject = member, .lifted = true};
+    if (auto why = ordered(given, console::order{lifted}); !why.empty())
+      return "cannot cancel the earlier request for " + member + ": " + why;
   }
   return {};
 }

@@ -1,11 +1,12 @@
-// Below level 10, the client ends the automatic stops of a group's members before it starts the group.
+// Below level 11, the client ends the requests of a group's members that would override its start or stop of the group.
 #pragma once
 
 #include "tools/troupe/daemon_link.hpp"
 
 namespace troupe::cli::group_compat {
 
-// Returns why a member stays stopped; empty: none does.
-std::string lift_own_stops(const talk_options& given, const console::node_status& s, const std::string& group);
+// Returns why a member would not follow the request; empty: all will.
+std::string lift_member_requests(const talk_options& given, const console::cluster_status& c,
+                                 const command::directive& request);
 
 } // namespace troupe::cli::group_compat
