@@ -163,6 +163,8 @@ PLANTED = {
     "keep-old-proof": "1",
     "erase-other-claims": "1",
     "keep-removed-requests": "1",
+    "keep-older-requests": "1",
+    "forget-stops": "1",
     "half-goes-on": "55",
     "answer-before-sync": "1",
     "count-minority": "5",
@@ -268,6 +270,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "stop-before-proof": "fence-outage", "keep-single-voter": "witness-down", "failed-is-off": "isolation",
            "ignore-dampening": "dampening",
            "erase-other-claims": "claims", "keep-removed-requests": "claims",
+           "keep-older-requests": "group-requests", "forget-stops": "group-requests",
            "promise-without-fencing": "promised-loss",
            "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}

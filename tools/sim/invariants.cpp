@@ -135,6 +135,7 @@ invariant_registry standard_invariants() {
   all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
   all.add("I14", "one directive does not erase another", claims_end_by_their_origin);
   all.add("I14", "no record outlives its resource", records_end_with_their_object);
+  all.add("I14", "the newest start or stop decides, and no configuration change ends a stop", starts_and_stops_hold);
   all.add("I15", "without a quorum a node stops what it runs, or goes on, as configured", lone_nodes);
   all.add("I1", "a majority has written each committed command", majority_has_written);
   all.add("I2", "a voter gives up its journal after a failed sync", failed_syncs_are_noticed);

@@ -1,4 +1,4 @@
-// A claim on a directive ends only by its expiry, by its own origin, or by an operator who lifts that directive.
+// A claim on a directive ends only by its expiry, by its own origin, or by an operator who lifts or overrules it.
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
@@ -25,6 +25,19 @@ struct ended_claim {
   const cluster::directive& claim;
   bool beside_operator; // an operator's own claim stood too
 };
+
+// A start ends the subject's request. A newer request ends a contrary one of a member, or a move within its group.
+bool is_overruled(const ended_claim& ended, const command::directive& d, const config::cluster& c) {
+  if (ended.claim.origin.kind != origin_kind::operator_request || d.kind != ended.key.kind || d.lifted) return false;
+  const auto unit_of = [&](const std::string& name) {
+    const auto* group = group_of(c, name);
+    return group != nullptr ? group->name.text : name;
+  };
+  const auto& older = ended.key.subject;
+  if (d.kind == directive_kind::move) return unit_of(older) == unit_of(d.subject) && ended.claim.to != d.to;
+  const bool both_stop = d.role == config::role::stopped && ended.claim.role == config::role::stopped;
+  return d.kind == directive_kind::target_role && !both_stop && (older == d.subject || unit_of(older) == d.subject);
+}
 
 bool is_ended_by_request(const ended_claim& ended, const command::provenance& from, const command::directive& d,
                          const config::cluster& c) {
@@ -88,7 +101,8 @@ class claim_observer final : public log_observer {
     if (origin.kind == origin_kind::shutdown_lock && names_as_failed(what.what, ended.claim.to)) return true;
     if (origin.kind == origin_kind::operator_request && is_taken_over(ended.key, what.what, s)) return true;
     if (const auto* d = std::get_if<command::directive>(&what.what))
-      return is_ended_by_request(ended, what.from, *d, s.config().value);
+      return is_ended_by_request(ended, what.from, *d, s.config().value) ||
+             (s.has(feature::newest_request_wins) && is_overruled(ended, *d, s.config().value));
     // A restore lifts directives, and so does the end of a rolling update that a released client has begun.
     const directive_key update{directive_kind::rolling};
     return std::holds_alternative<command::config_set>(what.what) ||

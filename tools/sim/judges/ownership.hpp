@@ -9,5 +9,6 @@ namespace troupe::sim {
 
 std::unique_ptr<observer> claims_end_by_their_origin();
 std::unique_ptr<observer> records_end_with_their_object();
+std::unique_ptr<observer> starts_and_stops_hold();
 
 } // namespace troupe::sim

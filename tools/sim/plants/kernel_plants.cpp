@@ -73,6 +73,12 @@ void request_start_of_removed(transaction& t) {
       t.put(directive_key{command::directive_kind::target_role, r.name.text}, {config::role::started});
 }
 
+void request_start_of_member(transaction& t, const command::directive& d) {
+  if (d.kind != command::directive_kind::target_role || d.lifted || d.role != config::role::stopped) return;
+  for (const auto& g : t.now().config().value.groups)
+    if (g.name.text == d.subject) t.put(directive_key{d.kind, g.members.front().text}, {config::role::started});
+}
+
 } // namespace
 
 void spoil_state(state& s, const command::command& c, applied& done, const plant_set& planted) {
@@ -141,6 +147,11 @@ void spoil_state(state& s, const command::command& c, applied& done, const plant
   if (has(plant::erase_other_claims))
     for (auto& key : keys_of<directive_key>(s)) t.update(key, [](directive& d) { d.other_claims.clear(); });
   if (has(plant::keep_removed_requests) && s.version_of(configuration_key{}) == s.index()) request_start_of_removed(t);
+  if (auto* d = std::get_if<command::directive>(&c.what); d && good && has(plant::keep_older_requests))
+    request_start_of_member(t, *d);
+  if (has(plant::forget_stops) && std::holds_alternative<command::config_set>(c.what))
+    for (auto& key : keys_of<directive_key>(s))
+      if (key.kind == command::directive_kind::target_role && s.version_of(key) == s.index()) t.erase(key);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

@@ -75,11 +75,12 @@ const std::vector<leaf>& all_leaves() {
 }
 
 // Without the keys that draw_sharing() and draw_drill_tests() set, and without `track`, which address_draws.cpp sets.
+// `monitored` cannot be set, because every drawn resource has a monitor.
 const std::vector<leaf>& leaves() {
   static const auto drawn = [] {
     auto found = all_leaves();
     std::erase_if(found, [](const leaf& l) {
-      return l.key->name == "shared" || l.key->name == "shared-plugs" ||
+      return l.key->name == "shared" || l.key->name == "shared-plugs" || l.key->name == "monitored" ||
              (l.table != nullptr && (l.table->name == "track" || l.table->name == "drill"));
     });
     return found;

@@ -145,6 +145,7 @@ const std::vector<row>& rows() {
       aimed("parallel-changes", 4, change_in_parallel),
       aimed("moved-by-hand", 0, move_by_hand, 3),
       aimed("claims", 0, overlap_claims),
+      aimed("group-requests", 8, request_for_group),
       aimed("slow-dependent", 0, extend_clone),
       aimed("watchdog-close", 0, kill_guarding_daemon),
       aimed("watchdog-no-magic-close", 0, kill_guarding_daemon),

@@ -42,4 +42,19 @@ TEST_CASE("ownership: a request must not outlive its resource") {
   }
 }
 
+TEST_CASE("ownership: the stop of a group must reach its members, also after a rename") {
+  for (const auto& planted : {plant_set{}, plant_set{plant::keep_older_requests}, plant_set{plant::forget_stops}}) {
+    court c(starts_and_stops_hold());
+    const auto group_db_as = [&](const char* name) {
+      auto next = c.log.s.config().value;
+      next.groups = {{config::group_name{name}, {resource_name{"db"}}, {}}};
+      request(c, command::config_set{c.log.s.version_of(cluster::configuration_key{}), next}, planted);
+    };
+    group_db_as("shop");
+    request(c, command::directive{.kind = directive_kind::target_role, .subject = "shop"}, planted);
+    group_db_as("store");
+    CHECK(c.verdict().empty() == planted.empty());
+  }
+}
+
 } // namespace troupe::sim::ownership_test

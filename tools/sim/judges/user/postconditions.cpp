@@ -96,6 +96,8 @@ struct record_check {
       return s.find(key) == nullptr ||
              (s.has(feature::directive_claims) && own == nullptr && s.version_of(key) == s.index());
     if (c.expires && *c.expires <= s.now()) return true;
+    if (c.kind == target_role && c.role != config::role::stopped && own == nullptr)
+      return s.has(feature::newest_request_wins); // judges/target_roles.cpp checks the role
     if (c.kind != shutdown)
       return own != nullptr && own->role == c.role && own->to == c.to && own->rolling == c.rolling;
     return std::ranges::all_of(s.all<cluster::member_key>(), [&](const auto& m) {

@@ -26,6 +26,7 @@ void extend_clone(stage& s);          // while a dependent starts slowly
 
 // requests/claim_draws.cpp
 void overlap_claims(stage& s);
+void request_for_group(stage& s);
 
 // requests/parallel_changes.cpp
 void change_in_parallel(stage& s); // two changes of one version, or a restore and a stop
