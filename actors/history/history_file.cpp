@@ -43,7 +43,10 @@ bool history_book::keep(event e) {
 // A failover that is still in progress cannot be followed any further, so it is not remembered.
 void history_book::drop_oldest() {
   const auto kind = tail_.front().data.kind;
-  if (kind == event_kind::node_lost || kind == event_kind::address_lease_expired) {
+  const bool failed_monitor = std::ranges::any_of(tail_.front().parts, [](const auto& p) {
+    return p.kind == event_kind::monitor_result && p.result == console::event_result::failed;
+  });
+  if (kind == event_kind::node_lost || kind == event_kind::address_lease_expired || failed_monitor) {
     const auto last = last_failover(tail_);
     if (last) earlier_failover_ = last->over ? last : std::nullopt;
   }

@@ -1,5 +1,5 @@
 // What Troupe knows about particular replicated services: the manual steps that their agents need and do not name.
-// This only produces findings for `status`. No decision of the cluster depends on it.
+// This only produces findings and warnings. No decision of the cluster depends on it.
 #pragma once
 
 #include "messages/config/config.hpp"
@@ -41,6 +41,9 @@ console::finding how_to_choose_primary(const replica_set& set);
 
 // For a resource whose first start takes long. Empty if no node is missing.
 std::optional<console::finding> awaited_peers(const replica_set& set);
+
+// What an operator should know before a planned demotion of the primary. Empty if it continues as a replica.
+std::string demotion_warning(const config::resource& resource);
 
 // Problems that the agent reports as healthy, or with misleading advice.
 bool has_replication_checks(const config::resource& resource);

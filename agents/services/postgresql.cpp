@@ -66,7 +66,15 @@ std::optional<finding> disconnected_replica(const replica_set& set, const replic
 }
 
 std::optional<finding> former_primary(const replica_set& set, const replica& r) {
-  if (!is_paf(set)) return {};
+  if (!is_paf(set)) {
+    if (!failed_with(r, lock_file)) return {};
+    auto out = advise(finding_kind::former_primary, set, r,
+                      "Take a new base backup on {node} with `pg_basebackup`. Only then remove its lock file, and run "
+                      "`troupe cleanup {resource}`.");
+    out.what = fmt::format("{} was the primary of {}, and its data may differ from that of the new primary",
+                           r.node.text, set.resource.name.text);
+    return out;
+  }
   if (failed_with(r, crashed_primary))
     return advise(finding_kind::former_primary, set, r,
                   "The agent cannot stop a crashed primary. Take a new base backup on {node}, and only then run "
@@ -84,6 +92,17 @@ std::optional<finding> former_primary(const replica_set& set, const replica& r) 
 
 bool has_replication_checks(const config::resource& resource) {
   return resource.promotable && (resource.agent.type == "pgsql" || resource.agent.type == "pgsqlms");
+}
+
+// pgsql creates its lock file in these modes, and removes it only if the primary stops without a replica.
+std::string demotion_warning(const config::resource& resource) {
+  const auto mode = resource.params.find("rep_mode");
+  if (!resource.promotable || resource.agent.type != "pgsql" || mode == resource.params.end() ||
+      (mode->second != "sync" && mode->second != "async"))
+    return {};
+  return fmt::format("The old primary of {0} will not come back as a replica, because the agent keeps its lock file. "
+                     "Take a new base backup there, remove the lock file, and run `troupe cleanup {0}`.",
+                     resource.name.text);
 }
 
 // Never recommends a base backup while there is no primary, because any copy may then be the best one.

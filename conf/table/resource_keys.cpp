@@ -317,6 +317,9 @@ section_spec resource_section() {
           "for "
           "a systemd unit or an init script.")
           .since(feature::intended_sharing),
+      key("monitored", &resource::monitored, boolean(),
+          "If false, the resource has no `monitor` on purpose, and `check` and `status` do not report that.")
+          .since(feature::unmonitored_resources),
   };
   return with_numbered_clones(with_address_monitors(
       section_by_name("resource", &config::cluster::resources, config::max_resources, name_of_resource(),

@@ -65,7 +65,9 @@ static void check_migration(subject& s, const key_path& at, const config::resour
 }
 
 static void check_monitors(subject& s, const key_path& at, const config::resource& r) {
-  if (r.monitors.empty())
+  if (!r.monitored && !r.monitors.empty())
+    s.error(at / "monitored", "the resource has a monitor", "remove `monitored = false`");
+  if (r.monitored && r.monitors.empty())
     s.warning(at / "monitor", "no monitor is configured, so failures are not detected",
               "add monitor = { interval = \"10s\" }");
   std::set<std::pair<duration, std::optional<config::role>>> seen;

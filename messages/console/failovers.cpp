@@ -39,8 +39,65 @@ stamp last_contact(const event& e) {
   return e.at - std::clamp<stamp::duration>(e.data.time, {}, std::chrono::days{365});
 }
 
+// A failover without a lost node: a monitor has failed, and the resource is then started or promoted on another node.
+struct takeover {
+  std::size_t failure = 0; // its position among the events
+  resource_name resource{};
+  node_name node{}; // where it has failed
+  log_index request{};
+};
+
+bool is_failed_monitor(const event_data& part) {
+  return part.kind == kind::monitor_result && part.result == event_result::failed;
+}
+
+// Whatever follows such an event may have another cause than an earlier failure.
+bool interrupts(const event& e) {
+  return !e.user.empty() || e.data.kind == kind::node_lost || e.data.kind == kind::node_joined;
+}
+
+// The causes of a promotion often end at the agent's change of a score, so the order of events decides. A demotion
+// elsewhere shows that the failed instance was not the primary.
+std::optional<takeover> newest_takeover(const std::deque<event>& events) {
+  struct open_failure {
+    takeover found;
+    bool restarted = false; // on its node; only a promotion can still take over
+  };
+  std::map<resource_name, open_failure> open;
+  std::optional<takeover> newest;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    const auto& e = events[i];
+    if (e.refused != refusal::none) continue;
+    if (interrupts(e)) open.clear();
+    for (const auto& p : e.parts) {
+      if (is_failed_monitor(p)) open[p.resource] = {{i, p.resource, p.node}};
+      const auto at = open.find(p.resource);
+      if (at == open.end() || at->second.found.node != p.node || p.result != event_result::ok) continue;
+      if (p.kind == kind::monitor_result || p.action == event_action::promote)
+        open.erase(at);
+      else if (p.action == event_action::start)
+        at->second.restarted = true;
+    }
+    const auto at = e.data.kind == kind::action_requested ? open.find(e.data.resource) : open.end();
+    if (at == open.end() || at->second.found.node == e.data.node) continue;
+    const bool starts = e.data.action == event_action::start;
+    if (starts && at->second.restarted) continue;
+    if (starts || e.data.action == event_action::promote) (newest = at->second.found)->request = e.index;
+    open.erase(at);
+  }
+  return newest;
+}
+
 class follower { // of one loss through the events after it
 public:
+  follower(const event& failure, takeover found)
+    : caused_{failure.index}
+    , takeover_(std::move(found)) {
+    out_.node = takeover_->node.text;
+    out_.lost = failure.index;
+    out_.from = out_.to = failure.at;
+  }
+
   explicit follower(const event& lost) {
     out_.node = lost.data.node.text;
     out_.lost = lost.index;
@@ -56,11 +113,18 @@ public:
     newest_ = std::max(newest_, e.at);
     end_actions(e);
     closed_ = closed_ || (lease_confirmed_ && !outcomes_.empty());
-    if (!closed_ && e.data.node.text == out_.node && !follow_lease(e)) follow_fencing(e);
-    if (closed_ || std::ranges::none_of(e.causes, [&](log_index cause) { return caused_.contains(cause); })) return;
+    if (takeover_)
+      closed_ = closed_ || interrupts(e) || (!outcomes_.empty() && std::ranges::any_of(e.parts, is_failed_monitor));
+    else if (!closed_ && e.data.node.text == out_.node && !follow_lease(e))
+      follow_fencing(e);
+    const bool takes_over = takeover_ && e.index == takeover_->request;
+    if (closed_ ||
+        !(takes_over || std::ranges::any_of(e.causes, [&](log_index cause) { return caused_.contains(cause); })))
+      return;
     caused_.insert(e.index);
     bool brings_up = e.data.action == event_action::start || e.data.action == event_action::promote;
     if (e.data.kind != kind::action_requested || !brings_up) return;
+    if (takeover_ && e.data.node == takeover_->node) return;                        // not part of the failover
     if (succeeded_.contains({e.data.resource, e.data.node, e.data.action})) return; // a later restart
     open_[e.index] = {out_.steps.size(), e.data};
     out_.steps.push_back({text_of(e.data) + ": in progress", e.at, e.at, how::under_way});
@@ -164,6 +228,7 @@ private:
   bool lease_confirmed_ = false;
   bool closed_ = false;        // the node has rejoined: only the open actions are followed
   std::set<log_index> caused_; // by the loss, directly or not
+  std::optional<takeover> takeover_{};
   std::map<log_index, std::pair<std::size_t, event_data>> open_; // request -> its step and its data
   std::map<resource_name, bool> outcomes_;                       // whether the last action succeeded
   std::set<std::tuple<resource_name, node_name, event_action>> succeeded_;
@@ -194,14 +259,23 @@ failover_summary summary_of(const failover& f) {
 std::optional<failover_summary> last_failover(const std::deque<event>& events) {
   const auto all = failovers_of(events);
   auto found = std::ranges::find_if(all, [](const failover& f) { return f.recovered + f.not_recovered > 0; });
+  if (const auto moved = failovers_detail::newest_takeover(events);
+      moved && (found == all.end() || found->lost < events[moved->failure].index)) {
+    failovers_detail::follower story(events[moved->failure], *moved);
+    for (auto later = moved->failure + 1; later < events.size(); ++later) story.hear(events[later]);
+    auto summary = summary_of(std::move(story).told());
+    summary.resource = moved->resource;
+    return summary;
+  }
   if (found == all.end()) found = std::ranges::find_if(all, &failover::by_device);
   return found == all.end() ? std::nullopt : std::optional{summary_of(*found)};
 }
 
 std::vector<event> events_of_failovers(const std::deque<event>& events) {
   const auto all = failovers_detail::beginnings(events);
-  if (all.empty()) return {};
-  return {events.begin() + static_cast<std::ptrdiff_t>(all.front()), events.end()};
+  auto first = all.empty() ? events.size() : all.front();
+  if (const auto moved = failovers_detail::newest_takeover(events)) first = std::min(first, moved->failure);
+  return {events.begin() + static_cast<std::ptrdiff_t>(first), events.end()};
 }
 
 } // namespace troupe::console

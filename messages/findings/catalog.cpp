@@ -376,6 +376,9 @@ constexpr kind_entry entries[] = {
     {unit_conflicts, "unit-conflicts", notice, scope::none, general,
      "{name} is enabled on {node}: systemd starts it at boot, although the cluster manages {resource}", "",
      "Run {command} on {node}", "systemctl disable --now {name}"},
+    {not_monitored, "not-monitored", notice, scope::none, general, "{resources} {is} not monitored",
+     "A failure is not detected or recovered", "Add a `monitor` with {command}, or set `monitored = false`",
+     "troupe edit"},
     {resource_adopted, "resource-adopted", notice, scope::none, general,
      "{resources} {is} running on {nodes} outside Troupe's cgroups: adopted, not started by Troupe",
      "Until a restart, a process that survives the agent's stop is not killed and could run on two nodes, and a crash "

@@ -154,6 +154,7 @@ enum class finding_kind : std::uint8_t {
   active_without_ticket,
   unit_enabled,
   unit_conflicts,
+  not_monitored,
   resource_adopted,
   reload_pending,
 

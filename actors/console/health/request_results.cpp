@@ -49,9 +49,8 @@ std::string obstacle(const cluster_status& c, const command::directive& asked) {
       return fmt::format("{} is stopped. Run `troupe start {}`.", s.resource.text, asked.subject);
   }
   if (!moves) return asked.node.empty() ? "" : maintenance_of(c, asked.node.text);
-  for (const auto& d : c.directives)
-    if (d.kind == directive_kind::ban && d.subject == asked.subject && d.node == asked.to)
-      return fmt::format("{0} is banned from {1}. Run `troupe unban {0} {1}`.", d.subject, d.node.text);
+  if (const auto* ban = ban_against_move(c, asked.subject, asked.to))
+    return fmt::format("{0} is banned from {1}. Run `troupe unban {0} {1}`.", ban->subject, ban->node.text);
   if (has_request(c, directive_kind::standby, asked.to.text))
     return fmt::format("{0} is in standby. Run `troupe unstandby {0}`.", asked.to.text);
   return node_obstacle(c, asked.to);
@@ -127,6 +126,15 @@ settle_verdict restarted(const cluster_status& c, const command::directive& d) {
 }
 
 } // namespace request_detail
+
+const directive_line* ban_against_move(const cluster_status& c, const std::string& subject, const node_name& to) {
+  for (const auto& d : c.directives) {
+    if (d.kind != command::directive_kind::ban || d.node != to) continue;
+    const auto is_affected = [&](const service_line& s) { return is_named(s, subject) && is_named(s, d.subject); };
+    if (d.subject == subject || std::ranges::any_of(c.services, is_affected)) return &d;
+  }
+  return nullptr;
+}
 
 std::string request_obstacle(const cluster_status& c, const command::directive& asked) {
   if (asked.kind == command::directive_kind::standby)

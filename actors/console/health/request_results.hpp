@@ -6,6 +6,9 @@
 
 namespace troupe::console {
 
+// A ban of the subject, its group or one of its members from that node; nullptr: there is none.
+const directive_line* ban_against_move(const cluster_status& c, const std::string& subject, const node_name& to);
+
 // What blocks the request, with the fix; empty: nothing that the status shows.
 std::string request_obstacle(const cluster_status& c, const command::directive& asked);
 

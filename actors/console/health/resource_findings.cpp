@@ -1,7 +1,10 @@
 // Findings about the failures and actions of each resource. Resources that wait are handled in problems.cpp.
 #include "actors/console/health/finders.hpp"
+#include "actors/console/health/request_results.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/findings/kinds.hpp"
+
+#include <fmt/format.h>
 
 #include <map>
 #include <set>
@@ -139,7 +142,14 @@ void add_move(const cluster_status& c, const row_index& rows, const directive_li
                     : find_directive(c, directive_kind::standby, d.to.text) != nullptr
                         ? finding_kind::move_target_standby
                         : finding_kind::move_blocked;
-  out.push_back({.kind = kind, .node = d.to, .resource = (*elsewhere)->resource, .name = d.subject});
+  auto& f =
+      out.emplace_back(finding{.kind = kind, .node = d.to, .resource = (*elsewhere)->resource, .name = d.subject});
+  const auto* ban = kind == finding_kind::move_blocked ? ban_against_move(c, d.subject, d.to) : nullptr;
+  if (ban == nullptr) return;
+  f.what = fmt::format("Cannot move {0} to {1}: {2} is banned from {3}{1}", d.subject, d.to.text, ban->subject,
+                       ban->role == config::role::promoted ? "promotion on " : "");
+  f.next_command = fmt::format("troupe unban {} {}", ban->subject, d.to.text);
+  f.way_out = fmt::format("Run `{}`, or cancel with `troupe unmove {}`", f.next_command, d.subject);
 }
 
 // No operator asked for this directive, so its effect is a problem. A directive can outlive its subject.

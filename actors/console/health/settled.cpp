@@ -86,6 +86,12 @@ bool acts_on_resource(const operations::summary& operation) {
   return !operation.ended && !operation.resource.empty();
 }
 
+// Its fencing was requested or is in progress. It stays online until the device has acted.
+bool awaits_fencing(const cluster_status& c, const node_name& node) {
+  return find_directive(c, directive_kind::fence, node.text) != nullptr ||
+         std::ranges::any_of(c.attempts, [&](const auto& a) { return a.target == node && !a.failed; });
+}
+
 settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
   if (!plan.steps.empty()) return {settle_result::pending, plan.steps.front().what};
   for (const auto& s : c.services)
@@ -95,6 +101,8 @@ settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
     if (h.open) return {settle_result::pending, fmt::format("{} is {}", h.resource.text, progress_word(*h.open))};
   for (const auto& a : c.attempts)
     if (!a.failed) return {settle_result::pending, a.target.text + " is being fenced"};
+  for (const auto& d : c.directives)
+    if (d.kind == directive_kind::fence) return {settle_result::pending, d.subject + " is not yet fenced"};
   for (const auto& operation : c.operations)
     if (acts_on_resource(operation)) return {settle_result::pending, operation.title + ": " + operation.step_text};
   return {};
@@ -119,6 +127,8 @@ public:
       earlier_[was.resource] = was.state;
       if (was.on_named_node) on_named_nodes_.insert(was.resource);
     }
+    for (const auto& m : c_.members)
+      if (awaits_fencing(c_, m.node)) awaiting_fencing_.push_back(m.node);
     find_expected_stops(configuration);
     for (const auto& w : c_.waits) waits_[w.resource].push_back(&w);
     add_resource_findings(c_, facts_);
@@ -137,6 +147,8 @@ public:
     for (const auto& s : c_.services) consider(s);
     for (const auto& name : goal_.names) consider_node(node_name{name});
     const bool everything = names_.empty() && !goal_.after_change;
+    for (const auto& node : awaiting_fencing_)
+      if (everything || called_by_name_.contains(node.text) || hosts_named_resource(node)) consider_fencing(node);
     for (const auto& step : plan_.steps)
       if (step.kind == step_kind::look || (step.kind == step_kind::fence && everything))
         note({settle_result::pending, step.what});
@@ -222,6 +234,18 @@ private:
     if (!is_online(node)) note({settle_result::pending, node.text + " is not online"});
     if (find_directive(c_, directive_kind::standby, node.text) != nullptr)
       note(assess_request(c_, {.kind = directive_kind::standby, .subject = node.text}));
+  }
+
+  [[nodiscard]] bool hosts_named_resource(const node_name& node) const {
+    return std::ranges::any_of(c_.holders, [&](const holder_line& h) {
+      const auto* s = h.node == node ? service(h.resource) : nullptr;
+      return s != nullptr && is_called_by_name(*s);
+    });
+  }
+
+  void consider_fencing(const node_name& node) {
+    note(failed_fencing(node));
+    if (is_online(node)) note({settle_result::pending, node.text + " is not yet fenced"});
   }
 
   void consider(const service_line& s) {
@@ -389,6 +413,7 @@ private:
   std::set<std::string> called_by_name_;
   std::set<resource_name> on_named_nodes_; // before the change, or in a step of the plan
   std::set<node_name> unreachable_;
+  std::vector<node_name> awaiting_fencing_;
   mutable std::optional<std::vector<problem>> problems_;
   mutable std::size_t explained_ = 0;
   by_resource<wait_line> waits_;

@@ -50,6 +50,14 @@ TEST_CASE("settle: a status that looks good is not enough") {
   SUBCASE("a switchover is between two steps") {
     seen.status.cluster->operations = {{.kind = "switchover", .resource = db}};
   }
+  SUBCASE("the fencing of its node was requested") {
+    seen.status.cluster->directives = {{.kind = command::directive_kind::fence, .subject = "n1"}};
+    CHECK(assess({.names = {"n1"}}, seen).kind == settle_result::pending);
+  }
+  SUBCASE("its node is being fenced") {
+    seen.status.cluster->attempts = {{.target = n1}};
+    CHECK(assess({.names = {"n1"}}, seen).kind == settle_result::pending);
+  }
   SUBCASE("a reload is due") {
     add(seen.status.cluster->findings, {.kind = finding_kind::reload_pending, .nodes = {n1}, .resources = {db}});
   }

@@ -1,6 +1,7 @@
 #include "actors/console/health/status_answer.hpp"
 
 #include "actors/console/health/assessment.hpp"
+#include "actors/console/inquiry/local_status.hpp"
 #include "messages/console/console_codec.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/testing.hpp"
@@ -90,6 +91,29 @@ TEST_CASE("health: the cut list of a released daemon is no evidence of health") 
   CHECK(assess_health(cut).problems.empty());
   cut.cluster->left_out = 1;
   CHECK_FALSE(has_only_notices(assess_health(cut).problems));
+}
+
+TEST_CASE("health: a move that a ban prevents recommends unban") {
+  auto s = with_resources(1);
+  const node_name n2{"n2"};
+  s.cluster->members.push_back({.node = n2, .here = presence::joined});
+  s.cluster->services[0].group = "web";
+  s.cluster->directives = {{.kind = command::directive_kind::move, .subject = "web", .to = n2},
+                           {.kind = command::directive_kind::ban, .subject = "r00000", .node = n2}};
+  const auto problems = assess_health(s).problems;
+  REQUIRE(problems.size() == 1);
+  CHECK(problems[0].cause.kind == finding_kind::move_blocked);
+  CHECK(problems[0].cause.next_command == "troupe unban r00000 n2");
+}
+
+TEST_CASE("status: a member is not listed as an unknown node") {
+  for (const std::string who : {"n1", "stranger"}) {
+    local_status local;
+    local.status.refused = {{.why = "unknown node", .count = 1, .last_who = who}};
+    auto c = with_resources(1).cluster;
+    c->members[0].configured = true;
+    CHECK(joined_status(local, c).refused.empty() == (who == "n1"));
+  }
 }
 
 } // namespace troupe::status_answer_test

@@ -23,6 +23,18 @@ std::vector<log_index> causes::concerning(const event& e) const {
   return out;
 }
 
+std::pair<const event*, const event_data*> causes::unrecovered_monitor(const resource_name& r,
+                                                                       const node_name& node) const {
+  for (auto e = history_.rbegin(); e != history_.rend(); ++e)
+    for (const auto& p : e->parts) {
+      if (e->refused != refusal::none || p.resource != r || p.node != node) continue;
+      const bool is_monitor = p.kind == event_kind::monitor_result;
+      if (is_monitor && p.result == event_result::failed) return {&*e, &p};
+      if (p.result == event_result::ok && (is_monitor || p.action == event_action::start)) return {};
+    }
+  return {};
+}
+
 void causes::follow(explanation& out) {
   std::size_t parts_bytes = 0;
   while (!ahead_.empty()) {

@@ -17,6 +17,9 @@ public:
   void from(log_index index) {
     if (index != log_index{}) ahead_.insert(index);
   }
+  // The newest failed monitor of the resource on the node, unless it has started there since. Null if there is none.
+  [[nodiscard]] std::pair<const event*, const event_data*> unrecovered_monitor(const resource_name& r,
+                                                                               const node_name& node) const;
   // Newest first, at most max_chain; each with its own causes, as far as they concern the subject.
   void follow(explanation& out);
 

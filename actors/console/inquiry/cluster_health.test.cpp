@@ -27,6 +27,7 @@ config::cluster with_devices() {
   c.devices = {power_switch()};
   c.resources[1].promotable.reset();
   c.resources[1].clone.emplace();
+  for (auto& r : c.resources) r.monitored = false;
   return c;
 }
 
@@ -62,6 +63,16 @@ struct shop : cluster::test::script {
   }
   [[nodiscard]] bool has(const std::string& signature) const { return found().find(signature) != std::string::npos; }
 };
+
+TEST_CASE("health: a resource without a monitor is a notice, unless that is intended") {
+  auto configuration = with_devices();
+  configuration.resources[0].monitored = true;
+  const shop c(configuration);
+  CHECK(c.found() == "not-monitored [n1 db]");
+  CHECK(cluster_findings(c.s, c.clock).at(0).how == severity::remark);
+  configuration.resources[0].monitors = {{10s, 20s, {}}};
+  CHECK(shop(configuration).found() == "");
+}
 
 TEST_CASE("health: maintenance alone is no problem") {
   shop c;

@@ -30,6 +30,18 @@ static std::vector<cluster::holder_key> adopted_instances(const cluster::state& 
   return out;
 }
 
+// Their state in the status is that of their last action.
+static std::vector<cluster::holder_key> unmonitored_instances(const cluster::state& s) {
+  std::vector<cluster::holder_key> out;
+  for (const auto& [key, entry] : s.all<cluster::holder_key>()) {
+    const auto* configured = cluster::standing_of(s, key.resource);
+    if (configured == nullptr || !std::holds_alternative<cluster::running>(entry.value.now)) continue;
+    const auto* definition = cluster::definition_of(s, key.resource, configured->defined_at);
+    if (definition->monitored && definition->monitors.empty()) out.push_back(key);
+  }
+  return out;
+}
+
 static void add_one_for_all(cluster_status& out, finding_kind kind, const std::vector<cluster::holder_key>& instances) {
   if (instances.empty()) return;
   std::set<resource_name> resources;
@@ -133,6 +145,7 @@ static void add_lost_starts(cluster_status& out, const cluster::state& s) {
 
 void add_instance_findings(cluster_status& out, const cluster::state& s) {
   add_lost_starts(out, s);
+  add_one_for_all(out, finding_kind::not_monitored, unmonitored_instances(s));
   add_one_for_all(out, finding_kind::resource_adopted, adopted_instances(s));
   add_one_for_all(out, finding_kind::reload_pending, cluster::due_reloads(s));
   add_host_findings(out, s);

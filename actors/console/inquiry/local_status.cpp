@@ -4,6 +4,7 @@
 #include "actors/console/inquiry/summary.hpp"
 #include "messages/console/failovers.hpp"
 #include "messages/findings/kinds.hpp"
+#include "transport/refusal.hpp"
 
 #include <algorithm>
 
@@ -19,10 +20,20 @@ static void add_observed(node_status& out, const finding& f) {
   add(out.findings, f);
 }
 
+// A daemon that starts knows no node until it has read its journal, and a new node may connect before it is added.
+static void forget_early_rejections(node_status& out) {
+  std::erase_if(out.refused, [&](const refused_line& r) {
+    return r.why == to_text(transport::refusal::unknown_node) &&
+           std::ranges::any_of(out.cluster->members,
+                               [&](const auto& m) { return m.configured && m.node.text == r.last_who; });
+  });
+}
+
 node_status joined_status(local_status local, std::optional<cluster_status> whole) {
   auto& out = local.status;
   out.cluster = std::move(whole);
   for (const auto& f : local.observed) add_observed(out, f);
+  if (out.cluster) forget_early_rejections(out);
   if (local.replica) {
     out.replica = line_of(*local.replica);
     if (out.cluster) set_standings(out.cluster->voters, out.node, *local.replica);

@@ -1,5 +1,6 @@
 #include "actors/cluster/testing/script.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
+#include "agents/services/advice.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <doctest/doctest.h>
@@ -97,6 +98,23 @@ TEST_CASE("under pgsql the lock of the last primary may go, where no replica tak
   CHECK_FALSE(c.told().empty());
   c.note("n2", "redis-data-status", "LATEST");
   CHECK(c.told() == "primary-locked n3 others=1");
+}
+
+TEST_CASE("under pgsql a former primary needs a base backup once there is a new primary") {
+  database c("pgsql");
+  c.start("redis", "n3");
+  c.report("n3", {command::act_done{resource_name{"redis"}, 0, c.open_act("redis", "n3"), command::act_end::failed, 1,
+                                    "You have to remove /tmp/PGSQL.lock file"}});
+  CHECK(c.told().empty());
+  c.promote("n1");
+  CHECK(c.told() == "former-primary n3 others=0");
+
+  auto definition = c.s.config().value.resources[1];
+  CHECK(agents::services::demotion_warning(definition).empty());
+  definition.params["rep_mode"] = "sync";
+  CHECK_FALSE(agents::services::demotion_warning(definition).empty());
+  definition.agent.type = "pgsqlms";
+  CHECK(agents::services::demotion_warning(definition).empty());
 }
 
 TEST_CASE("other agents speak for themselves") {

@@ -233,11 +233,21 @@ private:
                     ? ""
                     : fmt::format(" (no longer configured; run `troupe cleanup {}` to clear it)", r.text);
     for (auto& [key, f] : s_.all<cluster::failure_key>())
-      if (key.resource == r)
+      if (key.resource == r) {
         say(fmt::format("{} failed {} on {}, last {}{}{}", r.text,
                         f.value.count == 1 ? "once" : fmt::format("{} times", f.value.count), key.node.text,
                         when(s_, f.value.last), note_of(cluster::failure_detail(f.value)), gone),
             f.version);
+        if (f.value.operation != cluster::failed_operation::monitor) first_failure(key);
+      }
+  }
+
+  // The record has only the last failure, which may be a consequence of a failed monitor.
+  void first_failure(const cluster::failure_key& key) {
+    if (auto [e, monitor] = back_.unrecovered_monitor(key.resource, key.node); e)
+      say(fmt::format("before that, the monitor of {} failed on {} (#{}): {}{}", key.resource.text, key.node.text,
+                      e->index.value, exit_text(monitor->exit_code), note_of(monitor->cause)),
+          e->index);
   }
 
   // Due, and nothing is in its way: after a failure it is the supervisor that waits.

@@ -314,4 +314,28 @@ TEST_CASE("what the history has lost is named; what is nowhere is nothing") {
   CHECK_FALSE(explain(c.s, c.history, "nothing"));
 }
 
+TEST_CASE("why names the failed monitor that later failures have replaced in the record") {
+  told c;
+  const resource_name db{"db"};
+  const auto report = [&](command::report_item item) {
+    return c.with(command::report{node_name{"n1"}, c.session("n1"), c.node("n1").reports + 1, {std::move(item)}},
+                  reason::result, {}, "n1");
+  };
+  const auto perform = [&](config::action action, command::act_end end) {
+    const auto act = c.with(command::act{c.cell("db", "n1"), action, c.session("n1"), {}}, reason::recovery, {});
+    report(command::act_done{db, 0, act, end, end == command::act_end::ok ? 0 : 1, ""});
+  };
+  perform(config::action::start, command::act_end::ok);
+  const auto monitor = report(command::monitored{db, 0, false, 7, "killed"});
+  const auto names_monitor = [&] {
+    return std::ranges::count(explain(c.s, c.history, "db").value().chain, monitor, &event::index) == 1;
+  };
+  perform(config::action::stop, command::act_end::ok);
+  perform(config::action::start, command::act_end::failed);
+  CHECK(names_monitor());
+  perform(config::action::stop, command::act_end::ok);
+  perform(config::action::start, command::act_end::ok);
+  CHECK_FALSE(names_monitor());
+}
+
 } // namespace troupe::why_test

@@ -14,7 +14,7 @@ std::string resources(std::size_t count) {
 }
 
 std::string origin_and_result(const console::failover_summary& f) {
-  auto head = "from " + f.node.text;
+  auto head = "from " + f.node.text + (f.resource.empty() ? "" : ", where " + f.resource.text + " failed");
   if (!f.over) return head + " is not complete";
   if (f.not_recovered > 0) return head + ": " + resources(f.not_recovered) + " did not start at once";
   if (f.recovered == 0) return head + ": no resource was started";

@@ -201,4 +201,39 @@ TEST_CASE("the loss of a node that holds nothing is complete at once") {
   CHECK(cli::failovers_of(s.events).at(0).over);
 }
 
+TEST_CASE("the last failover may begin with a failed monitor") {
+  using config::action;
+  story s;
+  const auto perform = [&](int at, action what, const node_name& node, act_end end = act_end::ok) {
+    const auto request = s.add(at, act{{db, 0, node}, what, {}, {}});
+    s.add(at + 500, report{node, {}, 1, {act_done{db, 0, request, end, end == act_end::ok ? 0 : 1, ""}}});
+  };
+  const auto last = [&] {
+    const auto needed = console::events_of_failovers(s.events);
+    return console::last_failover({needed.begin(), needed.end()});
+  };
+  s.add(1'000, report{n1, {}, 1, {monitored{db, 0, false, 7, ""}}});
+  perform(2'000, action::stop, n1);
+  std::optional<console::failover_summary> expected{
+      {n1, stamp{milliseconds{1'000}}, stamp{milliseconds{4'500}}, true, 1, 0, db}};
+  SUBCASE("a replica is promoted") {
+    perform(3'000, action::start, n1, act_end::failed);
+    perform(4'000, action::promote, n2);
+  }
+  SUBCASE("the resource starts elsewhere") {
+    perform(4'000, action::start, n2);
+  }
+  SUBCASE("it is restarted in place, and moves later") {
+    perform(3'000, action::start, n1);
+    perform(4'000, action::start, n2);
+    expected.reset();
+  }
+  SUBCASE("a replica has failed, and the primary moves later") {
+    perform(3'000, action::demote, n3);
+    perform(4'000, action::promote, n2);
+    expected.reset();
+  }
+  CHECK(last() == expected);
+}
+
 } // namespace troupe::failovers_test

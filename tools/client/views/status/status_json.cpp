@@ -221,7 +221,8 @@ ordered_json failover_json(const console::failover_summary& f) {
           {"duration_ms", std::chrono::floor<std::chrono::milliseconds>(span(f.from, f.to)).count()},
           {"complete", f.over},
           {"recovered", f.recovered},
-          {"not_recovered", f.not_recovered}};
+          {"not_recovered", f.not_recovered},
+          {"resource", f.resource.empty() ? ordered_json() : ordered_json(f.resource.text)}};
 }
 
 ordered_json quorum_json(const console::quorum_view& q) {
