@@ -14,10 +14,15 @@ using cluster::test::address_cluster, cluster::test::lapse;
 
 const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
 
+config::cluster with_monitors(config::cluster c) {
+  for (auto& r : c.resources) r.monitors = {{std::chrono::seconds{10}, std::chrono::seconds{20}, {}}};
+  return c;
+}
+
 // Every resource runs on n1.
 struct served : planned {
   explicit served(const config::cluster& c = address_cluster())
-    : planned(c) {
+    : planned(with_monitors(c)) {
     for (const auto& r : c.resources) assign(r.name.text.c_str(), {"n1"});
     settle();
   }

@@ -29,6 +29,7 @@ struct shop : script {
   static config::cluster only_db() {
     auto c = cluster::test::three_nodes();
     c.resources.resize(1);
+    c.resources[0].monitors = {{10s, 20s, {}}};
     config::fence_device power;
     power.name = device_name{"power"};
     power.targets = {node_name{"n1"}, node_name{"n2"}, node_name{"n3"}};
