@@ -26,6 +26,18 @@ unit_tests += [['sim', files(
   'simulated/late_orders.test.cpp',
 )]]
 
+unit_tests += [['requests', files(
+  'simulated/requests/advice.cpp',
+  'simulated/requests/clusters.cpp',
+  'simulated/requests/judges.cpp',
+  'simulated/requests/matrix.test.cpp',
+  'simulated/requests/process_copy.cpp',
+  'simulated/requests/requests.cpp',
+  'simulated/requests/sending.cpp',
+  'simulated/requests/states.cpp',
+  'simulated/requests/test_cluster.cpp',
+)]]
+
 # The programs build/tests/test-NAME, and their libraries.
 test_programs = {
   'actors': actor_libraries,
@@ -35,6 +47,7 @@ test_programs = {
   'consensus': core_libraries,
   'console': core_libraries,
   'imports': client_libraries + import_libraries + ['command_core'],
+  'requests': sim_libraries,
   'resource': core_libraries,
   'sim': sim_libraries,
   'supervisor': core_libraries,

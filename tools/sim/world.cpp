@@ -509,7 +509,8 @@ duration world::until_started_by_hand() {
 void world::daemon_ended(machine_index m) {
   auto& here = *machines_[m.value];
   if (here.addresses) here.addresses->finish_calls();
-  if (users_ && here.running->ended_for_good() && !here.stays_away) here.stays_away = until_started_by_hand();
+  if (has_console(options_.drawn) && here.running->ended_for_good() && !here.stays_away)
+    here.stays_away = until_started_by_hand();
   if (auto away = std::exchange(here.stays_away, std::nullopt)) {
     kernel_.effects().add(effect::daemon_left);
     kill_daemon(m, truth_cause::left, *away);

@@ -1,0 +1,170 @@
+#include "tests/simulated/requests/states.hpp"
+
+#include "tools/sim/alternatives.hpp"
+
+namespace troupe::sim::request_matrix {
+
+namespace states {
+
+using command::directive_kind;
+
+// A dry run and its request both fit into a step that takes this long.
+constexpr duration long_step = 8s;
+
+void direct(test_cluster& c, command::directive d) {
+  c.require(console::order{std::move(d)});
+}
+
+void begin(test_cluster& c, operations::request what, const node_name& avoided = {}) {
+  c.require(console::order{command::operation_requested{std::move(what)}}, avoided);
+}
+
+void slow_down_start(test_cluster& c) {
+  c.strike(faults::agent_slow{{}, "app", "start", long_step});
+}
+
+void await_start(test_cluster& c) {
+  c.await("the start of app", [&] { return c.is_starting("app"); });
+  c.pass(1s); // the other resources arrive
+}
+
+void leave_last_node(test_cluster& c) {
+  const auto node = c.shape().last_full_node();
+  begin(c, operations::leave{node});
+  c.await("the end of the daemon", [&] { return !c.has_daemon(node); });
+  c.settle();
+}
+
+void break_fence_device(test_cluster& c) {
+  c.strike(faults::fence_fails{{busy_node}});
+}
+
+void begin_failing_fence_test(test_cluster& c) {
+  break_fence_device(c);
+  c.require(console::fence{busy_node, {}, "test"}, busy_node);
+  c.pass(2s);
+}
+
+void unplug_last_node(test_cluster& c) {
+  c.strike(faults::fence_fails{{c.shape().last_full_node()}});
+  c.strike(faults::power_loss{c.shape().last_full_node(), true});
+  c.settle();
+}
+
+void crash_app(test_cluster& c) {
+  slow_down_start(c);
+  c.strike(faults::service_dies{busy_node, "app"});
+  await_start(c);
+}
+
+void crash_app_for_good(test_cluster& c) {
+  c.strike(faults::agent_fails{{busy_node}, "app", "start"});
+  crash_app(c);
+}
+
+void await_health_check(test_cluster& c) {
+  c.strike(faults::service_dies{busy_node, "app"});
+  c.await("the start of app", [&] { return c.runs("app", busy_node) && !c.is_starting("app"); });
+}
+
+void end_maintenance(test_cluster& c) {
+  direct(c, {directive_kind::maintenance});
+  c.pass(2s);
+  c.strike(faults::agent_slow{{}, "", "monitor", 3s}, 1s); // the probes
+  direct(c, {directive_kind::maintenance, "", true});
+}
+
+// The lost node owes its probes, so no resource can start. A pair has no quorum to end the maintenance.
+void lose_node_in_maintenance(test_cluster& c) {
+  direct(c, {directive_kind::maintenance});
+  unplug_last_node(c);
+  if (c.shape().machines() > 2) direct(c, {directive_kind::maintenance, "", true});
+  c.settle();
+}
+
+void set_directives(test_cluster& c) {
+  direct(c, {directive_kind::standby, c.shape().last_full_node().text});
+  direct(c, {directive_kind::maintenance, "cache"});
+  direct(c, {directive_kind::target_role, "billing", false, config::role::stopped});
+  direct(c, {.kind = directive_kind::move, .subject = "web", .to = busy_node});
+  direct(c, {.kind = directive_kind::ban, .subject = "vip", .node = tape_node});
+  c.require(console::order{command::token_created{token_key, {}, 1h}});
+  c.settle();
+}
+
+void await_evacuation(test_cluster& c) {
+  const auto node = c.shape().last_full_node();
+  auto next = c.log().config();
+  std::ranges::find(next.nodes, node, &config::node::name)->evacuate = true;
+  c.require(console::order{command::config_set{c.log().config_version(), next}});
+  c.strike(faults::power_loss{node});
+  c.await("the evacuation", [&] { return c.log().find(cluster::evacuation_key{node}) != nullptr; });
+  c.settle();
+}
+
+void hold_at_start(test_cluster& c, operations::request what) {
+  slow_down_start(c);
+  begin(c, std::move(what), busy_node);
+  await_start(c);
+}
+
+// One for each kind of operation. A kind without one does not compile.
+void open(test_cluster& c, const operations::leave&) {
+  hold_at_start(c, operations::leave{busy_node});
+}
+void open(test_cluster& c, const operations::remove_node&) {
+  hold_at_start(c, operations::remove_node{busy_node});
+}
+void open(test_cluster& c, const operations::restart&) {
+  hold_at_start(c, operations::restart{"web"});
+}
+void open(test_cluster& c, const operations::switchover&) {
+  hold_at_start(c, operations::switchover{"web", {}, tape_node});
+}
+void open(test_cluster& c, const operations::rolling_update&) {
+  c.set_patch_time(long_step);
+  begin(c, operations::rolling_update{.nodes = {busy_node}, .expect_reboot = true}, busy_node);
+  c.await("the patch", [&] { return c.is_patching(); });
+}
+void open(test_cluster& c, const operations::revoke_ticket&) {
+  c.strike(faults::agent_slow{{}, "billing", "stop", long_step});
+  c.strike(faults::fence_fails{{busy_node}}, long_step / 2);
+  begin(c, operations::revoke_ticket{ticket_name, {busy_node}}, busy_node);
+  c.pass(500ms);
+}
+
+void begin_failing_switchover(test_cluster& c) {
+  c.strike(faults::agent_fails{{tape_node}, "app", "start"});
+  open(c, operations::switchover{});
+}
+
+} // namespace states
+
+std::vector<cluster_state> cluster_states() {
+  using namespace states;
+  std::vector<cluster_state> all{
+      {"healthy", [](test_cluster&) {}},
+      {"a node has left", leave_last_node},
+      {"a fence device is broken", break_fence_device},
+      {"a fence test is failing", begin_failing_fence_test},
+      {"a lost node is unfenceable", unplug_last_node},
+      {"a start is in progress", crash_app, true},
+      {"a start will fail", crash_app_for_good, true, true},
+      {"a health check is pending", await_health_check, true},
+      {"just after maintenance", end_maintenance},
+      {"a node was lost in maintenance", lose_node_in_maintenance},
+      {"directives are active", set_directives},
+      {"an evacuation is pending", await_evacuation},
+      {"a switchover will fail", begin_failing_switchover, true, true},
+  };
+  for (const auto& kind : alternatives_of<operations::request>()) {
+    auto enter = [&kind](test_cluster& c) {
+      std::visit([&](const auto& each) { states::open(c, each); }, kind);
+      c.await("an open operation", [&] { return c.open_operation() != nullptr; });
+    };
+    all.push_back({std::string(operations::kind_of(kind)) + " is open", enter, true});
+  }
+  return all;
+}
+
+} // namespace troupe::sim::request_matrix
