@@ -168,6 +168,8 @@ invariant_registry standard_invariants() {
   all.add("I9", "a healthy holder of an address has no gap", addresses_have_no_gaps);
   all.add("I9", "an address in maintenance is served without a daemon", addresses_survive_maintenance);
   all.add("I7", "a healthy node gets its vote back while a witness is down", votes_return);
+  all.add("I17", "a request costs only what it names or warns of", requests_announce_costs);
+  all.add("I17", "a fence request stops nothing on a healthy node", fence_tests_stop_nothing);
   return all;
 }
 

@@ -174,6 +174,8 @@ sim_sources += files(
 )
 sim_command_sources += files(
   'judges/user/operation_ends.cpp',
+  'judges/user/request_costs.cpp',
+  'judges/user/fence_tests.cpp',
   'scenarios/scenario_file.cpp',
   'plants/catalog.cpp',
   'plants/hooks.cpp',
@@ -204,6 +206,7 @@ unit_tests += [['sim', files(
   'judges/testing/order.test.cpp',
   'judges/user/user_judges.test.cpp',
   'judges/user/operation_judges.test.cpp',
+  'judges/user/request_judges.test.cpp',
   'kernel.test.cpp',
   'large_command.test.cpp',
   'judges/testing/availability.test.cpp',

@@ -44,7 +44,8 @@ console_users::console_users(workplace at, instant works_from, const draws& draw
   , random_(at_.k.random_for("console users"))
   , longest_pause_(time_between(random_, 4s, 30s))
   , prefers_operations_(drawn.has("operations-in-faults"))
-  , prefers_removal_(drawn.has("node-removal")) {
+  , prefers_removal_(drawn.has("node-removal"))
+  , prefers_costs_(drawn.has("request-costs")) {
   for (const auto& kind : request_kinds()) kinds_.insert(kinds_.end(), user_detail::draw_weight(kind, random_), &kind);
   auto& k = at_.k;
   k.after(5s, k.world(), [this] { monitor(); });
@@ -129,6 +130,7 @@ void console_users::make_typing_mistake() {
 void console_users::test_an_assurance() {
   if (log_.empty() || log_.config().resources.empty()) return;
   if (prefers_removal_ && operations_.are_available()) return remove_a_node(user_detail::max_removal_attempts);
+  if (prefers_costs_) return test_a_cost();
   at_.ask({any_member(), console::ask_status{.with_survival = true}}, [this](const exchange& done) {
     const auto* status = std::get_if<console::node_status>(&done.answer);
     const bool promises = status != nullptr && status->cluster && status->cluster->survives &&
@@ -149,6 +151,25 @@ void console_users::test_a_request() {
     if (choice == 1) send(console::order{command::node_removal{}});
     if (choice == 2) send(console::order{command::directive{command::directive_kind::restart}});
   }
+}
+
+// Half of the cases are fence tests. Half of those fail, and may then be cancelled.
+void console_users::test_a_cost() {
+  using enum command::directive_kind;
+  static constexpr std::array kinds{standby, standby, ban, move, target_role};
+  const auto where = any_member();
+  if (one_in(random_, 2)) {
+    const console::order kind{command::directive{pick(random_, kinds)}};
+    return at_.ask({where, draw_request(kind, log_, at_.k.hardware(where).name, random_)}, {});
+  }
+  const auto target = at_.k.hardware(any_member()).name;
+  const bool fails = one_in(random_, 2);
+  if (fails) at_.strike(30s, faults::fence_fails{{target}});
+  at_.ask({where, console::fence{target, {}, "test"}}, {});
+  if (fails && one_in(random_, 2))
+    at_.k.after(time_between(random_, 1s, 10s), at_.k.world(), [this, where, subject = target.text] {
+      at_.ask({where, console::order{command::directive{fence, subject, true}}}, {});
+    });
 }
 
 // A lasting fault or a request of an operator often rules out the first node that is drawn.

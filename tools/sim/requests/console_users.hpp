@@ -25,6 +25,7 @@ private:
   void make_typing_mistake();
   void test_an_assurance();
   void test_a_request();
+  void test_a_cost();
   void remove_a_node(int attempts_left);
   void cause_promised_loss(const console::node_status& status);
   void undo_changes();
@@ -40,6 +41,7 @@ private:
   duration longest_pause_;
   bool prefers_operations_; // to the loss that `status` promises to survive
   bool prefers_removal_;    // to any other assurance
+  bool prefers_costs_;      // of an unconditional request, to all but a removal
 };
 
 } // namespace troupe::sim

@@ -70,6 +70,7 @@ const std::vector<row>& rows() {
       {"capacity", feature, 8, nullptr, 2, family::nodes},
       {"always-even", feature, 2, nullptr, 4, family::nodes},
       {"node-removal", feature, 6, nullptr, 3},
+      {"request-costs", feature, 6, nullptr, 2},
       // Resources
       {"constraints", feature, 4},
       {"hard-placement", feature, 5, nullptr, 2},

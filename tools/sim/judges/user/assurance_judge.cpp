@@ -1,5 +1,6 @@
 #include "tools/sim/judges/user/assurance_judge.hpp"
 
+#include "messages/promotion.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
 #include <fmt/format.h>
@@ -8,6 +9,15 @@ namespace troupe::sim {
 
 // For the obstacles that end by themselves, such as a fence device with a fallback.
 static constexpr duration assurance_patience = std::chrono::seconds{25};
+
+bool is_harmless_request(const command::body& request) {
+  auto moves_nothing = [](const command::attribute_item& item) {
+    return item.name != health_attribute && !item.name.starts_with(promotion_attribute({}));
+  };
+  const auto* set = std::get_if<command::attributes>(&request);
+  if (set != nullptr) return std::ranges::all_of(set->items, moves_nothing);
+  return std::holds_alternative<command::tick>(request); // of the console
+}
 
 // Fence devices are checked when the daemon starts, and then once an hour.
 bool assurance_judge::is_hidden(const world_health::fault_period& p) const {
@@ -71,7 +81,7 @@ bool assurance_judge::has_quorum() const {
          }) > std::ssize(world_.log().voters());
 }
 
-void assurance_judge::begin(assurance a) {
+void assurance_judge::begin(assurance a, const std::set<service>& also) {
   const auto now = world_.now();
   if (given_ || now < changed_at_ + node_reports_within || !world_.quorum().exists() ||
       std::ranges::any_of(world_.health().periods(),
@@ -80,7 +90,8 @@ void assurance_judge::begin(assurance a) {
   count_case();
   no_quorum_ = outage_clock(now);
   for (const auto& s : services_of(world_.config()))
-    if (a.covers_services && serving_count(world_, s) > 0 && is_wanted(world_, s)) services_.try_emplace(s, now);
+    if (a.covers_services && serving_count(world_, s) > 0 && (is_wanted(world_, s) || also.contains(s)))
+      services_.try_emplace(s, now);
   given_ = std::move(a);
 }
 

@@ -9,6 +9,9 @@
 
 namespace troupe::sim {
 
+// It moves and stops nothing.
+[[nodiscard]] bool is_harmless_request(const command::body& request);
+
 class assurance_judge : public user_judge {
 public:
   using user_judge::user_judge;
@@ -30,7 +33,9 @@ protected:
   [[nodiscard]] virtual bool is_hidden(const world_health::fault_period& p) const;
   [[nodiscard]] virtual bool has_slow_node() const { return world_.quorum().has_grey_node(); } // it extends the limit
 
-  void begin(assurance a); // unless one is active, or the cluster has not been calm
+  // Unless one is active, or the cluster has not been calm. It covers the wanted services that work, and those of
+  // `also`.
+  void begin(assurance a, const std::set<service>& also = {});
   void end(instant at);
   void exempt(const std::function<bool(const service&)>& is_exempt);
 

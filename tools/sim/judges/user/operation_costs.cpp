@@ -3,7 +3,6 @@
 // The assurance outlasts what operations must cope with: the reboot of a reserved node, a brief restart of a daemon,
 // and starts that fail on other nodes.
 #include "messages/operations/text.hpp"
-#include "messages/promotion.hpp"
 #include "tools/sim/judges/user/assurance_judge.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
@@ -16,15 +15,6 @@ constexpr duration brief_restart = std::chrono::seconds{1};
 bool fails_starts(const fault_kind& what) {
   const auto* agent = std::get_if<faults::agent_fails>(&what);
   return agent != nullptr && agent->action == "start" && agent->status == 1;
-}
-
-bool is_harmless(const command::body& request) {
-  auto moves_nothing = [](const command::attribute_item& item) {
-    return item.name != health_attribute && !item.name.starts_with(promotion_attribute({}));
-  };
-  const auto* set = std::get_if<command::attributes>(&request);
-  if (set != nullptr) return std::ranges::all_of(set->items, moves_nothing);
-  return command::concerns_operation(request) || std::holds_alternative<command::tick>(request); // of the console
 }
 
 // The operator has accepted the consequences.
@@ -61,7 +51,7 @@ private:
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     assurance_judge::fact(at, what, after);
-    if (what.from.by.user && !is_harmless(what.what)) return end(at);
+    if (what.from.by.user && !command::concerns_operation(what.what) && !is_harmless_request(what.what)) return end(at);
     for (const auto& [key, found] : after.all<cluster::operation_key>())
       if (found.value.admitted && admitted_.insert(key.id).second) admit(at, found.value.what);
   }

@@ -17,6 +17,8 @@ std::unique_ptr<observer> dependents_wait_for_checks(const situation& w);
 std::unique_ptr<observer> operations_are_limited(const situation& w);
 std::unique_ptr<observer> operations_cost_nothing(const situation& w);
 std::unique_ptr<observer> operation_results_are_true(const situation& w);
+std::unique_ptr<observer> requests_announce_costs(const situation& w);
+std::unique_ptr<observer> fence_tests_stop_nothing(const situation& w);
 std::unique_ptr<observer> operations_end(const situation& w);
 std::unique_ptr<observer> tickets_fence_only_holders(const situation& w);
 
