@@ -12,7 +12,9 @@
 namespace troupe::sim::request_matrix {
 
 // A service counts as stopped for good if it is still down after this further time.
-constexpr duration recovery_limit = 2min;
+constexpr duration recovery_limit = 1min;
+
+constexpr duration control_margin = 15s; // the control is shared, so it can afford to wait for late recoveries
 
 // By their positions in the lists. The request is unset for the question whether a state is needed at all.
 using selection = std::function<bool(std::size_t shape, std::size_t state, std::optional<std::size_t> request)>;
@@ -53,7 +55,7 @@ facts try_request(test_cluster& c, const cluster_state& state, const test_reques
     return got.real.is_accepted() ? unannounced_costs(request, got.real, control, c.observed())
                                   : changes_despite_refusal(control, c.observed());
   };
-  c.passes_until([&] { return judge().empty(); }, recovery_limit);
+  for (const auto end = c.now() + recovery_limit; c.now() < end && !judge().empty();) c.pass(2s);
   auto found = judge();
   for (auto& each : dry_run_differences(state, request, got)) found.push_back(std::move(each));
 
@@ -69,6 +71,7 @@ facts try_state(test_cluster& c, const cluster_state& state, const std::function
   c.begin_observation();
   const auto control = in_named_copy("/control", [&] {
     c.settle();
+    c.pass(control_margin);
     return c.observed();
   });
   facts found;
@@ -87,13 +90,15 @@ facts run_matrix(const selection& is_selected) {
     const auto& shape = cluster_shapes()[s];
     if (!is_chosen(0, shape.name)) continue;
     test_cluster c(shape, trace_if_requested());
-    for (std::size_t t = 0; t < states.size(); ++t)
-      if (is_selected(s, t, std::nullopt) && is_chosen(1, states[t].name))
-        found.merge(in_named_copy(shape.name + "/" + states[t].name, [&] {
-          return try_state(c, states[t], [&](std::size_t request) { return is_selected(s, t, request); });
-        }));
+    for (std::size_t t = 0; t < states.size(); ++t) {
+      if (!is_selected(s, t, std::nullopt) || !is_chosen(1, states[t].name)) continue;
+      auto more = in_named_copy(shape.name + "/" + states[t].name, [&] {
+        return try_state(c, states[t], [&](std::size_t request) { return is_selected(s, t, request); });
+      });
+      for (const auto& text : texts_of(more, topic::violation)) FAIL_CHECK(text);
+      found.merge(more);
+    }
   }
-  for (const auto& text : texts_of(found, topic::violation)) FAIL_CHECK(text);
   return found;
 }
 

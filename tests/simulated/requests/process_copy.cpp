@@ -18,7 +18,8 @@ std::set<std::string> texts_of(const facts& all, topic about) {
 }
 
 [[noreturn]] static void work_and_exit(const std::function<facts()>& work, int pipe_end) {
-  for (const int crash : {SIGSEGV, SIGABRT}) std::signal(crash, SIG_DFL); // only the original reports to doctest
+  for (const int crash : {SIGSEGV, SIGABRT, SIGTERM, SIGINT})
+    std::signal(crash, SIG_DFL); // only the original reports to doctest
   facts found;
   try {
     found = work();

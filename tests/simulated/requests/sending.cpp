@@ -16,8 +16,10 @@ std::vector<operations::cause> causes_of(const std::vector<operations::explained
 }
 
 reply reply_of(const console::answer& a) {
-  if (const auto* failed = std::get_if<console::failed>(&a))
-    return {failed->cause.kind.empty() ? "failed" : failed->cause.kind, failed->why};
+  const auto* failed = std::get_if<console::failed>(&a);
+  if (failed != nullptr && failed->cause.is(console::refusal_kind::expired)) // it has waited for quorum
+    return {std::string(name_of(console::refusal_kind::no_quorum)), failed->why};
+  if (failed != nullptr) return {failed->cause.kind.empty() ? "failed" : failed->cause.kind, failed->why};
   if (!is_accepted(a)) return {text_of(a), text_of(a)};
   const auto* done = std::get_if<console::ordered>(&a);
   return {.warnings = done != nullptr ? causes_of(done->warnings) : std::vector<operations::cause>{}};
@@ -54,6 +56,10 @@ reply preview(test_cluster& c, const node_name& where, const operations::request
 
 replies send_operation(test_cluster& c, const node_name& where, const console::request& what) {
   replies out{preview(c, where, *operation_in(what)), {}};
+  const auto previewed = out.dry_run->warnings;
+  if (std::holds_alternative<operations::revoke_ticket>(*operation_in(what))) // it is unconditional too
+    for (const auto& w : try_change(c, where, std::get<console::order>(what)).warnings)
+      out.dry_run->warnings.push_back(w);
   const auto answer = c.ask(where, what);
   out.real = reply_of(answer);
   if (!out.real.is_accepted()) return out;
@@ -67,7 +73,7 @@ replies send_operation(test_cluster& c, const node_name& where, const console::r
   if (const auto* r = c.log().find(key); r != nullptr && r->result && r->result->how == operations::ending::refused)
     out.real = {r->result->why.kind, operations::explained(r->what, r->result->why).text};
   else if (out.dry_run->is_accepted())
-    out.real.warnings = out.dry_run->warnings;
+    out.real.warnings.insert(out.real.warnings.begin(), previewed.begin(), previewed.end());
   return out;
 }
 

@@ -12,10 +12,11 @@
 namespace troupe::sim::request_matrix {
 
 static constexpr duration poll_time = 50ms;
-static constexpr duration request_wait = 3s;      // for quorum
-static constexpr duration idle_time = 12s;        // longer than late-margin and a monitor's interval
-static constexpr duration stuck_time = 70s;       // `leave` waits a minute for votes
-static constexpr duration max_settle_time = 150s; // one of two nodes stops after five minutes without quorum
+static constexpr duration request_wait = 3s;          // for quorum
+static constexpr duration idle_time = 3s;             // longer than the wait for the health check
+static constexpr duration idle_time_after_loss = 12s; // of a daemon; longer than late-margin
+static constexpr duration stuck_time = 70s;           // `leave` waits a minute for votes
+static constexpr duration max_settle_time = 150s;     // one of two nodes stops after five minutes without quorum
 
 std::string primary_of(const std::string& resource) {
   return "the primary of " + resource;
@@ -117,12 +118,19 @@ void test_cluster::await(std::string_view what, const std::function<bool()>& don
 
 void test_cluster::settle() {
   active_at_ = now();
-  passes_until([&] { return starting_.empty() && now() >= active_at_ + (open_operation() ? stuck_time : idle_time); },
-               max_settle_time);
+  auto is_idle = [&] {
+    const bool is_fencing = std::ranges::any_of(log_.all<cluster::directive_key>(), [](const auto& d) {
+      return d.first.kind == command::directive_kind::fence;
+    });
+    const auto needed = open_operation() ? stuck_time : is_fencing ? idle_time_after_loss : idle_time;
+    return starting_.empty() && now() >= active_at_ + needed && now() >= daemon_changed_at_ + idle_time_after_loss;
+  };
+  passes_until(is_idle, max_settle_time);
 }
 
 void test_cluster::see(const truth_event& event) {
   active_at_ = event.at;
+  if (event.kind <= truth_kind::daemon_down) daemon_changed_at_ = event.at;
   const auto& node = world_.inside().hardware(event.machine).name;
   const bool ends = event.kind == truth_kind::service_stopped || event.kind == truth_kind::demoted;
   if (ends && undisturbed_.erase({event.slice, node}) > 0)

@@ -63,7 +63,7 @@ private:
 
   cluster_shape shape_;
   log_view log_;
-  instant active_at_{};
+  instant active_at_{}, daemon_changed_at_{};
   std::set<instance> starting_, start_failed_, undisturbed_;
   facts events_;
   std::set<std::pair<log_index, node_name>> patched_;
