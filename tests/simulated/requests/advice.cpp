@@ -71,6 +71,12 @@ std::optional<console::request> rolling_resumption(test_cluster& c) {
       command::operation_requested{operations::rolling_update{.resumes = operations::rolling_resumption{sequence}}});
 }
 
+console::request attribute_change(test_cluster& c, const command_line& line) {
+  const auto node = line.argument(1) == "NODE" ? c.console_node() : node_name{line.argument(1)};
+  const auto lasts = line.flags.contains("--until-reboot") ? command::lifetime::reboot : command::lifetime::forever;
+  return order(command::attributes{{{node, lasts, line.argument(2), line.argument(3)}}});
+}
+
 std::optional<console::request> request_for(test_cluster& c, const command_line& line) {
   const auto& verb = line.verb;
   const auto first = line.argument(0), second = line.argument(1);
@@ -91,6 +97,7 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
   if (verb == "restart" && has("--cancel")) return lift(directive_kind::restart, first);
   if (verb == "rolling" && has("--cancel")) return rolling_cancellation(c, has("--force"));
   if (verb == "rolling" && has("--resume")) return rolling_resumption(c);
+  if (verb == "attribute" && first == "set") return attribute_change(c, line);
   if (verb == "operation" && first == "cancel") return cancellation(c, log_index{std::stoull(second)});
   if (verb == "ticket" && first == "grant") return order(command::ticket_set{second, command::ticket_state::granted});
   if (verb == "ticket" && first == "standby") return order(command::ticket_set{second, command::ticket_state::standby});

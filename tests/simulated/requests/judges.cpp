@@ -13,16 +13,15 @@ std::set<std::string> only_in(const facts& these, const facts& others, topic abo
 }
 
 bool ends_quorum(const operations::cause& warning) {
-  return warning.kind.starts_with("voter-") || warning.kind == "only-voter";
+  return warning.kind.starts_with("voter-") || warning.kind == "only-voter" || warning.kind == "no-quorum";
 }
 
 // A warning of another kind may name a resource without saying that it stops.
-bool announces_loss(const operations::cause& warning, const std::string& service) {
+bool announces_loss(const operations::cause& warning, const std::string& service, bool is_forced) {
   static const std::set<std::string> of_primaries{"would-demote", "last-primary", "promote-failed"};
   static const std::set<std::string> of_resources{
-      "would-stop", "start-unconfirmed", "stops-with-node", "dependent-stops",
-      "outage",     "last-copy",         "start-failed",    "not-ready"};
-  const bool stops = of_resources.contains(warning.kind);
+      "would-stop", "start-unconfirmed", "stops-with-node", "dependent-stops", "outage", "last-copy", "start-failed"};
+  const bool stops = of_resources.contains(warning.kind) || (is_forced && warning.kind == "not-ready"); // others wait
   auto is_named = [&](const resource_name& r) {
     return (stops && service == r.text) ||
            ((stops || of_primaries.contains(warning.kind)) && service == primary_of(r.text));
@@ -54,10 +53,11 @@ violations unannounced_costs(const test_request& request, const reply& answer, c
   using namespace judges;
   violations found;
   auto report = [&](const std::string& cost) { found.push_back(summary(answer) + ", but " + cost); };
+  const bool is_forced = request.what == console::request{console::leave{false}};
   auto lost = only_in(control, observed, topic::serves);
   std::erase_if(lost, [&](const std::string& service) {
     return request.stops.contains(service) ||
-           std::ranges::any_of(answer.warnings, [&](const auto& w) { return announces_loss(w, service); });
+           std::ranges::any_of(answer.warnings, [&](const auto& w) { return announces_loss(w, service, is_forced); });
   });
   if (!lost.empty()) report(fmt::format("these stay down: {}", fmt::join(lost, ", ")));
   for (const auto& node : only_in(observed, control, topic::fenced))
@@ -91,10 +91,14 @@ violations dry_run_differences(const cluster_state& state, const test_request& r
   if (!got.dry_run) return {};
   const auto &dry = *got.dry_run, &real = got.real;
   if (dry.refusal == real.refusal && (!real.is_accepted() || dry.warnings == real.warnings)) return {};
-  // The exceptions of the manual. One of two nodes fences without quorum, which a dry run needs.
-  if (std::holds_alternative<console::fence>(request.what) && dry.refusal == name_of(console::refusal_kind::no_quorum))
+  // The exceptions of the manual. A dry run needs quorum. Without it, a request may have another obstacle too, and one
+  // of two nodes can still fence.
+  if (dry.refusal == name_of(console::refusal_kind::no_quorum) &&
+      (!real.is_accepted() || std::holds_alternative<console::fence>(request.what)))
     return {};
-  if (state.has_open_start && got.has_waited && !dry.is_accepted()) return {};
+  // An operation waits for a start in progress, whose result the dry run cannot know.
+  const bool names_wait = std::ranges::count(dry.warnings, "not-ready", &operations::cause::kind) > 0;
+  if (state.has_open_start && got.has_waited && (!dry.is_accepted() || names_wait)) return {};
   return {fmt::format("the dry run was {}, but the request was {}", judges::summary(dry), judges::summary(real))};
 }
 

@@ -44,10 +44,25 @@ facts in_named_copy(const std::string& name, const std::function<facts()>& work)
   return found;
 }
 
-facts try_request(test_cluster& c, const cluster_state& state, const test_request& request, const facts& control) {
+facts control_of(test_cluster& c) {
+  return in_named_copy("/control", [&] {
+    c.settle();
+    c.pass(control_margin);
+    return c.observed();
+  });
+}
+
+facts try_request(test_cluster& c, const cluster_state& state, const test_request& request, facts control) {
   const auto where = console_for(c, request);
   // The test's own two faults would leave a pair without a node for app.
   if (where.empty() || (request.breaks_starts && state.has_failing_start)) return {};
+  if (request.needs_drain) {
+    c.ask(where, console::order{command::directive{command::directive_kind::standby, request.target.text}});
+    c.settle();
+    if (!c.is_empty(request.target) || !c.has_daemon(where)) return {};
+    c.begin_observation();
+    control = control_of(c);
+  }
   if (request.prepare) request.prepare(c);
   const auto got = send(c, where, request.what);
   c.settle();
@@ -69,11 +84,7 @@ facts try_request(test_cluster& c, const cluster_state& state, const test_reques
 facts try_state(test_cluster& c, const cluster_state& state, const std::function<bool(std::size_t)>& is_selected) {
   state.enter(c);
   c.begin_observation();
-  const auto control = in_named_copy("/control", [&] {
-    c.settle();
-    c.pass(control_margin);
-    return c.observed();
-  });
+  const auto control = control_of(c);
   facts found;
   for (const auto& text : texts_of(control, topic::violation)) found.insert({topic::violation, text});
   const auto all = test_requests(c);

@@ -27,8 +27,7 @@ console::request operation(operations::request what) {
   return order(command::operation_requested{std::move(what)});
 }
 
-void add_node_requests(list& all, test_cluster& c, const std::string& title, const node_name& node) {
-  const auto session = c.log().find(cluster::member_key{node})->session;
+void add_node_requests(list& all, const std::string& title, const node_name& node) {
   auto stays_off = [node](test_cluster& in) { in.strike(faults::fence_on_fails{{node}}); };
   const list more{
       {"standby", directive({directive_kind::standby, node.text}), node},
@@ -41,7 +40,6 @@ void add_node_requests(list& all, test_cluster& c, const std::string& title, con
   for (auto each : more) all.push_back(std::move(each)), all.back().name += " of the " + title;
   if (node != busy_node) return;
   all.push_back({"leave of an older client", console::leave{true}, node});
-  all.push_back({"node remove of an older client", order(command::node_removal{node, session}), node});
   all.push_back({"fence --take-back", directive({directive_kind::fence, node.text, true}), node});
 }
 
@@ -122,7 +120,9 @@ void add_configurations(list& all, test_cluster& c) {
   auto resource = [](config::cluster& in, const char* name) {
     return std::ranges::find(in.resources, resource_name{name}, &config::resource::name);
   };
-  auto forbid_web = [](config::cluster& in) { in.locations.push_back({"web", busy_node, score::minus_infinity()}); };
+  auto forbid_web = [](config::cluster& in) {
+    std::ranges::find(in.locations, "web", &config::location::what)->weight = score::minus_infinity();
+  };
   const list more{
       {"apply of a parameter", apply([&](auto& in) { resource(in, "fs")->params["size"] = "2"; })},
       {"apply of a location", apply(forbid_web)},
@@ -142,6 +142,10 @@ void add_others(list& all, test_cluster& c) {
   const list more{
       // An operator who confirms a running node is outside the fault model, but the cluster refuses an online one.
       {"fence --confirmed-off", console::fence{last, boot, "checked"}, last},
+      {.name = "node remove of an older client",
+       .what = order(command::node_removal{last, c.log().find(cluster::member_key{last})->session}),
+       .target = last,
+       .needs_drain = true},
       {"ticket standby", order(command::ticket_set{ticket_name, command::ticket_state::standby}), {}, {"billing"}},
       {"cleanup", order(command::cleanup{resource_name{"app"}})},
       {"attribute set", order(command::attributes{{no_score}})},
@@ -179,9 +183,9 @@ std::vector<test_request> test_requests(test_cluster& c) {
   add_operations(all, c);
   add_configurations(all, c);
   add_others(all, c);
-  add_node_requests(all, c, "busy node", busy_node);
-  add_node_requests(all, c, "node with tape", tape_node);
-  if (const auto idle = c.shape().idle_node(); !idle.empty()) add_node_requests(all, c, "idle node", idle);
+  add_node_requests(all, "busy node", busy_node);
+  add_node_requests(all, "node with tape", tape_node);
+  if (const auto idle = c.shape().idle_node(); !idle.empty()) add_node_requests(all, "idle node", idle);
   return all;
 }
 

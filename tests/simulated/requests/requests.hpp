@@ -13,6 +13,7 @@ struct test_request {
   std::set<node_name> fences{};                 // the nodes that it may power off
   std::function<void(test_cluster&)> prepare{}; // a fault that only the request reveals
   bool breaks_starts = false;                   // of app, by that fault
+  bool needs_drain = false; // its client first puts the target in standby, and waits until it is empty
 };
 
 // They suit the cluster's present state. Their names and their order depend only on its shape.

@@ -56,6 +56,8 @@ reply preview(test_cluster& c, const node_name& where, const operations::request
 
 replies send_operation(test_cluster& c, const node_name& where, const console::request& what) {
   replies out{preview(c, where, *operation_in(what)), {}};
+  if (!out.dry_run->is_accepted() && std::holds_alternative<operations::rolling_update>(*operation_in(what)))
+    return {out.dry_run, *out.dry_run}; // its client always asks first, for the sake of the later nodes
   const auto previewed = out.dry_run->warnings;
   if (std::holds_alternative<operations::revoke_ticket>(*operation_in(what))) // it is unconditional too
     for (const auto& w : try_change(c, where, std::get<console::order>(what)).warnings)
@@ -70,7 +72,12 @@ replies send_operation(test_cluster& c, const node_name& where, const console::r
     return r != nullptr && (r->admitted || r->result);
   };
   c.passes_until(is_decided, admission_limit);
-  if (const auto* r = c.log().find(key); r != nullptr && r->result && r->result->how == operations::ending::refused)
+  const auto* r = c.log().find(key);
+  // A revocation is never refused. Its dry run predicts its failure in that form.
+  if (r != nullptr && r->result && r->result->why.kind == out.dry_run->refusal &&
+      std::holds_alternative<operations::revoke_ticket>(r->what) && r->result->how != operations::ending::refused)
+    out.dry_run->refusal.clear();
+  if (r != nullptr && r->result && r->result->how == operations::ending::refused)
     out.real = {r->result->why.kind, operations::explained(r->what, r->result->why).text};
   else if (out.dry_run->is_accepted())
     out.real.warnings.insert(out.real.warnings.begin(), previewed.begin(), previewed.end());

@@ -148,7 +148,10 @@ void test_cluster::operation(const operation_event& op) {
 }
 
 void test_cluster::applied(instant at, machine_index, const node::applied_command& what) {
-  if (what.after != nullptr) log_.follow(at, *what.after);
+  if (what.after == nullptr) return;
+  log_.follow(at, *what.after);
+  for (const auto& [key, found] : log_.all<cluster::operation_key>())
+    if (found.version == what.index) active_at_ = at;
 }
 
 void test_cluster::run_rolling_clients() {

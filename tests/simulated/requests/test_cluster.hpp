@@ -22,6 +22,7 @@ public:
   [[nodiscard]] bool has_daemon(const node_name& node);
   [[nodiscard]] bool has_power(const node_name& node);
   [[nodiscard]] bool runs(const std::string& resource, const node_name& node);
+  [[nodiscard]] bool is_empty(const node_name& node) { return world_.processes(machine(node)).services().empty(); }
   [[nodiscard]] bool is_starting(const std::string& resource) const;
   [[nodiscard]] const operations::record* open_operation() const; // the newest
 
