@@ -327,7 +327,7 @@ TEST_CASE("resources and groups") {
       {"monitored = false needs no monitor, and allows none",
        with_rest("[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\nmonitored = false\n[resource.b]\n"
                  "agent = \"ocf:heartbeat:Dummy\"\nmonitored = false\nmonitor.interval = \"1s\"\n"),
-       "f:6:13: error: resource.b.monitored: the resource has a monitor; remove `monitored = false`\n"},
+       "f:6:1: error: resource.b.monitored: the resource has a monitor; remove `monitored = false`\n"},
       {"no monitor; two at one interval; a role that it cannot have; no promotion",
        with_rest(
            "[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\n[resource.b]\nagent = \"ocf:heartbeat:Dummy\"\nmonitor = [{ "
