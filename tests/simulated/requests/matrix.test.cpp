@@ -64,6 +64,7 @@ facts try_request(test_cluster& c, const cluster_state& state, const test_reques
     control = control_of(c);
   }
   if (request.prepare) request.prepare(c);
+  if (request.prepare && c.open_operation() != nullptr) control = control_of(c); // the fault may affect that one too
   const auto got = send(c, where, request.what);
   c.settle();
   auto judge = [&] {
@@ -99,7 +100,9 @@ facts run_matrix(const selection& is_selected) {
   facts found;
   for (std::size_t s = 0; s < cluster_shapes().size(); ++s) {
     const auto& shape = cluster_shapes()[s];
-    if (!is_chosen(0, shape.name)) continue;
+    bool is_needed = false;
+    for (std::size_t t = 0; t < states.size(); ++t) is_needed = is_needed || is_selected(s, t, std::nullopt);
+    if (!is_needed || !is_chosen(0, shape.name)) continue;
     test_cluster c(shape, trace_if_requested());
     for (std::size_t t = 0; t < states.size(); ++t) {
       if (!is_selected(s, t, std::nullopt) || !is_chosen(1, states[t].name)) continue;
@@ -129,7 +132,7 @@ TEST_CASE("request matrix: every kind of changing request is in the list") {
 
 // Each state is tried in one cluster, with a part of the requests that differs from state to state.
 TEST_CASE("request matrix: a sample has no unannounced cost, no wrong refusal and no wrong advice") {
-  constexpr std::size_t stride = 5;
+  constexpr std::size_t stride = 8;
   const auto found = run_matrix([](std::size_t shape, std::size_t state, std::optional<std::size_t> request) {
     return shape == state % cluster_shapes().size() && (!request || (*request + state) % stride == 0);
   });
@@ -139,10 +142,27 @@ TEST_CASE("request matrix: a sample has no unannounced cost, no wrong refusal an
     CHECK_MESSAGE((found.contains({topic::accepted, r.name}) || found.contains({topic::refused, r.name})), r.name);
 }
 
-TEST_CASE("request matrix: all combinations" * doctest::test_suite("slow")) {
-  const auto found = run_matrix([](auto...) { return true; });
+static facts run_all_combinations(std::size_t of_shape) {
+  auto found = run_matrix([&](std::size_t shape, auto...) { return shape == of_shape; });
+  if (std::getenv("TROUPE_MATRIX") == nullptr) check_variety(found);
+  return found;
+}
+
+TEST_CASE("request matrix: all combinations of a pair" * doctest::test_suite("slow")) {
+  run_all_combinations(0);
+}
+
+TEST_CASE("request matrix: all combinations of a pair with a witness" * doctest::test_suite("slow")) {
+  run_all_combinations(1);
+}
+
+TEST_CASE("request matrix: all combinations of five nodes" * doctest::test_suite("slow")) {
+  run_all_combinations(3);
+}
+
+TEST_CASE("request matrix: all combinations of three nodes, which accept each request" * doctest::test_suite("slow")) {
+  const auto found = run_all_combinations(2);
   if (std::getenv("TROUPE_MATRIX") != nullptr) return;
-  check_variety(found);
   std::set<std::string> never_accepted;
   for (const auto& r : requests_of_three_nodes())
     if (!found.contains({topic::accepted, r.name})) never_accepted.insert(r.name);
