@@ -47,7 +47,7 @@ TEST_CASE("fence tests: only another cause excuses a stop on the tested node") {
     request_as_user(c, {directive_kind::standby, "n1"});
     excused = true;
   }
-  c.judge->operation({.at = c.now, .machine = n1, .slice = "db", .action = "stop"});
+  c.judge->operation({c.now, n1, 1, "db", "", "stop", "", std::nullopt});
   CHECK(c.objects_after(0s) != excused);
 }
 
