@@ -11,7 +11,7 @@
 
 namespace troupe::sim::request_matrix {
 
-// A service counts as stopped for good if it is still down after this further time.
+// A service counts as stopped permanently if it is still down after this further time.
 constexpr duration recovery_limit = 1min;
 
 constexpr duration control_margin = 15s; // the control is shared, so it can afford to wait for late recoveries

@@ -57,7 +57,7 @@ void crash_app(test_cluster& c) {
   await_start(c);
 }
 
-void crash_app_for_good(test_cluster& c) {
+void crash_app_and_fail_start(test_cluster& c) {
   c.strike(faults::agent_fails{{busy_node}, "app", "start"});
   crash_app(c);
 }
@@ -149,7 +149,7 @@ std::vector<cluster_state> cluster_states() {
       {"a fence test is failing", begin_failing_fence_test},
       {"a lost node is unfenceable", unplug_last_node},
       {"a start is in progress", crash_app, true},
-      {"a start will fail", crash_app_for_good, true, true},
+      {"a start will fail", crash_app_and_fail_start, true, true},
       {"a health check is pending", await_health_check, true},
       {"just after maintenance", end_maintenance},
       {"a node was lost in maintenance", lose_node_in_maintenance},
