@@ -156,6 +156,7 @@ enum class feature : std::uint32_t {
   unmonitored_resources = 11, // resource key `monitored`
   rolling_history = 11, // a rolling update remembers its patched nodes, accepted outages and promotion scores
   fence_tests = 11, // a request to fence an online node costs neither quorum nor a service where that is possible
+  deletions_at_rejoin = 11, // a delayed deletion of an attribute takes effect when its node rejoins
 };
 
 constexpr std::uint32_t level_for(feature f) {

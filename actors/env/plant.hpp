@@ -85,6 +85,7 @@ enum class plant : std::uint8_t {
   lease_with_two_voters,
   trust_missing_sbd,
   ignore_dampening,
+  omit_warnings,
 
   // Kernel plants come last. They corrupt the replicated state after a command.
   drain_every_node,

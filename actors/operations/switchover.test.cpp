@@ -453,4 +453,16 @@ TEST_CASE("a switchover of a numbered clone moves one instance") {
   CHECK_FALSE(c.has_directives());
 }
 
+TEST_CASE("switchover: it warns if the old primary will need a base backup") {
+  auto configuration = cluster::test::three_nodes(); // both resources have the agent pgsql
+  configuration.resources.back().params["rep_mode"] = "sync";
+  const scene c(configuration);
+  const observations seen{.self = node_name{"n1"}, .checks = {{{node_name{"n2"}, resource_name{"redis"}}, {}}}};
+  const auto judged =
+      rehearse(c.s, switchover{.subject = "redis", .to = node_name{"n2"}}, {seen.self, "alice"}, seen).judged;
+  REQUIRE(judged.warnings.size() == 1);
+  CHECK(judged.warnings.front().what.kind == causes::source_needs_repair);
+  CHECK(judged.warnings.front().what.node.text == "n1");
+}
+
 } // namespace troupe::operations::switchover_test

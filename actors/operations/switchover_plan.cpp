@@ -4,6 +4,7 @@
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
+#include "agents/services/advice.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
@@ -57,6 +58,7 @@ public:
     if (route_.promoted && !arrives) object(promotion_obstacle(primary_for(route_.resource, route_.to)));
     for (const auto& primary : out_.progress.primaries) object(promotion_obstacle(primary));
     if (arrives) run_checks();
+    warn_of_demotions();
     object(endpoint_obstacle(route_.from));
     object(busy_instance());
     if (!arrives) return void(object(cause{.kind = causes::not_allowed, .node = route_.to, .name = route_.subject}));
@@ -138,6 +140,18 @@ private:
     if (ready_nodes(c_.state, primary.resource, false).contains(primary.to))
       return cluster::score_obstacle(c_.state, primary);
     return cause{.kind = causes::no_replica, .node = primary.to, .resource = primary.resource};
+  }
+
+  void warn_of_demotions() {
+    for (const auto& primary : out_.progress.primaries) {
+      const auto defined_at = cluster::standing_of(c_.state, primary.resource)->defined_at;
+      auto advice = agents::services::demotion_warning(*cluster::definition_of(c_.state, primary.resource, defined_at));
+      if (!advice.empty() && !primary.from.empty())
+        warn({.kind = causes::source_needs_repair,
+              .node = primary.from,
+              .resource = primary.resource,
+              .detail = std::move(advice)});
+    }
   }
 
   // nullptr: the answer is still to come.

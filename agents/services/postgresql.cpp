@@ -100,8 +100,8 @@ std::string demotion_warning(const config::resource& resource) {
   if (!resource.promotable || resource.agent.type != "pgsql" || mode == resource.params.end() ||
       (mode->second != "sync" && mode->second != "async"))
     return {};
-  return fmt::format("The old primary of {0} will not come back as a replica, because the agent keeps its lock file. "
-                     "Take a new base backup there, remove the lock file, and run `troupe cleanup {0}`.",
+  return fmt::format("the agent keeps its lock file. Take a new base backup there, remove the lock file, and run "
+                     "`troupe cleanup {}`",
                      resource.name.text);
 }
 

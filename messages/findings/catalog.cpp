@@ -532,6 +532,10 @@ const kind_entry& entry_of(finding_kind kind) {
   return all[index];
 }
 
+bool advises_confirmation(finding_kind kind) {
+  return entry_of(kind).next_command == catalog_detail::confirm_off;
+}
+
 finding_kind finding_kind_named(std::string_view name) {
   const auto all = finding_catalog();
   const auto found = std::ranges::find(all, name, &kind_entry::name);

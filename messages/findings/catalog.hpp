@@ -31,6 +31,7 @@ struct kind_entry {
 
 [[nodiscard]] std::span<const kind_entry> finding_catalog();
 [[nodiscard]] const kind_entry& entry_of(finding_kind kind);
+[[nodiscard]] bool advises_confirmation(finding_kind kind);           // that its node is off
 [[nodiscard]] finding_kind finding_kind_named(std::string_view name); // `other` if the name is unknown
 [[nodiscard]] urgency urgency_of(const finding& f);
 

@@ -38,7 +38,7 @@ constexpr std::pair<const char*, const char*> sentences[] = {
     {causes::instance_failed,
      "{resource} failed on {node}{detail}. Fix the cause, then run `troupe cleanup {resource}`"},
     {causes::source_not_stopped, "{resource} failed to stop on {node}. See `troupe status`"},
-    {causes::source_needs_repair, "{resource} may not come back as a replica on {node}{detail}"},
+    {causes::source_needs_repair, "{resource} will not come back as a replica on {node}{detail}"},
     {causes::moves_back, "{resource} reached {node}, but its scores now prefer {nodes}, so it moves again. Use "
                          "`troupe move` to keep it on {node}"},
 };

@@ -66,8 +66,7 @@ void effect(transaction& t, const provenance&, const command::attribute_delayed&
 }
 
 void finish_delayed_deletions(transaction& t, const node_name& node) {
-  constexpr feature deletions_at_rejoin{11};
-  if (!t.now().has(deletions_at_rejoin)) return;
+  if (!t.now().has(feature::deletions_at_rejoin)) return;
   for (const auto& key : delayed_keys_of(t.now(), node)) {
     if (t.now().find(key)->value.value) continue;
     t.erase(attribute_key{node, command::lifetime::reboot, key.name});

@@ -22,6 +22,14 @@ void add_findings_of_state(const node_status& s, finding_list& found) {
   }
 }
 
+// Without quorum, only half of the voters can accept one, for another voter. So can a lone voter that has booted.
+bool takes_confirmation(const node_status& s, const finding& f) {
+  if (!s.cluster || f.kind == finding_kind::quorum_needs_fencing || quorum_of(s).state != quorum_state::no) return true;
+  const auto& voters = s.cluster->voters;
+  if (f.node == s.node) return false;
+  return voters.size() == 1 || (voters.size() % 2 == 0 && std::ranges::count(voters, f.node, &voter_line::node) > 0);
+}
+
 finding_list collect_findings(const node_status& s) {
   auto found = s.findings;
   add_local_findings(s, found);
@@ -34,7 +42,12 @@ finding_list collect_findings(const node_status& s) {
     if (s.cluster->left_out > 0 && s.cluster->services.size() >= max_rows) // the omitted resources may be down
       found.push_back({.kind = finding_kind::truncated});
   }
-  for (auto& f : found) f = describe(std::move(f));
+  for (auto& f : found) {
+    f = describe(std::move(f));
+    if (!advises_confirmation(f.kind) || takes_confirmation(s, f)) continue;
+    f.way_out = "Restore quorum first";
+    f.next_command.clear();
+  }
   return found;
 }
 

@@ -77,7 +77,7 @@ void weigh_and_submit(caller_actor* self, command::body what, std::vector<log_in
       use(std::move(done));
     });
   };
-  if (!operations::may_have_cost(*body)) return send({});
+  if (!operations::may_have_cost(*body) || self->state.env->planted(env::plant::omit_warnings)) return send({});
   with_cluster_parts(self, [self, body, send](const node::node_parts& parts) {
     const auto& state = self->state;
     const auto make = [self, body](const cluster::state& s, stamp now) {

@@ -5,6 +5,20 @@
 
 namespace troupe::status_test {
 
+TEST_CASE("status: a confirmation is advised only if the cluster can accept it") {
+  const auto advice = [](const node_status& s) {
+    for (const auto& f : flattened(assess_health(s).problems))
+      if (f.kind == finding_kind::fencing_failed) return f.next_command;
+    return std::string("no finding");
+  };
+  auto s = failing_fencing();
+  CHECK(advice(s) == "troupe fence n2 --confirmed-off --reason TEXT");
+  s.replica.leader = {};
+  s.unled = 1min;
+  s.links.clear();
+  CHECK(advice(s) == "");
+}
+
 TEST_CASE("status: failed fencing is one problem, with the device errors and all dependent resources") {
   auto s = failing_fencing();
   add(s.cluster->findings, {.kind = finding_kind::fence_device_failing, .node = n1, .device = device_name{"kvm"}});
