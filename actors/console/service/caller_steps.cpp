@@ -2,6 +2,7 @@
 
 #include "actors/consensus/messages.hpp"
 #include "actors/console/service/veil.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/operations/request_warnings.hpp"
 
 namespace troupe::console::serving {
