@@ -19,11 +19,11 @@ void bring_online(cluster::transaction& t, const cluster::state& before, const n
   using namespace cluster;
   t.erase(directive_key{command::directive_kind::standby, node.text});
   t.erase(directive_key{command::directive_kind::maintenance, node.text});
+  t.erase(directive_key{command::directive_kind::fence, node.text});
+  t.erase(attempt_key{node});
   if (acting_session(before, node)) return;
   for_each_holder_on(before, node, [&](const holder_key& key, const holder&) { t.erase(key); });
-  t.erase(directive_key{command::directive_kind::fence, node.text});
   t.erase(inventory_key{node});
-  t.erase(attempt_key{node});
   t.update(member_key{node}, [](member& m) {
     m.here = joined{};
     m.dead_up_to.reset();

@@ -74,15 +74,33 @@ cluster::state with_bans(cluster::state s, const std::map<cluster::directive_key
   return s;
 }
 
+// A configuration change means to stop a resource only if it changes its `target`. It may also take the resource out
+// of the reach of a start request, or into that of a stop request.
+std::map<resource_name, role> wanted_roles(const cost_question& asked) {
+  std::map<resource_name, role> wanted, targets;
+  const cluster::group_index groups(asked.after.config().value);
+  for (const auto& r : asked.after.config().value.resources)
+    wanted.emplace(r.name, cluster::wanted_role(asked.after, r, groups.of(r.name)));
+  const cluster::configuration_key configuration;
+  if (asked.before.version_of(configuration) == asked.after.version_of(configuration)) return wanted;
+
+  for (const auto& r : asked.after.config().value.resources) targets.emplace(r.name, r.target);
+  const cluster::group_index earlier_groups(asked.before.config().value);
+  for (const auto& r : asked.before.config().value.resources) {
+    if (!targets.contains(r.name) || targets.at(r.name) != r.target) continue;
+    const auto was = cluster::wanted_role(asked.before, r, earlier_groups.of(r.name));
+    if (auto& is = wanted.at(r.name); is == role::stopped || was == role::promoted) is = was;
+  }
+  return wanted;
+}
+
 class comparison {
 public:
   explicit comparison(const cost_question& asked)
     : asked_(asked)
-    , ignored_(unresponsive_nodes(asked.seen)) {
+    , ignored_(unresponsive_nodes(asked.seen))
+    , wanted_(wanted_roles(asked)) {
     if (asked.departing) ignored_.erase(*asked.departing);
-    const cluster::group_index groups(asked.after.config().value);
-    for (const auto& r : asked.after.config().value.resources)
-      wanted_.emplace(r.name, cluster::wanted_role(asked.after, r, groups.of(r.name)));
   }
 
   cost run() && {

@@ -1,3 +1,5 @@
+#include "actors/operations/cost.hpp"
+
 #include "actors/cluster/testing/plug_script.hpp"
 #include "actors/operations/request_warnings.hpp"
 #include "actors/operations/testing.hpp"
@@ -87,6 +89,35 @@ TEST_CASE("cost: a change of the configuration warns of what it stops, except wh
   change.configuration.locations.clear();
   change.configuration.resources.erase(change.configuration.resources.begin());
   CHECK(c.warnings(change).empty());
+}
+
+TEST_CASE("cost: a change of the configuration means to stop a resource only if it sets its target") {
+  serving c;
+  const auto change = [&](const auto& edit) {
+    command::config_set next{c.s.version_of(cluster::configuration_key{}), c.s.config().value};
+    edit(next.configuration);
+    return next;
+  };
+  const auto disable = [](config::cluster& next) { next.resources.front().target = config::role::stopped; };
+  CHECK(c.warnings(change(disable)).empty());
+  REQUIRE(c.operator_says(change([&](config::cluster& next) {
+    disable(next);
+    next.groups.emplace_back().name.text = "shop";
+    next.groups.back().members = {resource_name{"db"}};
+  })) == refusal::none);
+  c.order({.kind = directive_kind::target_role, .subject = "shop", .role = config::role::started});
+  CHECK(c.warnings(change([](config::cluster& next) { next.groups.front().name.text = "store"; })) ==
+        texts{"would-stop db"});
+}
+
+TEST_CASE("cost: a request that another one has overtaken warns of what both cost") {
+  serving c;
+  const auto weighed = c.s;
+  c.order({.subject = "n2"});
+  CHECK_FALSE(was_overtaken(weighed, c.s, c.s.index()));
+  c.order({.subject = "n1"});
+  CHECK(was_overtaken(weighed, c.s, c.s.index()));
+  CHECK(warnings_since(weighed, c.s, {n1, c.clock}).at(0).what.resources == std::vector{resource_name{"db"}});
 }
 
 TEST_CASE("cost: the last primary counts") {
@@ -184,6 +215,18 @@ TEST_CASE("cost: the end of a maintenance warns of the node that it fences") {
     REQUIRE(c.say(command::detach{n3, c.session("n3"), c.clock + 1min}, "n3") == refusal::none);
   }
   CHECK(c.warnings(off) == texts{"would-fence n3"});
+}
+
+TEST_CASE("cost: a resource whose other node is being fenced is not pinned") {
+  serving c;
+  c.order(c.fence("n2"));
+  REQUIRE(c.attempt("n2", "n1") == refusal::none);
+  const auto before = c.s;
+  c.order({.subject = "n1"});
+  const auto found = cost_of({before, c.s, {n1, c.clock}, n1});
+  const auto lost = std::ranges::find(found.losses, resource_name{"db"}, &loss::resource);
+  REQUIRE(lost != found.losses.end());
+  CHECK_FALSE(lost->pinned);
 }
 
 TEST_CASE("a requested fencing that fails moves nothing") {

@@ -156,6 +156,17 @@ void deliberate(actor* self, const inquiry_ptr& q, const std::function<Outcome(c
   ask_part<thought>(self, q, worker, task, done, thinking_patience);
 }
 
+using warning_list = std::vector<explained_cause>;
+
+void find_warnings(actor* self, const inquiry_ptr& q, const std::function<warning_list()>& core, duration patience,
+                   const std::function<void(warning_list)>& then) {
+  const auto found = std::make_shared<warning_list>();
+  const think task{[found, core] { *found = core(); }};
+  const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
+  ask_part<thought>(
+      self, q, worker, task, [found, then](const thought&) { then(std::move(*found)); }, patience);
+}
+
 template <class Value>
 inquiry_ptr new_inquiry(const evaluator_parts& parts, std::uint64_t run, const reply_to<Value>& then) {
   return std::make_shared<inquiry>(inquiry{parts, run, [then](error e) { then(tl::unexpected(std::move(e))); }});
@@ -208,18 +219,32 @@ void preview_operation(caf::event_based_actor* self, const evaluator_parts& part
 
 // Without a leader the state may be old, and the request waits for one anyway.
 void weigh_request(caf::event_based_actor* self, const evaluator_parts& parts, weighed_request asked,
-                   const std::function<void(std::vector<explained_cause>)>& then) {
+                   const std::function<void(weighing)>& then) {
   using namespace evaluator_detail;
-  const auto q = std::make_shared<inquiry>(inquiry{parts, 0, [then](const error&) { then({unknown_cost()}); }});
+  const auto q = std::make_shared<inquiry>(inquiry{parts, 0, [then](const error&) { then({{unknown_cost()}}); }});
   observe(self, q, [self, q, then, asked = std::move(asked)] {
     if (!q->has_leader) return then({});
-    const auto warnings = std::make_shared<std::vector<explained_cause>>();
     const auto s = asked.supposed ? asked.supposed : q->state;
     const auto logged = std::make_shared<const command::command>(asked.make(*s, q->seen.now));
-    const think task{[warnings, s, logged, seen = q->seen] { *warnings = warnings_for(*s, *logged, seen); }};
-    const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
-    ask_part<thought>(
-        self, q, worker, task, [warnings, then](const thought&) { then(std::move(*warnings)); }, asked.patience);
+    const auto core = [s, logged, seen = q->seen] { return warnings_for(*s, *logged, seen); };
+    find_warnings(self, q, core, asked.patience, [s, then](warning_list found) { then({std::move(found), s}); });
+  });
+}
+
+void weigh_again(caf::event_based_actor* self, const evaluator_parts& parts, const weighing& first, log_index index,
+                 duration patience, const std::function<void(std::vector<explained_cause>)>& then) {
+  using namespace evaluator_detail;
+  if (!first.state || first.state->index().next() == index || patience <= duration{}) return then(first.warnings);
+  const auto q = std::make_shared<inquiry>(inquiry{parts, 0, [=](const error&) { then(first.warnings); }});
+  observe(self, q, [=] {
+    if (!was_overtaken(*first.state, *q->state, index)) return then(first.warnings);
+    const auto core = [was = first.state, is = q->state, seen = q->seen] { return warnings_since(*was, *is, seen); };
+    find_warnings(self, q, core, patience, [=](warning_list joint) {
+      for (const auto& each : first.warnings)
+        if (std::ranges::none_of(joint, [&](const auto& other) { return other.what.kind == each.what.kind; }))
+          joint.push_back(each);
+      then(std::move(joint));
+    });
   });
 }
 

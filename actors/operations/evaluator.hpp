@@ -37,8 +37,17 @@ struct weighed_request {
   cluster::state_ptr supposed{};
   duration patience{};
 };
+struct weighing {
+  std::vector<explained_cause> warnings{};
+  cluster::state_ptr state{}; // on which they are based; null: they are unknown
+};
 void weigh_request(caf::event_based_actor* self, const evaluator_parts& parts, weighed_request asked,
-                   const std::function<void(std::vector<explained_cause>)>& then);
+                   const std::function<void(weighing)>& then);
+
+// Two requests may cost together what neither costs alone. If another one was committed between `first` and entry
+// `index`, this adds the warnings for both.
+void weigh_again(caf::event_based_actor* self, const evaluator_parts& parts, const weighing& first, log_index index,
+                 duration patience, const std::function<void(std::vector<explained_cause>)>& then);
 
 // The admission rule alone, for requests of older clients and clusters. Unset: the cluster can spare the node.
 void check_departure(caf::event_based_actor* self, const evaluator_parts& parts, const node_name& going,

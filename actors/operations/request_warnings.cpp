@@ -55,6 +55,13 @@ std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& t
   return out;
 }
 
+std::vector<explained_cause> with_texts(const std::vector<cause>& all) {
+  std::vector<explained_cause> out;
+  out.reserve(all.size());
+  for (const auto& each : all) out.push_back({limited(each), cause_text(each)});
+  return out;
+}
+
 } // namespace warning_detail
 
 bool may_have_cost(const command::body& what) {
@@ -75,10 +82,19 @@ std::vector<explained_cause> warnings_for(const cluster::state& s, const command
   const auto tried = cluster::apply_request(after, asked);
   if (tried.done.answer.refused != refusal::none || tried.unchanged) return {};
   const auto target = fence_target(asked.what);
-  std::vector<explained_cause> out;
-  for (const auto& each : target ? causes_of_fencing(s, *target, seen) : causes_of(cost_of({s, after, seen})))
-    out.push_back({limited(each), cause_text(each)});
-  return out;
+  return with_texts(target ? causes_of_fencing(s, *target, seen) : causes_of(cost_of({s, after, seen})));
+}
+
+bool was_overtaken(const cluster::state& weighed, const cluster::state& now, log_index index) {
+  const auto is_between = [&](log_index version) { return weighed.index() < version && version < index; };
+  return is_between(now.version_of(cluster::configuration_key{})) ||
+         std::ranges::any_of(now.all<cluster::directive_key>(),
+                             [&](const auto& row) { return is_between(row.second.version); });
+}
+
+std::vector<explained_cause> warnings_since(const cluster::state& weighed, const cluster::state& now,
+                                            const observations& seen) {
+  return warning_detail::with_texts(warning_detail::causes_of(cost_of({weighed, now, seen})));
 }
 
 explained_cause unknown_cost() {

@@ -13,6 +13,13 @@ bool may_have_cost(const command::body& what);
 std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& asked,
                                           const observations& seen);
 
+// The request was weighed in `weighed`, and has become entry `index` of `now`. True: another request came in between.
+bool was_overtaken(const cluster::state& weighed, const cluster::state& now, log_index index);
+
+// The cost of all that has happened in between.
+std::vector<explained_cause> warnings_since(const cluster::state& weighed, const cluster::state& now,
+                                            const observations& seen);
+
 // For a request whose cost could not be determined in time.
 explained_cause unknown_cost();
 

@@ -47,7 +47,7 @@ rolling_history survey(const context& c, const std::vector<node_name>& nodes) {
   for (const auto& node : nodes) {
     if (!cluster::holds_anything(c.state, node)) continue;
     for (const auto& each : cost_of_drain(c, node).losses)
-      if (has_no_node(each)) only_primary.try_emplace(each.resource, true).first->second &= each.primary;
+      if (each.pinned || has_no_node(each)) only_primary.try_emplace(each.resource, true).first->second &= each.primary;
   }
   for (const auto& [resource, promoted] : only_primary) out.without_fallback.push_back({resource, promoted});
   for (const auto& node : c.state.config().value.nodes) remember_scores(c.state, node.name, out);
@@ -57,9 +57,8 @@ rolling_history survey(const context& c, const std::vector<node_name>& nodes) {
 outage_policy accepted_outages(const context& c, const rolling_update& what, const rolling_update_progress& p) {
   if (!what.allow_outage) return accept_none;
   return [began = c.operation.began, history = p.history](const loss& each) {
-    if (each.pinned) return true;
-    if (!history) return has_no_node(each) && each.failed_at <= began;
-    return each.kind != loss_kind::stranded && each.kind != loss_kind::blocked &&
+    if (!history) return each.pinned || (has_no_node(each) && each.failed_at <= began);
+    return each.kind != loss_kind::stranded && (each.pinned || each.kind != loss_kind::blocked) &&
            std::ranges::any_of(history->without_fallback, [&](const awaited_resource& known) {
              return known.resource == each.resource && (each.primary || !known.promoted);
            });
@@ -81,14 +80,29 @@ std::optional<cause> failure_on_patched_node(const context& c, const rolling_upd
                  .resource = key.resource,
                  .detail = cluster::failure_detail(found.value)};
   }
+  for (const auto& lost : c.state.constitution().recent_losses)
+    if (const auto patched = since.find(lost.node); p.history && patched != since.end() && lost.at > patched->second)
+      return cause{causes::node_lost, lost.node};
   return std::nullopt;
 }
 
+promotion_list coming_promotions(const cluster::state& s, const node_name& node) {
+  promotion_list out;
+  cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    const auto* assigned = s.find(cluster::assignment_key{key.resource});
+    const bool has_begun = h.open || s.find(cluster::notices_key{key.resource}) != nullptr;
+    if (h.role != config::role::promoted || has_begun || assigned == nullptr) return;
+    for (const auto& place : assigned->value.places)
+      if (place.role == config::role::promoted && place.node != node) out.emplace_back(key.resource, place.node);
+  });
+  return out;
+}
+
 std::optional<cause> lagging_successor(const cluster::state& s, const rolling_update_progress& p,
-                                       const drain_plan& planned) {
+                                       const promotion_list& promotions) {
   if (!p.history) return std::nullopt;
   for (const auto& expected : p.history->scores) {
-    if (std::ranges::count(planned.promotions, std::pair{expected.resource, expected.node}) == 0) continue;
+    if (std::ranges::count(promotions, std::pair{expected.resource, expected.node}) == 0) continue;
     const auto now = cluster::effective_score(s, expected.resource, expected.node).value_or(0);
     if (std::int64_t{now} * cluster::max_primary_score_ratio < expected.score)
       return cause{.kind = causes::replica_behind,

@@ -16,10 +16,16 @@ void remember_scores(const cluster::state& s, const node_name& node, rolling_his
 // The outages that --allow-outage accepts.
 outage_policy accepted_outages(const context& c, const rolling_update& what, const rolling_update_progress& p);
 
+// A resource has failed there, or the node was lost.
 std::optional<cause> failure_on_patched_node(const context& c, const rolling_update_progress& p);
 
-// The drain would promote a replica whose score is far below its own earlier one.
+using promotion_list = decltype(drain_plan::promotions);
+
+// The successors of the primaries on a draining node whose demotion has not begun. Agents change scores after that.
+promotion_list coming_promotions(const cluster::state& s, const node_name& node);
+
+// One of these replicas has a score that is far below its own earlier one.
 std::optional<cause> lagging_successor(const cluster::state& s, const rolling_update_progress& p,
-                                       const drain_plan& planned);
+                                       const promotion_list& promotions);
 
 } // namespace troupe::operations::rolling_core

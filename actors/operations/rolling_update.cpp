@@ -107,7 +107,7 @@ private:
     if (planned.obstacle) return held_up_by(*planned.obstacle);
     if (!c_.operation.admitted) return advance(p_);
     if (planned.delay) return waiting(*planned.delay);
-    if (auto why = lagging_successor(s_, p_, planned)) return held_up_by(*why);
+    if (auto why = lagging_successor(s_, p_, planned.promotions)) return held_up_by(*why);
 
     auto p = at(rolling_step::drain);
     if (p.history) remember_scores(s_, node_, *p.history);
@@ -128,6 +128,7 @@ private:
     const auto status = assess_drain(c_, node_, p_.drain, p_.touched ? not_served : accepted_outages(c_, what_, p_));
     if (status.is == drain_status::phase::failed) return fail(status.why);
     if (auto why = failure_on_patched_node(c_, p_)) return fail(*why);
+    if (auto why = lagging_successor(s_, p_, coming_promotions(s_, node_))) return fail(*why);
     if (status.is == drain_status::phase::moving) return waiting(status.why);
     return std::nullopt;
   }

@@ -370,6 +370,16 @@ TEST_CASE("rolling update: a later failure on a patched node stops it, although 
   c.start_command();
 }
 
+TEST_CASE("rolling update: the loss of a patched node stops it") {
+  updating c;
+  drain_second_node(c);
+  c.clock += 1s;
+  c.lose("n2");
+  c.join("n2");
+  c.work();
+  CHECK(c.failure() == causes::node_lost);
+}
+
 TEST_CASE("rolling update: an outage is allowed only for what had no other node at first, also after a resumption") {
   updating c({.nodes = {n2, n3}, .allow_outage = true}, [](stage& before) {
     ban(before, "db", n1);
@@ -384,6 +394,18 @@ TEST_CASE("rolling update: an outage is allowed only for what had no other node 
   REQUIRE(c.tell(event::logged_in) == refusal::none);
   c.work();
   CHECK(c.operation(c.id).waits_for.value().kind == causes::start_failed);
+  CHECK(c.held("db", "n3") != nullptr);
+}
+
+TEST_CASE("rolling update: a resource that loses its other nodes during the update is not sacrificed") {
+  updating c({.nodes = {n2, n3}, .allow_outage = true});
+  c.start_command();
+  c.operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = n3});
+  c.complete_command();
+  for (const auto& node : {n1, n2}) ban(c, "db", node);
+  REQUIRE(c.tell(event::logged_in) == refusal::none);
+  c.work();
+  CHECK_FALSE(c.in_standby(n3));
   CHECK(c.held("db", "n3") != nullptr);
 }
 
@@ -410,6 +432,12 @@ TEST_CASE("rolling update: a replica is promoted only when its score is near its
     set_score(c, n2, earlier);
     c.advance(c.id);
     CHECK(c.in_standby(n3));
+
+    // It falls behind again before the primary is demoted.
+    REQUIRE(c.say(command::assigned{{{resource_name{"redis"}, {{n2, 0, config::role::promoted}}}}}) == refusal::none);
+    set_score(c, n2, later);
+    c.advance(c.id);
+    CHECK(c.failure() == causes::replica_behind);
   }
 }
 

@@ -388,7 +388,7 @@ constexpr kind_entry entries[] = {
 
     // Operations
     {operation_failed, "operation-failed", warning, scope::none, general, "Operation {name} did not complete, {cause}",
-     "", "Fix the cause and repeat the command (`troupe rolling` needs --resume), or abandon it with {command}",
+     "", "Fix the cause and repeat the command (a rolling update needs --resume), or abandon it with {command}",
      "troupe operation cancel {name}"},
     {operation_running, "operation-running", progress, scope::none, general, "Operation {name} is running, {cause}"},
 

@@ -45,6 +45,7 @@ constexpr std::pair<std::string_view, std::string_view> texts[] = {
     {own::result_unknown, "{0} has not rebooted after the connection was closed, so the result of the command is "
                           "unknown. Check {0}, then run `troupe rolling` with --resume"},
     {own::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
+    {causes::node_lost, "{0} was lost during the update. Check {0}, then run `troupe rolling` with --resume"},
     {causes::replica_behind, "the replica of {1} on {0} is behind{3}. Wait until it has caught up"},
     {own::reserved_for_command,
      "the update has stopped, but {0} stays reserved, because the command may still run there or reboot it. Wait, or "

@@ -129,6 +129,7 @@ def test_a_file_without_nodes(c, n1):
 def test_a_restore_does_not_undo_what_its_preview_did_not_show(c, n1):
     backup = c.folder / "backup"
     succeeds(n1, "attribute", "set", "n1", "rack", "1")
+    succeeds(n1, "set", "resource.db.target", "stopped")  # so that `start` leaves a request
     succeeds(n1, "backup", backup)
     succeeds(n1, "start", "db")
     succeeds(n1, "attribute", "set", "n1", "rack", "2")

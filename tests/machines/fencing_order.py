@@ -1,5 +1,6 @@
 """Nodes never power each other off, and a resource that accepts only a power proof returns after a power cut."""
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -92,6 +93,17 @@ def test_requested_fencing_keeps_quorum(form):
     assert voters_at_off[0] == ["n1"]
     lab.wait("n2 votes again", lambda: len(n1.says()["cluster"]["voters"]) == 2)
     assert running_on(n1) == ["db"]
+
+
+def test_a_wait_for_fencing_fails_if_the_request_is_cancelled(form):
+    lab = form(THREE, [("db", "n2")])
+    lab.power.broken.add("n2")
+    with ThreadPoolExecutor(1) as pool:
+        waiting = pool.submit(lab["n1"].troupe, "fence", "n2", "--settle", "--timeout", "25s")
+        lab.wait("an attempt has begun", lambda: lab["n3"].says()["cluster"]["fence_attempts"])
+        lab["n3"].order("fence", "n2", "--take-back")
+    assert waiting.result().status == 1 and "cancelled" in waiting.result().err
+    assert running_on(lab["n2"]) == ["db"]
 
 
 @pytest.mark.slow

@@ -51,6 +51,23 @@ verdict wait_after_change(talk_options o, const console::settle_question& wanted
   return settle::wait_for_answer(o, wanted, progress_printer(o));
 }
 
+// A fence request also ends when it is cancelled. The node is then online with its earlier boot.
+verdict fenced_as_requested(const talk_options& o, const std::vector<command::directive>& requests,
+                            const std::vector<console::member_line>& earlier_members) {
+  for (const auto& d : requests) {
+    const auto was = std::ranges::find(earlier_members, node_name{d.subject}, &console::member_line::node);
+    if (d.kind != command::directive_kind::fence || d.lifted || was == earlier_members.end()) continue;
+    const auto s = settle::quorate_status(o);
+    if (!s) return s.error();
+    const auto is_untouched = [&](const console::member_line& m) {
+      return m.node == was->node && m.boot == was->boot && m.here == console::presence::joined && !m.shut_out;
+    };
+    if (std::ranges::any_of(s->cluster->members, is_untouched))
+      return {result_kind::blocked, d.subject + " was not fenced: the request was cancelled. Check `troupe history`."};
+  }
+  return {};
+}
+
 constexpr unsigned max_quorum_check = 3; // seconds
 
 // Without quorum, the command may be the first of several that restore it. So only --settle waits then.
@@ -147,12 +164,17 @@ int with_settle(const talk_options& o, settle::goal wanted, const work& change) 
   auto question = settle::question_for(wanted);
   question.with_baseline = true;
   std::vector<console::holder_line> holders;
+  std::vector<console::member_line> members;
   if (auto s = settle::judged_status(o, question); s && s->cluster) {
     question.after_change = true;
     question.before = std::move(s->settling->baseline.resources);
     holders = std::move(s->cluster->holders);
+    members = std::move(s->cluster->members);
   }
-  const auto wait = [&] { return wait_after_change(o, question, holders); };
+  const auto wait = [&] {
+    const auto v = wait_after_change(o, question, holders);
+    return v.reached() ? fenced_as_requested(o, wanted.requests, members) : v;
+  };
   return change_and_wait(o, change, wait, wanted.requests);
 }
 

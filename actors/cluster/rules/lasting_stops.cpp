@@ -89,7 +89,10 @@ private:
 void stop_whole_groups(transaction& t, const earlier_stops& stops, std::map<resource_name, directive>& missing) {
   for (const auto& g : t.now().config().value.groups) {
     auto known = g.members;
-    std::erase_if(known, [&](const resource_name& r) { return !stops.contains(r); });
+    std::erase_if(known, [&](const resource_name& r) {
+      const auto* own = t.now().find(key_of(r.text));
+      return !stops.contains(r) || (own != nullptr && own->value.role != role::stopped); // it overrides the group's
+    });
     const auto needs_same = [&](const resource_name& r) {
       return missing.contains(r) && missing.at(r) == missing.at(known.front()) &&
              t.now().find(key_of(r.text)) == nullptr;

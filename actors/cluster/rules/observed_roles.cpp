@@ -67,9 +67,9 @@ void drop_replaced_primaries(transaction& t, const resource_name& resource) {
   for (const auto& key : replaced) t.update(key, [](holder& h) { h.role = role::started; });
 }
 
-bool may_have_unseen_primary(const state& s, const resource_name& resource) {
-  const auto most = observed_roles::most_promoted(s, resource);
-  return most > 0 && observed_roles::count_promoted(s, resource) < most;
+bool may_be_unseen_primary(const state& s, const holder_key& key, const holder& h) {
+  return observed_roles::most_promoted(s, key.resource) > 0 && h.role != config::role::promoted && !h.open &&
+         std::holds_alternative<running>(h.now) && key.boot == member_of(s, key.node)->boot;
 }
 
 } // namespace troupe::cluster::rules

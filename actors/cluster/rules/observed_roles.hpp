@@ -12,7 +12,8 @@ bool observe_role(transaction& t, const holder_key& key, const command::monitore
 // If too many instances count as promoted, those that a monitor has found stopped or demoted no longer do.
 void drop_replaced_primaries(transaction& t, const resource_name& resource);
 
-// The cluster would promote an instance, although one may have been promoted by hand since its last monitor.
-bool may_have_unseen_primary(const state& s, const resource_name& resource);
+// A replica that may have been promoted by hand since its last monitor. It is probed when the cluster resumes control,
+// and no promotion begins before the result.
+bool may_be_unseen_primary(const state& s, const holder_key& key, const holder& h);
 
 } // namespace troupe::cluster::rules

@@ -1,6 +1,7 @@
 #include "actors/cluster/rules/reprobe.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/observed_roles.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/level.hpp"
@@ -58,6 +59,14 @@ static void invalidate_planned_starts(transaction& t, const resource_name& resou
   t.put(key, std::move(assigned));
 }
 
+static bool may_have_changed_unseen(const state& s, const resource_name& resource, const node_name& node) {
+  bool found = may_be_active_on(s, resource, node).active == 0;
+  for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
+    found = found || (key.node == node && may_be_unseen_primary(s, key, h));
+  });
+  return found;
+}
+
 void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
   const auto& s = t.now();
   if (changes.empty() || !s.has(feature::unprobed_nodes)) return;
@@ -73,7 +82,7 @@ void after_redefinitions(transaction& t, const std::vector<redefinition>& change
     if (has_never_joined(s, node.name)) continue;
     std::vector<resource_name> resources;
     for (const auto& change : changes)
-      if (change.becomes_managed && may_be_active_on(s, change.resource, node.name).active == 0)
+      if (change.becomes_managed && may_have_changed_unseen(s, change.resource, node.name))
         resources.push_back(change.resource);
     request_probes(t, node.name, std::move(resources));
   }

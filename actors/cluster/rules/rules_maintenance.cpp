@@ -20,8 +20,7 @@ bool in_watched_maintenance(const state& s, const resource_name& resource, const
 }
 
 // Whoever works on a service may start it by hand, also where the cluster would not. So each node on which nothing is
-// known of it looks for it, before anything is started: as for a resource that is new. Before a promotion, the
-// running instances are probed too.
+// known of it looks for it, before anything is started: as for a resource that is new. Replicas are probed too.
 static void look_again(transaction& t, const std::string& subject) {
   auto& c = t.now().config().value;
   auto group = std::ranges::find(c.groups, subject, [](auto& g) { return g.name.text; });
@@ -29,16 +28,12 @@ static void look_again(transaction& t, const std::string& subject) {
     return r.text == subject ||
            (group != c.groups.end() && std::ranges::find(group->members, r) != group->members.end());
   };
-  std::set<resource_name> without_primary;
-  for (auto& [name, standing] : t.now().config().resources)
-    if (may_have_unseen_primary(t.now(), name)) without_primary.insert(name);
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
     if (!(is_present(m.value) || is_unfenced_offline(t.now(), key.node)) || config::is_witness(c, key.node)) continue;
     if (has_never_joined(t.now(), key.node)) continue;
     std::set<resource_name> held;
     for_each_holder_on(t.now(), key.node, [&](const holder_key& at, const holder& h) {
-      bool idle = !h.open && std::holds_alternative<running>(h.now) && acting_session(t.now(), key.node);
-      if (!idle || !without_primary.contains(at.resource)) held.insert(at.resource);
+      if (!may_be_unseen_primary(t.now(), at, h)) held.insert(at.resource);
     });
     bool all = subject.empty() || key.node.text == subject;
     auto* open = t.now().find(inventory_key{key.node});

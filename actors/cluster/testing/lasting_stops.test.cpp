@@ -86,6 +86,7 @@ TEST_CASE("lasting stops: the members of a stopped group stay stopped, and other
 
 TEST_CASE("lasting stops: a renamed group has one request, and an unrelated change adds none") {
   CHECK(changes(grouped(), {"g"}).apply(layout(abc, {{"h", {"a", "b"}}})).subjects() == names{"h"});
+  CHECK(changes(grouped(), {"g"}).start("a").apply(layout(abc, {{"h", {"a", "b"}}})).subjects() == names{"a", "h"});
   CHECK(changes(grouped(), {"g"}).apply(layout({"a", "b"}, {{"g", {"b", "a"}}})).subjects() == names{"g"});
   CHECK(changes(grouped(), {"g"}).apply(layout(abc)).start("a").start("b").subjects().empty());
 }

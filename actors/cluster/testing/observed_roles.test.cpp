@@ -36,7 +36,6 @@ TEST_CASE("observed roles: a swap by hand is recorded in either order, and is no
       CHECK(c.role_on("n1") == role::started);
       CHECK(c.role_on("n2") == role::promoted);
       CHECK(c.s.all<failure_key>().empty());
-      CHECK_FALSE(not_inventoried(c.s, redis, node_name{"n2"}));
     }
 }
 
@@ -69,14 +68,23 @@ TEST_CASE("observed roles: a timeout shows no role, and outside maintenance a lo
   CHECK(c.role_on("n1") == role::promoted);
 }
 
-TEST_CASE("observed roles: without a primary, the end of maintenance probes the replicas") {
-  pair c;
-  c.set(kind::maintenance, "redis");
-  c.monitor("n1", unpromoted);
-  c.lift(kind::maintenance, "redis");
-  REQUIRE(not_inventoried(c.s, redis, node_name{"n2"}));
-  c.probe("n2", "redis", command::finding::promoted);
-  CHECK(c.role_on("n2") == role::promoted);
+TEST_CASE("observed roles: the replicas are probed when the cluster resumes control") {
+  for (const bool is_unmanaged : {false, true})
+    for (const bool demotion_was_seen : {false, true}) {
+      pair c;
+      const auto leave_alone = [&](bool alone) {
+        if (!is_unmanaged) return alone ? c.set(kind::maintenance, "redis") : c.lift(kind::maintenance, "redis");
+        auto next = c.s.config().value;
+        std::ranges::find(next.resources, redis, &config::resource::name)->managed = !alone;
+        return c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next});
+      };
+      REQUIRE(leave_alone(true) == refusal::none);
+      if (demotion_was_seen) c.monitor("n1", unpromoted);
+      REQUIRE(leave_alone(false) == refusal::none);
+      REQUIRE(not_inventoried(c.s, redis, node_name{"n2"}));
+      c.probe("n2", "redis", command::finding::promoted);
+      CHECK(c.role_on("n2") == role::promoted);
+    }
 }
 
 } // namespace troupe::cluster::observed_roles_test

@@ -3,6 +3,7 @@
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/problems.hpp"
 #include "actors/console/health/quorum.hpp"
+#include "actors/console/health/status_rows.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <set>
@@ -30,6 +31,25 @@ bool takes_confirmation(const node_status& s, const finding& f) {
   return voters.size() == 1 || (voters.size() % 2 == 0 && std::ranges::count(voters, f.node, &voter_line::node) > 0);
 }
 
+// Only an operator wants this online node fenced.
+bool is_fence_test(const node_status& s, const node_name& node) {
+  if (!s.cluster || find_directive(*s.cluster, command::directive_kind::fence, node.text) == nullptr) return false;
+  const auto is_online = [&](const member_line& m) { return m.node == node && m.here == presence::joined; };
+  const auto cannot_stop = [&](const holder_line& h) { return h.node == node && h.now == phase::stop_failed; };
+  return std::ranges::any_of(s.cluster->members, is_online) && std::ranges::none_of(s.cluster->holders, cannot_stop);
+}
+
+void replace_futile_confirmation(const node_status& s, finding& f) {
+  if (!advises_confirmation(f.kind)) return;
+  if (!takes_confirmation(s, f)) {
+    f.way_out = "Restore quorum first";
+    f.next_command.clear();
+  } else if (quorum_of(s).state != quorum_state::no && is_fence_test(s, f.node)) {
+    f.next_command = "troupe fence " + f.node.text + " --take-back";
+    f.way_out = "Fix the fence device, or cancel the request with `" + f.next_command + "`";
+  }
+}
+
 finding_list collect_findings(const node_status& s) {
   auto found = s.findings;
   add_local_findings(s, found);
@@ -44,9 +64,7 @@ finding_list collect_findings(const node_status& s) {
   }
   for (auto& f : found) {
     f = describe(std::move(f));
-    if (!advises_confirmation(f.kind) || takes_confirmation(s, f)) continue;
-    f.way_out = "Restore quorum first";
-    f.next_command.clear();
+    replace_futile_confirmation(s, f);
   }
   return found;
 }

@@ -67,30 +67,41 @@ static operations::evaluator_parts evaluator_of(const caller_actor* self, const 
   return {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)};
 }
 
+// The caller's time that remains if `reserved` thirds of it are kept for later steps.
+static duration patience_of(caller_actor* self, int reserved) {
+  const auto& state = self->state;
+  return state.until ? *state.until - env::now_of(self) - reserved * state.wait / 3 : inquiry_patience;
+}
+
 void weigh_and_submit(caller_actor* self, command::body what, std::vector<log_index> causes,
                       const std::function<void(ordered)>& use) {
   const bool may_know = self->state.may_all || !sets_masked_value(what);
   const auto body = std::make_shared<command::body>(std::move(what)); // handlers are copied
-  const auto send = [=, causes = std::move(causes)](std::vector<operations::explained_cause> warnings) {
+  const auto send = [=, causes = std::move(causes)](const operations::weighing& first, const node::node_parts& parts) {
     submit_then(self, std::move(*body), causes, [=](const committed& became) {
-      ordered done{.what = static_cast<const outcome&>(became), .unchanged = may_know && became.unchanged};
-      if (may_know && became.refused == refusal::none) done.warnings = warnings;
-      use(std::move(done));
+      const auto finish = [=](std::vector<operations::explained_cause> warnings) {
+        use({.what = static_cast<const outcome&>(became),
+             .unchanged = may_know && became.unchanged,
+             .warnings = std::move(warnings)});
+      };
+      if (!may_know || became.refused != refusal::none) return finish({});
+      if (self->state.trial || became.unchanged) return finish(first.warnings);
+      self->state.order_waits = false;
+      operations::weigh_again(self, evaluator_of(self, parts), first, became.index, patience_of(self, 1), finish);
     });
   };
-  if (!operations::may_have_cost(*body) || self->state.env->planted(env::plant::omit_warnings)) return send({});
+  if (!operations::may_have_cost(*body) || self->state.env->planted(env::plant::omit_warnings)) return send({}, {});
   with_cluster_parts(self, [self, body, send](const node::node_parts& parts) {
     const auto& state = self->state;
     const auto make = [self, body](const cluster::state& s, stamp now) {
       return as_logged(self, {{}, self->state.user, *body}, s, now);
     };
-    // Two thirds of the caller's time are left for the request itself, also after the earlier ones of a dry run.
-    const duration patience = state.until ? *state.until - env::now_of(self) - 2 * state.wait / 3 : inquiry_patience;
-    if (patience <= duration{}) return send({operations::unknown_cost()});
-    const auto weighed = [self, send](std::vector<operations::explained_cause> warnings) {
-      if (auto& trial = self->state.trial; trial && warnings == std::vector{operations::unknown_cost()})
+    const auto patience = patience_of(self, 2); // also after the earlier requests of a dry run
+    if (patience <= duration{}) return send({{operations::unknown_cost()}}, parts);
+    const auto weighed = [self, send, parts](const operations::weighing& first) {
+      if (auto& trial = self->state.trial; trial && !first.state && !first.warnings.empty())
         trial->copy = std::make_shared<cluster::state>(*trial->copy); // the worker may still read the old one
-      send(std::move(warnings));
+      send(first, parts);
     };
     operations::weigh_request(self, evaluator_of(self, parts),
                               {make, state.trial ? state.trial->copy : nullptr, patience}, weighed);

@@ -464,15 +464,32 @@ TEST_CASE("who was thought to run and is found not to is not waited for") {
   stage c;
   c.assign({"n1", "n2"});
   c.settle();
+  c.assign({"n1", "n2"}, "n2");
+  REQUIRE(c.go() == lines{"begin promote"});
   c.join("n1"); // its daemon was restarted, and nobody has looked yet
   c.note();
-  c.assign({"n1", "n2"}, "n2");
-  CHECK(c.go() == lines{"begin promote"});
   c.told("n2");
   CHECK(c.go().empty());
   c.probe("n1", "redis");
   c.note();
   CHECK(c.go() == lines{"turn before"});
+}
+
+TEST_CASE("a promotion waits for the probe of every replica, also if its node is lost") {
+  for (bool is_lost : {false, true}) {
+    stage c;
+    c.assign({"n1", "n2"});
+    c.settle();
+    c.join("n1");
+    if (is_lost) c.lose("n1");
+    c.note();
+    c.assign({"n1", "n2"}, "n2");
+    CHECK(c.go().empty());
+    if (is_lost) continue;
+    c.probe("n1", "redis", command::finding::started);
+    c.note();
+    CHECK(c.go() == lines{"begin promote"});
+  }
 }
 
 TEST_CASE("a round whose start failed is over, and what the failure asks for is the next") {

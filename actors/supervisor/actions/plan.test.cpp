@@ -279,9 +279,12 @@ TEST_CASE("an operator sees what no node may run, and is not told of what he has
 
 TEST_CASE("a new target that an operator's word goes before is said to change nothing") {
   auto w = settled(shop());
-  w.log.operator_says(
-      command::directive{.kind = directive_kind::target_role, .subject = "redis", .role = config::role::started});
   auto next = shop();
+  std::ranges::find(next.resources, resource_name{"redis"}, &config::resource::name)->target = config::role::stopped;
+  const command::directive start{.kind = directive_kind::target_role, .subject = "redis", .role = config::role::started};
+  w.log.operator_says(command::config_set{w.log.s.version_of(cluster::configuration_key{}), next});
+  w.log.operator_says(start); // it remains only where it overrides the target
+  w.log.operator_says(command::config_set{w.log.s.version_of(cluster::configuration_key{}), shop()});
   for (auto& r : next.resources) r.target = config::role::stopped;
   auto p = plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}});
   CHECK(p.others ==

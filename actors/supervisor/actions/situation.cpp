@@ -97,16 +97,24 @@ static std::optional<wait> launch_waits(const cluster::state& s, const cell& at)
   return wait{at, hold::launch_fault, {}, at.node};
 }
 
+// It may have been promoted by hand, also on a node whose daemon is not running.
+static std::optional<wait> unprobed_replica(const cluster::state& s, const cell& at) {
+  std::optional<wait> because;
+  if (!s.has(feature::observed_roles)) return because;
+  cluster::for_each_holder_of(s, at.resource, [&](const holder_key& key, const cluster::holder&) {
+    if (because || !cluster::not_inventoried(s, at.resource, key.node)) return;
+    bool is_lost = std::holds_alternative<cluster::lost>(cluster::member_of(s, key.node)->here);
+    because = wait{at, is_lost ? hold::unclean : hold::not_probed, {}, key.node};
+  });
+  return because;
+}
+
 std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
   auto* configured = cluster::standing_of(s_, at.resource);
   if (!configured) return std::nullopt;
   auto all = cluster::may_be_active(s_, at.resource);
   auto room = promoted ? all.promoted < configured->may.promoted_max : all.active < configured->may.max;
-  if (room && promoted && s_.has(feature::observed_roles)) // a replica may have been promoted by hand
-    for (auto& [key, found] : s_.all<cluster::inventory_key>())
-      if (cluster::acting_session(s_, key.node) && cluster::not_inventoried(s_, at.resource, key.node))
-        return wait{at, hold::not_probed, {}, key.node};
-  if (room) return std::nullopt;
+  if (room) return promoted ? unprobed_replica(s_, at) : std::nullopt;
   std::optional<wait> because;
   cluster::for_each_holder_of(s_, at.resource, [&](const holder_key& key, const cluster::holder& h) {
     if (because || key.node == at.node || (promoted && h.role != role::promoted)) return;

@@ -116,9 +116,13 @@ facts run_matrix(const selection& is_selected) {
   return found;
 }
 
-std::vector<test_request> requests_of_three_nodes() {
-  test_cluster c(cluster_shapes().at(2), {});
+std::vector<test_request> requests_of(std::size_t shape) {
+  test_cluster c(cluster_shapes().at(shape), {});
   return test_requests(c);
+}
+
+std::vector<test_request> requests_of_three_nodes() {
+  return requests_of(2);
 }
 
 void check_variety(const facts& found) {
@@ -138,7 +142,7 @@ TEST_CASE("request matrix: a sample has no unannounced cost, no wrong refusal an
   });
   if (std::getenv("TROUPE_MATRIX") != nullptr) return;
   check_variety(found);
-  for (const auto& r : requests_of_three_nodes())
+  for (const auto& r : requests_of(0)) // every cluster has those of a pair
     CHECK_MESSAGE((found.contains({topic::accepted, r.name}) || found.contains({topic::refused, r.name})), r.name);
 }
 

@@ -13,6 +13,10 @@ TEST_CASE("status: a confirmation is advised only if the cluster can accept it")
   };
   auto s = failing_fencing();
   CHECK(advice(s) == "troupe fence n2 --confirmed-off --reason TEXT");
+  auto tested = s;
+  std::ranges::find(tested.cluster->members, n2, &member_line::node)->here = presence::joined;
+  tested.cluster->directives.push_back({.kind = command::directive_kind::fence, .subject = "n2"});
+  CHECK(advice(tested) == "troupe fence n2 --take-back");
   s.replica.leader = {};
   s.unled = 1min;
   s.links.clear();
