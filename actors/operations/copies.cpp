@@ -1,5 +1,6 @@
 #include "actors/operations/copies.hpp"
 
+#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "messages/promotion.hpp"
@@ -76,7 +77,10 @@ cluster::state as_if_healthy(cluster::state s, const node_name& except) {
   cluster::transaction t(s, s.index().next(), s.now(), {});
   for (const auto& [key, found] : before.all<cluster::failure_key>()) t.erase(key);
   for (const auto& [key, found] : before.all<cluster::directive_key>())
-    if (key.kind == command::directive_kind::ban && found.value.expires) t.erase(key);
+    if (key.kind == command::directive_kind::ban || key.kind == command::directive_kind::move)
+      cluster::rules::drop_claims_if(t, key, [](const cluster::directive& claim) {
+        return claim.expires || claim.origin.kind == command::origin_kind::operation;
+      });
   for (const auto& node : before.config().value.nodes) {
     if (node.name == except) continue;
     copy_detail::bring_online(t, before, node.name);

@@ -36,6 +36,7 @@ private:
 bool has_failures(const cluster::state& s, const resource_name& resource);
 
 // The state if all other nodes were online and in service, nothing had failed, and every replica had caught up.
+// Bans and moves that expire or belong to an operation have ended.
 cluster::state as_if_healthy(cluster::state s, const node_name& except);
 
 } // namespace troupe::operations

@@ -74,6 +74,19 @@ cluster::state with_bans(cluster::state s, const std::map<cluster::directive_key
   return s;
 }
 
+// The resources of these nodes need other nodes, if the nodes are online and their fencing succeeds.
+cluster::state without_nodes(const cluster::state& before, const std::vector<node_name>& fenced) {
+  auto s = before;
+  cluster::transaction t(s, s.index().next(), s.now(), {});
+  for (const auto& node : fenced) {
+    if (!cluster::acting_session(before, node)) continue;
+    cluster::for_each_holder_on(before, node, [&](const cluster::holder_key& key, const auto&) { t.erase(key); });
+    t.put(cluster::directive_key{command::directive_kind::standby, node.text}, {});
+  }
+  t.commit();
+  return s;
+}
+
 // A configuration change means to stop a resource only if it changes its `target`. It may also take the resource out
 // of the reach of a start request, or into that of a stop request.
 std::map<resource_name, role> wanted_roles(const cost_question& asked) {
@@ -203,7 +216,7 @@ private:
   }
 
   void suppose_fencing_fails() {
-    const auto without = look_at(asked_.before, false), with = look_at(asked_.after, false);
+    const auto without = look_at(asked_.before, false), with = look_at(without_nodes(asked_.after, out_.fenced), false);
     for (auto& each : differences(without.counted.all(), with.counted)) {
       each.kind = loss_kind::blocked;
       if (!is_certain(each)) add(each, with.plan);

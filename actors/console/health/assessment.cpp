@@ -6,6 +6,7 @@
 #include "actors/console/health/status_rows.hpp"
 #include "messages/findings/kinds.hpp"
 
+#include <array>
 #include <set>
 
 namespace troupe::console {
@@ -39,12 +40,24 @@ bool is_fence_test(const node_status& s, const node_name& node) {
   return std::ranges::any_of(s.cluster->members, is_online) && std::ranges::none_of(s.cluster->holders, cannot_stop);
 }
 
-void replace_futile_confirmation(const node_status& s, finding& f) {
-  if (!advises_confirmation(f.kind)) return;
-  if (!takes_confirmation(s, f)) {
+bool needs_quorum(std::string_view command) {
+  constexpr std::array changing{"cleanup",     "edit",    "maintenance", "move",  "operation cancel",
+                                "raise-level", "restart", "standby",     "start", "ticket",
+                                "unban",       "unmove",  "unstandby"};
+  return command.ends_with(" --take-back") || std::ranges::any_of(changing, [&](const char* verb) {
+           return command.starts_with(std::string("troupe ") + verb);
+         });
+}
+
+// No command is advised that the cluster would refuse now.
+void replace_futile_advice(const node_status& s, finding& f) {
+  const bool confirms = advises_confirmation(f.kind);
+  if (!s.cluster || !(confirms || needs_quorum(f.next_command))) return;
+  const bool has_quorum = quorum_of(s).state != quorum_state::no;
+  if (confirms ? !takes_confirmation(s, f) : !has_quorum) {
     f.way_out = "Restore quorum first";
     f.next_command.clear();
-  } else if (quorum_of(s).state != quorum_state::no && is_fence_test(s, f.node)) {
+  } else if (confirms && has_quorum && is_fence_test(s, f.node)) {
     f.next_command = "troupe fence " + f.node.text + " --take-back";
     f.way_out = "Fix the fence device, or cancel the request with `" + f.next_command + "`";
   }
@@ -64,7 +77,7 @@ finding_list collect_findings(const node_status& s) {
   }
   for (auto& f : found) {
     f = describe(std::move(f));
-    replace_futile_confirmation(s, f);
+    replace_futile_advice(s, f);
   }
   return found;
 }

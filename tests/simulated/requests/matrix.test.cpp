@@ -170,7 +170,8 @@ TEST_CASE("request matrix: all combinations of three nodes, which accept each re
   std::set<std::string> never_accepted;
   for (const auto& r : requests_of_three_nodes())
     if (!found.contains({topic::accepted, r.name})) never_accepted.insert(r.name);
-  CHECK(fmt::format("{}", fmt::join(never_accepted, ", ")) == "init"); // the clusters exist already
+  // The cluster exists and is at the highest level, and a location names the node with tape.
+  CHECK(fmt::format("{}", fmt::join(never_accepted, ", ")) == "init, node remove of the node with tape, raise-level");
 }
 
 } // namespace troupe::sim::request_matrix

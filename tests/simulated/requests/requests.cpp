@@ -57,7 +57,7 @@ void add_directives(list& all, test_cluster& c) {
       {"stop of a member", target_role("fs", role::stopped), {}, {"fs"}},
       {"stop of a promotable", target_role("db", role::stopped), {}, {"db", primary_of("db")}},
       {"stop of a clone", target_role("cache", role::stopped), {}, {"cache"}},
-      {"demote", target_role("db", role::unpromoted), {}, {primary_of("db")}},
+      {"demote", target_role("db", role::started), {}, {primary_of("db")}},
       {"start", target_role("billing", role::started)},
       {"start --as-configured", directive({directive_kind::target_role, "billing", true})},
       {"move of a group", directive({.kind = directive_kind::move, .subject = "web", .to = tape_node})},
