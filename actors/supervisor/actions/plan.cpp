@@ -362,13 +362,22 @@ private:
     }
   }
 
+  // A probe is expected to confirm an instance that is known to run, and to find no other.
+  command::probed expected_probe(const resource_name& r, const node_name& node) const {
+    auto* known = s_.find(cluster::holder_key{r, 0, node, cluster::member_of(s_, node)->boot});
+    if (!known || !std::holds_alternative<cluster::running>(known->value.now))
+      return {r, 0, command::finding::not_held, 7};
+    if (known->value.role != config::role::promoted) return {r, 0, command::finding::started, 0};
+    return {r, 0, command::finding::promoted, command::exit_running_promoted};
+  }
+
   void look() {
     for (auto& [key, found] : std::map(s_.all<cluster::inventory_key>())) {
       if (!cluster::acting_session(s_, key.node) || !room()) continue;
       std::vector<command::report_item> items;
       std::string names;
       for (auto& r : found.value.pending) {
-        items.push_back(command::probed{r, 0, command::finding::not_held, 7});
+        items.push_back(expected_probe(r, key.node));
         if (items.size() <= 3) names += (names.empty() ? "" : ", ") + r.text;
       }
       if (items.size() > 3) names += fmt::format(" and {} more", items.size() - 3);
