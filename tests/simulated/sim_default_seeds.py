@@ -15,6 +15,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "skip-repair": "I8", "only-direct-stop-orders": "I6"}
 # These need rarer faults: (invariant, seed, options).
 RARE_PLANTS = {"forget-power-on": ("I7", 14, "--seconds 120 --quiet 60 --also failing-on"),
+               "omit-warnings": ("I17", 31, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]

@@ -211,7 +211,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
     {plant::trust_missing_sbd, "trust-missing-sbd", "I3", "the SBD agent does not check that sbd runs", 3, {},
      "sbd-missing"},
     {plant::ignore_dampening, "ignore-dampening", "I14", "a delayed attribute changes at once", 3, {}, "dampening"},
-    {plant::omit_warnings, "omit-warnings", "I17", "a request does not warn of its cost", 2, {}, "request-costs"},
+    {plant::omit_warnings, "omit-warnings", "I17", "a request does not warn of its cost", 0},
 
     // Operations
     {plant::drain_every_node, "drain-every-node", "I17", "a drain puts every node in standby", 3, {}, "operations"},
