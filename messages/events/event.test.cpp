@@ -32,7 +32,7 @@ words documented(const std::string& heading) {
   return out;
 }
 
-TEST_CASE("EVENTS.md lists exactly the kinds, results and subjects") {
+TEST_CASE("events.md lists exactly the kinds, results and subjects") {
   auto kinds = value_names(event_kind{}), results = value_names(event_result{}).subspan(1);
   CHECK(documented("Kinds") == words(kinds.begin(), kinds.end()));
   CHECK(documented("Results") == words(results.begin(), results.end()));

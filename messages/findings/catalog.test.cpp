@@ -9,7 +9,7 @@ namespace troupe::finding_catalog_test {
 
 using namespace console;
 
-TEST_CASE("findings: the troubleshooting page lists exactly the kinds of the catalog") {
+TEST_CASE("findings: the reference lists exactly the kinds of the catalog") {
   std::set<std::string> documented;
   std::ifstream page("docs/TROUBLESHOOTING.md");
   bool in_table = false;

@@ -1,4 +1,4 @@
-// The kinds of findings. To add one, add it here, to catalog.cpp and to docs/TROUBLESHOOTING.md.
+// The kinds of findings. To add one, add it here and to catalog.cpp, and run tools/dev/update-reference.
 //
 // The names in the catalog are stable; the numbers are never sent or stored. The order matters: among findings about
 // the same subject, the first kind is shown as the problem and the others as its consequences.

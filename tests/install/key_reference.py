@@ -1,5 +1,6 @@
-"""The JSON Schema, cluster.toml(5) and the tables of CONFIGURATION.md, which are generated from the key table."""
+"""The JSON Schema, cluster.toml(5) and the pages of docs/reference that are generated from the code."""
 import json
+import shutil
 import subprocess
 import tomllib
 
@@ -62,5 +63,27 @@ def test_the_man_page_has_every_key_and_renders_without_warnings(schema):
         assert set(keys) <= entries
 
 
-def test_the_key_tables_of_the_manual_are_current():
-    subprocess.run([SOURCE / "tools/dev/update-key-tables", "--check", "--troupe", TROUPE], check=True)
+def update_reference(*options):
+    return subprocess.run([SOURCE / "tools/dev/update-reference", "--troupe", TROUPE, *options],
+                          capture_output=True, text=True)
+
+
+def test_the_generated_reference_is_current():
+    done = update_reference("--check")
+    assert (done.returncode, done.stderr) == (0, "")
+
+
+def test_a_missing_entry_is_found_in_each_page(tmp_path):
+    entries = {"cluster-toml.md": "| `tolerate` |", "node-toml.md": "| `agent-umask` |", "events.md": "| `node_lost` |",
+               "commands.md": "Usage: troupe status", "findings.md": "| `no-quorum` |", "metrics.md": "| `troupe_up` |"}
+    pages = shutil.copytree(SOURCE / "docs/reference", tmp_path / "reference")
+    for name, entry in entries.items():
+        (pages / name).write_text((pages / name).read_text().replace(entry, ""))
+
+    def stale(*options):
+        done = update_reference("--pages", pages, *options)
+        assert done.returncode == 1
+        return {name for name in entries if name in done.stderr}
+
+    assert stale("--check") == set(entries)
+    assert stale() == stale("--check") == {"node-toml.md", "events.md"}  # their descriptions are not in the code
