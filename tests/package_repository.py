@@ -67,5 +67,5 @@ class Server:
         client.must("chmod +x /usr/local/bin/apt")
 
     def instructions(self, heading):
-        block, = page_blocks(SOURCE / "docs/INSTALL.md", heading)
+        block, = page_blocks(SOURCE / "docs/guide/install.md", heading)
         return block.replace("https://example.com/troupe", self.url)

@@ -52,7 +52,7 @@ def test_the_commands_open_the_port(folder, firewall, install):
         wait_for("the port answers", lambda: open_protocols() == ["tcp", "udp"])
         node.must(f"{CLOSE[firewall]}; {install}")
         assert open_protocols() == []
-        commands, = page_blocks(SOURCE / "docs/INSTALL.md", firewall)
+        commands, = page_blocks(SOURCE / "docs/guide/install.md", firewall)
         node.must(commands)
         assert open_protocols() == ["tcp", "udp"]
         if install == TARBALL:

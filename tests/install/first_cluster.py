@@ -1,7 +1,8 @@
-"""docs/FIRST_CLUSTER.md, word for word: each of its blocks is typed or written on three machines that have a small
-Debian and the packages, and nothing of the source. Then the packages are upgraded and removed below the web server.
+"""docs/guide/getting-started.md, word for word: each of its blocks is typed on three machines that have a small Debian
+and the packages, and nothing of the source. The guide's steps for alerts, changes and the live views follow. Then the
+packages are upgraded and removed below the web server.
 
-Needs root, openipmi, socat, and the packages in build-package or in TROUPE_PACKAGES.
+Needs root, loop devices, openipmi, socat, and the packages in build-package or in TROUPE_PACKAGES.
 TROUPE_RELEASE selects another Debian release. With --pdb the machines stay on after a failure.
 """
 import concurrent.futures
@@ -11,6 +12,7 @@ import os
 import platform
 import re
 import shutil
+import stat
 import subprocess
 import textwrap
 import threading
@@ -21,14 +23,22 @@ import pytest
 from lab import bmc, network, power, systemd_machine
 from lab.debian_machine import DebianMachine, wait
 from project import PACKAGES, SOURCE
+from services.manual import page_blocks
 
 pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
 
 DEBS = [p.resolve() for p in PACKAGES.glob("*.deb") if "dbgsym" not in p.name]
 RELEASE = os.environ.get("TROUPE_RELEASE") or platform.freedesktop_os_release().get("VERSION_CODENAME")
 BASE = SOURCE / f"build-other/machine-{RELEASE}"
-PAGE = (SOURCE / "docs/FIRST_CLUSTER.md").read_text()
+GUIDE = SOURCE / "docs/guide"
+PAGE = (GUIDE / "getting-started.md").read_text()
 BLOCKS = [textwrap.dedent(b).strip("\n") + "\n" for b in re.findall(r"(?<=\n\n)(?: {4}.*\n|\n(?= {4}))+", PAGE)]
+BLOCKS += [block for page, heading in (("monitor.md", "Run a program"), ("resources.md", "Change the configuration"),
+                                       ("resources.md", "Undo a change"),
+                                       ("resources.md", "Keep the configuration in a file"),
+                                       ("monitor.md", "Watch the cluster live"))
+           for block in page_blocks(GUIDE / page, heading)]
+DISK = "/dev/disk/by-id/scsi-shared"
 
 
 def fill_base():
@@ -41,6 +51,7 @@ def fill_base():
         shutil.copy(deb, BASE / "root")
     shutil.copy("/etc/resolv.conf", BASE / "etc")
     subprocess.run(["chroot", BASE, "sh", "-ec", "rm -f /etc/apt/apt.conf.d/docker-clean; apt-get -qq update; "
+                    "apt-get -qq install e2fsprogs >/dev/null; "
                     "apt-get -qq --download-only install /root/*.deb nginx ipmitool tmux >/dev/null"], check=True)
     (BASE / "etc/dpkg/dpkg.cfg.d/unsafe-io").write_text("force-unsafe-io\n")
 
@@ -62,11 +73,11 @@ def at_once(machines, do):
         list(pool.map(do, machines.values()))
 
 
-def server_of(machine):
-    """Where the web server runs, if it does and answers."""
+def server_of(machine, text="Hello from the shared disk"):
+    """Where the web server runs, if it does and answers with the text."""
     cluster = json.loads(machine.run("troupe status --json").stdout).get("cluster") or {"holders": []}
     there = [h["node"] for h in cluster["holders"] if h["resource"] == "site" and h["phase"] == "running"]
-    return there and "nginx" in machine.run("curl -sm 2 http://10.0.0.10/").stdout and there[0]
+    return there and text in machine.run("curl -sm 2 http://10.0.0.10/").stdout and there[0]
 
 
 def form(machines):
@@ -103,16 +114,29 @@ def add_address_and_lose_its_node(machines):
     assert len(holders_of_address(machines.values())) == 1
 
 
-def add_fencing_and_service(n1):
-    fencing, service, look = (BLOCKS.pop(0) for _ in range(3))
+def attach(machine, disk):
+    """A machine's /dev is empty after each boot."""
+    machine.path(DISK).parent.mkdir(parents=True)
+    os.mknod(machine.path(DISK), stat.S_IFBLK | 0o600, os.stat(disk).st_rdev)
+
+
+def add_fencing_and_service(machines, disk):
+    n1 = machines["n1"]
+    fencing, format_disk, service, look, write_page = (BLOCKS.pop(0) for _ in range(5))
     type_at(n1, fencing)
+    for m in machines.values():
+        attach(m, disk)
+    type_at(n1, format_disk)
     type_at(n1, service)
-    assert server_of(n1)
+    server = server_of(n1, "nginx")
+    assert [m.name for m in machines.values() if m.run("mountpoint /var/www/html").returncode == 0] == [server]
     wait("nothing is pending", lambda: n1.run("troupe status").returncode == 0)
     type_at(n1, look)
+    type_at(machines[server], write_page)
+    assert server_of(n1) == server
 
 
-def lose_a_machine(machines, strip):
+def lose_a_machine(machines, strip, disk):
     lost = machines[server_of(machines["n1"])]
     other = next(m for m in machines.values() if m is not lost)
     assert "`reboot -f`" in PAGE
@@ -122,19 +146,17 @@ def lose_a_machine(machines, strip):
     wait("its BMC has switched it on", lambda: ("on", lost.name) in [act[1:] for act in strip.acts])
     assert ("off", lost.name) == strip.acts[0][1:]
     lost.power_on()
+    attach(lost, disk)
     wait("it has joined again", lambda: other.run("troupe status").returncode == 0)
 
 
 def be_told(machines):
     n1 = machines["n1"]
-    program, executable, save, section, apply, trial = (BLOCKS.pop(0) for _ in range(6))
+    program, executable, add, trial = (BLOCKS.pop(0) for _ in range(4))
     for m in machines.values():
         m.path("/usr/local/bin/alert").write_text(program)
         type_at(m, executable)
-    type_at(n1, save)
-    with open(n1.path("/root/cluster.toml"), "a") as file:
-        file.write("\n" + section)
-    type_at(n1, apply)
+    type_at(n1, add)
     for m in machines.values():
         assert "Test of alert log" in type_at(m, trial)
 
@@ -145,6 +167,16 @@ def change_and_undo(n1):
     assert 'interval = "5s"' in n1.run("troupe config").stdout
     type_at(n1, BLOCKS.pop(0))
     assert n1.run("troupe config | grep -v '^#'").stdout == before
+
+
+def change_in_a_file(n1):
+    save, edit, plan, apply = BLOCKS.pop(0).splitlines()
+    type_at(n1, save)
+    assert edit == "vi cluster.toml"
+    with open(n1.path("/root/cluster.toml"), "a") as file:
+        file.write('\n[access]\ncleanup = ["%troupe"]\n')
+    type_at(n1, f"{plan}\n{apply}")
+    assert "%troupe" in n1.run("troupe config").stdout
 
 
 def watch(n1):
@@ -185,7 +217,7 @@ def upgrade_and_remove(machines):
     web, daemon = server.run(processes).stdout.split()
     assert (web, daemon != before[1]) == (before[0], True), "a new daemon is below the same web server"
     told = type_at(server, "apt remove troupe-server")
-    assert "WARNING: this node runs cluster resources: site vip" in told, told
+    assert "WARNING: this node runs cluster resources: data site vip" in told, told
     wait("another one serves", lambda: server_of(other) not in (server.name, [], False))
     wait("somebody is told", lambda: any(f"node {server.name}: lost" in m.run("cat /var/log/troupe-alerts").stdout
                                          for m in machines.values()))
@@ -209,6 +241,17 @@ def machines(folder, request):
         m.path("/etc/hosts").write_text(f"127.0.0.1 localhost\n127.0.1.1 {m.name}\n")  # as Debian's installer does
         print(f"{m.name}: nsenter -t {m.first} --all")
     return made
+
+
+@pytest.fixture
+def disk(folder):
+    """A loop device for all machines."""
+    image = folder / "shared-disk"
+    with open(image, "wb") as file:
+        file.truncate(64 << 20)
+    device = subprocess.check_output(["losetup", "--find", "--show", image], text=True).strip()
+    yield device
+    subprocess.run(["losetup", "--detach", device], check=True)
 
 
 class Outlet:
@@ -243,13 +286,14 @@ def strip(machines, folder):
         yield outlets
 
 
-def test_the_page_can_be_followed(machines, strip):
+def test_the_page_can_be_followed(machines, strip, disk):
     form(machines)
     add_address_and_lose_its_node(machines)
-    add_fencing_and_service(machines["n1"])
-    lose_a_machine(machines, strip)
+    add_fencing_and_service(machines, disk)
+    lose_a_machine(machines, strip, disk)
     be_told(machines)
     change_and_undo(machines["n1"])
+    change_in_a_file(machines["n1"])
     watch(machines["n1"])
     assert not BLOCKS, f"not followed: {BLOCKS}"
     add_and_remove_a_witness(machines["n1"], machines["n3"])

@@ -82,7 +82,7 @@ def test_programs_and_hooks_are_told(cluster):
     token, body = hook.told[0]
     got = token, body["kind"], body["node"], body["facts"]["desc"]
     assert got == ("secret", "node", gone.name, "lost"), hook.told
-    assert_documented("Webhook body", {**body, "recipient": None}, SOURCE / "docs/ALERTS.md")
+    assert_documented("Webhook body", {**body, "recipient": None}, SOURCE / "docs/reference/alerts.md")
     hook.shutdown()
 
 

@@ -15,7 +15,7 @@ from setup_and_join import machines, run, succeeded  # noqa: F401 (machines is a
 def test_hypervisor_fencing_fits_the_installed_agent(folder, heading, agent):
     if not shutil.which(agent, path="/usr/sbin"):
         pytest.skip(f"needs {agent}")
-    devices, = manual.page_blocks(SOURCE / "docs/FENCING.md", heading)
+    devices, = manual.page_blocks(SOURCE / "docs/guide/fencing.md", heading)
     text = '[cluster]\nname = "example"\n'
     for number in (1, 2, 3):
         key = succeeded(run("keygen", folder / f"{number}.key", "--json"))["key"]

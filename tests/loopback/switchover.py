@@ -7,7 +7,7 @@ from catalog import add, agents_of, append_to_config, form, ok, runs_on
 from json_page import assert_documented
 from project import SOURCE, TROUPE
 
-PAGE = SOURCE / "docs/SWITCHOVER.md"
+PAGE = SOURCE / "docs/reference/requests.md"
 PROMOTABLE = """
 [resource.db]
 agent = "ocf:test:store"
@@ -75,7 +75,7 @@ def test_a_group_switches_over_and_stays(c):
     assert calls(c, "stop") == stops and directives(c["n1"]) == []
     hook(c["n3"], "start", "sleep 0.3")
     done = switchover(c, "web", "--to", "n3", asked="n2")
-    assert_documented("JSON", {**done, "plan": None}, PAGE)
+    assert_documented("JSON of a switchover", {**done, "plan": None}, PAGE)
     assert (done["result"], done["from"], done["to"]) == ("succeeded", "n1", "n3")
     assert 600 <= done["downtime_ms"] < 60_000
     ok(c, "wait")
