@@ -1,4 +1,4 @@
-// The limits that docs/LIMITS.md promises. Buffers, decoders and lists derive their own limits from these.
+// The limits that docs/reference/limits.md promises. Buffers, decoders and lists derive their own limits from these.
 // actors/node/limit_checks.cpp checks those that cannot be derived.
 #pragma once
 

@@ -1,9 +1,9 @@
-"""Which fields docs/JSON.md promises, for tests that have the real thing at hand."""
+"""Which fields docs/reference/json.md promises, for tests that have the real thing at hand."""
 import pathlib
 import re
 
-PAGE = pathlib.Path(__file__).resolve().parents[1] / "docs/JSON.md"
-OF_ALL_CHANGES = {"changed", "dry_run", "would_change"}  # docs/SCRIPTING.md
+PAGE = pathlib.Path(__file__).resolve().parents[1] / "docs/reference/json.md"
+OF_ALL_CHANGES = {"changed", "dry_run", "would_change"}  # docs/guide/scripting.md
 
 
 def fields_under(heading, page=PAGE):

@@ -1,4 +1,4 @@
-// The voter's side of the lease protocol (docs/SAFETY_ADDRESSES.md). Pure.
+// The voter's side of the lease protocol (docs/internals/safety-addresses.md). Pure.
 //
 // It must not be used before this daemon has joined and has applied its own join. Only then does the state contain
 // every lapse of an earlier daemon.

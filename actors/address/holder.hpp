@@ -1,5 +1,5 @@
-// The holder's side of the lease protocol (docs/SAFETY_ADDRESSES.md): keeps the gates in line with this node's lease
-// record, and carries out the operations of the agent troupe:address. Pure.
+// The holder's side of the lease protocol (docs/internals/safety-addresses.md): keeps the gates in line with this
+// node's lease record, and carries out the operations of the agent troupe:address. Pure.
 //
 // One call of the host is in progress at a time. Before follow() is first called, only operations that need no lease
 // are carried out, and no gate is changed.

@@ -1,5 +1,5 @@
-// The holder's rounds of requests (docs/SAFETY_ADDRESSES.md): when to start the spare timer, whom to ask, and when the
-// timers may be swapped. Pure.
+// The holder's rounds of requests (docs/internals/safety-addresses.md): when to start the spare timer, whom to ask, and
+// when the timers may be swapped. Pure.
 #pragma once
 
 #include "actors/address/plants.hpp"

@@ -1,4 +1,4 @@
-// Questions about the leases of addresses. docs/SAFETY_ADDRESSES.md has the protocol.
+// Questions about the leases of addresses. docs/internals/safety-addresses.md has the protocol.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -1,4 +1,4 @@
-// Which plugs are known to be wrong. Such a plug proves nothing, and is not switched (docs/SAFETY_FENCING.md).
+// Which plugs are known to be wrong. Such a plug proves nothing and is not switched (docs/internals/safety-fencing.md).
 #pragma once
 
 #include "actors/cluster/state.hpp"

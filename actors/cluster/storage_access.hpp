@@ -1,5 +1,5 @@
 // Where a node stands with the devices that shut nodes out of a storage (level 8,
-// docs/SAFETY_FENCING.md#storage-fencing).
+// docs/internals/safety-fencing.md#storage-fencing).
 //
 //   unasked -> asked -> in -> doubted -> out        a boot that is out stays so
 //                |  ^           |

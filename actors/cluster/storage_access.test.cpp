@@ -1,4 +1,4 @@
-// Each rule of docs/SAFETY_FENCING.md#storage-fencing that is the kernel's.
+// Each rule of docs/internals/safety-fencing.md#storage-fencing that is the kernel's.
 #include "actors/cluster/testing/storage_script.hpp"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,5 @@
 // How a replica handles partial failures: its own stall, stalled peers, and a one-way path to the leader.
-// docs/SAFETY_CONSENSUS.md#a-stalled-node gives the reason for each rule.
+// docs/internals/safety-consensus.md#a-stalled-node gives the reason for each rule.
 #include "actors/consensus/replica.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// A restricted node may vote, learn and, as a voter, relay. It never leads (docs/SAFETY_CONSENSUS.md#restricted-nodes).
+// A restricted node may vote, learn and, as a voter, relay. It never leads (docs/internals/safety-consensus.md).
 #pragma once
 
 #include "messages/log_summary.hpp"

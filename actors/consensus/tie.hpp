@@ -13,8 +13,8 @@
 //
 // Who comes with another journal than the one that voted has given up that vote, for it is gone: he need not be dead.
 //
-// docs/SAFETY_CONSENSUS.md has the schedule that each rule stops. This class keeps the round and who has spoken since,
-// which both end with the daemon; the replica asks it.
+// docs/internals/safety-consensus.md has the schedule that each rule stops. This class keeps the round and who has
+// spoken since, which both end with the daemon; the replica asks it.
 #pragma once
 
 #include "actors/consensus/electorate.hpp"

@@ -1,4 +1,4 @@
-// Tells a redundant power supply that is switched off from a wrong plug (docs/SAFETY_FENCING.md, "Wrong plugs"). Pure.
+// Tells a redundant power supply that is switched off from a wrong plug (docs/internals/safety-fencing.md). Pure.
 //
 // The devices of one fencing level are the supplies of a node. Each device is checked on its own schedule, so this
 // keeps the last reading of each.

@@ -1,4 +1,4 @@
-// One event that alerts report. docs/ALERTS.md lists the types.
+// One event that alerts report. docs/reference/alerts.md lists the types.
 #pragma once
 
 #include "messages/config/config.hpp"

@@ -2,7 +2,7 @@
 //
 // A user lookup can block on a directory server, so the daemon must not do it. Instead the calling program is started
 // again with a hidden option. That process looks up the user, drops its privileges, and executes the command, all
-// within the command's timeout. A command that has TROUPE_CONTROL also gets the group `troupe`; see docs/SECURITY.md.
+// within the command's timeout. A command with TROUPE_CONTROL also gets the group `troupe` (docs/reference/alerts.md).
 #pragma once
 
 #include "agents/processes.hpp"

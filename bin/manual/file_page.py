@@ -16,7 +16,7 @@ def main(example: pathlib.Path, version: str) -> None:
     print(f'.TH "{name.upper()}" 5 "" "Troupe {version}" "File formats"')
     print(f".SH NAME\n{roff(name)} \\- configuration of a Troupe {example.stem}")
     print(".SH DESCRIPTION\nThe file format is TOML 1.0. The comments in the example below explain the keys.")
-    print("CONFIGURATION.md in the package documentation lists all keys with their defaults and ranges.")
+    print("docs/reference/node-toml.md in the package documentation lists all keys with their defaults and ranges.")
     print(f".PP\n.B troupe check\n.I {roff(name)}\nvalidates the file.")
     print(".SH EXAMPLE\n.nf\n" + "\n".join(map(roff, example.read_text().splitlines())) + "\n.fi")
     print(".SH SEE ALSO\n.BR troupe (1),\n.BR trouped (8)")

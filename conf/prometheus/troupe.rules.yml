@@ -12,7 +12,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "trouped on {{ $labels.instance }} does not respond. Check `systemctl status trouped` there."
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#nodes"
       - alert: TroupeExporterAway
         expr: >-
           up == 0 and on (job, instance) count_over_time(troupe_up[7d])
@@ -20,7 +20,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No metrics from {{ $labels.instance }}. Check the node and its troupe-metrics service."
-          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
+          runbook: "/usr/share/doc/troupe/docs/reference/metrics.md#alerting-rules"
       - alert: TroupeNoLeader
         expr: >-
           ha_cluster_corosync_quorate == 0
@@ -28,7 +28,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has no quorum and cannot start or recover resources. Run `troupe status` there."
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#quorum"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#quorum"
       - alert: TroupeDamage
         expr: >-
           max without (instance) (troupe_findings{severity="danger"}) > 0
@@ -39,7 +39,7 @@ groups:
           description: >-
             A resource runs or is promoted on more nodes than its configuration allows (split brain).
             `troupe status` names the resource and the nodes. Make sure that the surplus instance stops, then check the data.
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#resources"
       - alert: TroupeNodeOffline
         expr: >-
           min without (instance) (ha_cluster_pacemaker_nodes{status="online"}
@@ -49,7 +49,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Node {{ $labels.node }} is offline"
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#nodes"
       - alert: TroupeNodeUnclean
         expr: >-
           max without (instance) (ha_cluster_pacemaker_nodes{status="unclean"}
@@ -58,7 +58,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Node {{ $labels.node }} is lost and not yet fenced. Its resources are blocked. Run `troupe status`."
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#fencing-and-failed-stops"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#fencing-and-failed-stops"
       - alert: TroupeFencingAbsent
         expr: >-
           max without (instance) (ha_cluster_pacemaker_stonith_enabled) == 0
@@ -67,7 +67,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "No fence device is configured, or fencing is off"
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#fence-devices-watchdogs-and-secrets"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#fence-devices-watchdogs-and-secrets"
       - alert: TroupeFencingDegraded
         expr: >-
           min without (instance) (troupe_fence_device_usable
@@ -76,7 +76,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Fence device {{ $labels.device }} cannot be used from {{ $labels.node }}"
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#fence-devices-watchdogs-and-secrets"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#fence-devices-watchdogs-and-secrets"
       # A failed instance is stopped within moments, so a scrape rarely sees status="failed". The fail count stays.
       - alert: TroupeServiceFailed
         expr: >-
@@ -89,7 +89,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Resource {{ $labels.resource }} has failed on {{ $labels.node }}. Run `troupe why {{ $labels.resource }}`."
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#resources"
       - alert: TroupeServiceNotAsWanted
         expr: >-
           min without (instance) (troupe_service_as_wanted
@@ -98,7 +98,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Resource {{ $labels.resource }} is not in its target state. Run `troupe why {{ $labels.resource }}`."
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#resources"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#resources"
       - alert: TroupeWeak
         expr: >-
           max without (instance) (troupe_findings{severity="pending"}) > 0
@@ -109,7 +109,7 @@ groups:
           description: >-
             For 30 minutes, `troupe status` has listed a problem or an unfinished action, such as a failed resource, an offline node
             or a broken fence device. Services may still run, but the next failover may fail. `troupe status` names the cause and the fix.
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#troubleshooting"
+          runbook: "/usr/share/doc/troupe/docs/guide/troubleshoot.md#troubleshoot"
       - alert: TroupeNodeRests
         expr: >-
           max without (instance) (troupe_node_rests) > 0
@@ -119,7 +119,7 @@ groups:
           description: >-
             The node keeps its vote and its current resources, but is the last choice for others until an hour passes without a loss.
             Check its power, network and load. Then run `troupe cleanup --node {{ $labels.node }}` to end the penalty.
-          runbook: "/usr/share/doc/troupe/TROUBLESHOOTING.md#nodes"
+          runbook: "/usr/share/doc/troupe/docs/reference/findings.md#nodes"
       - alert: TroupeInMaintenance
         expr: >-
           max without (instance) (ha_cluster_pacemaker_maintenance_mode_enabled) == 1 or max without (instance) (ha_cluster_pacemaker_nodes{status="maintenance"}) == 1
@@ -127,7 +127,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Maintenance mode has been on for an hour. Failed resources are not recovered."
-          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
+          runbook: "/usr/share/doc/troupe/docs/reference/metrics.md#alerting-rules"
       - alert: TroupeNodeInStandby
         expr: >-
           max without (instance) (ha_cluster_pacemaker_nodes{status="standby"}) == 1
@@ -135,7 +135,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} has been in standby for an hour"
-          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
+          runbook: "/usr/share/doc/troupe/docs/reference/metrics.md#alerting-rules"
       - alert: TroupeServiceUnmanaged
         expr: >-
           max without (instance) (ha_cluster_pacemaker_resources{managed="false",status="active"}) == 1
@@ -143,7 +143,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Resource {{ $labels.resource }} is unmanaged and will not be recovered"
-          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
+          runbook: "/usr/share/doc/troupe/docs/reference/metrics.md#alerting-rules"
       - alert: TroupeServiceStoppedByOrder
         expr: >-
           max without (instance) (troupe_directive{kind="target role"}) == 1
@@ -151,4 +151,4 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "A `troupe start` or `troupe stop` request overrides the configuration of {{ $labels.subject }}"
-          runbook: "/usr/share/doc/troupe/MONITORING.md#alerting-rules"
+          runbook: "/usr/share/doc/troupe/docs/reference/metrics.md#alerting-rules"

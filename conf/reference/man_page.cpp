@@ -62,7 +62,7 @@ members = ["vip", "web"]
 .BR node.toml (5),
 .BR trouped (8)
 .PP
-The package's documentation has complete examples, and CONFIGURATION.md explains each feature.
+The package's documentation has complete examples, and docs/reference/cluster-toml.md explains each feature.
 )";
 
 // One line of text, with `code` in bold.

@@ -1,5 +1,5 @@
 // The key table: every section and key of cluster.toml, declared once. It drives the reader, the writer, `diff`, `set`,
-// the required cluster level, cluster.toml(5), the JSON Schema and the tables of CONFIGURATION.md.
+// the required cluster level, cluster.toml(5), the JSON Schema and the tables of docs/reference/cluster-toml.md.
 //
 // The rows are in *_keys.cpp and are type-checked by row.hpp. Here the struct that a key belongs to is an untyped
 // `object`, so each algorithm is compiled once instead of once for every struct.

@@ -1,4 +1,4 @@
-// The lease under which a node serves its addresses (feature::addresses). docs/SAFETY_ADDRESSES.md has the protocol.
+// The lease under which a node serves its addresses (feature::addresses). See docs/internals/safety-addresses.md.
 #pragma once
 
 #include "messages/config/virtual_ip.hpp"

@@ -1,4 +1,4 @@
-// Evacuation of a node whose workload another system manages, such as virtual machines (docs/INSTANCE_HA.md). A
+// Evacuation of a node whose workload another system manages, such as virtual machines (docs/recipes/instance-ha.md). A
 // confirmed power-off creates it, and `troupe evacuation` reports the later steps:
 //
 //   pending -> running -> done -> cleared        pending or running -> abandoned -> cleared

@@ -9,7 +9,7 @@
 
 namespace troupe {
 
-// Why apply() refused. The kernel's rule is in brackets (docs/SAFETY.md#the-kernel).
+// Why apply() refused. The kernel's rule is in brackets (docs/internals/safety.md#the-kernel).
 enum class refusal : std::uint8_t {
   none = 0, // applied
   unknown_node = 1,

@@ -1,5 +1,5 @@
-// Sites: groups of nodes and fence devices that fail together (docs/SITES.md). Only the key `site` makes one. A plain
-// attribute of that name does not.
+// Sites: groups of nodes and fence devices that fail together (docs/guide/quorum.md). Only the key `site` makes one. A
+// plain attribute of that name does not.
 #pragma once
 
 #include "messages/config/config.hpp"

@@ -1,4 +1,4 @@
-// What the configuration entrusts to each node (docs/SECURITY.md). Nothing here depends on run-time state, so a
+// What the configuration entrusts to each node (docs/guide/security.md). Nothing here depends on run-time state, so a
 // restricted node cannot change an answer by its attributes or reports.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Why a request was not carried out, for programs: the `kind` and `subjects` of --json (docs/JSON.md#refusals).
+// Why a request was not carried out, for programs: the `kind` and `subjects` of --json (docs/reference/json.md).
 #pragma once
 
 #include "messages/command/outcome.hpp"

@@ -1,5 +1,5 @@
-// An entry of the history as a value: a kind and its subjects. docs/EVENTS.md lists the fields that each kind uses.
-// Text is made last (text.hpp), and no logic reads it.
+// An entry of the history as a value: a kind and its subjects. docs/reference/events.md lists the fields that each kind
+// uses. Text is made last (text.hpp), and no logic reads it.
 //
 // The numbers of the enumerations travel over the control socket, and their names are in the history file and in JSON.
 // Append only. A reader maps a value that it does not know to the first one.

@@ -15,7 +15,7 @@ using words = std::set<std::string>;
 
 // The names in the first column of the table under this heading.
 words documented(const std::string& heading) {
-  std::ifstream page("docs/EVENTS.md");
+  std::ifstream page("docs/reference/events.md");
   words out;
   bool within = false;
   for (std::string line; std::getline(page, line);) {

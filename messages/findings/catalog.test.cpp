@@ -11,7 +11,7 @@ using namespace console;
 
 TEST_CASE("findings: the reference lists exactly the kinds of the catalog") {
   std::set<std::string> documented;
-  std::ifstream page("docs/TROUBLESHOOTING.md");
+  std::ifstream page("docs/reference/findings.md");
   bool in_table = false;
   for (std::string line; std::getline(page, line);) {
     in_table = line.starts_with("| Kind |") || (in_table && line.starts_with("|"));

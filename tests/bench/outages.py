@@ -2,7 +2,7 @@
 """How often a scheduler leaves a resource down that could run, or breaks a mandatory rule.
 
 Troupe's live scheduler and Pacemaker's crm_simulate get the same random clusters, and the same exhaustive search judges
-both. docs/FIGURES.md describes the inputs.
+both. docs/internals/FIGURES.md describes the inputs.
 """
 import argparse
 import collections

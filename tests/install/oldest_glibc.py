@@ -1,6 +1,7 @@
 """Runs the tarball's programs on the oldest supported glibc. Needs root, patchelf and the results of tools/package.
 
-TROUPE_OLD_LIBS lists directories, separated by colons, with glibc 2.34 and a libgcc_s.so.1 for it (docs/HACKING.md).
+TROUPE_OLD_LIBS lists directories, separated by colons, with glibc 2.34 and a libgcc_s.so.1 for it.
+See docs/internals/hacking.md.
 """
 import os
 import pathlib

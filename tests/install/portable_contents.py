@@ -30,7 +30,8 @@ def test_the_unpacked_tarball_forms_a_cluster_with_its_own_libraries(tree):
 def test_the_tarball_has_units_pages_and_licences(tree):
     assert "ExecStart=/usr/local/sbin/trouped\n" in (tree / "lib/systemd/system/trouped.service").read_text()
     for name in ("lib/systemd/system/sbd.service.d/10-troupe.conf", "share/man/man1/troupe.1.gz",
-                 "share/man/man8/trouped.8.gz", "share/doc/troupe/INSTALL.md", "share/troupe/selinux/troupe.cil",
+                 "share/man/man8/trouped.8.gz", "share/doc/troupe/docs/guide/install.md",
+                 "share/troupe/selinux/troupe.cil",
                  "lib/firewalld/services/troupe.xml", "share/troupe/ansible/site.yml",
                  "share/troupe/ansible/roles/troupe/library/troupe_config.py"):
         assert (tree / name).is_file(), name

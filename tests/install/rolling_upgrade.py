@@ -123,7 +123,7 @@ class Upgrade:
         self.c.wait(f"the alert '{line}'", lambda: line in self.alerts.read_text()[seen:].splitlines())
 
     def upgrade(self, node):
-        """The procedure of docs/UPGRADES.md."""
+        """The procedure of docs/guide/upgrade.md."""
         before = self.actions()
         self.install(node, BIN)
         node.order("maintenance", "on", node.name)

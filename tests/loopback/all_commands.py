@@ -1,4 +1,4 @@
-"""Every command that changes something follows docs/SCRIPTING.md.
+"""Every command that changes something follows docs/guide/scripting.md.
 
 The commands and their actions are read from the program, so a new one fails here until it is classified.
 """

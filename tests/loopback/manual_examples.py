@@ -54,14 +54,15 @@ def assert_accepted(first, example, block):
 
 
 def test_the_drbd_example_fits_a_cluster_from_setup_and_join(machines):  # noqa: F811
-    setup, accept, apply, _ = manual.page_blocks(SOURCE / "docs/DRBD.md", "Form the cluster")
+    setup, accept, apply, _ = manual.page_blocks(SOURCE / "docs/recipes/drbd.md", "Form the cluster")
     first, second = machines("n1", "n2")
     join([second], accept, succeeded(first.enter(*arguments(setup))))
     assert_accepted(first, "drbd-nfs.toml", apply)
 
 
 def test_the_openstack_example_fits_a_cluster_from_setup_and_join(machines):  # noqa: F811
-    setup, accept, invite, accept_light, apply = manual.page_blocks(SOURCE / "docs/OPENSTACK.md", "Create the cluster")
+    page = SOURCE / "docs/recipes/openstack.md"
+    setup, accept, invite, accept_light, apply = manual.page_blocks(page, "Create the cluster")
     first, *controllers = machines("ctl1", "ctl2", "ctl3")
     join(controllers, accept, succeeded(first.enter(*arguments(setup))))
     join(machines("compute1", "compute2"), accept_light, first.json(*arguments(invite)))

@@ -92,7 +92,7 @@ def test_rules_fire_when_they_should(tmp_path):
 
 def test_every_rule_is_documented_and_links_to_a_heading():
     for name, rule in rules().items():
-        assert f"`Troupe{name}`" in (SOURCE / "docs/MONITORING.md").read_text()
+        assert f"`Troupe{name}`" in (SOURCE / "docs/reference/metrics.md").read_text()
         page, anchor = re.search(r"/usr/share/doc/troupe/([\w/-]+\.md)#([\w-]+)", rule).groups()
         headings = re.findall(r"^#+ (.*)$", (SOURCE / page).read_text(), re.MULTILINE)
         assert anchor in {re.sub(r"[^\w -]", "", h).strip().lower().replace(" ", "-") for h in headings}, name

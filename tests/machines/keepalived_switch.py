@@ -1,4 +1,4 @@
-"""Follows docs/KEEPALIVED.md with a real Keepalived, in both directions, under a polling client."""
+"""Follows docs/guide/from-keepalived.md with a real Keepalived, in both directions, under a polling client."""
 import re
 import shlex
 import signal
@@ -11,7 +11,7 @@ from lab.cluster import CONTROL, DEADLINE
 from project import SOURCE, TROUPE
 
 VIP = "10.66.0.200"
-PAGE = (SOURCE / "docs/KEEPALIVED.md").read_text().replace("10.0.0.200", VIP)
+PAGE = (SOURCE / "docs/guide/from-keepalived.md").read_text().replace("10.0.0.200", VIP)
 LONGEST_GAP = 1.0  # seconds
 CONFIGURATION = f"""global_defs {{
     script_user root

@@ -1,4 +1,4 @@
-"""Switchovers of real PostgreSQL, as in docs/services, while a client writes and replicas lag."""
+"""Switchovers of real PostgreSQL, as in docs/recipes, while a client writes and replicas lag."""
 import contextlib
 import os
 import signal

@@ -5,7 +5,7 @@ import uuid
 from lab.cluster import Cluster, Node
 from services import machines, manual
 
-RECIPE = "virtual-machines"  # in docs/services
+RECIPE = "virtual-machines"  # in docs/recipes
 AGENTS = pathlib.Path(__file__).with_name("resource.d")
 OWN = ("/etc/libvirt", "/var/cache", "/var/lib", "/var/log")
 # There is no systemd, udev, polkit or virtlogd on these machines.

@@ -10,7 +10,7 @@ TICKS = 10      # so many show that a guest runs
 
 
 def resource(guest: Counter, more_params: str = "") -> str:
-    """As docs/services/virtual-machines.md has it."""
+    """As docs/recipes/virtual-machines.md has it."""
     text = manual.blocks(hosts.RECIPE)[0].replace("resource.vm", f"resource.{guest.name}")
     return text.replace('vm.xml"', f'{guest.name}.xml"{more_params}')
 

@@ -1,1 +1,1 @@
-"""docs/OPENSTACK.md on lab machines, for `tools/test-services openstack`."""
+"""docs/recipes/openstack.md on lab machines, for `tools/test-services openstack`."""

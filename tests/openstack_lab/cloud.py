@@ -1,4 +1,4 @@
-"""conf/examples/control-plane.toml on lab machines, which form their cluster as in docs/OPENSTACK.md."""
+"""conf/examples/control-plane.toml on lab machines, which form their cluster as in docs/recipes/openstack.md."""
 import contextlib
 import pathlib
 import tempfile

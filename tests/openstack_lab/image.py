@@ -66,7 +66,7 @@ END
 
 
 def blocks(heading: str) -> list[str]:
-    return manual.page_blocks(SOURCE / "docs/OPENSTACK.md", heading)
+    return manual.page_blocks(SOURCE / "docs/recipes/openstack.md", heading)
 
 
 def install(build: pathlib.Path, full: bool) -> None:

@@ -5,7 +5,7 @@ import textwrap
 
 from lab import network
 
-RECIPES = pathlib.Path(__file__).resolve().parents[2] / "docs/services"
+RECIPES = pathlib.Path(__file__).resolve().parents[2] / "docs/recipes"
 
 
 def page_blocks(page: pathlib.Path, heading: str) -> list[str]:
@@ -17,7 +17,7 @@ def page_blocks(page: pathlib.Path, heading: str) -> list[str]:
 
 
 def blocks(recipe: str) -> list[str]:
-    """The blocks of a page in docs/services, with the addresses of the lab's network."""
+    """The blocks of a page in docs/recipes, with the addresses of the lab's network."""
     return [block.replace("10.0.0.", network.Switch.PREFIX)
             for block in page_blocks(RECIPES / f"{recipe}.md", "Set up")]
 

@@ -1,4 +1,4 @@
-"""The configurations of docs/services as Pacemaker reads them.
+"""The configurations of docs/recipes as Pacemaker reads them.
 
 What those pages do not use is refused. A monitor's `tolerate-timeouts` and `tolerate-failures` have no counterpart.
 Its `on-fail` is left out: with "demote" Pacemaker 2.1.5 did not always bring a killed PostgreSQL back.

@@ -12,7 +12,7 @@ ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
 
 
 class Service(abc.ABC):
-    page: str                          # its recipe in docs/services
+    page: str                          # its recipe in docs/recipes
     resource: str                      # its name there
     program: str                       # the processes that are killed, or hang
     needs: list[str]                   # files of its packages

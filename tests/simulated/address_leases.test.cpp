@@ -1,4 +1,4 @@
-// What docs/ADDRESSES.md promises of one address. Whole nodes run in the simulator, under all standard judges.
+// What docs/guide/virtual-ips.md promises of one address. Whole nodes run in the simulator, under all standard judges.
 #include "tests/simulated/as_written.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/world.hpp"

@@ -1,4 +1,4 @@
-// Site a fails in each way that docs/SITES.md lists. Whole nodes run in the simulator, under all standard judges.
+// Site a fails in each way that docs/guide/quorum.md lists. Whole nodes run in the simulator under all standard judges.
 #include "actors/env/caf.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/supervisor/survival/survival.hpp"

@@ -1,4 +1,4 @@
-"""docs/DRBD.md and its example on two emulated machines, with an NFS client that appends and syncs numbers."""
+"""docs/recipes/drbd.md and its example on two emulated machines, with an NFS client that appends and syncs numbers."""
 import concurrent.futures
 import contextlib
 import json
@@ -15,7 +15,7 @@ from services import manual
 
 from . import vm
 
-PAGE = SOURCE / "docs/DRBD.md"
+PAGE = SOURCE / "docs/recipes/drbd.md"
 PACKAGES, DISABLE, RESOURCE, NFS_CONF, CREATE = manual.page_blocks(PAGE, "Prepare both nodes")
 FORMAT, = manual.page_blocks(PAGE, "Create the filesystem")
 SETUP, JOIN, APPLY, MOUNT = manual.page_blocks(PAGE, "Form the cluster")

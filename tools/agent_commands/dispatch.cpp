@@ -21,7 +21,7 @@ static std::optional<std::string> fixed_answer(const std::string& command, const
   if (words[0] == "--version" || words[0] == "-$") return fmt::format("Pacemaker {}", pacemaker_version);
   if (words[0] != "--help" && words[0] != "--help-all" && words[0] != "-?") return {};
   return fmt::format("Usage: {0} [OPTION...]\n\nThis is Troupe's replacement for {0} of Pacemaker {1}.\n"
-                     "PACEMAKER_COMMANDS.md in Troupe's manual lists the supported options.",
+                     "docs/reference/pacemaker-commands.md in Troupe's manual lists the supported options.",
                      command, pacemaker_version);
 }
 

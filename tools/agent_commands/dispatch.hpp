@@ -1,6 +1,6 @@
 // Pacemaker's commands, answered by Troupe's daemon. The name under which the program is called selects the command.
 //
-// A call is answered as Pacemaker 2.1.5 answers it, or refused with a non-zero status (docs/PACEMAKER_COMMANDS.md).
+// A call is answered as by Pacemaker 2.1.5, or refused with a non-zero status (docs/reference/pacemaker-commands.md).
 // A command first reads all its options without side effects, and returns the work to do.
 #pragma once
 

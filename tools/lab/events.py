@@ -1,4 +1,4 @@
-"""Finds history entries by kind and subjects (docs/EVENTS.md), so that no test has to match their wording."""
+"""Finds history entries by kind and subjects (docs/reference/events.md), so that no test has to match their wording."""
 from typing import Any, Optional
 
 

@@ -1,4 +1,4 @@
-// What all commands that change something have in common (docs/SCRIPTING.md). tests/loopback/all_commands.py
+// What all commands that change something have in common (docs/guide/scripting.md). tests/loopback/all_commands.py
 // checks each command for it.
 //
 //   --dry-run    Changes nothing and asks nothing. Shows the plan. Refusals and exit status are those of the real run.

@@ -8,7 +8,7 @@
 namespace troupe::cli {
 
 struct incident {
-  std::string kind; // docs/JSON.md#waitincidents
+  std::string kind; // docs/reference/json.md#waitincidents
   node_name node;
   resource_name resource; // empty: the node was fenced
   std::string text;

@@ -1,6 +1,6 @@
 // The state with which a new lineage begins, made of an old one's whose voters are lost for good
-// (docs/SAFETY_CONSENSUS.md#permanent-loss-of-quorum). Who goes on has the only vote, and for whoever is gone an
-// operator vouches: its boots are dead.
+// (docs/internals/safety-consensus.md#permanent-loss-of-quorum). Who goes on has the only vote, and for whoever is gone
+// an operator vouches: its boots are dead.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -1,6 +1,6 @@
-// The leases of addresses (docs/SAFETY_ADDRESSES.md). Renewals never reach the log. The kernel keeps one record for
-// each node that holds addresses, counts the voters at which its lease has lapsed, and frees the guarded addresses
-// when they are a majority.
+// The leases of addresses (docs/internals/safety-addresses.md). Renewals never reach the log. The kernel keeps one
+// record for each node that holds addresses, counts the voters at which its lease has lapsed, and frees the guarded
+// addresses when they are a majority.
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"

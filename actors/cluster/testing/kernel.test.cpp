@@ -1,4 +1,4 @@
-// The kernel's rules, each shown to refuse: K1 to K5 and K9 in docs/SAFETY.md.
+// The kernel's rules, each shown to refuse: K1 to K5 and K9 in docs/internals/safety.md.
 // K6 to K8 are in kernel_fencing.test.cpp.
 #include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/testing/script.hpp"

@@ -1,4 +1,4 @@
-// The kernel's rules about losses and proofs of death, each shown to refuse: K6 to K8 in docs/SAFETY.md.
+// The kernel's rules about losses and proofs of death, each shown to refuse: K6 to K8 in docs/internals/safety.md.
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
 

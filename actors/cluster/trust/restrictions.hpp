@@ -1,4 +1,4 @@
-// What a restricted node may put into the log (docs/SECURITY.md).
+// What a restricted node may put into the log (docs/guide/security.md).
 #pragma once
 
 #include "actors/cluster/state.hpp"

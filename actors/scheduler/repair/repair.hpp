@@ -1,5 +1,5 @@
-// Makes the engine's proposal legal, and improves it if a resource is down that could run. docs/PLACEMENT.md is the
-// specification.
+// Makes the engine's proposal legal, and improves it if a resource is down that could run. docs/reference/placement.md
+// is the specification.
 //
 // 1. Instances that break a rule, or that have failed to start, are taken out. What remains can serve.
 // 2. That placement is improved without the nodes on which starts have failed (goals.hpp).

@@ -1,4 +1,4 @@
-// The mandatory rules of docs/PLACEMENT.md, and their verifier. The allowed nodes are a domain beside them (grid.hpp).
+// The mandatory rules of docs/reference/placement.md, and their verifier. The allowed nodes are a domain (grid.hpp).
 //
 // Every rule is a relation between two sets of instances, or a limit on a sum. is_broken() and remedies() are the only
 // code that knows what they mean. Pruning, the search, `why` and `status` all ask these two.

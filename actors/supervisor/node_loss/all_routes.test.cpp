@@ -1,5 +1,5 @@
 // Two to four nodes and two fencing levels, with each path from a node to a device fast, slow, refusing or silent. If a
-// working route exists, the target is fenced within the bounds of docs/FENCING.md. A dead path gets no `off`.
+// working route exists, the target is fenced within the bounds of docs/guide/fencing.md. A dead path gets no `off`.
 #include "actors/cluster/testing/script.hpp"
 #include "actors/fencing/split_duties.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"

@@ -1,5 +1,5 @@
-// For all_orders.test.cpp: the promises of the sections [[order]] and [group.NAME] in docs/CONFIGURATION.md. The judge
-// reads the graph, the holders and the assignments, and uses nothing of ready().
+// For all_orders.test.cpp: the promises of the sections [[order]] and [group.NAME] in docs/reference/cluster-toml.md.
+// The judge reads the graph, the holders and the assignments, and uses nothing of ready().
 #pragma once
 
 #include "actors/supervisor/testing/order_graphs.hpp"

@@ -1,4 +1,4 @@
-// Every changing request, in every state of every cluster (docs/SIMULATOR.md#every-request-in-every-state).
+// Every changing request, in every state of every cluster (docs/internals/simulator.md#every-request-in-every-state).
 #include "tests/simulated/requests/advice.hpp"
 #include "tests/simulated/requests/judges.hpp"
 

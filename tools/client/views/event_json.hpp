@@ -1,4 +1,4 @@
-// A history entry in `history --json` and `why --json`. docs/EVENTS.md describes it.
+// A history entry in `history --json` and `why --json`. docs/reference/events.md describes it.
 #pragma once
 
 #include "messages/events/event.hpp"

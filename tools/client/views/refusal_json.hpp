@@ -1,4 +1,4 @@
-// The `kind` and `subjects` of a refusal in --json (docs/JSON.md#refusals).
+// The `kind` and `subjects` of a refusal in --json (docs/reference/json.md#refusals).
 #pragma once
 
 #include "messages/console/console.hpp"

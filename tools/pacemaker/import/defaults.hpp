@@ -1,5 +1,5 @@
 // Pacemaker's defaults are settings too. Those that cluster.toml can express are carried over, and the others are
-// reported. docs/PACEMAKER.md lists them all.
+// reported. docs/guide/from-pacemaker.md lists them all.
 #pragma once
 
 #include "tools/pacemaker/import/draft.hpp"

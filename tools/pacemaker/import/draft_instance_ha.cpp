@@ -9,7 +9,7 @@ bool drafter::replaced_by_evacuation(const cib::resource& from) {
   if (from.agent == "fence_compute" || from.agent == "fence_evacuate") {
     proves_nothing_.emplace(from.id);
     leave_out(from, "instance HA",
-              "ocf:troupe:nova-evacuate forces a fenced host down and evacuates it (see INSTANCE_HA.md)");
+              "ocf:troupe:nova-evacuate forces a fenced host down and evacuates it (see docs/recipes/instance-ha.md)");
     return true;
   }
   if (from.agent != "nova-compute-wait") return false;

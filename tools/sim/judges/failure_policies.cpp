@@ -1,5 +1,5 @@
-// I14: `on-fail` and `on-twice` have the consequences that docs/CONFIGURATION.md lists, and `block` holds until a
-// cleanup. Where the consequence is a directive, heeded.cpp and maintenance.cpp judge that it is obeyed.
+// I14: `on-fail` and `on-twice` have the consequences that docs/reference/cluster-toml.md lists, and `block` holds
+// until a cleanup. Where the consequence is a directive, heeded.cpp and maintenance.cpp judge that it is obeyed.
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -156,7 +156,7 @@ class policy_observer final : public log_observer {
       if (cluster::has_expired_lease(after, key.node) && cluster::is_address(after, key.resource) && !after.find(key))
         return true; // the expiry has ended the instance
       if (!after.has(feature::probes_keep_failures) && cluster::not_inventoried(after, key.resource, key.node))
-        return true; // see docs/UPGRADES.md
+        return true; // see docs/reference/upgrades.md
       return cleanup != nullptr && (cleanup->resource.empty() || cleanup->resource == key.resource) &&
              (cleanup->node.empty() || cleanup->node == key.node);
     });
@@ -172,7 +172,7 @@ class policy_observer final : public log_observer {
       const auto& [key, since] = block;
       if (key.resource != act.at.resource || (key.node != act.at.node && is_clone(*configuration(), key.resource.text)))
         return false;
-      if (stops_found_copy && key.node != act.at.node) return false; // see docs/SAFETY.md, "Stray instances"
+      if (stops_found_copy && key.node != act.at.node) return false; // see docs/internals/safety.md, "Stray instances"
       report(at, "I14",
              fmt::format("{} on {} is told to {}, although on-fail has blocked it since {}", key.resource.text,
                          act.at.node.text, config::name_of(act.action), show_time(since)),

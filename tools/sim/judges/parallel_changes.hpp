@@ -1,4 +1,4 @@
-// I17: no operator's change is lost to another one that was made at the same time (docs/RECONFIGURE.md).
+// I17: no operator's change is lost to another one that was made at the same time (docs/reference/changes.md).
 #pragma once
 
 #include "tools/sim/observer.hpp"

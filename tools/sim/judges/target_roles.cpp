@@ -1,5 +1,5 @@
 // From level 11 on, an operator's newest start or stop decides for every resource that it names, and no configuration
-// change ends a stop (docs/DIRECTIVES.md).
+// change ends a stop (docs/reference/requests.md#directives).
 #include "actors/cluster/directive_claims.hpp"
 #include "messages/config/numbered.hpp"
 #include "tools/sim/judges/log_observer.hpp"

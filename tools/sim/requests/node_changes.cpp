@@ -39,7 +39,7 @@ void node_changes::leave(machine_index where) {
 }
 
 // That client does not check the plan, so the operator first runs `troupe plan --standby`, with all nodes that are
-// being removed (docs/NODES.md).
+// being removed (docs/guide/nodes.md).
 void node_changes::remove(machine_index where, const node_name& node) {
   auto begin = [this, where, node](const exchange& done) {
     if (!removal_step_in(done, node)) return void(removing_.extract(node));

@@ -1,4 +1,4 @@
-// Decides what a restore changes in a running cluster (docs/RECOVERY.md). Pure.
+// Decides what a restore changes in a running cluster (docs/guide/recover.md). Pure.
 #pragma once
 
 #include "messages/console/console.hpp"

@@ -1,4 +1,4 @@
-// A restore brings back what runs, and weakens no protection that is active (docs/RECOVERY.md). Pure.
+// A restore brings back what runs, and weakens no protection that is active (docs/guide/recover.md). Pure.
 //
 // For each setting that limits what a node or a user may do or read, or what counts as fenced, the stricter of the two
 // values wins. Where neither is stricter, as with the plugs of a fence device, the active value describes the hardware

@@ -1,4 +1,4 @@
-// Compares the running instances with the promises of docs/PLACEMENT.md.
+// Compares the running instances with the promises of docs/reference/placement.md.
 #pragma once
 
 #include "actors/supervisor/testing/brute_force/scenario.hpp"

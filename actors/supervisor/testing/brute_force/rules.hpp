@@ -1,5 +1,5 @@
-// The mandatory rules of docs/PLACEMENT.md and docs/CONFIGURATION.md. This model is written from the manual, and must
-// share no code with the scheduler.
+// The mandatory rules of docs/reference/placement.md and docs/reference/cluster-toml.md. This model is written from the
+// manual, and must share no code with the scheduler.
 #pragma once
 
 #include "actors/supervisor/testing/brute_force/scenario.hpp"

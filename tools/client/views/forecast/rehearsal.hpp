@@ -59,7 +59,7 @@ struct target_loss {
 };
 loss judge_device(const device_name& device, const std::vector<target_loss>& targets);
 
-// The n-th addresses of all nodes are one network (docs/CONFIGURATION.md).
+// The n-th addresses of all nodes are one network (docs/reference/cluster-toml.md).
 struct network {
   std::string name;                     // "1 (10.0.0.1)"
   std::vector<node_name> only_here{};   // nodes that have no other working network

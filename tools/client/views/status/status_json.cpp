@@ -1,4 +1,4 @@
-// `troupe status --json`, as documented in docs/JSON.md.
+// `troupe status --json`, as documented in docs/reference/json.md.
 #include "actors/console/health/quorum.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"

@@ -1,4 +1,4 @@
-// docs/JSON.md is a promise to scripts: it has each field of `status --json`, and no other.
+// docs/reference/json.md is a promise to scripts: it has each field of `status --json`, and no other.
 #include "tools/client/views/status/status_text.hpp"
 
 #include <doctest/doctest.h>
@@ -12,7 +12,7 @@ namespace troupe::status_json_test {
 using paths = std::set<std::string>; // "status.cluster.members.node"
 
 paths documented() {
-  std::ifstream page("docs/JSON.md");
+  std::ifstream page("docs/reference/json.md");
   paths out;
   std::string heading;
   for (std::string line; std::getline(page, line);) {
@@ -59,7 +59,7 @@ paths printed() {
 
 TEST_CASE("the manual has the fields of status --json") {
   auto said = documented(), is = printed();
-  for (const auto& field : is) CHECK_MESSAGE(said.contains(field), field << " is not in docs/JSON.md");
+  for (const auto& field : is) CHECK_MESSAGE(said.contains(field), field << " is not in docs/reference/json.md");
   for (const auto& field : said) CHECK_MESSAGE(is.contains(field), field << " was promised, and is gone");
 }
 

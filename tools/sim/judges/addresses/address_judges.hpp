@@ -1,4 +1,4 @@
-// The judges of the agent troupe:address (docs/SAFETY_ADDRESSES.md). An address counts as running while it is served.
+// The judges of troupe:address (docs/internals/safety-addresses.md). An address counts as running while it is served.
 #pragma once
 
 #include "tools/sim/observer.hpp"

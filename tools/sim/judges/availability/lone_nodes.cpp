@@ -15,7 +15,7 @@ namespace {
 
 constexpr duration stop_begins_within = std::chrono::seconds{5};
 constexpr duration settled_in = std::chrono::seconds{20};                 // a daemon that has joined and looked
-constexpr duration serves_after_failed_fencing = std::chrono::minutes{5}; // docs/TWO_NODES.md
+constexpr duration serves_after_failed_fencing = std::chrono::minutes{5}; // docs/guide/quorum.md#run-two-nodes
 constexpr duration launch_retried_for = std::chrono::seconds{30};
 
 class lone_node_observer final : public log_observer {

@@ -42,7 +42,7 @@ public:
     health_.struck(at, f);
   }
 
-  // Without a leader, the request of one of two voters is not in the log (docs/SAFETY_CONSENSUS.md).
+  // Without a leader, the request of one of two voters is not in the log (docs/internals/safety-consensus.md).
   void answered(instant, const exchange& done) override {
     const auto* request = std::get_if<console::fence>(&done.call.what);
     if (request != nullptr && !request->vouched && done.was_applied() && two_voters_)

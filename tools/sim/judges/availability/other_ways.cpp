@@ -19,7 +19,7 @@ namespace {
 
 // A route is one try ahead within a round, and one more if a new leader has begun in the middle of a round.
 constexpr unsigned max_tries_ahead = 2;
-// docs/FENCING.md: 4 s for a fast device, and 10 s for one that has never answered. The rest is for the commit.
+// docs/guide/fencing.md: 4 s for a fast device, and 10 s for one that has never answered. The rest is for the commit.
 constexpr duration silence_ends_within = std::chrono::seconds{6};
 constexpr duration first_silence_ends_within = std::chrono::seconds{12};
 

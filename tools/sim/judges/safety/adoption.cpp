@@ -1,4 +1,4 @@
-// A service that was started by hand before the cluster began to manage it (docs/RECONFIGURE.md).
+// A service that was started by hand before the cluster began to manage it (docs/reference/changes.md).
 // I4: it does not start a second time, even if its node is lost.
 // I9: a new resource that runs in the right place is not restarted.
 #include "tools/sim/judges/rules.hpp"

@@ -1,4 +1,4 @@
-// I3: a resource that takes over the parameter `disk` starts after its previous user has stopped (docs/RECONFIGURE.md).
+// I3: a resource that takes over the parameter `disk` starts after its last user stops (docs/reference/changes.md).
 #include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"

@@ -61,7 +61,7 @@ bool fencing_goes_on(const situation& w, const node_name& node) {
 }
 
 // A lost voter is not fenced while its own `off` may still reach a voter that the quorum needs. The wait ends when that
-// voter's gate opens (docs/SAFETY_FENCING.md).
+// voter's gate opens (docs/internals/safety-fencing.md).
 bool waits_for_own_late_off(const situation& w, const node_name& node) {
   if (!w.log().is<cluster::lost>(node)) return false;
   return std::ranges::any_of(w.log().all<cluster::attempt_key>(), [&](const auto& attempt) {
@@ -102,7 +102,7 @@ bool warms_up(const situation& w, const config::resource& r) {
          });
 }
 
-// A check that never passes is retried for the start timeout, which a daemon restart renews (docs/CONFIGURATION.md).
+// A failing check is retried for the start timeout, which a daemon restart renews (docs/reference/cluster-toml.md).
 bool waits_for_broken_check(const situation& w, const config::resource& r) {
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
     const auto* believed = std::get_if<cluster::running>(&h.second.value.now);
@@ -125,7 +125,7 @@ bool waits_for_stop_retry(const situation& w, const std::string& resource) {
   });
 }
 
-// The pause that docs/TROUBLESHOOTING.md gives after repeated losses of a node during a start.
+// The pause that docs/guide/troubleshoot.md gives after repeated losses of a node during a start.
 bool pauses_after_losses(const situation& w, const std::string& resource) {
   const auto threshold = w.log().resource(resource)->failure_threshold;
   std::uint32_t losses = 0, lost_nodes = 0;
@@ -156,8 +156,8 @@ bool waits_for_replaced_instance(const situation& w, const config::resource& r) 
   });
 }
 
-// A new resource waits for a removed one that it may replace (docs/RECONFIGURE.md), while an action of that one runs or
-// its stop awaits a retry.
+// A new resource waits for a removed one that it may replace (docs/reference/changes.md), while an action of that one
+// runs or its stop awaits a retry.
 bool waits_for_removed_instance(const situation& w, const config::resource& r) {
   if (!w.instances(r.name.text).empty()) return false;
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
@@ -170,8 +170,8 @@ bool waits_for_removed_instance(const situation& w, const config::resource& r) {
   });
 }
 
-// The resource has taken over a parameter value, and waits for the instance that still uses it (docs/RECONFIGURE.md).
-// That instance cannot stop while a late `off` may reach its node.
+// The resource has taken over a parameter value, and waits for the instance that still uses it
+// (docs/reference/changes.md). That instance cannot stop while a late `off` may reach its node.
 bool waits_for_value_on_gated_node(const situation& w, const config::resource& r) {
   if (!w.instances(r.name.text).empty()) return false;
   for (const auto& other : w.config().resources)

@@ -1,4 +1,4 @@
-// Why the cluster may leave something undone for one resource at this moment (docs/SIMULATOR.md#it-serves).
+// Why the cluster may leave something undone for one resource at this moment (docs/internals/simulator.md#it-serves).
 //
 // A judge counts the seconds in which no reason applies. A reason pauses that count, and never resets it.
 #pragma once

@@ -22,7 +22,7 @@ std::unique_ptr<observer> fence_tests_stop_nothing(const situation& w);
 std::unique_ptr<observer> operations_end(const situation& w);
 std::unique_ptr<observer> tickets_fence_only_holders(const situation& w);
 
-// A node reports its own faults, such as a slow disk, within 20 s of noticing them (docs/STATUS.md).
+// A node reports its own faults, such as a slow disk, within 20 s of noticing them (docs/guide/monitor.md).
 inline constexpr duration node_reports_within = std::chrono::seconds{30};
 
 class user_judge : public log_observer {
