@@ -33,12 +33,16 @@ def form(c, text, **settings):
         (s := n.says())["health"] == "ok" and s["quorum"]["votes"] == len(c.nodes) for n in c))
 
 
-def expect(node, kind, *phrases):
+def expect(node, kind, *phrases, ignored=()):
     """Waits until `kind` is the only problem, and the first ten lines contain the phrases."""
     def top():
         text = node.troupe("status").out
         return all(phrase in "\n".join(text.splitlines()[:10]) for phrase in phrases) and text
-    status = node.cluster.wait(f"{kind} is the only problem", lambda: problems(s := node.says()) == [kind] and s)
+
+    def alone():
+        status = node.says()
+        return [each for each in problems(status) if each not in ignored] == [kind] and status
+    status = node.cluster.wait(f"{kind} is the only problem", alone)
     print(node.cluster.wait(f"status begins with {phrases}", top))
     assert status["health"] == "critical"
     return status
@@ -76,8 +80,9 @@ def test_quorum_is_lost(make_lab):
     for name in ("n2", "n3"):
         c.power.broken.add(name)
         c[name].machine.crash()
+    # Whether n1 has noticed the broken device depends on the time of its health check.
     status = expect(c["n1"], "no-quorum", "CRITICAL", "1 of 3 votes, 2 needed", "Cannot reach n2, n3",
-                    "systemctl start trouped")
+                    "systemctl start trouped", ignored=["fence-device-failing"])
     assert status["quorum"] == {"quorate": False, "votes": 1, "needed": 2, "total": 3}
     assert running_on(status, "n3") == []
 

@@ -41,7 +41,7 @@ def links(node):
 
 def voters(node):
     s = node.status()
-    return s and {v["node"] for v in s["cluster"]["voters"] if v["standing"] == "votes"}
+    return s and s["cluster"] and {v["node"] for v in s["cluster"]["voters"] if v["standing"] == "votes"}
 
 
 def start(c, on="n1", **how):
