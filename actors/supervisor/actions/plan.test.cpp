@@ -77,6 +77,15 @@ TEST_CASE("from nothing to all running, in order; and then there is nothing to d
   CHECK(p.after.find(cluster::holder_key{resource_name{"web"}, 0, node_name{"n1"}, w.log.node("n1").boot}));
 }
 
+TEST_CASE("a plan expects that a probe confirms the known instances") {
+  auto w = settled(shop());
+  REQUIRE(w.log.operator_says(command::directive{directive_kind::maintenance}) == refusal::none);
+  REQUIRE(w.log.operator_says(command::directive{directive_kind::maintenance, "", true}) == refusal::none);
+  const auto p = plan_of(w.log.s);
+  REQUIRE_FALSE(p.steps.empty());
+  for (const auto& step : p.steps) CHECK_MESSAGE(step.kind == step_kind::look, step.text);
+}
+
 TEST_CASE("what if a node fails: it is fenced, and what it ran comes up elsewhere") {
   auto w = settled(shop());
   auto p = plan_of(w.log.s, {.configuration = {}, .failing = {node_name{"n1"}}, .standby = {}});

@@ -70,6 +70,7 @@ bool may_host(const cluster::state& s, const std::string& resource, const node_n
   const auto& c = s.config().value;
   const auto* n = config::find_node(c, node);
   if (n == nullptr || n->witness || !may_act(s, node) || is_hands_off(s, resource, node)) return false;
+  if (!s.find(cluster::member_key{node})->value.host.launch_error.empty()) return false;
   const auto* evacuation = s.find(cluster::evacuation_key{node});
   return (evacuation == nullptr || evacuation->value.state > command::evacuation_state::running) &&
          s.find(cluster::directive_key{command::directive_kind::ban, resource, node}) == nullptr &&

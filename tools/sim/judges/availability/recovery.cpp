@@ -87,8 +87,11 @@ public:
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (configured_since() == at && configuration()->on_removal == config::removal_policy::release)
-      for (auto& [slice, on] : runs_)
-        if (!configured_resource(*configuration(), slice)) released_.insert(slice);
+      for (auto& [slice, on] : runs_) {
+        if (configured_resource(*configuration(), slice)) continue;
+        released_.insert(slice);
+        for (auto& [machine, with] : on) with.reset(); // if it is added again, it is adopted as it is
+      }
     bool moves =
         std::holds_alternative<command::act>(what.what) || std::holds_alternative<command::assigned>(what.what);
     if (auto* act = std::get_if<command::act>(&what.what); act && cluster::lost_start_pause(after, act->at, act->action))
@@ -126,6 +129,8 @@ private:
     auto* r = configured_resource(c, key.resource.text);
     auto* m = last_->find(cluster::member_key{key.node});
     if (!r || !m || key.boot == m->value.boot || r->accepts.contains(config::proof_kind::reboot)) return false;
+    // It runs a workload that the cluster cannot drain, so it is power-cycled only on request.
+    if (auto* n = config::find_node(c, key.node); n && n->is_always_fenced()) return true;
     auto& voters = last_->constitution().voters;
     return c.devices.empty() || (voters.size() <= 2 && std::ranges::count(voters, key.node, &voter::node) != 0) ||
            std::ranges::any_of(c.devices, [&](auto& d) { return !d.reboot && config::switches_power_of(d, key.node); });

@@ -33,15 +33,18 @@ public:
   void see(const truth_event& event) override {
     weather_.see(event);
     if (event.kind == truth_kind::daemon_down) without_journal_.erase(event.machine);
+    if (event.kind == truth_kind::daemon_down) shutting_down_.erase(event.machine);
   }
   void logged(const log_line& line) override {
     if (line.signal.kind == env::log_kind::disk_failed) without_journal_.insert(line.machine);
+    if (line.signal.kind == env::log_kind::leave_failed) shutting_down_.insert(line.machine);
   }
   void each_second(instant at) override {
     if (tolerated_at(at) != nullptr) count_case();
   }
   void operation(const operation_event& op) override {
-    if (!op.scope.starts_with("alone-")) return;
+    // A node that is told to shut down stops its resources itself if the log is blocked.
+    if (!op.scope.starts_with("alone-") || shutting_down_.contains(op.machine)) return;
     const auto* stall = tolerated_at(op.at);
     if (stall == nullptr) unsettled_until_ = op.at + after_effects; // the node's other stops follow this one
     if (stall == nullptr || !op.began() || op.action != "stop") return;
@@ -104,7 +107,7 @@ private:
   nodes machines_;
   duration healed_{};
   instant unsettled_until_{};
-  std::set<machine_index> without_journal_;
+  std::set<machine_index> without_journal_, shutting_down_;
   std::vector<voter> voters_;
   bool uses_watchdog_ = false;
 };

@@ -205,7 +205,7 @@ bool is_short(const situation& w, const service& s) {
 node_name outdated_on(const situation& w, const config::resource& r) {
   const auto wanted = parameter_text(r.params);
   for (const auto& [node, instance] : w.instances(r.name.text))
-    if (instance.parameters != wanted && !instance.by_system && w.quorum().contains(node) &&
+    if (instance.parameters != wanted && !instance.by_system && !instance.released && w.quorum().contains(node) &&
         !is_left_alone(w, r.name.text, node))
       return node;
   return {};

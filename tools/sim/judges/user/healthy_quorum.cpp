@@ -82,6 +82,9 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
       if (!s.contains(v.node)) return world.can_fence(s, v.node);
       return joined_since_boot_.contains(v.node) || rebooted_beside_stall(v.node, now, log, health);
     };
+    // Half of the old voters can commit a change alone, so the majority of the new ones may not have heard of it.
+    const auto is_behind = [&](const node_name& n) { return applied_.contains(n) && applied_.at(n) < voters_since_; };
+    if (std::ranges::all_of(s, is_behind)) return false;
     return 2 * s.size() > total || (2 * s.size() == total && std::ranges::all_of(log.voters(), allows));
   });
   voters_ = chosen == sides.end() ? side{} : *chosen;

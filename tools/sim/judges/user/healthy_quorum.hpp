@@ -14,6 +14,8 @@ class healthy_quorum {
 public:
   void update(instant now, const log_view& log, const world_health& health, const std::vector<voter>& with_journals);
   void joined(const node_name& node) { joined_since_boot_.insert(node); }
+  void applied(const node_name& node, log_index index) { applied_[node] = index; }
+  void voters_changed(log_index index) { voters_since_ = index; }
   void left(const node_name& node) { joined_since_boot_.erase(node); }
 
   // A majority of the voters, or a half that can fence the other half.
@@ -32,6 +34,8 @@ private:
   [[nodiscard]] bool rebooted_beside_stall(const node_name& node, instant now, const log_view& log,
                                            const world_health& health) const;
 
+  std::map<node_name, log_index> applied_;
+  log_index voters_since_{};
   std::map<node_name, instant> joined_until_; // when it was last in joined_since_boot_
   std::set<node_name> members_, voters_, fenceable_, joined_since_boot_;
   std::optional<instant> half_since_;

@@ -83,8 +83,10 @@ void situation::operation(const operation_event& op) {
 }
 
 void situation::applied(instant at, machine_index who, const node::applied_command& what) {
+  quorum_.applied(name_of(who), what.index);
   if (what.after == nullptr || what.index <= log_.index()) return;
   now_ = at;
+  if (what.after->constitution().voters != log_.voters()) quorum_.voters_changed(what.index);
   journals_.applied(at, who, what);
   const auto version = log_.config_version();
   if (version != what.after->version_of(cluster::configuration_key{})) note_removals(what.after->config().value);
@@ -97,6 +99,8 @@ void situation::note_removals(const config::cluster& next) {
   for (const auto& r : next.resources) removed_.erase(r.name);
   for (const auto& r : config().resources) {
     if (std::ranges::count(next.resources, r.name, &config::resource::name) > 0) continue;
+    if (next.on_removal == config::removal_policy::release)
+      for (auto& [node, each] : instances_[r.name.text]) each.released = true;
     removal record{r.agent.type, {}};
     auto own = r.params;
     for (const auto& other : config().resources) {

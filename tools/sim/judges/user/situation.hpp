@@ -19,6 +19,7 @@ public:
     bool broken = false;    // it fails its health check
     bool checked = false;   // it has passed its health check since it started
     bool by_system = false; // the cluster has neither started nor reloaded it
+    bool released = false;  // its resource was removed meanwhile, so the cluster no longer knows its parameters
   };
   enum class call_kind : std::uint8_t { action, probe, monitor, check, fencing };
   struct call { // of an agent

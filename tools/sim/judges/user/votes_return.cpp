@@ -26,6 +26,7 @@ private:
   [[nodiscard]] bool is_healthy(const node_name& node) const {
     const auto& log = world_.log();
     return world_.quorum().contains(node) && log.is<cluster::joined>(node) &&
+           log.directive(command::directive_kind::fence, node.text) == nullptr && // it gives up its vote for that
            log.directive(command::directive_kind::standby, node.text) == nullptr; // it may be leaving
   }
 
