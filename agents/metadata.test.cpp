@@ -114,6 +114,8 @@ TEST_CASE("parameters against metadata") {
         "warning: resource.web.params.ipaddr: ocf:x:Web has deprecated this parameter; the agent's metadata says: use ip\n");
   CHECK(faults({{"ip", "x"}, {"port", "http"}}) ==
         "error: resource.web.params.port: 'http' is not a valid value for ocf:x:Web; use an integer\n");
+  for (const auto& [name, value] : config::parameters{{"port", "3s"}, {"secure", "n"}, {"wait", "1.5 days"}})
+    CHECK(faults({{"ip", "x"}, {name, value}}).starts_with("warning: resource.web.params." + name));
   CHECK(faults({{"ip", "x"}, {"secure", "maybe"}}) ==
         "error: resource.web.params.secure: 'maybe' is not a valid value for ocf:x:Web; use true or false\n");
   CHECK(faults({{"ip", "x"}, {"wait", "soon"}}) ==

@@ -40,6 +40,15 @@ bool fits(const parameter& p, const std::string& value) {
   return true;
 }
 
+// Pacemaker does not check types, and agents often accept more than they declare: a unit, a list or a range of numbers.
+bool may_be_understood(const parameter& p, const std::string& value) {
+  if (value.empty()) return true;
+  if (p.type == value_type::choice) return false;
+  constexpr std::array switches{"y", "n", "Y", "N", "enable", "enabled", "disable", "disabled", "none"};
+  return std::isdigit(static_cast<unsigned char>(value.front())) != 0 ||
+         std::find(switches.begin(), switches.end(), value) != switches.end();
+}
+
 // The long description speaks of this value, as a word of its own.
 bool is_explained(const parameter& p, const std::string& value) {
   auto in_word = [&](std::size_t at) {
@@ -115,7 +124,7 @@ std::vector<conf::finding> check_parameters(const parameter_question& q) {
           instead_of(q.agent, name, p->summary));
     bool honest = !p->usual || p->usual->empty() || fits(*p, *p->usual);
     if (honest && !fits(*p, value))
-      add(is_explained(*p, value) ? conf::severity::warning : conf::severity::error, q.key / name, "'" + readable(value) + "' is not a valid value for " + q.agent_name,
+      add(is_explained(*p, value) || may_be_understood(*p, value) ? conf::severity::warning : conf::severity::error, q.key / name, "'" + readable(value) + "' is not a valid value for " + q.agent_name,
           wanted(*p));
   }
   for (const auto& p : q.agent.parameters) {

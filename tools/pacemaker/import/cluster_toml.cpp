@@ -21,11 +21,15 @@ std::string head(const draft& d, const std::string& source) {
                            : "# The node keys and addresses are placeholders. Replace them before `troupe init` (see "
                              "`troupe keygen`).\n";
   if (d.notes.empty()) return out;
-  out += "# Review these settings (\"differs\" means that Troupe may behave differently from Pacemaker):\n";
-  for (bool differs : {true, false})
-    for (auto& n : d.notes)
-      if (n.differs == differs)
-        out += conf::toml_comment(fmt::format("{}: {}: {}", differs ? "differs" : "note", n.feature, n.text));
+  const auto add = [&](bool of_defaults, const char* heading) {
+    if (std::ranges::count(d.notes, of_defaults, &note::of_defaults) > 0) out += heading;
+    for (bool differs : {true, false})
+      for (auto& n : d.notes)
+        if (n.differs == differs && n.of_defaults == of_defaults)
+          out += conf::toml_comment(fmt::format("{}: {}: {}", differs ? "differs" : "note", n.feature, n.text));
+  };
+  add(false, "# Review these settings (\"differs\" means that Troupe may behave differently from Pacemaker):\n");
+  add(true, "#\n# These defaults differ in most clusters:\n");
   return out;
 }
 
@@ -42,13 +46,13 @@ std::vector<note> merged(const std::vector<note>& notes) {
     auto colon = n.text.find(": ");
     auto name = n.text.substr(0, colon), said = colon == std::string::npos ? "" : n.text.substr(colon);
     auto [at, fresh] = places.emplace(std::tuple{n.differs, n.feature, said}, all.size());
-    if (fresh) all.push_back({{n.differs, n.feature, said}, {}});
+    if (fresh) all.push_back({{n.differs, n.feature, said, n.of_defaults}, {}});
     auto& names = all[at->second].names;
     if (std::ranges::find(names, name) == names.end()) names.push_back(name);
   }
   std::vector<note> out;
   for (auto& [is, names] : all)
-    out.push_back({is.differs, is.feature, fmt::format("{}{}", fmt::join(names, ", "), is.text)});
+    out.push_back({is.differs, is.feature, fmt::format("{}{}", fmt::join(names, ", "), is.text), is.of_defaults});
   return out;
 }
 

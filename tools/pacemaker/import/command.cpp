@@ -157,16 +157,17 @@ int import(const arguments& args) {
     if (!out.flush()) return fail(fmt::format("cannot write {}", args.output));
   }
   auto& c = d->cluster;
-  auto differ =
-      static_cast<std::size_t>(std::count_if(d->notes.begin(), d->notes.end(), [](auto& n) { return n.differs; }));
+  const auto defaults = static_cast<std::size_t>(std::ranges::count(d->notes, true, &note::of_defaults));
+  const auto differ = static_cast<std::size_t>(std::ranges::count(d->notes, true, &note::differs)) - defaults;
   std::cerr << fmt::format("{}, {}, {}, {}, {}; ", counted(c.nodes.size(), "node"),
                            counted(c.resources.size(), "resource"), counted(c.groups.size(), "group"),
                            counted(c.locations.size() + c.tickets.size() + c.colocations.size() + c.orders.size(),
                                    "constraint"),
                            counted(c.devices.size(), "fence device"))
-            << (differ == 0 ? "no differences in behavior were detected"
+            << (differ == 0 ? "no setting of this file behaves differently"
                             : fmt::format("{} may behave differently: see the comments at the top of the file",
                                           counted(differ, "item")))
+            << (defaults == 0 ? "" : fmt::format("; the file also lists {} of the defaults", counted(defaults, "difference")))
             << "\n";
   return 0;
 }

@@ -1,3 +1,4 @@
+#include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/import/command.hpp"
 #include "tools/pacemaker/import/drafted.hpp"
 
@@ -41,6 +42,14 @@ TEST_CASE("defaults: the tolerated silence is the effective token plus the conse
   CHECK(converted(cib_with(db)).cluster.tolerate == 6600ms);
   CHECK(has_difference(converted(cib_with(db), "totem {\ntoken: 30000\n}\n"), "token"));
   CHECK_FALSE(read_corosync("totem {\ntoken: 9000000000000000000\n}\n"));
+}
+
+TEST_CASE("defaults: they are listed apart, after the differences of the file") {
+  const auto text = cluster_toml(converted(cib_with(db), "totem {\ntoken: 30000\n}\n"), "cib.xml");
+  const auto heading = text.find("# These defaults differ");
+  REQUIRE(heading != std::string::npos);
+  CHECK(text.find("# differs: token") < heading);
+  CHECK(text.find("# differs: start-failure-is-fatal", heading) != std::string::npos);
 }
 
 TEST_CASE("defaults: votes that count differently are reported") {

@@ -32,6 +32,7 @@ struct note {
   bool differs = false;
   std::string feature; // what has no counterpart: "utilization"
   std::string text;    // with the name of whose it is
+  bool of_defaults = false; // it applies to most clusters, although their files do not mention it
 };
 
 struct draft {

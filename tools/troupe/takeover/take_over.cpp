@@ -42,8 +42,10 @@ void describe(session& s, const conversion& converted, const std::string& cib) {
                     c.nodes.size(), c.resources.size(), c.devices.size(),
                     runtime_state_of(cib, current_date()).attributes.size()));
   for (const bool differs : {true, false})
-    for (const auto& note : converted.notes)
-      if (note.differs == differs) s.add_difference({differs, note.feature, note.text});
+    for (const bool of_defaults : {false, true})
+      for (const auto& note : converted.notes)
+        if (note.differs == differs && note.of_defaults == of_defaults)
+          s.add_difference({differs, note.feature, note.text});
   if (std::error_code ignored; !std::filesystem::exists("/usr/lib/troupe/pacemaker", ignored))
     s.add_difference({false, "commands",
                       "if monitoring or hooks call crm_mon or crm_attribute, install "
