@@ -137,7 +137,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
   namespace impl = catalog::resource_command;
   using catalog::add_only;
   auto& sub = declare(troupe, "resource", "Add, list, show or remove a resource",
-                      "  troupe resource add vip ocf:heartbeat:IPaddr2 ip=192.0.2.10 --group web\n"
+                      "  troupe resource add vip troupe:address ip=192.0.2.10/24 --group web\n"
                       "  troupe resource add site systemd:nginx --group web --set failure-threshold=3\n"
                       "  troupe resource add cache ocf:heartbeat:redis --promotable\n"
                       "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
