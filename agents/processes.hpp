@@ -47,6 +47,7 @@ struct exited {
   std::string output;     // standard output, as captured: any bytes
   std::string error_output;
   bool output_cut = false; // either of them had more than max_captured_output
+  bool was_occupied = false; // only from end_slice() and end_scope(): there were processes to end
 };
 struct not_started { // the program does not exist or may not run
   int error_number = 0;

@@ -157,6 +157,9 @@ enum class feature : std::uint32_t {
   rolling_history = 11, // a rolling update remembers its patched nodes, accepted outages and promotion scores
   fence_tests = 11, // a request to fence an online node costs neither quorum nor a service where that is possible
   deletions_at_rejoin = 11, // a delayed deletion of an attribute takes effect when its node rejoins
+  address_neighbours = 11, // nodes report whom they reach on the network of an address, and who else answers for it
+  lone_holders = 11, // an address is served without quorum in a pair, and after graceful shutdowns
+  required_tracks = 11, // track keys `required` and `nodes`; a check must leave no process behind
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -17,18 +17,26 @@ public:
                                                   std::chrono::milliseconds{1500}, std::chrono::seconds{3},
                                                   std::chrono::minutes{1}};
 
-  void is_present(const config::virtual_ip& address, bool has_carrier, instant now) {
+  // `mac` is empty if it is not known.
+  void is_present(const config::virtual_ip& address, bool has_carrier, const std::string& mac, instant now) {
     auto& e = entries_.try_emplace(address.ip, entry{address, now}).first->second;
-    if (has_carrier && !e.has_carrier) e = {address, now};
+    if ((has_carrier && !e.has_carrier) || (!e.mac.empty() && mac != e.mac)) e = {address, now};
     e.has_carrier = has_carrier;
+    e.mac = mac;
   }
+  [[nodiscard]] std::vector<config::virtual_ip> addresses() const {
+    std::vector<config::virtual_ip> all;
+    for (const auto& [ip, e] : entries_) all.push_back(e.address);
+    return all;
+  }
+  [[nodiscard]] bool has(const std::string& ip) const { return entries_.contains(ip); }
   void is_gone(const std::string& ip) { entries_.erase(ip); }
   template <class Predicate>
   void keep_only(Predicate keeps) {
     std::erase_if(entries_, [&](const auto& each) { return !keeps(each.first); });
   }
   void begin_again(instant now) {
-    for (auto& [ip, e] : entries_) e = {e.address, now, 0, e.has_carrier};
+    for (auto& [ip, e] : entries_) e = {e.address, now, 0, e.has_carrier, e.mac};
   }
 
   [[nodiscard]] std::vector<config::virtual_ip> due(instant now) {
@@ -53,6 +61,7 @@ private:
     instant at{};
     std::size_t step = 0;
     bool has_carrier = true;
+    std::string mac{};
   };
   std::map<std::string, entry> entries_;
 };

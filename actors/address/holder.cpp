@@ -34,7 +34,7 @@ void holder::open_pinned_gates() {
   if (!gates_ || is_idle()) return;
   const auto wanted = wanted_gates(false);
   if (std::erase_if(*gates_, [&](const auto& each) { return !wanted.contains(each.first); }) == 0) return;
-  out_.emplace_back(open_gates{*gates_});
+  out_.emplace_back(open_gates{*gates_, places()});
   gates_in_doubt_ = true; // its result is not awaited
 }
 
@@ -62,6 +62,13 @@ gates holder::wanted_gates(bool has_timer) const {
   return wanted;
 }
 
+std::vector<config::virtual_ip> holder::places() const {
+  std::vector<config::virtual_ip> all;
+  if (lease_)
+    for (const auto& held : lease_->addresses) all.push_back(held.ip);
+  return all;
+}
+
 void holder::answered(const node_name& voter, const lease_answer& answer, instant now) {
   if (renewal_.answered(voter, answer, now)) announcer_.begin_again(now);
 }
@@ -82,7 +89,7 @@ void holder::begin_host_call(instant now) {
   }
   if (!leftovers_.empty() && may_clean) {
     busy_ = cleaning{*leftovers_.begin()};
-    return out_.push_back(remove_address{*leftovers_.begin()});
+    return out_.push_back(remove_address{config::parse_virtual_ip(*leftovers_.begin()).value()});
   }
   const bool swaps = renewal_.is_granted();
   auto wanted = wanted_gates(swaps || renewal_.is_running(now));
@@ -91,10 +98,10 @@ void holder::begin_host_call(instant now) {
     gates_ = wanted;
     gates_in_doubt_ = false;
     busy_ = set_gates{wanted, swaps};
-    return out_.push_back(set_gates{std::move(wanted), swaps});
+    return out_.push_back(set_gates{std::move(wanted), swaps, places()});
   }
   // On a slow host a round is always due, so a waiting call goes first while the timer has time left.
-  if (renewal_.is_running(now + renewal_margin())) begin_call(now);
+  if (renewal_.is_running(now + renewal_margin()) && !begin_upkeep(now)) begin_call(now);
   if (!is_idle()) return;
   if (auto length = renewal_.begin(now)) {
     busy_ = start_timer{*length};
@@ -115,6 +122,7 @@ void holder::firewall_done(const result<void>& outcome, instant now) {
 void holder::host_done(const result<void>& outcome, instant now) {
   const auto ended = std::exchange(busy_, std::monostate{});
   if (const auto* c = std::get_if<open_call>(&ended)) return call_done(*c, outcome, now);
+  if (const auto* c = std::get_if<restoring>(&ended)) return restore_done(c->address, outcome, now);
   if (const auto* c = std::get_if<cleaning>(&ended)) {
     if (!outcome) return void(cleanup_retry_ = now + host_retry_pause);
     leftovers_.erase(c->ip);
@@ -139,6 +147,7 @@ void holder::host_done(const result<void>& outcome, instant now) {
 void holder::inspected(const result<agents::address::survey>& found, instant now) {
   const auto ended = std::exchange(busy_, std::monostate{});
   if (const auto* c = std::get_if<open_call>(&ended)) return monitor_done(*c, found, now);
+  if (const auto* c = std::get_if<surveying>(&ended)) return survey_done(*c, found, now);
   TROUPE_ASSERT(std::holds_alternative<reading_gates>(ended), "the host answers only the call in progress");
   gates_read(found, now);
 }
@@ -197,6 +206,7 @@ std::vector<output> holder::next(instant now) {
     if (!bugs_.skips_announcements && !is_being_removed(address.ip)) out_.emplace_back(announce{std::move(address)});
   if (auto asked = renewal_.to_send(now)) out_.emplace_back(std::move(*asked));
   if (confirm_retry_ && *confirm_retry_ <= now) confirm_retry_.reset();
+  if (survey_pause_ && *survey_pause_ <= now) survey_pause_.reset();
   if (may_confirm(now)) {
     confirming_ = true;
     confirmed_ = version_;
@@ -210,6 +220,7 @@ std::optional<instant> holder::next_deadline() const {
   auto earliest = renewal_.next_deadline(is_idle() && gates_.has_value());
   keep_earlier(earliest, announcer_.next_deadline());
   keep_earlier(earliest, confirm_retry_);
+  if (must_survey_) keep_earlier(earliest, survey_pause_);
   for (const auto& c : calls_) keep_earlier(earliest, c.deadline);
   if (const auto* c = std::get_if<open_call>(&busy_); c != nullptr && !c->answered) keep_earlier(earliest, c->deadline);
   if (!is_idle()) return earliest;

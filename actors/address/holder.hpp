@@ -12,6 +12,7 @@
 #include "agents/processes.hpp"
 
 #include <deque>
+#include <utility>
 
 namespace troupe::address {
 
@@ -28,12 +29,13 @@ struct start_timer {
 struct set_gates {
   gates all;
   bool swap_timers = false;
+  std::vector<config::virtual_ip> places{};
 };
 struct add_address {
   config::virtual_ip address;
 };
 struct remove_address {
-  std::string ip;
+  config::virtual_ip address;
 };
 struct inspect {
   agents::address::question what;
@@ -41,6 +43,7 @@ struct inspect {
 // These have no answer.
 struct open_gates { // set_gates, queued behind the call in progress
   gates all;
+  std::vector<config::virtual_ip> places{};
 };
 struct announce {
   config::virtual_ip address;
@@ -66,6 +69,7 @@ public:
   void request(std::uint64_t id, call what, instant now); // replaces a waiting call for the same resource
   void answered(const node_name& voter, const lease_answer& answer, instant now);
   void peer_returned(instant now) { announcer_.begin_again(now); }
+  void links_changed() { must_survey_ = true; }
   void host_done(const result<void>& outcome, instant now);
   void inspected(const result<agents::address::survey>& found, instant now);
   void confirmation_ended(bool accepted, instant now);
@@ -75,6 +79,7 @@ public:
   [[nodiscard]] std::optional<instant> next_deadline() const;
 
   [[nodiscard]] const std::string& firewall_error() const { return firewall_error_; }
+  [[nodiscard]] std::vector<std::string> take_restored() { return std::exchange(restored_, {}); } // IP addresses
   [[nodiscard]] bool is_starved(instant now) const; // gates are closed for lack of grants
 
 private:
@@ -88,10 +93,18 @@ private:
   struct cleaning {
     std::string ip;
   };
-  using host_call = std::variant<std::monostate, reading_gates, start_timer, set_gates, cleaning, open_call>;
+  struct surveying {
+    std::vector<config::virtual_ip> addresses;
+  };
+  struct restoring {
+    config::virtual_ip address;
+  };
+  using host_call =
+      std::variant<std::monostate, reading_gates, start_timer, set_gates, cleaning, surveying, restoring, open_call>;
 
   // holder.cpp
   [[nodiscard]] gates wanted_gates(bool has_timer) const;
+  [[nodiscard]] std::vector<config::virtual_ip> places() const;
   [[nodiscard]] bool may_confirm(instant now) const;
   [[nodiscard]] duration renewal_margin() const;
   void find_leftovers();
@@ -111,6 +124,13 @@ private:
   void call_done(const open_call& c, const result<void>& outcome, instant now);
   void monitor_done(const open_call& c, const result<agents::address::survey>& found, instant now);
 
+  // holder_upkeep.cpp
+  [[nodiscard]] bool may_restore(const std::string& ip) const;
+  bool begin_upkeep(instant now);
+  void saw(const config::virtual_ip& address, const agents::address::address_status& status, instant now);
+  void survey_done(const surveying& asked, const result<agents::address::survey>& found, instant now);
+  void restore_done(const config::virtual_ip& address, const result<void>& outcome, instant now);
+
   [[nodiscard]] bool is_idle() const { return std::holds_alternative<std::monostate>(busy_); }
 
   renewal renewal_;
@@ -127,6 +147,11 @@ private:
   std::string firewall_error_;
   std::uint32_t firewall_failures_ = 0; // since gates were last set
   std::optional<instant> firewall_retry_, cleanup_retry_, confirm_retry_;
+
+  bool must_survey_ = false;
+  std::optional<instant> survey_pause_;
+  std::set<config::virtual_ip> missing_; // they were served, and something else has removed them
+  std::vector<std::string> restored_;
 
   host_call busy_;
   std::deque<open_call> calls_; // at most one for each resource

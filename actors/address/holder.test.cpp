@@ -111,6 +111,30 @@ TEST_CASE("an address is served without a gap while half of the voters grant") {
   CHECK(m.installed.empty());
 }
 
+TEST_CASE("an address that another program has removed returns only while it is guarded and its lease runs") {
+  machine m;
+  m.start();
+  bool returns = false;
+  SUBCASE("guarded") {
+    returns = true;
+  }
+  SUBCASE("in maintenance") {
+    m.lease->addresses.at(0).how = protection::pinned;
+    m.apply();
+  }
+  SUBCASE("stopped") {
+    REQUIRE(m.run(action::stop) == 0);
+  }
+  SUBCASE("without grants") {
+    m.reachable = {n1};
+  }
+  m.pass(3s);
+  m.present = false;
+  m.core.links_changed();
+  m.settle();
+  CHECK(m.present == returns);
+}
+
 TEST_CASE("a start waits for the grants, and fails with the cause") {
   machine m;
   m.reachable = {n1};

@@ -87,7 +87,7 @@ void holder::begin_call(instant now) {
   calls_.erase(ready);
   switch (c.what) {
   case action::start: return out_.push_back(add_address{c.address});
-  case action::stop: return out_.push_back(remove_address{c.address.ip});
+  case action::stop: return out_.push_back(remove_address{c.address});
   case action::monitor: return out_.push_back(inspect{{.addresses = {c.address}}});
   }
 }
@@ -95,7 +95,8 @@ void holder::begin_call(instant now) {
 void holder::call_done(const open_call& c, const result<void>& outcome, instant now) {
   if (!outcome) return reply(c, failed_with(outcome.error().text));
   announcer_.is_gone(c.what.address.ip);
-  if (c.what.what == action::start) announcer_.is_present(c.what.address, true, now);
+  if (c.what.what == action::start) announcer_.is_present(c.what.address, true, {}, now);
+  must_survey_ = true; // for the MAC address
   const auto restarts = [&](const open_call& next) {
     return next.what.resource == c.what.resource && next.what.what == action::start;
   };
@@ -109,14 +110,15 @@ void holder::monitor_done(const open_call& c, const result<agents::address::surv
   if (!found) return reply(c, failed_with(found.error().text));
   const auto& status = found->addresses.at(0);
   const auto& address = c.what.address;
-  if (status.present && !leftovers_.contains(address.ip)) {
+  const bool returns = !status.present && may_restore(address.ip) && renewal_.is_running(now);
+  if (returns || (status.present && !leftovers_.contains(address.ip))) {
     stopped_.erase(c.what.resource);
-    announcer_.is_present(address, status.link.state == agents::address::link_state::up, now);
+    saw(address, status, now);
     return reply(c, result_of(agents::ocf::code::success));
   }
   announcer_.is_gone(address.ip);
   const bool expected = entry_of(c.what.resource) != nullptr;
-  reply(c, result_of(agents::ocf::code::not_running, expected ? address.ip + " is not on any interface" : ""));
+  reply(c, result_of(agents::ocf::code::not_running, expected ? address.ip + " is not on its interface" : ""));
 }
 
 } // namespace troupe::address

@@ -8,6 +8,7 @@ namespace troupe::address {
 namespace keeper_detail {
 
 constexpr const char* no_host = "this daemon cannot manage addresses";
+constexpr duration restoration_log_pause = std::chrono::minutes{1};
 
 void settle(keeper_actor* self);
 
@@ -55,20 +56,20 @@ struct carry_out {
     change([&](auto done) { host->start_timer(c.length, std::move(done)); });
   }
   void operator()(const set_gates& c) const {
-    change([&](auto done) { host->set_gates(c.all, c.swap_timers, std::move(done)); });
+    change([&](auto done) { host->set_gates(c.all, c.places, c.swap_timers, std::move(done)); });
   }
   void operator()(const add_address& c) const {
     change([&](auto done) { host->add(c.address, std::move(done)); });
   }
   void operator()(const remove_address& c) const {
-    change([&](auto done) { host->remove(c.ip, std::move(done)); });
+    change([&](auto done) { host->remove(c.address, std::move(done)); });
   }
   void operator()(const inspect& c) const {
     if (host == nullptr) return self->send(self, host_inspected{failure(no_host)});
     host->inspect(c.what, answer_to<host_inspected>(self));
   }
   void operator()(const open_gates& c) const {
-    if (host != nullptr) host->set_gates(c.all, false, [](const result<void>&) {});
+    if (host != nullptr) host->set_gates(c.all, c.places, false, [](const result<void>&) {});
   }
   void operator()(const announce& c) const {
     if (host != nullptr) host->announce(c.address);
@@ -93,6 +94,11 @@ void log_changes(keeper_actor* self, instant now) {
   if (starved && !state.logged_starvation)
     say(self, env::log_level::warning, "addresses are not served: the voters do not renew the lease of this node");
   state.logged_starvation = starved;
+  const auto restored = state.holds->take_restored();
+  if (restored.empty() || now < state.logs_restoration_from) return;
+  state.logs_restoration_from = now + restoration_log_pause;
+  say(self, env::log_level::warning,
+      restored.front() + " had left its interface, and was added again. Check whether a network manager removes it");
 }
 
 void settle(keeper_actor* self) {
@@ -135,6 +141,14 @@ void take(keeper_state& state, const node_name& node, const cluster::entry<lease
     state.leases.erase(node);
 }
 
+// Neighbours may have learned another holder while this node could not be reached.
+void follow_neighbours(keeper_actor* self, const tracking_results& own) {
+  std::set<node_name> silent;
+  for (const auto& network : own.networks) silent.insert(network.silent.begin(), network.silent.end());
+  const auto before = std::exchange(self->state.silent_peers, silent);
+  if (!std::ranges::includes(silent, before)) self->state.holds->peer_returned(env::now_of(self));
+}
+
 void on_state(keeper_actor* self, const cluster::state& s) {
   auto& state = self->state;
   state.applied = s.index();
@@ -154,6 +168,9 @@ void on_delta(keeper_actor* self, const cluster::delta& d) {
       take(state, c->key.node, c->now ? &*c->now : nullptr);
       leases_changed = true;
     }
+    if (const auto* t = std::get_if<cluster::row_change<cluster::tracking_key>>(&change);
+        t != nullptr && t->now && t->key.node == state.set.self)
+      follow_neighbours(self, t->now->value);
     const auto* m = std::get_if<cluster::row_change<cluster::member_key>>(&change);
     // The removal of this node ends its lease record too, perhaps in the same delta as the expiry.
     if (m != nullptr && !m->now && m->key.node == state.set.self) state.holds->give_up_addresses();
@@ -189,7 +206,17 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
   const auto handle = caf::actor_cast<caf::actor>(self);
   self->send(state.set.ledger, cluster::watch_state{handle});
   self->send(state.set.links, links::subscribe{transport::message_kind::lease, handle});
+  if (env->addresses != nullptr)
+    env->addresses->watch([here = caf::actor_cast<caf::actor_addr>(self)] {
+      const auto alive = caf::actor_cast<caf::actor>(here);
+      if (alive) caf::anon_send(alive, host_links_changed{});
+      return static_cast<bool>(alive);
+    });
   return {
+      [=](host_links_changed) {
+        self->state.holds->links_changed();
+        detail::settle(self);
+      },
       [=](const cluster::state_is& s) { detail::on_state(self, *s.whole); },
       [=](const cluster::state_changed& c) { detail::on_delta(self, *c.what); },
       [=](const cluster::leader_is&) {},

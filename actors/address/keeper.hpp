@@ -27,6 +27,8 @@ struct host_inspected {
   result<agents::address::survey> found;
 };
 
+struct host_links_changed {};
+
 struct keeper_settings {
   node_name self;
   caf::actor ledger;
@@ -47,6 +49,8 @@ struct keeper_state {
   std::uint64_t last_call = 0;
   std::string logged_error;
   bool logged_starvation = false;
+  instant logs_restoration_from{};
+  std::set<node_name> silent_peers; // on the network of any address
   env::alarm alarm;
 };
 using keeper_actor = caf::stateful_actor<keeper_state, watching::observed<caf::event_based_actor>>;
@@ -64,3 +68,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::joined_as)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::run_call)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_inspected)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_links_changed)

@@ -9,6 +9,7 @@ struct planted_bugs {
   bool keeps_freed_addresses = false;
   bool gates_in_maintenance = false;
   bool skips_announcements = false;
+  bool leaves_removed = false;
   bool never_lapses = false;
   bool never_confirms_expiry = false;
   bool needs_all_grants = false;

@@ -33,6 +33,16 @@ bool can_be_renewed(const address::lease_record& lease, const std::set<node_name
   return static_cast<std::size_t>(grants) >= votes_to_grant(voters.size());
 }
 
+std::set<resource_name> served_without_quorum(const config::cluster& c, const node_name& holder,
+                                              const address::lease_record& lease) {
+  std::set<resource_name> out;
+  if (lease.revoked || lease.expired || !can_be_renewed(lease, {holder})) return out;
+  const auto independent = config::independent_addresses(c);
+  for (const auto& held : lease.addresses)
+    if (held.how != address::protection::surplus && independent.contains(held.resource)) out.insert(held.resource);
+  return out;
+}
+
 bool waits_only_for_expiry(const state& s, const node_name& node) {
   const auto* configured = config::find_node(s.config().value, node);
   if (configured == nullptr || configured->is_always_fenced() || s.find(inventory_key{node}) != nullptr) return false;

@@ -17,6 +17,10 @@ namespace troupe::cluster {
 // The holder keeps its lease if only these nodes answer it.
 [[nodiscard]] bool can_be_renewed(const address::lease_record& lease, const std::set<node_name>& answering);
 
+// The addresses that a node keeps serving without quorum, whatever `no-quorum` says (feature::lone_holders).
+[[nodiscard]] std::set<resource_name> served_without_quorum(const config::cluster& c, const node_name& holder,
+                                                            const address::lease_record& lease);
+
 // The node is lost, and the expiry of its lease is about to free everything that it holds.
 [[nodiscard]] bool waits_only_for_expiry(const state& s, const node_name& node);
 

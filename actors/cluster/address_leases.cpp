@@ -26,6 +26,29 @@ std::vector<holder_key> guarded_addresses(const state& s, const node_name& node)
   return holders;
 }
 
+std::vector<node_name> lease_voters(const state& s) {
+  std::vector<node_name> out;
+  for (const auto& v : s.constitution().voters) out.push_back(v.node);
+  const auto& nodes = s.config().value.nodes;
+  const auto could_vote = [](const config::node& n) { return !n.witness && !n.light && n.voter.value_or(true); };
+  if (!s.has(feature::lone_holders) || out.size() != 1 || nodes.size() != 2 ||
+      !std::ranges::all_of(nodes, could_vote) || config::find_node(s.config().value, out.front()) == nullptr)
+    return out;
+  return {std::min(nodes[0].name, nodes[1].name), std::max(nodes[0].name, nodes[1].name)};
+}
+
+std::vector<node_name> lease_voters(const state& s, const node_name& holder) {
+  auto all = lease_voters(s);
+  const auto is_gone = [&](const node_name& node) {
+    const auto* m = member_of(s, node);
+    return m != nullptr &&
+           (std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here) || is_lost_or_dead(*m));
+  };
+  if (!s.has(feature::lone_holders) || is_gone(holder)) return all;
+  const auto remaining = all.size() - static_cast<std::size_t>(std::ranges::count_if(all, is_gone));
+  return remaining < votes_to_grant(all.size()) ? std::vector{holder} : all;
+}
+
 bool proves_expiry(const address::lease_record& lease, const std::vector<node_name>& lapsed_at) {
   const auto has_lapsed = [&](const node_name& voter) { return std::ranges::count(lapsed_at, voter) > 0; };
   return std::ranges::all_of(lease.terms, [&](const address::lease_terms& terms) {

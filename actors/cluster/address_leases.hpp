@@ -14,6 +14,11 @@ namespace troupe::cluster {
 // The holders that the expiry of the node's lease would free.
 [[nodiscard]] std::vector<holder_key> guarded_addresses(const state& s, const node_name& node);
 
+// The nodes that grant a lease, sorted. These are the voters, or both nodes of a pair.
+[[nodiscard]] std::vector<node_name> lease_voters(const state& s);
+// The same for one holder. It needs no other node's grant once a graceful shutdown has left too few of them.
+[[nodiscard]] std::vector<node_name> lease_voters(const state& s, const node_name& holder);
+
 // Any set of voters that can grant overlaps any set that can prove the expiry. Of an even number, half can grant, so
 // a holder keeps its address while it fences the other half.
 [[nodiscard]] constexpr std::size_t votes_to_expire(std::size_t voters) {

@@ -1,5 +1,6 @@
 #include "actors/cluster/address_tracking.hpp"
 
+#include "actors/cluster/address_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
@@ -17,7 +18,7 @@ address::condition_id hash_of(const std::vector<std::string>& fields) {
   return address::condition_id{get_le<std::uint64_t>(sum, 0)};
 }
 
-// The weight is left out, because it does not affect the result.
+// `weight`, `required` and `nodes` are left out, because they do not affect the result.
 address::condition_id id_of(const config::track& t) {
   if (!t.interface.empty()) return hash_of({"interface", t.interface});
   std::vector<std::string> fields{"check", t.http, t.tcp};
@@ -104,7 +105,8 @@ bool is_unfit(const state& s, const resource_name& resource, const node_name& no
   const auto* defined = configured != nullptr ? definition_of(s, resource, configured->defined_at) : nullptr;
   return defined != nullptr && std::ranges::any_of(conditions_of(*defined), [&](const address_condition& c) {
            const auto* found = result_of(s, node, c.id);
-           return c.track.weight == 0 && found != nullptr && address::has_failed(found->is);
+           if (c.link && reach_of(s, c.id, node).is == reach::cut_off) return true;
+           return c.applies_to(node) && c.track.weight == 0 && found != nullptr && address::has_failed(found->is);
          });
 }
 

@@ -3,6 +3,7 @@
 
 #include "actors/cluster/state.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -15,6 +16,9 @@ struct address_condition {
   bool foreign = false; // of an agent such as IPaddr2: it leads to findings, and never affects the placement
 
   [[nodiscard]] bool is_check() const { return !link && track.interface.empty(); } // a process tests it
+  [[nodiscard]] bool applies_to(const node_name& node) const {
+    return track.nodes.empty() || std::ranges::count(track.nodes, node) > 0;
+  }
 };
 
 // The address's own link comes first. Empty for a resource that is not an address.
@@ -29,7 +33,8 @@ struct address_condition {
 [[nodiscard]] const address::condition_result* result_of(const state& s, const node_name& node,
                                                          address::condition_id id);
 
-// A condition without a weight has failed there, so clients would get no service at the resource's address.
+// A condition without a weight has failed there, or the node is cut off from the network of the address. Clients would
+// get no service at that address.
 [[nodiscard]] bool is_unfit(const state& s, const resource_name& resource, const node_name& node);
 
 } // namespace troupe::cluster

@@ -64,6 +64,7 @@ kernel_sources += files(
   'address_leases.cpp',
   'rules/rules_addresses.cpp',
   'rules/rules_tracking.cpp',
+  'address_reach.cpp',
   'address_tracking.cpp',
   'rules/rules_denied.cpp',
   'rules/rules_attributes.cpp',

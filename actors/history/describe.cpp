@@ -250,7 +250,7 @@ struct of_command {
   event_data of_address(const node_name& node, const address::tracking_results&) {
     for (const auto& each : context.failed_conditions) {
       const auto what = each.is_link ? kind::carrier_lost : kind::track_failed;
-      add({.kind = what, .node = node, .resource = each.resource, .cause = each.cause});
+      add({.kind = what, .node = each.node.empty() ? node : each.node, .resource = each.resource, .cause = each.cause});
     }
     return {.kind = kind::address_tracking, .node = node};
   }

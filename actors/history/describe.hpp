@@ -18,6 +18,7 @@ struct failed_condition {
   resource_name resource{};
   bool is_link = false;
   std::string cause{};
+  node_name node{}; // empty: the one that reports
 };
 
 // Subjects that only the cluster state can tell.

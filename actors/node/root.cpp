@@ -214,6 +214,9 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const cluster::leader_is& l) {
         if (self->state.ledger && !self->state.yielding) on_leadership(self, l), rearm(self);
       },
+      [=](const resource::forbidden_addresses& f) {
+        if (auto executor = find_service(self, service::executor)) self->send(executor, f);
+      },
       [=](resource::executor_ready) {
         self->state.executor_ready = true;
         stop_stale_resources(self);

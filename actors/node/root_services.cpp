@@ -66,6 +66,7 @@ caf::actor spawn_executor(root_actor* self) {
                     .keeps_freed_addresses = state.env->planted(plant::keep_freed_address),
                     .gates_in_maintenance = state.env->planted(plant::gate_in_maintenance),
                     .skips_announcements = state.env->planted(plant::skip_announcements),
+                    .leaves_removed = state.env->planted(plant::leave_address_removed),
                     .never_lapses = state.env->planted(plant::never_lapse),
                     .never_confirms_expiry = state.env->planted(plant::never_confirm_expiry),
                     .needs_all_grants = state.env->planted(plant::lease_needs_all_voters)};
@@ -116,7 +117,8 @@ caf::actor spawn_alerts(root_actor* self) {
 caf::actor spawn_tracking(root_actor* self) {
   auto& state = self->state;
   tracking::tracking_settings s{state.options.name, state.ledger,
-                                agents::base_environment(state.options.resource_agents.variables)};
+                                agents::base_environment(state.options.resource_agents.variables),
+                                caf::actor_cast<caf::actor_addr>(self)};
   return self->spawn<caf::monitored>(tracking::tracking, state.env, state.directory, std::move(s));
 }
 

@@ -138,7 +138,7 @@ bool holds_guarded(executor_actor* self) {
 void ask_for_contact(executor_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
-  bool idle = state.contact->alone() && state.view->to_stop_alone().empty(); // then nothing hangs on the next answer
+  bool idle = state.contact->alone() && to_stop_without_quorum(self).empty(); // then nothing hangs on the next answer
   contact_watch::need need{state.turns->acts_wait(), std::holds_alternative<alone>(state.mode) || idle};
   auto at = state.contact->ask_at(need, now);
   if (!at || *at > now) return state.alarm.set(self, at);
@@ -225,6 +225,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         then();
       },
       [=](const stop_all& s) { on_stop_all(self, s), then(); },
+      [=](const forbidden_addresses& f) { self->state.addresses.forbidden = f.names, then(); },
       [=](const stop_locally& s) { on_stop_locally(self, s), then(); },
       [=](const lives_here& l) { end_leftovers(self, l.found), then(); },
       [=](const leftover_ended& l) { on_leftover(self, l), then(); },

@@ -91,6 +91,8 @@ struct address_keeper {
   caf::actor actor;                     // spawned when the first address appears
   std::optional<log_index> first_state; // a session that began before it may have votes of a crashed keeper in flight
   session_id session;
+  std::optional<address::lease_record> lease; // of this node
+  std::set<resource_name> forbidden;
 };
 
 struct starting {
@@ -108,6 +110,9 @@ struct alone {
   std::size_t failed = 0; // stops
   std::vector<instance> stopped{};
   env::log_kind trigger{};
+  std::set<resource_name> kept{}; // addresses that the plan omits, because they are served without quorum
+
+  [[nodiscard]] bool is_partial() const { return !kept.empty() || plan.has_spared(); }
 };
 using executor_mode = std::variant<starting, open, closing, alone>;
 
@@ -163,6 +168,7 @@ const caf::actor& keeper_of(executor_actor* self); // spawned if there is none
 void follow_addresses(executor_actor* self, const cluster::state& whole);
 void follow_addresses(executor_actor* self, const cluster::delta& changed);
 void tell_keeper(executor_actor* self, session_id session);
+std::vector<holding> to_stop_without_quorum(executor_actor* self);
 
 // executor_host.cpp
 void sample_load(executor_actor* self);

@@ -1,5 +1,7 @@
 // The executor's child that keeps addresses. A cluster without addresses has none.
 #include "actors/address/keeper.hpp"
+#include "actors/cluster/address_failover.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/resource/executor.hpp"
 
 namespace troupe::resource {
@@ -17,10 +19,16 @@ const caf::actor& keeper_of(executor_actor* self) {
 void follow_addresses(executor_actor* self, const cluster::state& whole) {
   auto& keeper = self->state.addresses;
   if (!keeper.first_state) keeper.first_state = whole.index();
+  const auto* lease = whole.find(cluster::address_lease_key{self->state.set.self});
+  keeper.lease = lease != nullptr ? std::optional(lease->value) : std::nullopt;
   if (!keeper.actor && address::needs_keeper(whole)) keeper_of(self);
 }
 
 void follow_addresses(executor_actor* self, const cluster::delta& changed) {
+  for (const auto& each : changed.changes)
+    if (const auto* c = std::get_if<cluster::row_change<cluster::address_lease_key>>(&each);
+        c != nullptr && c->key.node == self->state.set.self)
+      self->state.addresses.lease = c->now ? std::optional(c->now->value) : std::nullopt;
   if (!self->state.addresses.actor && address::needs_keeper(changed)) keeper_of(self);
 }
 
@@ -29,6 +37,21 @@ void tell_keeper(executor_actor* self, session_id session) {
   if (!keeper.first_state || session.value <= keeper.first_state->value) return;
   keeper.session = session;
   if (keeper.actor) self->send(keeper.actor, address::joined_as{session});
+}
+
+std::vector<holding> to_stop_without_quorum(executor_actor* self) {
+  const auto& state = self->state;
+  auto out = state.view->to_stop_alone();
+  // A daemon that has never joined renews no lease.
+  if (!state.addresses.lease || state.addresses.session.value == 0 || !state.view->has_feature(feature::lone_holders) ||
+      state.env->planted(env::plant::stop_address_without_quorum))
+    return out;
+  const auto served =
+      cluster::served_without_quorum(state.view->configuration(), state.set.self, *state.addresses.lease);
+  std::erase_if(out, [&](const holding& h) {
+    return served.contains(h.what.resource) && !state.addresses.forbidden.contains(h.what.resource);
+  });
+  return out;
 }
 
 } // namespace troupe::resource

@@ -100,8 +100,14 @@ void stop_by_itself(executor_actor* self, const std::vector<holding>& held, env:
 }
 
 void be_alone(executor_actor* self, env::log_kind trigger, std::string why, bool for_ever) {
-  auto& view = *self->state.view;
-  stop_by_itself(self, for_ever ? view.holdings() : view.to_stop_alone(), trigger, std::move(why), for_ever);
+  auto& state = self->state;
+  const auto all = for_ever ? state.view->holdings() : state.view->to_stop_alone();
+  const bool may_keep = !for_ever && state.stops_all == executor_state::final_stop::none;
+  const auto stopped = may_keep ? to_stop_without_quorum(self) : all;
+  stop_by_itself(self, stopped, trigger, std::move(why), for_ever);
+  auto& kept = std::get<alone>(state.mode).kept;
+  for (const auto& h : all) kept.insert(h.what.resource);
+  for (const auto& h : stopped) kept.erase(h.what.resource);
 }
 
 void answer_local_stop(executor_actor* self, std::vector<instance> stopped, std::size_t failed) {
@@ -120,7 +126,7 @@ bool continue_local_stop(executor_actor* self, alone& a) {
 
 void continue_final_stop(executor_actor* self) {
   auto& state = self->state;
-  if (auto& earlier = std::get<alone>(state.mode); earlier.plan.has_spared() && earlier.plan.finished())
+  if (auto& earlier = std::get<alone>(state.mode); earlier.is_partial() && earlier.plan.finished())
     be_alone(self, earlier.trigger, std::string(earlier.why), earlier.for_ever);
   auto& a = std::get<alone>(state.mode);
   stop_what_may_go(self, a.plan);
@@ -137,7 +143,8 @@ void go_on_alone(executor_actor* self, alone& a) {
   if (heard && state.local_stop && state.local_stop->until_quorum) state.local_stop.reset();
   if (state.local_stop && continue_local_stop(self, a)) return;
   if (heard) a.plan.no_more();
-  if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) // it is gone again
+  const bool keeps_forbidden = std::ranges::any_of(state.addresses.forbidden, [&](auto& r) { return a.kept.contains(r); });
+  if (!heard && (a.plan.has_spared() || keeps_forbidden) && a.plan.finished() && state.contact->alone()) // it is gone again
     return be_alone(self, a.trigger, std::string(a.why), a.for_ever);
   stop_what_may_go(self, a.plan);
   if (!(a.for_ever ? a.plan.finished() : heard) || !everything_rests(self)) return;
@@ -172,7 +179,7 @@ void look_at_open(executor_actor* self) {
   sweep_strays(self);
   if (view.here() == standing::dead && !state.stopped_as_dead && !view.holdings().empty())
     return be_alone(self, env::log_kind::stopping_as_fenced, "the cluster considers this node fenced", true);
-  if (has_to_decide_alone(self) && !view.to_stop_alone().empty())
+  if (has_to_decide_alone(self) && !to_stop_without_quorum(self).empty())
     return be_alone(self, env::log_kind::stopping_without_quorum,
                     "no quorum for at least " + conf::to_text(state.set.timers.no_contact_stop), false);
   if (view.here() == standing::cast_out) return close(self, "the cluster declared this node lost");
@@ -198,7 +205,7 @@ void on_stop_locally(executor_actor* self, const stop_locally& request) {
     return;
   state.local_stop = request;
   auto* earlier = std::get_if<alone>(&state.mode);
-  if (earlier && !earlier->plan.has_spared()) return;
+  if (earlier && !earlier->is_partial()) return;
   auto held = state.view->holdings();
   std::erase_if(held, [&](const holding& h) { return request.left_running.contains(h.what.resource); });
   if (held.empty() && !earlier) return answer_local_stop(self, {}, 0);

@@ -11,6 +11,9 @@ namespace troupe::resource {
 
 // What an earlier life of the daemon left running has been ended: from now on this node may join. Once.
 struct executor_ready {};
+struct forbidden_addresses { // a required track of each has failed on this node
+  std::set<resource_name> names;
+};
 // To the executor: the session that this life has joined in. Nothing is wanted of the node before it.
 struct session_is {
   session_id session;
@@ -140,6 +143,7 @@ struct boot_units {
 } // namespace troupe::resource
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::executor_ready)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::forbidden_addresses)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::session_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::rejoin_wanted)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stop_all)

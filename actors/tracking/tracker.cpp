@@ -45,16 +45,17 @@ std::vector<due_check> tracker::start_checks(instant now) {
     const auto& t = r.what.track;
     r.due = now + t.interval;
     running_.insert(id);
-    out.push_back({id, {t.http, t.tcp, t.command, t.timeout, std::nullopt}});
+    out.push_back({id, {t.http, t.tcp, t.command, t.timeout, std::nullopt}, r.left_processes});
   }
   return out;
 }
 
-void tracker::check_ended(condition_id id, const std::optional<std::string>& failure) {
+void tracker::check_ended(condition_id id, const std::optional<std::string>& failure, bool left_processes) {
   running_.erase(id);
   const auto found = rows_.find(id);
   if (found == rows_.end()) return; // it was removed meanwhile
   auto& r = found->second;
+  r.left_processes = r.left_processes || left_processes;
   const bool fails = failure.has_value();
   const bool had_failed = address::has_failed(r.is);
   if (r.is != verdict::unknown && fails != had_failed && ++r.streak < (fails ? r.what.track.fall : r.what.track.rise)) {
@@ -112,7 +113,16 @@ void tracker::inspection_ended(const result<agents::address::survey>& found, ins
   TROUPE_ASSERT(found->addresses.size() == asked.addresses.size() &&
                     found->interfaces.size() == asked.interfaces.size(),
                 "a survey answers the whole question");
-  for (std::size_t i = 0; i < asked.addresses.size(); ++i) set_link(asked.addresses[i], found->addresses[i].link);
+  for (std::size_t i = 0; i < asked.addresses.size(); ++i) {
+    const auto& status = found->addresses[i];
+    set_link(asked.addresses[i], status.link);
+    const auto at = rows_.find(asked.addresses[i]);
+    if (at == rows_.end()) continue;
+    auto& r = at->second;
+    r.network.reset();
+    if (!r.what.foreign && r.is == verdict::holds && !status.mac.empty())
+      r.network = own_network{r.what.id, r.what.link->ip, status.link.interface, status.own_ip, status.mac};
+  }
   for (std::size_t i = 0; i < asked.interfaces.size(); ++i) set_link(asked.interfaces[i], found->interfaces[i]);
 }
 
@@ -134,6 +144,13 @@ address::tracking_results tracker::results(instant now) const {
     const bool with_cause = !r.cause.empty() && ++causes <= address::max_causes;
     out.conditions.push_back({id, r.is, with_cause ? r.cause : std::string{}});
   }
+  return out;
+}
+
+std::vector<own_network> tracker::networks() const {
+  std::vector<own_network> out;
+  for (const auto& [id, r] : rows_)
+    if (r.network) out.push_back(*r.network);
   return out;
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/cluster/address_tracking.hpp"
-#include "agents/address/host.hpp"
+#include "actors/tracking/network_watch.hpp"
 
 #include <map>
 #include <set>
@@ -17,6 +17,7 @@ inline constexpr duration inspection_retry = std::chrono::seconds{5};
 struct due_check {
   address::condition_id id{};
   config::health_check check{};
+  bool left_processes = false; // an earlier run did
 };
 
 class tracker {
@@ -28,7 +29,7 @@ public:
 
   // Call check_ended() for each. A condition has one check at a time.
   std::vector<due_check> start_checks(instant now);
-  void check_ended(address::condition_id id, const std::optional<std::string>& failure);
+  void check_ended(address::condition_id id, const std::optional<std::string>& failure, bool left_processes = false);
 
   void links_changed() { inspect_at_ = instant{}; }
   // Call inspection_ended() or inspection_unsupported() for each. One runs at a time.
@@ -37,6 +38,7 @@ public:
   void inspection_unsupported(); // this daemon has no env.addresses
 
   [[nodiscard]] address::tracking_results results(instant now) const;
+  [[nodiscard]] std::vector<own_network> networks() const;
   [[nodiscard]] std::optional<instant> next_deadline(instant now) const;
 
 private:
@@ -47,6 +49,8 @@ private:
     std::uint32_t streak = 0; // consecutive results that contradict the verdict
     instant due{};
     instant reported_from{}; // while it is unknown
+    bool left_processes = false;
+    std::optional<own_network> network{};
   };
   void set_link(address::condition_id id, const agents::address::link_status& link);
 

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "actors/resource/messages.hpp"
 #include "agents/health/check.hpp"
 
 #include <fmt/format.h>
@@ -11,7 +12,11 @@ namespace troupe::tracking {
 struct check_exited {
   due_check what;
   agents::outcome how;
-  bool slice_ended = false;
+  enum class stage : std::uint8_t { exited, waited, cleaned_up } at = stage::exited;
+  bool left_processes = false;
+};
+struct neighbours_answered {
+  result<agents::address::neighbour_answers> answers;
 };
 struct links_inspected {
   result<agents::address::survey> found;
@@ -23,10 +28,13 @@ struct link_event {};
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::check_exited)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::links_inspected)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::link_event)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::neighbours_answered)
 
 namespace troupe::tracking {
 
 namespace actor_detail {
+
+constexpr duration children_end_within = std::chrono::seconds{1};
 
 // For callbacks on other threads. Returns false when the actor is gone.
 template <class Message>
@@ -50,14 +58,40 @@ void run_check(tracking_actor* self, const due_check& c) {
                            });
 }
 
+// A command may have left children, which are killed. If it was meant to start a service, it must not count as passed.
+// Children that end by themselves get some time, but only from the second occasion on, because that delays the result.
 void on_check_exit(tracking_actor* self, const check_exited& e) {
-  if (!e.what.check.command.empty() && !e.slice_ended) // a command may have left children, which occupy the scope
-    return self->state.env->processes.end_slice(
-        slice_of(e.what), duration{}, [here = caf::actor_cast<caf::actor_addr>(self), e](const agents::outcome&) {
-          notify(here, check_exited{e.what, e.how, true});
+  using stage = check_exited::stage;
+  auto& state = self->state;
+  auto failed = agents::health::failure_in(e.what.check, e.how);
+  if (e.at == stage::exited && e.what.left_processes && !failed)
+    return self->delayed_send(self, children_end_within, check_exited{e.what, e.how, stage::waited});
+  if (e.at != stage::cleaned_up && !e.what.check.command.empty())
+    return state.env->processes.end_slice(
+        slice_of(e.what), duration{}, [here = caf::actor_cast<caf::actor_addr>(self), e](const agents::outcome& how) {
+          const auto* ended = std::get_if<agents::exited>(&how);
+          notify(here, check_exited{e.what, e.how, stage::cleaned_up, ended != nullptr && ended->was_occupied});
         });
-  const auto failed = agents::health::failure_in(e.what.check, e.how);
-  self->state.core.check_ended(e.what.id, failed ? std::optional(failed->cause) : std::nullopt);
+  const bool left_processes = e.left_processes && !failed && has(state.level, feature::required_tracks);
+  auto cause = failed ? std::optional(failed->cause) : std::nullopt;
+  if (left_processes && e.what.left_processes)
+    cause = e.what.check.command.front() + " left processes running, which were killed. Start services through systemd";
+  state.core.check_ended(e.what.id, cause, left_processes);
+}
+
+void ask_neighbours(tracking_actor* self, instant now) {
+  auto& state = self->state;
+  if (state.env->addresses == nullptr || !has(state.level, feature::address_neighbours)) return;
+  if (std::exchange(state.around_changed, false)) {
+    state.around.networks = state.core.networks();
+    state.networks.follow(state.around, now);
+  }
+  auto questions = state.networks.start_round(now);
+  if (questions.empty()) return;
+  state.env->addresses->ask(std::move(questions), answer_wait,
+                            [here = caf::actor_cast<caf::actor_addr>(self)](auto answers) {
+                              notify(here, neighbours_answered{std::move(answers)});
+                            });
 }
 
 void inspect_links(tracking_actor* self, instant now) {
@@ -77,9 +111,26 @@ void on_inspected(tracking_actor* self, const links_inspected& i) {
   if (std::exchange(state.inspection_error, error) != error && !error.empty())
     state.env->log.write(env::log_level::debug, "tracking", "cannot read the network interfaces: " + error);
   state.core.inspection_ended(i.found, env::now_of(self));
+  state.around_changed = true;
+}
+
+void log_network_changes(tracking_state& state, const address::tracking_results& next) {
+  std::set<std::string> before, after;
+  const auto collect = [](std::set<std::string>& to, const address::tracking_results& from) {
+    for (const auto& n : from.networks) {
+      if (!n.other_mac.empty()) to.insert("the machine " + n.other_mac + " answers for an address of this node");
+      if (!n.has_reached) continue;
+      for (const auto& peer : n.silent) to.insert(peer.text + " does not answer on the network of an address");
+    }
+  };
+  collect(before, state.reporter.logged());
+  collect(after, next);
+  for (const auto& text : after)
+    if (!before.contains(text)) state.env->log.write(env::log_level::warning, "tracking", text);
 }
 
 void log_changes(tracking_state& state, const address::tracking_results& next) {
+  log_network_changes(state, next);
   const auto& before = state.reporter.logged().conditions;
   for (const auto& each : next.conditions) {
     const auto old = std::ranges::lower_bound(before, each.id, {}, &address::condition_result::id);
@@ -91,11 +142,26 @@ void log_changes(tracking_state& state, const address::tracking_results& next) {
   }
 }
 
+// Without quorum no report reaches the log, so the executor has to stop such an address itself.
+void tell_forbidden(tracking_state& state, const address::tracking_results& results) {
+  std::set<resource_name> names;
+  for (const auto& each : results.conditions)
+    for (auto [at, end] = state.required.equal_range(each.id); at != end && address::has_failed(each.is); ++at)
+      names.insert(at->second);
+  if (std::exchange(state.forbidden, names) != names) notify(state.set.root, resource::forbidden_addresses{names});
+}
+
 void advance(tracking_actor* self);
 
 void report(tracking_actor* self, instant now) {
   auto& state = self->state;
   auto results = state.core.results(now);
+  tell_forbidden(state, results);
+  results.networks = state.networks.report();
+  // The kernel would drop the report of an address that is no longer configured.
+  std::erase_if(results.networks, [&](const address::neighbourhood& n) {
+    return !std::ranges::binary_search(results.conditions, n.link, {}, &address::condition_result::id);
+  });
   if (state.env->plants) state.env->plants->before_track_report(results);
   auto next = state.reporter.next(std::move(results), now);
   if (!next) return;
@@ -117,28 +183,71 @@ void advance(tracking_actor* self) {
   auto& state = self->state;
   const auto now = env::now_of(self);
   // Before the join, the configuration may be an old one from the log, whose commands must not run.
-  if (state.configured && state.reporter.has_joined())
+  if (state.configured && state.reporter.has_joined()) {
     state.core.configure(*std::exchange(state.configured, std::nullopt), state.reporter.logged(), now);
+    state.around_changed = true;
+  }
   inspect_links(self, now);
+  ask_neighbours(self, now);
   for (const auto& c : state.core.start_checks(now)) run_check(self, c);
   report(self, now);
   state.alarm.set(self, state.core.next_deadline(now));
   state.alarm.set(self, state.reporter.next_deadline());
+  state.alarm.set(self, state.networks.next_deadline());
 }
 
 void configure(tracking_state& state, const config::cluster& c) {
   auto& conditions = state.configured.emplace();
+  state.required.clear();
   for (const auto* r : cluster::tracked_on(c, state.set.self))
-    for (auto& each : cluster::conditions_of(*r)) conditions.push_back(std::move(each));
+    for (auto& each : cluster::conditions_of(*r)) {
+      if (!each.applies_to(state.set.self)) continue;
+      if (each.track.required) state.required.emplace(each.id, r->name);
+      conditions.push_back(std::move(each));
+    }
+  state.around.tolerate = c.tolerate;
   for (const auto& n : c.nodes)
     if (n.name == state.set.self && !n.addresses.empty()) state.address = n.addresses.front().host;
 }
 
+void follow_row(tracking_state& state, const node_name& node, const address::tracking_results* results) {
+  if (results != nullptr)
+    state.around.peers[node] = results->networks;
+  else
+    state.around.peers.erase(node);
+  state.around_changed = true;
+}
+
+void follow_row(tracking_state& state, const node_name& node, const address::lease_record* lease) {
+  if (node != state.set.self) return;
+  state.around.held.clear();
+  if (lease != nullptr)
+    for (const auto& held : lease->addresses) state.around.held.insert(held.ip.ip);
+  state.around_changed = true;
+}
+
+void follow(tracking_state& state, const cluster::state& s) {
+  state.reporter.take(s);
+  state.level = s.constitution().level;
+  state.around = {};
+  configure(state, s.config().value);
+  for (const auto& [key, row] : s.all<cluster::tracking_key>()) follow_row(state, key.node, &row.value);
+  for (const auto& [key, row] : s.all<cluster::address_lease_key>()) follow_row(state, key.node, &row.value);
+}
+
 void follow(tracking_state& state, const cluster::delta& d) {
+  using cluster::row_change;
   state.reporter.take(d);
-  for (const auto& each : d.changes)
-    if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each); c != nullptr && c->now)
+  for (const auto& each : d.changes) {
+    if (const auto* c = std::get_if<row_change<cluster::configuration_key>>(&each); c != nullptr && c->now)
       configure(state, c->now->value.value);
+    if (const auto* c = std::get_if<row_change<cluster::charter_key>>(&each); c != nullptr && c->now)
+      state.level = c->now->value.level;
+    if (const auto* c = std::get_if<row_change<cluster::tracking_key>>(&each))
+      follow_row(state, c->key.node, c->now ? &c->now->value : nullptr);
+    if (const auto* c = std::get_if<row_change<cluster::address_lease_key>>(&each))
+      follow_row(state, c->key.node, c->now ? &c->now->value : nullptr);
+  }
 }
 
 } // namespace actor_detail
@@ -155,19 +264,23 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
   self->publish(directory, "node/tracking", "tracking");
   self->state.env = env;
   self->state.reporter = result_reporter(set.self);
+  self->state.networks = network_watch(set.self);
   self->state.set = std::move(set);
   self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   if (env->addresses != nullptr)
     env->addresses->watch([here = caf::actor_cast<caf::actor_addr>(self)] { return notify(here, link_event{}); });
   return {
-      [=](const cluster::state_is& s) {
-        self->state.reporter.take(*s.whole);
-        configure(self->state, s.whole->config().value);
-        advance(self);
+      [=](const cluster::state_is& s) { follow(self->state, *s.whole), advance(self); },
+      [=](const neighbours_answered& n) {
+        self->state.networks.round_ended(n.answers, env::now_of(self)), advance(self);
       },
       [=](const cluster::state_changed& s) { follow(self->state, *s.what), advance(self); },
       [=](const cluster::leader_is&) {},
-      [=](const own_session& s) { self->state.reporter.session_is(s.session), advance(self); },
+      [=](const own_session& s) {
+        self->state.reporter.session_is(s.session);
+        self->state.forbidden.reset(); // the executor may be a new one
+        advance(self);
+      },
       [=](const check_exited& e) { on_check_exit(self, e), advance(self); },
       [=](const links_inspected& i) { on_inspected(self, i), advance(self); },
       [=](link_event) { self->state.core.links_changed(), advance(self); },

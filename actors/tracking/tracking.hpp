@@ -19,6 +19,7 @@ struct tracking_settings {
   node_name self;
   caf::actor ledger;
   agents::variable_map variables; // of a command
+  caf::actor_addr root{};         // gets resource::forbidden_addresses
 };
 
 struct own_session {
@@ -29,6 +30,12 @@ struct tracking_state {
   env::environment* env = nullptr;
   tracking_settings set;
   tracker core;
+  network_watch networks;
+  network_watch::surroundings around;
+  bool around_changed = false;
+  std::uint32_t level = 0;
+  std::multimap<address::condition_id, resource_name> required;
+  std::optional<std::set<resource_name>> forbidden; // as last sent
   result_reporter reporter;
   std::string address;                                               // replaces {address}
   std::optional<std::vector<cluster::address_condition>> configured; // not yet given to the core

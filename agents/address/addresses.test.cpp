@@ -19,10 +19,13 @@ bool is_permanent(const network& net, const family& f) {
 TEST_CASE("addresses: the interface is chosen by name or by network") {
   network net;
   if (!net.set_up()) return;
-  const auto found = net.inspect(
+  auto found = net.inspect(
       {{vip_of("10.1.0.9/24"), vip_of("10.1.0.9"), vip_of("fd00::9"), vip_of("10.1.9.9/16"), vip_of("10.9.0.9/24"),
         vip_of("10.9.0.9/24", "eth1"), vip_of("10.0.0.9/24", "eth7"), vip_of("10.0.0.1/16", "eth1")},
        {"eth1", "eth7"}});
+  CHECK(found.addresses.at(2).mac == "02:00:00:00:00:01");
+  CHECK(found.addresses.at(2).own_ip == "10.0.0.1");
+  for (auto& each : found.addresses) each.mac = each.own_ip = "";
   const link_status eth0{"eth0", link_state::up}, eth1{"eth1", link_state::up}, eth7{"eth7", link_state::missing};
   CHECK(found.addresses == std::vector<address_status>{{false, eth1},
                                                        {false, eth1},
@@ -31,7 +34,7 @@ TEST_CASE("addresses: the interface is chosen by name or by network") {
                                                        {false, {}},
                                                        {false, eth1},
                                                        {false, eth7},
-                                                       {true, eth0}});
+                                                       {false, eth1}});
   CHECK(found.interfaces == std::vector{eth1, eth7});
   CHECK(net.try_add(vip_of("10.9.0.9/24")).error().text ==
         "cannot add 10.9.0.9: no interface is in its network. Check the address, or set the parameter `interface`");
@@ -39,9 +42,34 @@ TEST_CASE("addresses: the interface is chosen by name or by network") {
         "cannot add 10.0.0.9: interface eth7 does not exist. Create it, or correct the parameter `interface`");
 
   for (int n = 0; n < 2; ++n) net.add(vip_of("10.1.0.9"));
-  net.holder.run("ip addr add 10.1.0.9/24 dev eth0");
+  net.holder.run("ip addr add 10.1.0.9/24 dev eth1");
   for (int n = 0; n < 2; ++n) net.remove("10.1.0.9");
   CHECK(net.holder.run("ip addr show to 10.1.0.9") == "");
+}
+
+TEST_CASE("addresses: the same IP address on another interface is neither adopted, limited nor removed") {
+  for (const auto& f : {ipv4, ipv6})
+    for (const auto& interfaces : {std::pair{"lo", ""}, {"lo", "eth0"}, {"eth1", "eth0"}}) {
+      const auto* other = interfaces.first;
+      CAPTURE(f.vip);
+      CAPTURE(other);
+      network net;
+      if (!net.set_up()) return;
+      auto address = f.address();
+      address.interface = interfaces.second;
+      net.holder.run(
+          fmt::format("ip addr add {} dev {} preferred_lft 0 {}", f.vip, other, address.is_v6() ? "nodad" : ""));
+      const auto before = net.holder.run(fmt::format("ip addr show to {}", f.vip));
+      CHECK_FALSE(net.has(address));
+      net.start_timer(60s);
+      network::require(network::wait_for([&](auto done) {
+        net.subject->set_gates({{f.vip, gate::leased}}, {address}, true, done);
+      }));
+      net.add(address);
+      CHECK(net.holder.prints("ip addr show dev eth0", f.vip));
+      network::require(network::wait_for([&](auto done) { net.subject->remove(address, done); }));
+      CHECK(net.holder.run(fmt::format("ip addr show to {}", f.vip)) == before);
+    }
 }
 
 TEST_CASE("addresses: the machine's own connections keep their source") {

@@ -1,22 +1,17 @@
 #include "agents/address/announcer.hpp"
 
+#include "agents/address/frames.hpp"
+
 #include <fstream>
 #include <net/ethernet.h>
 #include <net/if_arp.h>
 #include <netinet/icmp6.h>
 #include <netinet/in.h>
-#include <netpacket/packet.h>
 #include <sys/socket.h>
 
 namespace troupe::agents::address {
 
 namespace {
-
-constexpr std::size_t max_hardware_address = 32; // MAX_ADDR_LEN of Linux
-
-void append(std::vector<std::uint8_t>& packet, bytes more) {
-  packet.insert(packet.end(), more.begin(), more.end());
-}
 
 // A neighbour removes its routes through a router that advertises without the router flag (RFC 4861, 7.2.5).
 bool is_ipv6_router(const link& on) {
@@ -30,10 +25,8 @@ bool is_ipv6_router(const link& on) {
 result<void> announcer::prepare(const ip_address& ip) {
   auto& socket = ip.is_v6 ? icmp6_ : arp_;
   if (socket) return {};
-  constexpr int flags = SOCK_CLOEXEC | SOCK_NONBLOCK;
-  // With protocol 0, a packet socket receives nothing.
-  socket = descriptor(ip.is_v6 ? ::socket(AF_INET6, SOCK_RAW | flags, IPPROTO_ICMPV6)
-                               : ::socket(AF_PACKET, SOCK_DGRAM | flags, 0));
+  socket = ip.is_v6 ? descriptor(::socket(AF_INET6, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_ICMPV6))
+                    : frames::open_socket();
   if (!socket) {
     const int why = errno;
     return netlink::cannot("open a socket to announce " + ip.text(), why);
@@ -57,27 +50,9 @@ void announcer::announce(const link& on, const ip_address& ip) {
 }
 
 void announcer::send_arp(const link& on, const ip_address& ip, std::uint16_t operation) {
-  const auto& own = on.hardware_address;
-  if (own.size() > max_hardware_address || on.broadcast.size() != own.size()) return;
-  const auto length = static_cast<std::uint8_t>(own.size());
-  std::vector<std::uint8_t> packet;
-  append(packet, netlink::bytes_of(arphdr{htons(on.hardware_type), htons(ETH_P_IP), length, 4, htons(operation)}));
-  append(packet, own);
-  append(packet, ip.raw());
   // A reply is gratuitous only if both hardware addresses are equal (RFC 5944, 4.6).
-  append(packet, operation == ARPOP_REPLY ? own : std::vector<std::uint8_t>(length));
-  append(packet, ip.raw());
-
-  sockaddr_ll to{};
-  to.sll_family = AF_PACKET;
-  to.sll_protocol = htons(ETH_P_ARP);
-  to.sll_ifindex = static_cast<int>(on.index);
-  to.sll_halen = length;
-  // An InfiniBand address is longer than sll_addr.
-  alignas(sockaddr_ll) std::array<std::uint8_t, sizeof to + max_hardware_address> name{};
-  std::memcpy(name.data(), &to, sizeof to);
-  std::memcpy(name.data() + offsetof(sockaddr_ll, sll_addr), on.broadcast.data(), length);
-  ::sendto(arp_.get(), packet.data(), packet.size(), 0, reinterpret_cast<sockaddr*>(name.data()), name.size());
+  const auto target = operation == ARPOP_REPLY ? bytes(on.hardware_address) : bytes{};
+  frames::send(arp_, on, on.broadcast, ETH_P_ARP, frames::arp(on, operation, ip, ip, target));
 }
 
 void announcer::send_advertisement(const link& on, const ip_address& ip) {
@@ -85,14 +60,9 @@ void announcer::send_advertisement(const link& on, const ip_address& ip) {
   header.nd_na_type = ND_NEIGHBOR_ADVERT;
   header.nd_na_flags_reserved = ND_NA_FLAG_OVERRIDE | (is_ipv6_router(on) ? ND_NA_FLAG_ROUTER : 0);
   header.nd_na_target = netlink::value_of<in6_addr>(ip.raw());
-  // The option's length counts units of 8 octets. InfiniBand has its padding before the address (RFC 4391, 9.3).
-  const auto units = (on.hardware_address.size() + sizeof(nd_opt_hdr) + 7) / 8;
-  std::vector<std::uint8_t> packet;
-  append(packet, netlink::bytes_of(header));
-  append(packet, netlink::bytes_of(nd_opt_hdr{ND_OPT_TARGET_LINKADDR, static_cast<std::uint8_t>(units)}));
-  if (on.hardware_type == ARPHRD_INFINIBAND) packet.resize(packet.size() + 2);
-  append(packet, on.hardware_address);
-  packet.resize(sizeof header + units * 8);
+  frames::octets packet;
+  frames::append(packet, netlink::bytes_of(header));
+  frames::append(packet, frames::link_layer_option(on, ND_OPT_TARGET_LINKADDR));
 
   sockaddr_in6 all_nodes{};
   all_nodes.sin6_family = AF_INET6;

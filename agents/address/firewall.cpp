@@ -1,6 +1,6 @@
 #include "agents/address/firewall.hpp"
 
-#include "agents/address/gate_rules.hpp"
+#include "agents/address/nft_rule.hpp"
 #include "messages/types/assert.hpp"
 #include "transport/loop/event_loop.hpp"
 
@@ -16,8 +16,6 @@ using netlink::or_errno;
 namespace {
 
 constexpr std::uint32_t any_packet = 0; // the key of the timers' sets
-// The longest tick of Linux. It rounds a timeout down to ticks, and an element with a timeout of 0 never expires.
-constexpr std::chrono::milliseconds longest_tick{10};
 // How long the call may take that restores a timer. It doubles with each attempt.
 constexpr std::chrono::milliseconds first_allowance{10};
 constexpr int max_timer_attempts = 4;
@@ -33,7 +31,7 @@ std::uint32_t boot_fingerprint() {
 set_changes restart_of(std::size_t timer, duration length) {
   set_changes out;
   out.clear(gate_rules::timer_sets.at(timer));
-  if (length >= longest_tick)
+  if (length >= nft::longest_tick)
     out.insert(gate_rules::timer_sets.at(timer), netlink::bytes_of(any_packet),
                std::chrono::floor<std::chrono::milliseconds>(length));
   return out;
@@ -41,6 +39,7 @@ set_changes restart_of(std::size_t timer, duration length) {
 
 void activate(set_changes& changes, std::size_t timer) {
   for (const auto* set : gate_rules::active_sets) changes.clear(set);
+  changes.clear(gate_rules::renewed_set);
   changes.insert(gate_rules::active_sets.at(timer), netlink::bytes_of(any_packet));
 }
 
@@ -97,6 +96,10 @@ or_errno<void> firewall::adopt(gate_tables& from) {
   if (failed != 0) return tl::unexpected(failed);
   const auto is_this_boot = [&](const auto& one) { return netlink::value_of<std::uint32_t>(one.key) == boot_; };
   if (std::none_of(boots.begin(), boots.end(), is_this_boot)) return {};
+  // The tables of released versions lack this set.
+  const auto flags = read(gate_rules::original_set);
+  const auto is_one = [](const auto& one) { return netlink::value_of<std::uint32_t>(one.key) == 1; };
+  if (!flags.empty() && std::none_of(flags.begin(), flags.end(), is_one)) return {};
 
   gate_map found;
   for (const bool is_v6 : {false, true}) {
@@ -116,9 +119,11 @@ or_errno<void> firewall::adopt(gate_tables& from) {
     end = std::min(end.value_or(instant::max()), running.empty() ? instant{} : before + running.front().remaining);
     active_ = timer;
   }
+  const auto before = loop::event_loop::now();
+  const auto renewed = read(gate_rules::renewed_set);
   if (failed != 0) return tl::unexpected(failed);
   gates_ = std::move(found);
-  active_end_ = end.value_or(instant{});
+  active_end_ = std::max(end.value_or(instant{}), renewed.empty() ? instant{} : before + renewed.front().remaining);
   return {};
 }
 
@@ -160,7 +165,7 @@ or_errno<void> firewall::run_spare_until(instant end) {
 // The rules come last, and no step removes a working gate or a running timer. A rebuild therefore neither interrupts a
 // holder nor opens a gate.
 result<void> firewall::rebuild() {
-  spare_runs_in_linux_ = false;
+  started_by_packet_ = false;
   if (gates_.empty()) {
     if (const auto removed = tables_->remove(); !removed) return cannot_use_nftables(removed.error());
     return {};
@@ -177,16 +182,18 @@ result<void> firewall::rebuild() {
   if (filled) filled = tables_->commit(contents);
   if (!filled) return netlink::cannot("fill the nftables tables " + table_, filled.error());
   active_ = spare();
-  if (const auto made = tables_->replace_rules(); !made) return cannot_install(table_, made.error());
+  if (const auto made = tables_->replace_rules(packets_.new_rules(length_)); !made)
+    return cannot_install(table_, made.error());
   return {};
 }
 
 result<void> firewall::start_timer(duration length) {
   spare_end_.reset();
   const auto end = loop::event_loop::now() + length;
+  length_ = length;
+  if (!gates_.empty() && !packets_.has_rules_for(length)) damaged_ = true;
   if (auto repaired = repair(); !repaired) return repaired;
-  // If this fails, the swap tries again and reports the error.
-  spare_runs_in_linux_ = !gates_.empty() && tables_->commit(restart_of(spare(), length)).has_value();
+  started_by_packet_ = !gates_.empty() && packets_.start(*tables_, length);
   spare_end_ = end;
   return {};
 }
@@ -194,8 +201,11 @@ result<void> firewall::start_timer(duration length) {
 or_errno<void> firewall::update(const gate_map& all, bool swap_timers) {
   set_changes changes;
   add_difference(changes, gates_, all);
+  // Packets cannot shorten the active timer.
+  const bool only_extends = swap_timers && changes.empty() && active_end_ <= *spare_end_;
+  if (only_extends && started_by_packet_ && packets_.grant(*tables_, *spare_end_)) return {};
   if (swap_timers) {
-    if (auto started = spare_runs_in_linux_ ? or_errno<void>{} : run_spare_until(*spare_end_); !started) return started;
+    if (auto started = run_spare_until(*spare_end_); !started) return started;
     activate(changes, spare());
   }
   auto done = tables_->commit(changes);

@@ -1,6 +1,8 @@
 // The gates and the two timers of host.hpp. This object has the true state, and restores it in nftables whenever
 // another program has changed the tables. The tables exist only while there is a gate.
 //
+// An ordinary renewal is made by packets (packet_timer.hpp). The two timers in nftables serve for all other cases.
+//
 // Rejected: a second copy in a table with `flags owner`, which `nft flush ruleset` skips. `nft list ruleset` prints
 // such a table, and Linux then refuses the whole saved file while the daemon runs. A restart of the firewall would
 // leave the machine without one.
@@ -8,6 +10,7 @@
 
 #include "agents/address/gate_tables.hpp"
 #include "agents/address/host.hpp"
+#include "agents/address/packet_timer.hpp"
 
 #include <optional>
 
@@ -51,8 +54,10 @@ private:
   // Both ends count from before the timer was started.
   instant active_end_{};
   std::optional<instant> spare_end_;
-  bool spare_runs_in_linux_ = false; // otherwise the swap starts it, for its remaining time
-  bool damaged_ = false;             // the tables may differ from this state
+  duration length_{}; // of the last timer that was started
+  packet_timer packets_;
+  bool started_by_packet_ = false; // the spare timer; otherwise the swap starts it in Linux, for its remaining time
+  bool damaged_ = false;           // the tables may differ from this state
 };
 
 } // namespace troupe::agents::address

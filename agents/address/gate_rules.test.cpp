@@ -13,7 +13,14 @@ constexpr const char* rules_in_both_tables = R"(
   set active0 { type mark; }
   set active1 { type mark; elements = { 0 }; }
   set boot { type mark; elements = { $boot }; }
+  set started0 { type ipv4_addr; flags dynamic, timeout; }
+  set started1 { type ipv4_addr; flags dynamic, timeout; }
+  set started2 { type ipv4_addr; flags dynamic, timeout; }
+  set started3 { type ipv4_addr; flags dynamic, timeout; }
+  set renewed { type mark; flags dynamic, timeout; }
+  set original { type mark; elements = { 0x01000000 }; }
   chain lease {
+    meta mark & 0 @renewed return
     meta mark & 0 @active0 meta mark & 0 @timer0 return
     meta mark & 0 @active1 meta mark & 0 @timer1 return
     meta mark & 0 @active0 meta mark & 0 @timer0 return
@@ -22,10 +29,10 @@ constexpr const char* rules_in_both_tables = R"(
 )";
 
 constexpr const char* rules_in_inet_table = R"(
-  chain saddr4 { ip saddr @closed4 drop; goto lease; }
-  chain daddr4 { ip daddr @closed4 drop; goto lease; }
-  chain saddr6 { ip6 saddr @closed6 drop; goto lease; }
-  chain daddr6 { ip6 daddr @closed6 drop; goto lease; }
+  chain saddr4 { meta mark & 0 | 1 != @original return; ip saddr @closed4 drop; goto lease; }
+  chain daddr4 { meta mark & 0 | 1 != @original return; ip daddr @closed4 drop; goto lease; }
+  chain saddr6 { meta mark & 0 | 1 != @original return; ip6 saddr @closed6 drop; goto lease; }
+  chain daddr6 { meta mark & 0 | 1 != @original return; ip6 daddr @closed6 drop; goto lease; }
   chain gates {
     ip saddr @gated4 fib saddr type local jump saddr4
     ip daddr @gated4 fib daddr type local jump daddr4
@@ -42,7 +49,8 @@ constexpr const char* rules_in_inet_table = R"(
 )";
 
 constexpr const char* rules_in_arp_table = R"(
-  chain saddr4 { arp saddr ip @closed4 drop; goto lease; }
+  chain input { type filter hook input priority -500; policy accept; }
+  chain saddr4 { meta mark & 0 | 1 != @original return; arp saddr ip @closed4 drop; goto lease; }
   chain output { type filter hook output priority -500; policy accept; arp saddr ip @gated4 jump saddr4; }
 )";
 
@@ -61,7 +69,9 @@ TEST_CASE("address rules: a ruleset that is saved, flushed and loaded again is r
   if (!net.set_up()) return;
   const traffic flow(net, ipv4);
   net.serve(ipv4, 60s);
-  const auto rules = [&] { return net.holder.run("nft --terse list ruleset"); };
+  const auto rules = [&] {
+    return net.holder.run("nft --terse list ruleset | sed -E 's/127[.0-9]+/TAG/; /^\\s*size /d' | sort");
+  };
   const auto before = rules();
   CHECK(net.holder.run("saved=$(nft list ruleset); nft flush ruleset; echo \"$saved\" | nft -f -") == "");
   CHECK(eventually([&] { return rules() == before; })); // without the second copy of each rule

@@ -1,8 +1,8 @@
 #include "agents/address/gate_tables.hpp"
 
-#include "agents/address/gate_rules.hpp"
 #include "agents/address/nft_batch.hpp"
 
+#include <algorithm>
 #include <endian.h>
 #include <netinet/in.h>
 
@@ -18,6 +18,16 @@ using netlink::or_errno;
 namespace {
 
 constexpr std::array<std::uint8_t, 2> table_families{NFPROTO_INET, NFPROTO_ARP};
+
+void read_elements(const nlmsghdr& reply, std::vector<gate_tables::element>& out) {
+  const auto list = netlink::attributes_after<nfgenmsg>(reply).nested(NFTA_SET_ELEM_LIST_ELEMENTS);
+  list.for_each([&](std::uint16_t, bytes payload) {
+    const netlink::attributes one{payload};
+    const auto key = one.nested(NFTA_SET_ELEM_KEY)[NFTA_DATA_VALUE];
+    const auto remaining = be64toh(netlink::value_of<std::uint64_t>(one[NFTA_SET_ELEM_EXPIRATION]));
+    out.push_back({{key.begin(), key.end()}, std::chrono::milliseconds(remaining)});
+  });
+}
 
 } // namespace
 
@@ -46,25 +56,32 @@ or_errno<std::vector<gate_tables::element>> gate_tables::read(const char* set) {
   nft::message(what, NFT_MSG_GETSETELEM, NLM_F_DUMP, NFPROTO_INET);
   what.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, set);
   std::vector<element> out;
-  const auto asked = requests_.ask(std::move(what), [&](const nlmsghdr& reply) {
-    const auto list = netlink::attributes_after<nfgenmsg>(reply).nested(NFTA_SET_ELEM_LIST_ELEMENTS);
-    list.for_each([&](std::uint16_t, bytes payload) {
-      const netlink::attributes one{payload};
-      const auto key = one.nested(NFTA_SET_ELEM_KEY)[NFTA_DATA_VALUE];
-      const auto remaining = be64toh(netlink::value_of<std::uint64_t>(one[NFTA_SET_ELEM_EXPIRATION]));
-      out.push_back({{key.begin(), key.end()}, std::chrono::milliseconds(remaining)});
-    });
-  });
+  const auto asked = requests_.ask(std::move(what), [&](const nlmsghdr& reply) { read_elements(reply, out); });
   if (!asked && asked.error() != ENOENT) return tl::unexpected(asked.error());
   return out;
+}
+
+std::chrono::milliseconds gate_tables::least_remaining(const char* set, bytes key) {
+  netlink::request what;
+  for (const auto family : table_families) {
+    nft::message(what, NFT_MSG_GETSETELEM, 0, family);
+    what.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, set);
+    what.nest(NFTA_SET_ELEM_LIST_ELEMENTS, [&] {
+      what.nest(NFTA_LIST_ELEM, [&] { what.nest(NFTA_SET_ELEM_KEY, [&] { what.put(NFTA_DATA_VALUE, key); }); });
+    });
+  }
+  std::vector<element> found;
+  const auto asked = requests_.ask(std::move(what), [&](const nlmsghdr& reply) { read_elements(reply, found); });
+  if (!asked || found.size() != table_families.size()) return {};
+  return std::ranges::min_element(found, {}, &element::remaining)->remaining;
 }
 
 or_errno<void> gate_tables::create_sets() {
   return requests_.ask(gate_rules::sets(name_));
 }
 
-or_errno<void> gate_tables::replace_rules() {
-  return requests_.ask(gate_rules::rules(name_));
+or_errno<void> gate_tables::replace_rules(const gate_rules::renewal_rules& renewal) {
+  return requests_.ask(gate_rules::rules(name_, renewal));
 }
 
 void gate_tables::append(netlink::request& batch, std::uint8_t family, const set_changes::step& one) const {

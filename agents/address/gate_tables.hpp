@@ -1,7 +1,7 @@
 // Reads and changes the two tables in gate_rules.hpp, and notices when another program changes them.
 #pragma once
 
-#include "agents/address/netlink.hpp"
+#include "agents/address/gate_rules.hpp"
 #include "messages/types/time.hpp"
 
 namespace troupe::agents::address {
@@ -35,8 +35,10 @@ public:
   static netlink::or_errno<gate_tables> open(const std::string& name);
 
   netlink::or_errno<std::vector<element>> read(const char* set); // of the inet table; empty if the set is missing
-  netlink::or_errno<void> create_sets();                         // and the tables, where they are missing
-  netlink::or_errno<void> replace_rules();
+  // In both tables. Zero if either lacks the element, or cannot be read.
+  std::chrono::milliseconds least_remaining(const char* set, bytes key);
+  netlink::or_errno<void> create_sets(); // and the tables, where they are missing
+  netlink::or_errno<void> replace_rules(const gate_rules::renewal_rules& renewal);
   netlink::or_errno<void> commit(const set_changes& changes);
   netlink::or_errno<void> remove(); // succeeds if they are missing
 

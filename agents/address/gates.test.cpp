@@ -1,9 +1,11 @@
 // Gates, timers and firewall reloads, against the real kernel.
+#include "agents/address/netlink.hpp"
 #include "agents/address/test_network.hpp"
 
 #include <atomic>
 #include <filesystem>
 #include <linux/capability.h>
+#include <linux/netfilter/nfnetlink.h>
 #include <sys/syscall.h>
 
 namespace troupe::agents::address::testing {
@@ -80,6 +82,69 @@ TEST_CASE("address gates: the spare timer restarts, counts from its start, and i
   CHECK(flow.passes());
   net.renew(ipv4, 1ms); // Linux would round this to "no timeout"
   CHECK(flow.is_dropped());
+}
+
+TEST_CASE("address gates: a renewal is no transaction, and its lease counts from the start of the timer") {
+  for (const auto& f : {ipv4, ipv6}) {
+    network net;
+    if (!net.set_up()) return;
+    const traffic flow(net, f);
+    net.serve(f, 4s);
+    auto notifications = net.holder.inside([] { return netlink::socket::open(NETLINK_NETFILTER, {NFNLGRP_NFTABLES}); });
+    REQUIRE(notifications.has_value());
+    const auto has_new_generation = [&] {
+      bool any = false;
+      notifications->drain([&](const nlmsghdr&) { any = true; });
+      return any;
+    };
+    instant before{}, after{};
+    // On a busy machine a renewal can take so long that it needs a transaction.
+    REQUIRE(eventually([&] {
+      before = now();
+      net.start_timer(4s);
+      after = now();
+      while (now() < before + 100ms) CHECK(flow.passes());
+      net.set_gates({{f.vip, gate::leased}}, true);
+      return !has_new_generation();
+    }));
+    net.start_timer(4s); // without a grant
+    CHECK(resolves(net, flow));
+    check_ends(flow, before + 4s - 250ms, after + 4s);
+    CHECK_FALSE(resolves(net, flow));
+  }
+}
+
+TEST_CASE("address gates: a renewal works without the loopback interface") {
+  network net;
+  if (!net.set_up()) return;
+  const traffic flow(net, ipv4);
+  net.holder.run("ip link set lo down");
+  net.serve(ipv4, 400ms);
+  REQUIRE(eventually([&] { return flow.is_dropped(); }));
+  CHECK(eventually([&] { return net.renew(ipv4, 400ms), !flow.is_dropped(); }));
+}
+
+TEST_CASE("address gates: a saved ruleset blocks nothing while the daemon is down for an upgrade") {
+  for (const auto how : {gate::leased, gate::closed}) {
+    network net;
+    if (!net.set_up()) return;
+    const traffic flow(net, ipv4);
+    net.serve(ipv4, 0s);
+    net.set_gates({{ipv4.vip, how}});
+    for (int reloads = 0; reloads < 2; ++reloads) { // also after the repair of a loaded table
+      const auto saved = "flush ruleset\n" + net.holder.run("nft list ruleset");
+      net.set_gates({});
+      net.subject.reset();
+      net.holder.run(load(saved));
+      CHECK(flow.passes());
+      CHECK(resolves(net, flow));
+      net.restart();
+      CHECK(net.installed().empty());
+      net.set_gates({{ipv4.vip, how}});
+      net.holder.run(load(saved));
+      CHECK(eventually([&] { return flow.is_dropped(); }));
+    }
+  }
 }
 
 TEST_CASE("address gates: an established TCP connection stalls in both directions, and survives") {
@@ -233,9 +298,9 @@ TEST_CASE("address gates: two daemons in one namespace and a foreign table cause
   const auto before = handles();
   const auto other = net.make_host("troupe_test_2");
   network::require(network::wait_for([&](auto done) {
-    other->set_gates({{"10.0.0.201", gate::closed}}, false, done);
+    other->set_gates({{"10.0.0.201", gate::closed}}, {}, false, done);
   }));
-  network::require(network::wait_for([&](auto done) { other->set_gates({}, false, done); }));
+  network::require(network::wait_for([&](auto done) { other->set_gates({}, {}, false, done); }));
   net.holder.run("nft add table inet user");
   net.renew(ipv4, 60s);
   CHECK(handles() == before);

@@ -41,8 +41,11 @@ struct question {
 };
 
 struct address_status {
-  bool present = false; // on any interface, with any prefix length
+  bool present = false; // on its interface, with any prefix length
   link_status link{};   // of the interface that has the address, or would get it
+  // Of that interface. Both are empty if it uses neither ARP nor neighbour discovery.
+  std::string mac{};
+  std::string own_ip{}; // one that stays on this machine; may be empty
   bool operator==(const address_status&) const = default;
 };
 
@@ -51,6 +54,14 @@ struct survey { // the lists are in the order of the question
   std::vector<link_status> interfaces{};
   gates installed{}; // also those of an earlier daemon
 };
+
+struct neighbour_question { // who has this IP address?
+  std::string interface;
+  std::string ip;
+  bool is_known = false; // it has one owner, so the question need not be broadcast while that owner answers
+  auto operator<=>(const neighbour_question&) const = default;
+};
+using neighbour_answers = std::vector<std::string>; // MAC addresses, in the order of the questions; empty: no answer
 
 class host {
 public:
@@ -62,14 +73,19 @@ public:
   // Replaces all gates in one step, and repairs what a firewall reload has removed. With `swap_timers`, the spare timer
   // becomes the active one in the same step; that fails if it was not started since the last swap, or was removed.
   // A present address that loses its gate stays. After a failure the gates are either the old or the new ones.
-  virtual void set_gates(gates all, bool swap_timers, done on_done) = 0;
+  // `places` tells the interfaces of the addresses: the same IP address on another interface is left alone.
+  virtual void set_gates(gates all, std::vector<config::virtual_ip> places, bool swap_timers, done on_done) = 0;
   // Succeeds if the address is there already. It is usable at once: there is no duplicate address detection.
   virtual void add(config::virtual_ip address, done on_done) = 0;
-  // From every interface. Succeeds if it is not there.
-  virtual void remove(std::string ip, done on_done) = 0;
+  // From its interface, and wherever it has had a gate. Succeeds if it is not there.
+  virtual void remove(config::virtual_ip address, done on_done) = 0;
   // Sends gratuitous ARP or an unsolicited neighbour advertisement, once, unless the address's gate drops traffic.
   virtual void announce(config::virtual_ip address) = 0;
   virtual void inspect(question what, std::function<void(result<survey>)> on_found) = 0;
+  // Sends an ARP request or a neighbour solicitation for each question, and collects the answers of other machines for
+  // `wait`. Later calls do not wait for that.
+  virtual void ask(std::vector<neighbour_question> questions, duration wait,
+                   std::function<void(result<neighbour_answers>)> on_answers) = 0;
   // Calls `on_change` soon after an interface or its carrier has changed, or an address was added or removed, until it
   // returns false. Any number of watchers.
   virtual void watch(std::function<bool()> on_change) = 0;

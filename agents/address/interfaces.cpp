@@ -24,12 +24,6 @@ constexpr std::uint32_t infinite_lifetime = UINT32_MAX;
 // Higher than the metrics of Linux, router advertisements and network managers, so that their routes are preferred.
 constexpr std::uint32_t on_link_metric = 5410;
 
-// Virtual IPs are deprecated. IPv6 then prefers any other address as the source of a connection. For IPv4 the flag only
-// marks an address that may leave.
-bool is_virtual(const assigned_address& one) {
-  return (one.flags & IFA_F_DEPRECATED) != 0;
-}
-
 bool is_same_entry(const assigned_address& a, const assigned_address& b) {
   return a.link_index == b.link_index && a.ip == b.ip && a.prefix == b.prefix;
 }
@@ -38,7 +32,7 @@ bool is_same_entry(const assigned_address& a, const assigned_address& b) {
 // `one`.
 bool is_routed(const assigned_address& one, std::uint32_t longest, const assigned_addresses& all) {
   return std::any_of(all.begin(), all.end(), [&](const auto& other) {
-    return other.link_index == one.link_index && other.ip != one.ip && !is_virtual(other) && other.prefix <= longest &&
+    return other.link_index == one.link_index && other.ip != one.ip && !other.is_virtual() && other.prefix <= longest &&
            other.network_contains(one.ip);
   });
 }
@@ -48,7 +42,7 @@ const assigned_address* displaced_by(const assigned_address& one, const assigned
   const bool is_link_local = one.ip.is_v6 && one.ip.octets[0] == 0xfe; // every interface has this network
   if (one.prefix == one.ip.bits() || is_link_local || is_routed(one, one.ip.bits(), all)) return nullptr;
   const auto found = std::find_if(all.begin(), all.end(), [&](const auto& other) {
-    return !is_virtual(other) && other.prefix <= one.prefix && other.network_contains(one.ip);
+    return !other.is_virtual() && other.prefix <= one.prefix && other.network_contains(one.ip);
   });
   return found == all.end() ? nullptr : &*found;
 }
@@ -89,6 +83,10 @@ netlink::request link_request(int type, std::uint32_t index) {
 
 bool assigned_address::is_permanent() const {
   return (flags & IFA_F_PERMANENT) != 0;
+}
+
+bool assigned_address::is_virtual() const {
+  return (flags & IFA_F_DEPRECATED) != 0;
 }
 
 link link_in(const nlmsghdr& message) {
@@ -142,6 +140,14 @@ result<assigned_addresses> interfaces::addresses() {
     if (asked) return out;
     if (asked.error() != EINTR || attempt == max_dump_attempts) return cannot("list the IP addresses", asked.error());
   }
+}
+
+result<std::vector<link>> interfaces::links() {
+  std::vector<link> out;
+  const auto asked = ask(netlink::request().message(RTM_GETLINK, NLM_F_DUMP, bytes_of(ifinfomsg{})),
+                         [&](const nlmsghdr& reply) { out.push_back(link_in(reply)); });
+  if (!asked && asked.error() != EINTR) return cannot("list the interfaces", asked.error());
+  return out;
 }
 
 result<std::optional<link>> interfaces::find_link(netlink::request what) {
@@ -198,7 +204,7 @@ or_errno<void> interfaces::erase(const assigned_address& one, const assigned_add
   if (!done && done.error() != EADDRNOTAVAIL && done.error() != ENODEV && done.error() != ENXIO) return done;
   const bool route_is_needed = std::any_of(all.begin(), all.end(), [&](const auto& other) {
     return other.link_index == one.link_index && other.ip != one.ip && other.prefix == one.prefix &&
-           other.network_contains(one.ip) && is_virtual(other);
+           other.network_contains(one.ip) && other.is_virtual();
   });
   // Usually there is no such route, and one that remains is correct.
   if (one.ip.is_v6 && !route_is_needed) (void)ask(on_link_route_request(RTM_DELROUTE, 0, one));
@@ -223,11 +229,11 @@ result<void> interfaces::add(const link& on, const ip_address& ip, std::uint32_t
   return cannot(action, added.error());
 }
 
-result<void> interfaces::remove(const ip_address& ip) {
+result<void> interfaces::remove(const ip_address& ip, const selector& is_ours) {
   const auto all = addresses();
   if (!all) return tl::unexpected(all.error());
   for (const auto& one : *all) {
-    if (one.ip != ip) continue;
+    if (one.ip != ip || !is_ours(one, *all)) continue;
     if (const auto erased = erase(one, *all); !erased) return cannot("remove " + ip.text(), erased.error());
   }
   return {};
@@ -235,7 +241,7 @@ result<void> interfaces::remove(const ip_address& ip) {
 
 // Linux has no request that only changes an address: NLM_F_REPLACE creates a missing one, even without NLM_F_CREATE. An
 // address that left between the dump and the request comes back with a new creation time, and is removed again.
-result<void> interfaces::set_lifetimes(const std::map<ip_address, lifetime>& wanted) {
+result<void> interfaces::set_lifetimes(const std::map<ip_address, lifetime>& wanted, const selector& is_ours) {
   if (wanted.empty()) return {};
   const auto before = addresses();
   if (!before) return tl::unexpected(before.error());
@@ -243,7 +249,7 @@ result<void> interfaces::set_lifetimes(const std::map<ip_address, lifetime>& wan
   assigned_addresses written;
   for (const auto& one : *before) {
     const auto valid = wanted.find(one.ip);
-    if (valid == wanted.end() || (!valid->second && one.is_permanent())) continue;
+    if (valid == wanted.end() || (!valid->second && one.is_permanent()) || !is_ours(one, *before)) continue;
     const auto done = write(one, valid->second, NLM_F_REPLACE, *before);
     if (done) written.push_back(one);
     if (!done && done.error() != ENODEV) outcome = cannot("set the lifetime of " + one.ip.text(), done.error());

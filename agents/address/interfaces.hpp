@@ -29,6 +29,10 @@ struct assigned_address {
   std::uint32_t created = 0; // in hundredths of a second since the boot
 
   [[nodiscard]] bool is_permanent() const;
+  // Virtual IPs are deprecated. IPv6 then prefers any other address as the source of a connection. For IPv4 the flag
+  // only marks an address that may leave.
+  [[nodiscard]] bool is_virtual() const;
+  [[nodiscard]] bool is_leased() const { return is_virtual() && !is_permanent(); } // it has a gate
   [[nodiscard]] bool network_contains(const ip_address& other) const {
     return ip.network(prefix) == other.network(prefix);
   }
@@ -42,16 +46,20 @@ std::optional<assigned_address> address_in(const nlmsghdr& message); // none: ne
 
 class interfaces {
 public:
+  // Whether an entry is the virtual IP, and not the same IP address on another interface.
+  using selector = std::function<bool(const assigned_address& one, const assigned_addresses& all)>;
+
   result<assigned_addresses> addresses();
+  result<std::vector<link>> links();
   result<std::optional<link>> find(const std::string& name);
   result<std::optional<link>> find(std::uint32_t index);
 
   // `all` is a recent result of addresses().
   result<void> add(const link& on, const ip_address& ip, std::uint32_t prefix, lifetime valid,
                    const assigned_addresses& all);
-  result<void> remove(const ip_address& ip);
+  result<void> remove(const ip_address& ip, const selector& is_ours);
   // Affects the addresses that are present, and creates none.
-  result<void> set_lifetimes(const std::map<ip_address, lifetime>& wanted);
+  result<void> set_lifetimes(const std::map<ip_address, lifetime>& wanted, const selector& is_ours);
 
 private:
   netlink::or_errno<void> ask(netlink::request what, const netlink::socket::reader& on_reply = {});

@@ -2,6 +2,7 @@
 
 #include "agents/address/link_watch.hpp"
 #include "agents/address/machine.hpp"
+#include "agents/address/neighbours.hpp"
 #include "transport/loop/event_loop.hpp"
 
 #include <fmt/format.h>
@@ -40,20 +41,28 @@ public:
   void start_timer(duration length, done on_done) override {
     submit(on_done, [this, length] { return machine_.start_timer(length); });
   }
-  void set_gates(gates all, bool swap_timers, done on_done) override {
-    submit(on_done, [this, swap_timers, wanted = std::move(all)] { return machine_.set_gates(wanted, swap_timers); });
+  void set_gates(gates all, std::vector<config::virtual_ip> places, bool swap_timers, done on_done) override {
+    submit(on_done, [this, swap_timers, wanted = std::move(all), where = std::move(places)] {
+      return machine_.set_gates(wanted, where, swap_timers);
+    });
   }
   void add(config::virtual_ip address, done on_done) override {
     submit(on_done, [this, address] { return machine_.add(address); });
   }
-  void remove(std::string ip, done on_done) override {
-    submit(on_done, [this, ip] { return machine_.remove(ip); });
+  void remove(config::virtual_ip address, done on_done) override {
+    submit(on_done, [this, address] { return machine_.remove(address); });
   }
   void announce(config::virtual_ip address) override {
     (void)enqueue([this, address] { machine_.announce(address); });
   }
   void inspect(question what, std::function<void(result<survey>)> on_found) override {
     submit(on_found, [this, asked = std::move(what)] { return machine_.inspect(asked); });
+  }
+  void ask(std::vector<neighbour_question> questions, duration wait, neighbours::callback on_answers) override {
+    const auto queued = enqueue([this, wait, on_answers, asked = std::move(questions)] {
+      neighbours_.ask(asked, loop::event_loop::now() + wait, on_answers);
+    });
+    if (!queued) on_answers(tl::unexpected(queued.error()));
   }
   // A watcher cannot be refused. If the worker does not start now, the next call tries again.
   void watch(std::function<bool()> on_change) override {
@@ -103,7 +112,7 @@ private:
     if (on_thread_start_) on_thread_start_();
     for (;;) {
       std::unique_lock lock(mutex_);
-      if (calls_.empty() && stopping_) return;
+      if (calls_.empty() && stopping_) break;
       const bool idle = calls_.empty();
       const auto call = idle ? nullptr : std::move(calls_.front());
       if (!idle) calls_.pop_front();
@@ -111,6 +120,14 @@ private:
       if (call) call();
       handle_events(wakeup, idle);
     }
+    neighbours_.end_rounds(instant::max());
+  }
+
+  [[nodiscard]] int poll_timeout(bool has_failure) const {
+    const auto deadline = neighbours_.next_deadline();
+    if (!deadline) return has_failure ? static_cast<int>(retry_interval.count()) : -1;
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(*deadline - loop::event_loop::now());
+    return static_cast<int>(std::clamp(left, {}, retry_interval).count());
   }
 
   void handle_events(int wakeup, bool wait) {
@@ -122,8 +139,8 @@ private:
         {{wakeup, POLLIN, 0},
          {filter.is_open() && !filter.needs_repair() ? filter.notification_fd() : -1, POLLIN, 0},
          {watch_ ? watch_->fd() : -1, POLLIN, 0}}};
-    const int timeout = has_failure ? static_cast<int>(retry_interval.count()) : -1;
-    ::poll(sources.data(), sources.size(), wait ? timeout : 0);
+    ::poll(sources.data(), sources.size(), wait ? poll_timeout(has_failure) : 0);
+    neighbours_.end_rounds(loop::event_loop::now());
     eventfd_t ignored = 0;
     if (sources[0].revents != 0) ::eventfd_read(wakeup, &ignored);
     const bool retries = has_failure && loop::event_loop::now() >= next_retry_;
@@ -147,6 +164,7 @@ private:
   // Only the worker uses these.
   std::function<void()> on_thread_start_;
   machine machine_;
+  neighbours neighbours_{machine_.links()};
   std::optional<link_watch> watch_;
   std::vector<std::function<bool()>> watchers_;
   instant next_retry_{};

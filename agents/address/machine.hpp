@@ -22,9 +22,9 @@ public:
     , lifetime_margin_(lifetime_margin) {}
 
   result<void> start_timer(duration length);
-  result<void> set_gates(const gates& all, bool swap_timers);
+  result<void> set_gates(const gates& all, const std::vector<config::virtual_ip>& places, bool swap_timers);
   result<void> add(const config::virtual_ip& address);
-  result<void> remove(const std::string& ip);
+  result<void> remove(const config::virtual_ip& address);
   void announce(const config::virtual_ip& address);
   result<survey> inspect(const question& what);
 
@@ -33,7 +33,8 @@ public:
 
 private:
   result<void> open_and_repair();
-  result<void> limit_lifetimes(const gate_map& before, bool renewed);
+  result<void> limit_lifetimes(const gate_map& before, const std::vector<config::virtual_ip>& places, bool renewed);
+  interfaces::selector entries_of(const std::vector<config::virtual_ip>& places);
   [[nodiscard]] std::chrono::seconds gated_lifetime() const;
   result<std::optional<link>> link_for(const config::virtual_ip& address, const ip_address& ip,
                                        const assigned_addresses& all);

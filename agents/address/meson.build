@@ -2,6 +2,7 @@
 host_sources += files(
   'announcer.cpp',
   'firewall.cpp',
+  'frames.cpp',
   'gate_rules.cpp',
   'gate_tables.cpp',
   'interfaces.cpp',
@@ -9,9 +10,12 @@ host_sources += files(
   'link_watch.cpp',
   'linux_host.cpp',
   'machine.cpp',
+  'neighbours.cpp',
   'netlink.cpp',
   'nft_batch.cpp',
   'nft_rule.cpp',
+  'packet_timer.cpp',
 )
 
-unit_tests += [['agents', files('addresses.test.cpp', 'gate_rules.test.cpp', 'gates.test.cpp')]]
+unit_tests += [['agents', files('addresses.test.cpp', 'gate_rules.test.cpp', 'gates.test.cpp',
+                                'neighbours.test.cpp')]]

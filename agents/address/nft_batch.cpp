@@ -44,7 +44,23 @@ void table_writer::delete_rules() {
 }
 
 void table_writer::set(const std::string& name, key_type key, std::uint32_t flags) {
-  const key_order_note note{.order = key == key_type::mark ? key_order_note::host : key_order_note::network};
+  new_set(name, key, flags, key == key_type::mark);
+}
+
+void table_writer::unsaved_flag(const std::string& name) {
+  message(batch_, NFT_MSG_DELSET, 0, family_).put_text(NFTA_SET_TABLE, name_).put_text(NFTA_SET_NAME, name);
+  new_set(name, key_type::mark, 0, false);
+  message(batch_, NFT_MSG_NEWSETELEM, NLM_F_CREATE, family_);
+  batch_.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, name);
+  batch_.nest(NFTA_SET_ELEM_LIST_ELEMENTS, [&] {
+    batch_.nest(NFTA_LIST_ELEM, [&] {
+      batch_.nest(NFTA_SET_ELEM_KEY, [&] { batch_.put(NFTA_DATA_VALUE, netlink::bytes_of(std::uint32_t{1})); });
+    });
+  });
+}
+
+void table_writer::new_set(const std::string& name, key_type key, std::uint32_t flags, bool in_host_order) {
+  const key_order_note note{.order = in_host_order ? key_order_note::host : key_order_note::network};
   message(batch_, NFT_MSG_NEWSET, NLM_F_CREATE, family_).put_text(NFTA_SET_TABLE, name_).put_text(NFTA_SET_NAME, name);
   batch_.put_be32(NFTA_SET_ID, ++sets_); // Linux requires one, although the rules use the names
   batch_.put_be32(NFTA_SET_KEY_TYPE, static_cast<std::uint32_t>(key));

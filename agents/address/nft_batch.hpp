@@ -28,10 +28,14 @@ public:
   void create(); // also wakes a dormant table
   void delete_rules();
   void set(const std::string& name, key_type key, std::uint32_t flags = 0);
+  // Creates the set again, with the one element 1. nft prints that as 0x01000000 on a little-endian machine, so a
+  // saved ruleset does not restore it. No rule may refer to the old set.
+  void unsaved_flag(const std::string& name);
   void chain(const std::string& name, const std::vector<rule>& rules);
   void chain(const std::string& name, hook at, const std::vector<rule>& rules); // type filter, policy accept
 
 private:
+  void new_set(const std::string& name, key_type key, std::uint32_t flags, bool in_host_order);
   netlink::request& begin_chain(const std::string& name);
   void append(const std::string& chain, const std::vector<rule>& rules);
 

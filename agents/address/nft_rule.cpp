@@ -1,8 +1,11 @@
 #include "agents/address/nft_rule.hpp"
 
+#include "messages/types/assert.hpp"
+
+#include <endian.h>
 #include <netinet/in.h>
 
-// These depend on glibc's header above.
+// These depend on glibc's headers above.
 #include <linux/netfilter.h>
 #include <linux/netfilter/nf_tables.h>
 #include <linux/rtnetlink.h>
@@ -45,8 +48,20 @@ rule& rule::equals(T value) {
   });
 }
 
-rule& rule::lookup(const std::string& set) {
-  return add("lookup", [=](request& to) { to.put_be32(NFTA_LOOKUP_SREG, NFT_REG_1).put_text(NFTA_LOOKUP_SET, set); });
+rule& rule::lookup(const std::string& set, std::uint32_t flags) {
+  return add("lookup", [=](request& to) {
+    to.put_be32(NFTA_LOOKUP_SREG, NFT_REG_1).put_text(NFTA_LOOKUP_SET, set);
+    if (flags != 0) to.put_be32(NFTA_LOOKUP_FLAGS, flags);
+  });
+}
+
+rule& rule::change_set(std::uint32_t operation, const std::string& set, std::chrono::milliseconds timeout) {
+  TROUPE_ASSERT(timeout >= longest_tick, "Linux would round the timeout to 0, and the element would never expire");
+  const std::uint64_t length = htobe64(static_cast<std::uint64_t>(timeout.count()));
+  return add("dynset", [=](request& to) {
+    to.put_text(NFTA_DYNSET_SET_NAME, set).put_be32(NFTA_DYNSET_OP, operation);
+    to.put_be32(NFTA_DYNSET_SREG_KEY, NFT_REG_1).put(NFTA_DYNSET_TIMEOUT, netlink::bytes_of(length));
+  });
 }
 
 rule& rule::verdict(int code, const std::string& chain) {
@@ -83,14 +98,48 @@ rule& rule::is_local(address_field field) {
 }
 
 // nft has no syntax for the lookup of a constant. `meta mark & 0` is 0 for every packet.
-rule& rule::has_zero(const std::string& set) {
-  load_meta(NFT_META_MARK).add("bitwise", [](request& to) {
+rule& rule::load_constant(std::uint32_t value) {
+  return load_meta(NFT_META_MARK).add("bitwise", [=](request& to) {
     to.put_be32(NFTA_BITWISE_SREG, NFT_REG_1).put_be32(NFTA_BITWISE_DREG, NFT_REG_1);
     to.put_be32(NFTA_BITWISE_LEN, sizeof(std::uint32_t));
     put_data<std::uint32_t>(to, NFTA_BITWISE_MASK, 0);
-    put_data<std::uint32_t>(to, NFTA_BITWISE_XOR, 0);
+    put_data(to, NFTA_BITWISE_XOR, value);
   });
-  return lookup(set);
+}
+
+rule& rule::has_zero(const std::string& set) {
+  return load_constant(0).lookup(set);
+}
+
+rule& rule::lacks_one(const std::string& set) {
+  return load_constant(1).lookup(set, NFT_LOOKUP_F_INV);
+}
+
+rule& rule::comes_from_loopback() {
+  return load_meta(NFT_META_IIF).equals(loopback_index);
+}
+
+rule& rule::protocol(std::uint8_t number) {
+  return load_meta(NFT_META_L4PROTO).equals(number);
+}
+
+rule& rule::is(address_field field, const ip_address& ip) {
+  TROUPE_ASSERT(!field.is_v6 && !ip.is_v6, "only IPv4 addresses are compared");
+  return load_payload(NFT_PAYLOAD_NETWORK_HEADER, field.offset, 4).equals(netlink::value_of<std::uint32_t>(ip.raw()));
+}
+
+rule& rule::add_to(const std::string& set, address_field field, std::chrono::milliseconds timeout) {
+  load_payload(NFT_PAYLOAD_NETWORK_HEADER, field.offset, ip_address{field.is_v6}.bits() / 8);
+  return change_set(NFT_DYNSET_OP_ADD, set, timeout);
+}
+
+rule& rule::restart_zero(const std::string& set, std::chrono::milliseconds timeout) {
+  return load_constant(0).change_set(NFT_DYNSET_OP_UPDATE, set, timeout);
+}
+
+rule& rule::then(const rule& more) {
+  expressions_.insert(expressions_.end(), more.expressions_.begin(), more.expressions_.end());
+  return *this;
 }
 
 rule& rule::drop() {

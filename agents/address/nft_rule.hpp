@@ -6,7 +6,13 @@
 
 #include "agents/address/netlink.hpp"
 
+#include <chrono>
+
 namespace troupe::agents::address::nft {
+
+inline constexpr std::uint32_t loopback_index = 1; // in every network namespace
+// The longest tick of Linux. It rounds a timeout down to ticks, and an element with a timeout of 0 never expires.
+inline constexpr std::chrono::milliseconds longest_tick{10};
 
 // An address in the network header.
 struct address_field {
@@ -19,6 +25,7 @@ inline constexpr address_field ip_daddr{.offset = 16};
 inline constexpr address_field ip6_saddr{.offset = 8, .is_v6 = true, .is_source = true};
 inline constexpr address_field ip6_daddr{.offset = 24, .is_v6 = true};
 inline constexpr address_field arp_saddr_ip{.offset = 14, .is_source = true};
+inline constexpr address_field arp_daddr_ip{.offset = 24};
 
 class rule {
 public:
@@ -27,7 +34,17 @@ public:
   rule& is_in(address_field field, const std::string& set); // FIELD @SET
   rule& is_local(address_field field);                      // fib saddr type local, or daddr
   rule& has_zero(const std::string& set);                   // meta mark & 0 @SET
+  rule& lacks_one(const std::string& set);                  // meta mark & 0 | 1 != @SET
+  rule& comes_from_loopback();                              // iif lo
+  rule& protocol(std::uint8_t number);                      // meta l4proto NUMBER
+  rule& is(address_field field, const ip_address& ip);      // FIELD IP
 
+  rule& add_to(const std::string& set, address_field field,
+               std::chrono::milliseconds timeout); // add @SET { FIELD timeout T }
+  rule& restart_zero(const std::string& set,
+                     std::chrono::milliseconds timeout); // update @SET { meta mark & 0 timeout T }
+
+  rule& then(const rule& more);
   rule& drop();
   rule& return_to_caller();
   rule& jump(const std::string& chain);
@@ -48,7 +65,9 @@ private:
   rule& load_payload(std::uint32_t header, std::uint32_t offset, std::uint32_t length);
   template <class T>
   rule& equals(T value);
-  rule& lookup(const std::string& set);
+  rule& load_constant(std::uint32_t value);
+  rule& lookup(const std::string& set, std::uint32_t flags = 0);
+  rule& change_set(std::uint32_t operation, const std::string& set, std::chrono::milliseconds timeout);
   rule& verdict(int code, const std::string& chain = {});
 
   std::vector<expression> expressions_;

@@ -175,7 +175,7 @@ struct network {
     return wait_for([&](auto done) { subject->add(address, done); });
   }
   result<void> try_set_gates(const gates& all, bool swap) const {
-    return wait_for([&](auto done) { subject->set_gates(all, swap, done); });
+    return wait_for([&](auto done) { subject->set_gates(all, {}, swap, done); });
   }
   void add(const config::virtual_ip& address) const { require(try_add(address)); }
   void set_gates(const gates& all, bool swap = false) const { require(try_set_gates(all, swap)); }
@@ -183,7 +183,7 @@ struct network {
     require(wait_for([&](auto done) { subject->start_timer(length, done); }));
   }
   void remove(const std::string& ip) const {
-    require(wait_for([&](auto done) { subject->remove(ip, done); }));
+    require(wait_for([&](auto done) { subject->remove(*config::parse_virtual_ip(ip), done); }));
   }
   survey inspect(const question& what) const {
     auto found = wait_for<survey>([&](auto done) { subject->inspect(what, done); });

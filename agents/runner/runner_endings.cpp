@@ -39,7 +39,7 @@ void process_runner::go_on(const place& where) {
   }
   // Who cannot be looked at may live.
   switch (under.rules.advance(now, lives.value_or(true))) {
-  case ending::step::empty: return ended(where, exited{});
+  case ending::step::empty: return ended(where, exited{0, false, {}, {}, false, under.rules.due().has_value()});
   case ending::step::stuck: return ended(where, lives ? survivors(where) : not_known(where, lives.error()));
   case ending::step::term: under.unsent = SIGTERM; break;
   case ending::step::kill: under.unsent = SIGKILL; break;

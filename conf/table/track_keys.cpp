@@ -2,6 +2,8 @@
 #include "conf/table/sections.hpp"
 #include "messages/config/virtual_ip.hpp"
 
+#include <algorithm>
+
 namespace troupe::conf::rows {
 
 row<config::resource> track_key() {
@@ -20,8 +22,20 @@ row<config::resource> track_key() {
       key("fall", &track::fall, count(1, config::max_failures), "Consecutive failures until the condition has failed."),
       key("rise", &track::rise, count(1, config::max_failures), "Consecutive successes until it holds again."),
       key("weight", &track::weight, integer(-score::limit, score::limit),
-          "With 0, a failure rules the node out. A positive weight is added to the node's score while the condition "
-          "holds, and a negative one while it fails."),
+          "With 0, the address avoids a node where the condition fails. A positive weight is added to the node's score "
+          "while the condition holds, and a negative one while it fails."),
+      key("required", &track::required, boolean(),
+          "If true, the address runs only where the condition holds, and stops if it fails everywhere.")
+          .since(feature::required_tracks),
+      computed_key<track>(
+          "nodes", &track::nodes,
+          [](track& t, std::vector<node_name> nodes) {
+            std::ranges::sort(nodes);
+            t.nodes = std::move(nodes);
+          },
+          list_of(typed<node_name>(name_of_node()), 0, config::max_nodes), "The nodes that test the condition.")
+          .if_unset("all nodes")
+          .since(feature::required_tracks),
   };
   return key_group("track", &config::resource::tracks, config::max_tracks,
                    "Conditions of a `troupe:address`, which every node that could hold it tests. Set one of `http`, "

@@ -118,6 +118,11 @@ void check_tracks(subject& s, const key_path& at, const std::vector<config::trac
               R"(write one table for each, as in track = [{ tcp = "127.0.0.1:80" }, { interface = "eth1" }])");
     check_test_target(s, key, {t.http, t.tcp, t.command, t.timeout, {}});
     if (!t.interface.empty()) check_interface(s, key / "interface", t.interface);
+    if (t.required && t.weight != 0)
+      s.error(key / "required", "a track with a weight only changes the score", "remove `required` or `weight`");
+    for (const auto& node : t.nodes)
+      if (config::find_node(s.c, node) == nullptr)
+        s.warning(key / "nodes", "there is no node '" + node.text + "'", "correct the name, or remove it");
   }
 }
 

@@ -54,7 +54,7 @@ static void check_address_pair(subject& s) {
   const auto voters = config::electors(s.c);
   if (s.c.nodes.size() < 2 || voters.size() > 2) return;
   if (voters.size() == 2 && std::ranges::all_of(voters, is_fenced)) return;
-  s.warning({"fence"}, "with fewer than three voters, an address does not fail over when a voter is lost",
+  s.warning({"fence"}, "with fewer than three voters, an address does not fail over when its node crashes",
             "two nodes need a witness, or a fence device for each node");
 }
 

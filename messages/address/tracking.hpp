@@ -40,9 +40,27 @@ struct condition_result {
   bool operator==(const condition_result&) const = default;
 };
 
+inline constexpr std::size_t max_asked_peers = 3;
+inline constexpr std::size_t max_ip_text = 45;
+inline constexpr std::size_t max_hardware_address_text = 95; // 32 octets
+
+// What a node has learned by ARP or neighbour solicitation on the interface of one address
+// (feature::address_neighbours). A peer that has neither answered nor been silent for long is in neither list.
+struct neighbourhood {
+  condition_id link{};
+  std::string own_ip{};             // for which peers can ask; empty: the interface has no address of its own
+  std::string own_mac{};            // hardware addresses are in lower case, with colons
+  std::vector<node_name> reached{}; // sorted
+  std::vector<node_name> silent{};  // sorted
+  bool has_reached = false;         // a peer has answered since this daemon started
+  std::string other_mac{};          // only from the holder: another machine that answers for the address
+  bool operator==(const neighbourhood&) const = default;
+};
+
 // All results of one node. The record ends when the node is lost, leaves or reboots.
 struct tracking_results {
   std::vector<condition_result> conditions{}; // sorted by id
+  std::vector<neighbourhood> networks{};      // sorted by link; only of interfaces that have a carrier
   bool operator==(const tracking_results&) const = default;
 };
 

@@ -6,6 +6,7 @@
 #include <arpa/inet.h>
 #include <array>
 #include <charconv>
+#include <utility>
 
 namespace troupe::config {
 
@@ -45,6 +46,29 @@ bool needs_only_leases(const cluster& c) {
     return is_address(r) ||
            (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone.contains(r.name)));
   });
+}
+
+std::set<resource_name> independent_addresses(const cluster& c) {
+  std::set<resource_name> out;
+  if (c.fencing == fencing_policy::off) return out;
+  for (const auto& r : c.resources)
+    if (is_address(r) && !r.accepts.contains(proof_kind::watchdog)) out.insert(r.name);
+  const auto members_of = [&](const std::string& name) {
+    const auto found = std::ranges::find(c.groups, group_name{name}, &group::name);
+    return found != c.groups.end() ? found->members : std::vector{resource_name{name}};
+  };
+  const auto needs = [&](const std::string& dependent, const std::string& needed) {
+    if (std::ranges::all_of(members_of(needed), [&](const resource_name& r) { return out.contains(r); })) return;
+    for (const auto& r : members_of(dependent)) out.erase(r);
+  };
+  for (std::size_t before = 0; !out.empty() && std::exchange(before, out.size()) != out.size();) {
+    for (const auto& g : c.groups) needs(g.name.text, g.name.text);
+    for (const auto& o : c.orders)
+      if (o.kind == order_kind::mandatory) needs(o.then, o.first);
+    for (const auto& l : c.colocations)
+      if (l.weight.must()) needs(l.what, l.with);
+  }
+  return out;
 }
 
 result<virtual_ip> parse_virtual_ip(std::string_view text) {

@@ -25,6 +25,10 @@ struct virtual_ip {
 // instance on every node.
 [[nodiscard]] bool needs_only_leases(const cluster& c);
 
+// The addresses that depend on nothing but their lease: no other resource has to run with them or before them, and only
+// a proof that includes the lease frees them.
+[[nodiscard]] std::set<resource_name> independent_addresses(const cluster& c);
+
 // "10.0.0.200/24" or "fd00::200/64". Without a prefix length it is a host address: /32 or /128.
 [[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);
 // A parameter value for comparison between agents: an IP address loses its prefix length and gets one spelling.

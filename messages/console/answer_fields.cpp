@@ -101,6 +101,7 @@ static void fields(wire_fields& w, plan_answer& x) {
   w("unserved", x.unserved);
   if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
   if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts);
+  if (w.reads() || !x.served_alone.empty()) w("servedAlone", x.served_alone);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);

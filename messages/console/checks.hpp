@@ -18,12 +18,14 @@ enum class check_task : std::uint8_t {
   device,       // could this node fence with it?
   probe,        // does the resource run here although the cluster has not started it?
   start_result, // of a debug start
+  new_address,  // is this IP address in use? The subject is IP/PREFIX (level 11)
 };
 
 struct check_question {
   check_task task{};
-  std::uint64_t run = 0; // random; questions with the same run, task and subject share one result
-  log_index entry{};     // the node first applies the log up to here; for start_result, the action
+  std::uint64_t run = 0;    // random; questions with the same run, task and subject share one result
+  log_index entry{};        // the node first applies the log up to here; for start_result, the action
+  std::string interface {}; // of new_address; may be empty
   bool operator==(const check_question&) const = default;
 };
 

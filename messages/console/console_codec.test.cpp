@@ -176,7 +176,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "dc25a6712295d7c89e6cbbf9fd46503c1620d1dbe0608b84506c686c6ce8c8a9"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "741cbe5d4f952777ba66132cf2917f93850d86079ab2e84d733ae1a59d246fbf"); // programs of other versions read them
   all.emplace_back(leave{true});
   all.emplace_back(
       ask_plan{.tried = {order{command::directive{.subject = "n1"}}, fence{node_name{"n2"}}}, .only_outcomes = true});
@@ -221,7 +221,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "2c9069f8b298f275fec6c9b745c647dae1454fe330a130c89c5252e08115c937"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "5c7aeb97550daba8fc9d174dccf4ce9a187ab4ba7f49fc74a5a08e8b05439d17"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

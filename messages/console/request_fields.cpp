@@ -32,6 +32,7 @@ static void fields(wire_fields& w, ask_node& x) {
   w("checkTask", x.check.task);
   w("checkRun", x.check.run);
   w("checkEntry", x.check.entry);
+  if (w.reads() || !x.check.interface.empty()) w("checkInterface", x.check.interface);
 }
 static void fields(wire_fields& w, ask_preview& x) {
   embedded(w, "what", x.what);

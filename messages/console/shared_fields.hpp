@@ -79,7 +79,7 @@ inline console::about last_of(wire_fields&, console::about) {
   return console::about::build;
 }
 inline console::check_task last_of(wire_fields&, console::check_task) {
-  return console::check_task::start_result;
+  return console::check_task::new_address;
 }
 inline console::check_kind last_of(wire_fields&, console::check_kind) {
   return console::check_kind::command;

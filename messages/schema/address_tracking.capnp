@@ -21,6 +21,17 @@ struct ConditionResult {
   cause @2 :Text $max(512);
 }
 
+struct Neighbourhood {
+  link @0 :UInt64;
+  ownIp @1 :Text $max(45);
+  ownMac @2 :Text $max(95);
+  reached @3 :List(Text) $max(63) $maxItems(3);
+  silent @4 :List(Text) $max(63) $maxItems(3);
+  hasReached @5 :Bool;
+  otherMac @6 :Text $max(95);
+}
+
 struct TrackingResults {
   conditions @0 :List(ConditionResult) $maxItems(4608);
+  networks @1 :List(Neighbourhood) $maxItems(256);
 }

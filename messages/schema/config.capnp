@@ -153,6 +153,8 @@ struct Track {
   fall @6 :UInt32 = 2 $min(1) $max(.maxFailures);
   rise @7 :UInt32 = 2 $min(1) $max(.maxFailures);
   weight @8 :Int32 $min(.minScore) $max(.maxScore);
+  required @9 :Bool;
+  nodes @10 :List(Text) $max(.maxName) $maxItems(.maxNodes);
 }
 struct DrillTest {
   command @0 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);

@@ -90,6 +90,7 @@ struct NodeQuestion @0xb8a4e153e69ef4c0 {
   checkTask @4 :UInt8;
   checkRun @5 :UInt64;
   checkEntry @6 :UInt64;
+  checkInterface @7 :Text;
 }
 
 struct PlanQuestion @0xa70c4e3d95e186ab {
@@ -535,6 +536,7 @@ struct Plan @0x8d62a493fb47ec01 {
   unserved @21 :List(Text);
   tried @22 :List(TriedChange);
   conflicts @23 :List(RuleConflict);
+  servedAlone @24 :List(Text);
 }
 
 struct RuleConflict @0xe81b42b75d1ca923 {

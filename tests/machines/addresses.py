@@ -1,6 +1,7 @@
 """Addresses without a fence device, judged by the answers on the wire. An IPv4 and an IPv6 address move as a group."""
 import contextlib
 import json
+import re
 import signal
 import subprocess
 
@@ -123,8 +124,8 @@ def move(c, wire, resource, name):
 
 
 def firewall(node):
-    """The rules, without the contents of the sets."""
-    items = json.loads(run(node, "nft", "--json", "list", "ruleset"))["nftables"]
+    """The rules, without the contents of the sets and the addresses that identify the packets of a renewal."""
+    items = json.loads(re.sub(r"127(\.\d+){3}", "", run(node, "nft", "--json", "list", "ruleset")))["nftables"]
     return sorted(json.dumps({**item["rule"], "handle": 0}) for item in items if "rule" in item)
 
 

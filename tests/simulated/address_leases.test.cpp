@@ -246,4 +246,125 @@ TEST_CASE("address: it leaves a node whose track or carrier fails, and stays if 
   }
 }
 
+TEST_CASE("address: a required track forbids a node, even if no other node remains") {
+  leasing c({.of_address = fmt::format("track = {{ tcp = '127.0.0.1:{}', required = true }}\n", sim::tracked_port)});
+  c.strike(60s, faults::tracked_service_fails{{n2, n3}});
+  c.run(5s);
+  SUBCASE("the track fails") {
+    c.strike(10min, faults::tracked_service_fails{{n1}});
+  }
+  SUBCASE("the holder crashes") {
+    c.strike(10min, faults::power_loss{n1});
+  }
+  c.run(50s);
+  CHECK(c.served_on().empty());
+  c.run(10s);
+  CHECK((c.served_on() == "n2" || c.served_on() == "n3"));
+  CHECK(c.gaps.size() == 1);
+}
+
+TEST_CASE("address: a required track stops it also without quorum") {
+  leasing c({.nodes = 2,
+             .holder = "n2",
+             .of_address = fmt::format("track = {{ tcp = '127.0.0.1:{}', required = true }}\n", sim::tracked_port)});
+  c.strike(10min, faults::power_loss{n1, true});
+  c.run(20s);
+  REQUIRE(c.gaps.empty());
+  c.strike(10min, faults::tracked_service_fails{{n2}});
+  c.run(3s);
+  CHECK(c.present_on().empty());
+}
+
+TEST_CASE("address: a track with `nodes` counts only there") {
+  leasing c(
+      {.of_address = fmt::format("track = {{ tcp = '127.0.0.1:{}', nodes = ['n1', 'n2'] }}\n", sim::tracked_port)});
+  c.strike(10min, faults::tracked_service_fails{});
+  c.run(10s);
+  CHECK(c.served_on() == "n3");
+}
+
+// Every set of nodes loses the service network, in clusters of 2 to 5 nodes.
+TEST_CASE("address: it leaves a holder that is cut off if two other nodes reach each other, and otherwise stays") {
+  for (std::size_t count = 2; count <= 5; ++count) {
+    leasing c({.nodes = count});
+    for (unsigned set = 1; set < 1U << count; ++set) {
+      sim::nodes cut;
+      for (std::size_t i = 0; i < count; ++i)
+        if ((set >> i & 1U) != 0) cut.push_back(node_name{fmt::format("n{}", i + 1)});
+      if (count > 4 && cut.size() > 2) continue; // a node asks only three peers
+      INFO(count, " nodes, of which these are cut off: ", set);
+      c.gaps.clear();
+      c.strike(8s, faults::service_network_cut{cut});
+      c.run(config::default_tolerate + 1s);
+      const bool moves = cut.front() == n1 && cut.size() + 2 <= count;
+      CHECK(c.served_on().size() == 2);
+      CHECK(sim::includes(cut, node_name{c.served_on()}) == (cut.front() == n1 && !moves));
+      c.run(4s);
+      CHECK(c.gaps.size() == (moves ? 1 : 0));
+      c.run(4s);
+      REQUIRE(c.served_on() == "n1");
+    }
+  }
+}
+
+TEST_CASE("address: it does not fail back to a node that returns without the service network") {
+  for (const std::size_t count : {2U, 3U}) {
+    leasing c({.nodes = count});
+    c.strike(10s, faults::daemon_leaves{n1});
+    c.run(5s);
+    c.strike(60s, faults::service_network_cut{{n1}});
+    c.run(55s);
+    CHECK(c.is_online("n1"));
+    CHECK(c.gaps.size() == 1);
+    c.run(10s);
+    CHECK(c.served_on() == "n1");
+  }
+}
+
+TEST_CASE("address: it returns at once when another program removes it") {
+  leasing c({});
+  for (int round = 0; round < 6; ++round) {
+    c.strike(1ms, faults::addresses_removed{{n1}});
+    c.run(200ms);
+    CHECK(c.served_on() == "n1");
+  }
+  CHECK(c.state.all<cluster::failure_key>().empty());
+}
+
+TEST_CASE("address: the holder of a pair without fence devices outlasts whatever happens to its peer") {
+  for (const auto& holder : {n1, n2}) {
+    const auto peer = holder == n1 ? n2 : n1;
+    for (const sim::fault_kind& what : std::vector<sim::fault_kind>{
+             faults::power_loss{peer, true}, faults::daemon_leaves{peer}, faults::partition{{holder}, {peer}}}) {
+      INFO(holder.text, ", fault ", what.index());
+      leasing c({.nodes = 2, .holder = holder.text});
+      c.strike(60s, what);
+      c.run(59s);
+      CHECK(c.gaps.empty());
+      c.run(40s);
+      CHECK(c.gaps.empty());
+      CHECK(c.is_online(peer.text.c_str()));
+    }
+  }
+}
+
+TEST_CASE("address: its holder outlasts the graceful shutdown of all other nodes, and it fails over again afterwards") {
+  leasing c({.holder = "n3"});
+  SUBCASE("the first one shuts down") {
+    c.strike(60s, faults::daemon_leaves{n1});
+  }
+  SUBCASE("the first one crashes") {
+    c.strike(60s, faults::power_loss{n1});
+  }
+  c.run(10s);
+  c.strike(50s, faults::daemon_leaves{n2});
+  c.run(45s);
+  CHECK_FALSE(c.has_daemon("n2"));
+  c.run(45s);
+  CHECK(c.gaps.empty());
+  c.strike(10min, faults::power_loss{n3});
+  c.run(5s);
+  CHECK((c.served_on() == "n1" || c.served_on() == "n2"));
+}
+
 } // namespace troupe::address_leases_test

@@ -234,7 +234,7 @@ PLANTED = {
     "stop-before-proof": "3",
     "keep-single-voter": "2",
     "skip-power-cycle": "2",
-    "trust-wrong-plug": "24",
+    "trust-wrong-plug": "8",
     "trust-swapped-plug": "2",
     "distrust-idle-supply": "3",
     "forget-lost-starts": "1",
@@ -289,15 +289,19 @@ PLANTED.update(OPERATION_PLANTS)
 DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
 
 ADDRESS_PLANTS = {
-    "lapse-early": "1",
-    "lease-without-grants": "2",
-    "keep-freed-address": "1",
-    "gate-in-maintenance": "3",
+    "lapse-early": "3",
+    "lease-without-grants": "3",
+    "keep-freed-address": "3",
+    "gate-in-maintenance": "4",
     "never-lapse": "2",
-    "never-confirm-expiry": "1",
+    "never-confirm-expiry": "2",
     "lease-needs-all-voters": "3",
     "skip-announcements": "1",
-    "ignore-tracks": "2",
+    "ignore-tracks": "5",
+    "ignore-neighbours": "1",
+    "ignore-duplicate-address": "1",
+    "leave-address-removed": "1",
+    "stop-address-without-quorum": "18",
 }
 PLANTED.update(ADDRESS_PLANTS)
 DRAW_OF.update(dict.fromkeys(ADDRESS_PLANTS, "only-addresses"))

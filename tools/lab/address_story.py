@@ -1,6 +1,7 @@
 """Addresses on Debian's kernel. n1 is an emulated machine and the preferred holder; n2 and n3 are lab machines."""
 import contextlib
 import pathlib
+import re
 import shlex
 import subprocess
 from collections.abc import Callable
@@ -60,8 +61,8 @@ class Story:
         self.shell(f"kill -{name} $(cat /run/trouped.pid)")
 
     def rules(self) -> list[str]:
-        """Without the contents of the sets."""
-        return sorted(self.shell("nft --terse list ruleset").splitlines())
+        """Without the contents of the sets, and without the addresses that identify the packets of a renewal."""
+        return sorted(re.sub(r"127(\.\d+){3}", "", self.shell("nft --terse list ruleset")).splitlines())
 
     def n1_serves(self, what: str) -> None:
         self.wire.expect("n1")

@@ -122,6 +122,18 @@ std::set<std::string> active_faults::without_carrier(machine_index machine) cons
   return interfaces;
 }
 
+bool active_faults::is_cut_from_service_network(machine_index machine) const {
+  return std::ranges::any_of(active_, [&](const acting& each) {
+    const auto* cut = std::get_if<faults::service_network_cut>(&each.what.what);
+    return cut != nullptr && names(cut->machines, machine);
+  });
+}
+
+bool active_faults::duplicates_addresses() const {
+  return std::ranges::any_of(
+      active_, [](const acting& each) { return std::holds_alternative<faults::addresses_duplicated>(each.what.what); });
+}
+
 bool active_faults::tracked_service_fails(machine_index machine) const {
   return std::ranges::any_of(active_, [&](const acting& each) {
     const auto* fails = std::get_if<faults::tracked_service_fails>(&each.what.what);

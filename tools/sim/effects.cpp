@@ -57,6 +57,9 @@ static constexpr auto effect_names = std::to_array<std::string_view>({
     "gate of an address closed",
     "carrier lost",
     "tracked service failed",
+    "service network cut",
+    "address removed",
+    "address duplicated",
 });
 static_assert(effect_names.size() == effect_count);
 

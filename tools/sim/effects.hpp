@@ -63,6 +63,9 @@ enum class effect : std::uint8_t {
   gate_closed,
   carrier_lost,
   track_failed,
+  neighbour_silent,
+  address_removed,
+  address_duplicated,
   count_,
 };
 inline constexpr std::size_t effect_count = static_cast<std::size_t>(effect::count_);

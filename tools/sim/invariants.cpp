@@ -166,6 +166,7 @@ invariant_registry standard_invariants() {
   all.add("I8", "a node whose lease has expired can hold addresses again", lost_holders_return);
   all.add("I8", "an address is announced after a move and after a partition", addresses_are_announced);
   all.add("I8", "an address leaves an unfit node, if a fit one exists", addresses_follow_tracks);
+  all.add("I8", "a removed address returns, and a duplicate is reported", addresses_resist_meddling);
   all.add("I9", "a healthy holder of an address has no gap", addresses_have_no_gaps);
   all.add("I9", "an address in maintenance is served without a daemon", addresses_survive_maintenance);
   all.add("I7", "a healthy node gets its vote back while a witness is down", votes_return);

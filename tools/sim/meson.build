@@ -172,6 +172,7 @@ sim_sources += files(
   'judges/addresses/address_rules.cpp',
   'judges/addresses/announcements.cpp',
   'judges/addresses/fitness.cpp',
+  'judges/addresses/meddling.cpp',
   'judges/addresses/single_holder.cpp',
 )
 sim_command_sources += files(

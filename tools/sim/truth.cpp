@@ -29,6 +29,7 @@ std::string_view name_of(truth_cause cause) {
   case fencing: return "fenced";
   case clock_stops: return "with its clock";
   case gate_closed: return "its gate has closed";
+  case address_removed: return "another program has removed it";
   }
   return {};
 }

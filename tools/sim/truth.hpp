@@ -51,6 +51,7 @@ enum class truth_cause : std::uint8_t {
   fencing,
   clock_stops, // a pause also stops the machine's clock
   gate_closed, // an address is still on its interface, and is no longer served
+  address_removed, // by another program
 };
 std::string_view name_of(truth_cause cause);
 

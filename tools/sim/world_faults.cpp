@@ -100,6 +100,13 @@ bool world::strike(const fault& f) {
                                  fail_service(x);
                                  return true;
                                },
+                               [&](const faults::addresses_removed& x) {
+                                 for (const auto& node : options_.plan.machines)
+                                   if (auto& table = machines_[kernel_.find(node).value]->addresses;
+                                       table && includes(x.machines, node))
+                                     table->remove_all();
+                                 return true;
+                               },
                                [&](const faults::machine_shutdown& x) {
                                  machines_[find(x).value]->shuts_down = true;
                                  leave(find(x), f.lasts);

@@ -1,6 +1,7 @@
 #include "actors/cluster/ledger/history_context.hpp"
 
 #include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/address_reach.hpp"
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -50,9 +51,16 @@ bool is_lost_and_clean(const state& s, const node_name& node) {
 history::command_context context_of_tracking(const state& after, const node_name& node) {
   history::command_context out;
   for (const auto* r : tracked_resources(after.config().value))
-    for (const auto& condition : conditions_of(*r))
-      if (const auto* found = result_of(after, node, condition.id); found != nullptr && address::has_failed(found->is))
+    for (const auto& condition : conditions_of(*r)) {
+      const auto* found = condition.applies_to(node) ? result_of(after, node, condition.id) : nullptr;
+      if (found != nullptr && address::has_failed(found->is))
         out.failed_conditions.push_back({r->name, condition.link.has_value(), found->cause});
+      const auto* seen = neighbourhood_of(after, condition.id, node);
+      if (seen == nullptr || seen->silent.empty()) continue;
+      for (const auto& other : seen->reached.empty() ? std::vector{node} : seen->silent)
+        if (reach_of(after, condition.id, other).is == reach::cut_off)
+          out.failed_conditions.push_back({r->name, true, "other nodes cannot reach it on that network", other});
+    }
   return out;
 }
 

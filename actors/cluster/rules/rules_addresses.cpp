@@ -16,16 +16,14 @@ namespace address_detail {
 using address::lease_record;
 using address::protection;
 
-address::lease_terms current_terms(const state& s) {
-  address::lease_terms terms{{}, std::chrono::ceil<std::chrono::milliseconds>(s.config().value.tolerate)};
-  for (const auto& v : s.constitution().voters) terms.voters.push_back(v.node);
-  return terms;
+address::lease_terms current_terms(const state& s, const node_name& holder) {
+  return {lease_voters(s, holder), std::chrono::ceil<std::chrono::milliseconds>(s.config().value.tolerate)};
 }
 
 // Votes and timers of the previous id no longer count.
-void begin_lease(const transaction& t, lease_record& lease) {
+void begin_lease(const transaction& t, const node_name& holder, lease_record& lease) {
   lease.id = t.at();
-  lease.terms = {current_terms(t.now())};
+  lease.terms = {current_terms(t.now(), holder)};
   lease.lapsed_at.clear();
   for (auto& held : lease.addresses)
     if (held.how == protection::guarded) held.how = protection::unguarded;
@@ -64,7 +62,7 @@ void apply_part(transaction& t, const node_name& voter, const address::lease_lap
 
 void apply_part(transaction& t, const node_name& node, const address::lease_confirmed&) {
   t.update(address_lease_key{node}, [&](lease_record& lease) {
-    if (std::exchange(lease.expired, false)) return begin_lease(t, lease);
+    if (std::exchange(lease.expired, false)) return begin_lease(t, node, lease);
     lease.terms.erase(lease.terms.begin(), lease.terms.end() - 1);
     std::erase_if(lease.lapsed_at, [&](const node_name& voter) { return !is_voter_of(lease, voter); });
     for (auto& held : lease.addresses)
@@ -102,9 +100,9 @@ void follow_node(transaction& t, const node_name& node, std::set<resource_name> 
   lease_record lease;
   if (const auto* found = s.find(address_lease_key{node})) lease = found->value;
 
-  const auto terms = current_terms(s);
+  const auto terms = current_terms(s, node);
   if (!lease.terms.empty() && lease.terms.back() != terms) lease.terms.push_back(terms);
-  if (lease.terms.empty() || lease.terms.size() > address::max_lease_terms) begin_lease(t, lease);
+  if (lease.terms.empty() || lease.terms.size() > address::max_lease_terms) begin_lease(t, node, lease);
 
   std::vector<address::held_address> addresses;
   for (const auto& held : lease.addresses) resources.insert(held.resource);
@@ -191,6 +189,7 @@ struct relevant_changes {
     const auto* lease = s.find(address_lease_key{key.node});
     const auto* m = member_of(s, key.node);
     if (lease != nullptr && (m == nullptr || lease->value.revoked != is_written_off(*m))) affects_leases = true;
+    if (s.has(feature::lone_holders)) affects_leases = true; // see lease_voters()
   }
   void operator()(const inventory_key& key) { nodes.insert(key.node); }
   template <class Key>

@@ -20,16 +20,32 @@ std::set<address::condition_id> configured_conditions(const state& s) {
 void put_results(transaction& t, const node_name& node, address::tracking_results results,
                  const std::set<address::condition_id>& configured) {
   std::erase_if(results.conditions, [&](const auto& each) { return !configured.contains(each.id); });
+  std::erase_if(results.networks, [&](const auto& each) { return !configured.contains(each.link); });
   if (results.conditions.empty())
     t.erase(tracking_key{node});
   else
     t.put(tracking_key{node}, std::move(results));
 }
 
+bool fits(const address::neighbourhood& n) {
+  return n.own_ip.size() <= address::max_ip_text &&
+         std::max(n.own_mac.size(), n.other_mac.size()) <= address::max_hardware_address_text &&
+         n.reached.size() + n.silent.size() <= address::max_asked_peers;
+}
+
+refusal check_networks(const state& s, const std::vector<address::neighbourhood>& all) {
+  if (!all.empty() && !s.has(feature::address_neighbours)) return refusal::bad_level;
+  if (std::ranges::adjacent_find(all, std::greater_equal{}, &address::neighbourhood::link) != all.end())
+    return refusal::bad_config;
+  return all.size() <= config::max_virtual_ips && std::ranges::all_of(all, fits) ? refusal::none : refusal::too_large;
+}
+
 } // namespace tracking_rules
 
 refusal check_tracking(const state& s, const node_name& node, const address::tracking_results& results) {
   if (is_written_off(*member_of(s, node))) return refusal::not_joined;
+  if (const auto refused = tracking_rules::check_networks(s, results.networks); refused != refusal::none)
+    return refused;
   const auto& all = results.conditions;
   std::size_t causes = 0;
   for (std::size_t i = 0; i < all.size(); ++i) {

@@ -2,6 +2,10 @@
 
 #include "conf/toml/units.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+
 namespace troupe::console::checks {
 
 static check_line interface_line(const agents::address::link_status& link, check_result if_down) {
@@ -14,11 +18,13 @@ static check_line interface_line(const agents::address::link_status& link, check
                                  : "it does not exist. Run `ip link` to list the interfaces"};
 }
 
-address_check::address_check(const config::resource& r, check_task task)
+address_check::address_check(const config::resource& r, check_task task, const node_name& self, bool is_held)
   : address_(config::virtual_ip_of(r))
-  , task_(task) {
+  , task_(task)
+  , is_held_(is_held) {
   for (const auto& t : r.tracks)
-    if (!t.interface.empty()) tracked_interfaces_.push_back(t);
+    if (!t.interface.empty() && (t.nodes.empty() || std::ranges::count(t.nodes, self) > 0))
+      tracked_interfaces_.push_back(t);
 }
 
 // Reading the gates fails where nftables cannot be used.
@@ -30,7 +36,7 @@ agents::address::question address_check::to_inspect() const {
 }
 
 std::vector<check_line> address_check::judge(const result<agents::address::survey>& found) const {
-  const bool is_probe = task_ == check_task::probe;
+  const bool is_probe = task_ != check_task::resource;
   const auto agent = conf::text_of(config::address_agent());
   if (!address_ || !found)
     return {check_line{is_probe ? check_kind::probe : check_kind::agent,
@@ -46,6 +52,21 @@ std::vector<check_line> address_check::judge(const result<agents::address::surve
     out.push_back(interface_line(found->interfaces.at(i), rules_out ? check_result::failed : check_result::warning));
   }
   return out;
+}
+
+std::vector<agents::address::neighbour_question>
+address_check::to_ask(const result<agents::address::survey>& found) const {
+  if (task_ == check_task::probe || !address_ || !found) return {};
+  const auto& own = found->addresses.at(0);
+  if (own.mac.empty() || own.link.state != agents::address::link_state::up || (is_held_ && !own.present)) return {};
+  return {{own.link.interface, address_->ip}};
+}
+
+std::vector<check_line> address_check::judge(const result<agents::address::neighbour_answers>& answers) const {
+  if (!answers) return {{check_kind::interface, check_result::unchecked, address_->ip, answers.error().text}};
+  if (answers->at(0).empty()) return {};
+  return {{check_kind::interface, check_result::failed, address_->ip,
+           fmt::format("another machine answers for it: MAC address {}", answers->at(0))}};
 }
 
 } // namespace troupe::console::checks

@@ -8,16 +8,22 @@ namespace troupe::console::checks {
 
 class address_check {
 public:
-  // `task` is check_task::resource or check_task::probe.
-  address_check(const config::resource& r, check_task task);
+  // `task` is check_task::resource, probe or new_address. `is_held`: the cluster has started the address somewhere.
+  address_check(const config::resource& r, check_task task, const node_name& self = {}, bool is_held = false);
 
   [[nodiscard]] agents::address::question to_inspect() const;
   [[nodiscard]] std::vector<check_line> judge(const result<agents::address::survey>& found) const;
+
+  // Who else answers for the address? Empty if that cannot be asked here, or if the holder would answer.
+  [[nodiscard]] std::vector<agents::address::neighbour_question>
+  to_ask(const result<agents::address::survey>& found) const;
+  [[nodiscard]] std::vector<check_line> judge(const result<agents::address::neighbour_answers>& answers) const;
 
 private:
   result<config::virtual_ip> address_;
   std::vector<config::track> tracked_interfaces_;
   check_task task_;
+  bool is_held_;
 };
 
 } // namespace troupe::console::checks

@@ -25,10 +25,17 @@ struct host_inspected {
   result<agents::address::survey> found;
 };
 
+struct host_asked {
+  check_key key;
+  std::size_t slot = 0;
+  result<agents::address::neighbour_answers> answers;
+};
+
 } // namespace troupe::console::checks
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::program_ended)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::host_inspected)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::host_asked)
 
 namespace troupe::console::checks {
 
@@ -118,11 +125,27 @@ void begin_check(checker_actor* self, const check_key& key, std::size_t slot) {
   on_found(failure("this daemon cannot manage addresses. Run trouped as root"));
 }
 
+void continue_check(checker_actor* self, const check_key& key, std::size_t slot) {
+  auto& entry = self->state.kept.at(key);
+  if (entry.resource->next()) return run_next(self, key, slot);
+  entry.running = self->state.slot_busy.at(slot) = false;
+}
+
 void on_inspection(checker_actor* self, const host_inspected& e) {
-  auto& entry = self->state.kept.at(e.key);
-  entry.resource->inspected(e.found);
-  if (entry.resource->next()) return run_next(self, e.key, e.slot);
-  entry.running = self->state.slot_busy.at(e.slot) = false;
+  constexpr duration answer_wait = std::chrono::milliseconds{250};
+  auto questions = self->state.kept.at(e.key).resource->inspected(e.found);
+  if (questions.empty()) return continue_check(self, e.key, e.slot);
+  self->state.env->addresses->ask(
+      std::move(questions), answer_wait,
+      [here = caf::actor_cast<caf::actor_addr>(self), key = e.key, slot = e.slot](auto answers) {
+        if (auto alive = caf::actor_cast<caf::actor>(here))
+          caf::anon_send(alive, host_asked{key, slot, std::move(answers)});
+      });
+}
+
+void on_answers(checker_actor* self, const host_asked& e) {
+  self->state.kept.at(e.key).resource->answered(e.answers);
+  continue_check(self, e.key, e.slot);
 }
 
 void answer_resource(checker_actor* self, const question_ptr& q) {
@@ -131,8 +154,11 @@ void answer_resource(checker_actor* self, const question_ptr& q) {
   if (!entry.resource) {
     auto slot = std::ranges::find(state.slot_busy, false);
     if (slot == state.slot_busy.end()) return q->pending();
-    entry.resource.emplace(*q->known->state, q->known->where, state.here, resource_name{q->asked.subject},
-                           q->asked.check.task);
+    if (q->asked.check.task == check_task::new_address)
+      entry.resource.emplace(q->asked.subject, q->asked.check.interface);
+    else
+      entry.resource.emplace(*q->known->state, q->known->where, state.here, resource_name{q->asked.subject},
+                             q->asked.check.task);
     entry.running = *slot = entry.resource->inspection().has_value() || entry.resource->next().has_value();
     if (entry.running) begin_check(self, q->key(), static_cast<std::size_t>(slot - state.slot_busy.begin()));
   }
@@ -181,6 +207,7 @@ void dispatch(checker_actor* self, const question_ptr& q) {
   if (q->known->state->index() < q->asked.check.entry) return q->pending();
   switch (q->asked.check.task) {
   case check_task::resource:
+  case check_task::new_address:
   case check_task::probe: return answer_resource(self, q);
   case check_task::device:
     return ask_part<fencing::device_list>(self, q, q->parts.fencing, fencing::ask_devices{},
@@ -226,6 +253,7 @@ caf::behavior checker(checker_actor* self, env::environment* env, const watching
       },
       [=](const program_ended& e) { on_program_end(self, e); },
       [=](const host_inspected& e) { on_inspection(self, e); },
+      [=](const host_asked& e) { on_answers(self, e); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) self->state.latest.reset();
       },

@@ -1,5 +1,7 @@
 #include "actors/console/checks/resource_check.hpp"
 
+#include "actors/cluster/address_reach.hpp"
+#include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/resource/verdict.hpp"
 #include "agents/health/check.hpp"
@@ -126,18 +128,32 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
     (provides_no_files(*where.definition(d.resource)) ? missing_address_ : missing_dependency_) = d.resource;
   lines_ = check_secrets(s, here.self, r->params);
   const bool has_secrets = std::ranges::count(lines_, check_result::failed, &check_line::result) == 0;
-  plan_drill(here, how);
+  bool is_held = false;
+  cluster::for_each_holder_of(s, name, [&](const auto&, const auto&) { is_held = true; });
+  plan_drill(here, how, is_held);
+  for (const auto& c : cluster::conditions_of(*r))
+    if (const auto is = cluster::reach_of(s, c.id, here.self).is;
+        is == cluster::reach::silent || is == cluster::reach::cut_off)
+      lines_.push_back({check_kind::interface, check_result::failed, c.link->ip,
+                        "this node reaches no other node on that network. Check its VLAN and switch port"});
   // The command gets the agent's environment, so without a secret it would only repeat that failure.
   if (const auto* self = config::find_node(s.config().value, here.self); self != nullptr && r->drill && has_secrets)
     plan_command(here, how, *self);
 }
 
-void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how) {
+resource_check::resource_check(const std::string& ip, const std::string& interface) {
+  config::resource r;
+  r.params = {{"ip", ip}, {"interface", interface}};
+  address_.emplace(r, check_task::new_address);
+}
+
+void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how, bool is_held) {
   const auto& r = *how.definition;
   if (config::is_address(r)) {
-    address_.emplace(r, check_task::resource);
+    address_.emplace(r, check_task::resource, here.self, is_held);
     for (const auto& t : r.tracks)
-      if (!t.command.empty()) plan_program(t.command.front());
+      if (!t.command.empty() && (t.nodes.empty() || std::ranges::count(t.nodes, here.self) > 0))
+        plan_program(t.command.front());
   } else if (!unit_.empty()) {
     steps_.push_back({purpose::unit, unit_query(unit_)});
   } else if (r.agent.standard == agents::lsb::standard) {
@@ -177,9 +193,18 @@ std::optional<agents::address::question> resource_check::inspection() const {
   return address_ ? std::optional(address_->to_inspect()) : std::nullopt;
 }
 
-void resource_check::inspected(const result<agents::address::survey>& found) {
+std::vector<agents::address::neighbour_question>
+resource_check::inspected(const result<agents::address::survey>& found) {
   TROUPE_ASSERT(address_.has_value(), "an inspection was due");
   for (auto& line : address_->judge(found)) lines_.push_back(std::move(line));
+  auto questions = address_->to_ask(found);
+  if (questions.empty()) address_.reset();
+  return questions;
+}
+
+void resource_check::answered(const result<agents::address::neighbour_answers>& answers) {
+  TROUPE_ASSERT(address_.has_value(), "the neighbours were asked");
+  for (auto& line : address_->judge(answers)) lines_.push_back(std::move(line));
   address_.reset();
 }
 

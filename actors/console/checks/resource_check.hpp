@@ -22,10 +22,14 @@ public:
   // `task` is check_task::resource or check_task::probe.
   resource_check(const cluster::state& s, const eligibility& where, const resource::agent_place& here,
                  const resource_name& name, check_task task);
+  // check_task::new_address
+  resource_check(const std::string& ip, const std::string& interface);
 
   // An address is inspected before any program runs. nullopt: no inspection is due.
   [[nodiscard]] std::optional<agents::address::question> inspection() const;
-  void inspected(const result<agents::address::survey>& found);
+  // Returns the questions for the neighbours. If there are any, call answered().
+  std::vector<agents::address::neighbour_question> inspected(const result<agents::address::survey>& found);
+  void answered(const result<agents::address::neighbour_answers>& answers);
 
   [[nodiscard]] std::optional<agents::command> next() const; // nullopt: the lines are complete
   void ended(const agents::outcome& how);
@@ -38,7 +42,7 @@ private:
     resource::agent_call what;
   };
 
-  void plan_drill(const resource::agent_place& here, const resource::blueprint& how);
+  void plan_drill(const resource::agent_place& here, const resource::blueprint& how, bool is_held);
   void plan_command(const resource::agent_place& here, const resource::blueprint& how, const config::node& self);
   void plan_program(const std::string& path);
   void judge_agent(const step& done, const agents::outcome& how);

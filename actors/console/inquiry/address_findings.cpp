@@ -50,11 +50,11 @@ void add_lapse(cluster_status& out, const cluster::state& s, const node_name& no
 
 void add_missing_witness(cluster_status& out, const cluster::state& s) {
   const auto& c = s.config().value;
-  const auto& voters = s.constitution().voters;
+  const auto voters = cluster::lease_voters(s);
   if (c.nodes.size() < 2 || voters.size() - 1 >= cluster::votes_to_expire(voters.size())) return;
   finding f{.kind = finding_kind::address_needs_witness};
   for (const auto& v : voters)
-    if (has_no_power_fencing(s, v.node)) f.nodes.push_back(v.node);
+    if (has_no_power_fencing(s, v)) f.nodes.push_back(v);
   for (const auto& r : c.resources)
     if (config::is_address(r)) f.resources.push_back(r.name);
   if (!f.nodes.empty() && !f.resources.empty()) add(out.findings, std::move(f));

@@ -143,6 +143,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   runs_after(out, made.after, made.lost);
   std::erase_if(out.after, [&](const running_line& line) { return made.unserved.contains(line.resource); });
   for (const auto& name : made.unserved) append(out.unserved, out.left_out, name);
+  for (const auto& name : made.served_alone) append(out.served_alone, out.left_out, name);
   if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after);
   out.fails_over_by_lease = cluster::fails_over_by_lease(made.after);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);

@@ -33,6 +33,28 @@ struct held_on_n1 : cluster::test::script {
   }
 };
 
+TEST_CASE("a node is cut off only if a peer that reaches another node says so") {
+  held_on_n1 c(tracked_address("vip", "10.0.0.200/24"));
+  const auto link = cluster::conditions_of(c.s.config().value.resources.front()).front().id;
+  const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
+  const auto after = [&](const char* name, const std::vector<node_name>& reached,
+                         const std::vector<node_name>& silent) {
+    const address::tracking_results results{{{link, verdict::holds}}, {{link, "ip", "mac", reached, silent, true}}};
+    REQUIRE(c.say(command::address_report{node_name{name}, c.session(name), results}, name) == refusal::none);
+    const auto found = tracking_findings(c.s);
+    return found.empty() ? std::string{} : signature_of(found.front());
+  };
+  CHECK(after("n2", {n1, n3}, {}).empty());
+  CHECK(after("n3", {n1, n2}, {}).empty());
+  CHECK(after("n1", {}, {n2, n3}).empty()); // as if both had just died
+  CHECK(after("n2", {n3}, {n1}).empty());
+  CHECK(after("n3", {n2}, {n1}).starts_with("address-unreachable n1"));
+  CHECK(after("n1", {node_name{"n4"}}, {n2, n3}).starts_with("address-network-silent")); // two parts
+  after("n1", {}, {n2, n3});
+  after("n2", {}, {n1, n3});
+  CHECK(after("n3", {}, {n1, n2}).starts_with("address-network-silent"));
+}
+
 TEST_CASE("a failed track or link is a warning on a candidate, and critical on the holder") {
   using enum verdict;
   held_on_n1 c(tracked_address("vip", "10.0.0.200/24", {http_track("http://a/"), http_track("http://b/", 10)}));

@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/address_facts.hpp"
 
 #include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/address_reach.hpp"
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 
@@ -42,18 +43,38 @@ public:
       if (now_.use_of(n) > node_use::maintenance) continue; // offline
       if (cluster::has_expired_lease(s_, name_of_node(n)) && !is_held_on(n))
         out.banned.push_back({resource_, n, "the address lease of " + name_of_node(n).text + " has expired"});
-      if (auto worst = worst_on(n)) {
-        if (needs_certainty) worst->second = std::max(worst->second, drawback::track_failed);
-        out.drawbacks.push_back(std::move(*worst));
-      }
-      for (const auto& c : conditions_)
-        if (c.track.weight != 0 && verdict_on(n, c) == verdict::holds)
-          out.bonuses.push_back({{resource_, n, condition_text(c) + " holds"}, std::abs(c.track.weight)});
+      auto worst = worst_on(n);
+      if (worst && needs_certainty) worst->second = std::max(worst->second, drawback::track_failed);
+      if (!worst && holder_ != n) worst = doubt_on(n);
+      if (worst) out.drawbacks.push_back(std::move(*worst));
+      for (const auto& c : conditions_) add_track(out, n, c);
     }
   }
 
 private:
   [[nodiscard]] const node_name& name_of_node(std::size_t n) const { return now_.config().nodes[n].name; }
+
+  void add_track(address_facts& out, std::size_t n, const cluster::address_condition& c) const {
+    const auto is = verdict_on(n, c);
+    if (c.track.required && is != verdict::holds && is != verdict::falling)
+      out.banned.push_back({resource_, n, reason_on(n, c, is)});
+    // A node that does not test the condition gets no penalty and no reward.
+    if (c.track.weight != 0 && is == verdict::holds && (c.track.weight < 0 || c.applies_to(name_of_node(n))))
+      out.bonuses.push_back({{resource_, n, condition_text(c) + " holds"}, std::abs(c.track.weight)});
+  }
+
+  [[nodiscard]] cluster::reach reach_on(std::size_t n) const {
+    const bool has_link = !conditions_.empty() && conditions_.front().link;
+    return has_link ? cluster::reach_of(s_, conditions_.front().id, name_of_node(n)).is : cluster::reach::untested;
+  }
+
+  // The mildest drawback: it prevents a failback, but no escape from an unfit holder.
+  [[nodiscard]] std::optional<std::pair<address_facts::subject, drawback>> doubt_on(std::size_t n) const {
+    const auto is = reach_on(n);
+    if (is != cluster::reach::silent && (is != cluster::reach::pending || how_ == outlook::all_goes_well)) return {};
+    return std::pair{address_facts::subject{resource_, n, "it reaches no other node on the network of the address"},
+                     drawback::track_undecided};
+  }
 
   [[nodiscard]] bool is_held_on(std::size_t n) const {
     const auto* m = cluster::member_of(s_, name_of_node(n));
@@ -62,6 +83,7 @@ private:
   }
 
   [[nodiscard]] verdict verdict_on(std::size_t n, const cluster::address_condition& c) const {
+    if (!c.applies_to(name_of_node(n))) return verdict::holds;
     const auto* found = cluster::result_of(s_, name_of_node(n), c.id);
     const auto is = found != nullptr ? found->is : verdict::unknown;
     if (holder_ == n && is != verdict::failed) return verdict::holds;
@@ -78,6 +100,9 @@ private:
   // Only the worst one counts, so that an address does not move between two nodes that are both unfit.
   [[nodiscard]] std::optional<std::pair<address_facts::subject, drawback>> worst_on(std::size_t n) const {
     std::optional<std::pair<address_facts::subject, drawback>> worst;
+    if (reach_on(n) == cluster::reach::cut_off)
+      worst.emplace(address_facts::subject{resource_, n, "other nodes cannot reach it on the network of the address"},
+                    drawback::no_carrier);
     for (const auto& c : conditions_) {
       const auto is = verdict_on(n, c);
       if (c.track.weight != 0 || is == verdict::holds) continue;

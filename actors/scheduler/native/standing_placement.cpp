@@ -69,8 +69,9 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::evacuation_key>&) { to.mark_all(); }
     void operator()(const cluster::row_change<cluster::address_lease_key>&) { to.mark_addresses(); }
     void operator()(const cluster::row_change<cluster::tracking_key>&) { to.mark_addresses(); }
+    // Only the reports of online nodes count.
+    void operator()(const cluster::row_change<cluster::member_key>&) { to.mark_addresses(); }
     // What they mean for placing shows in what a node is good for.
-    void operator()(const cluster::row_change<cluster::member_key>&) {}
     void operator()(const cluster::row_change<cluster::attempt_key>&) {}
     void operator()(const cluster::row_change<cluster::plug_key>&) {}
     // Not in place()'s input.

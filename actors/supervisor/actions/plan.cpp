@@ -56,6 +56,7 @@ public:
     if (out_.refused.empty() && out_.quorum_obstacle) {
       out_.leaderless = true;
       out_.unserved = unserved_addresses(s_, [&](auto& n) { return is_gone(n); });
+      out_.served_alone = addresses_served_alone(s_, [&](auto& n) { return is_gone(n); });
       say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
     } else if (out_.refused.empty()) {
       if (incremental_) ready_.skip_unaffected();

@@ -44,6 +44,15 @@ std::set<resource_name> unserved_addresses(const cluster::state& s, const std::f
   return out;
 }
 
+std::set<resource_name> addresses_served_alone(const cluster::state& s,
+                                               const std::function<bool(const node_name&)>& gone) {
+  std::set<resource_name> out;
+  for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
+    if (s.has(feature::lone_holders) && !gone(key.node))
+      out.merge(cluster::served_without_quorum(s.config().value, key.node, lease.value));
+  return out;
+}
+
 std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
   auto& voters = s.constitution().voters;
   auto left = std::count_if(voters.begin(), voters.end(), [&](auto& v) { return !gone(v.node); });
@@ -52,14 +61,16 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
                   left, voters.size())};
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
   const auto unserved = unserved_addresses(s, gone);
+  const auto served = addresses_served_alone(s, gone);
   for (auto& [key, m] : s.all<member_key>()) {
-    std::string held, lapsed;
+    std::string held, lapsed, kept;
     cluster::for_each_holder_on(s, key.node, [&](const cluster::holder_key& at, const cluster::holder&) {
-      auto& list = unserved.contains(at.resource) ? lapsed : held;
+      auto& list = unserved.contains(at.resource) ? lapsed : served.contains(at.resource) ? kept : held;
       list += (list.empty() ? "" : ", ") + at.resource.text;
     });
     if (!lapsed.empty() && !gone(key.node))
       out.push_back(fmt::format("{} would stop serving {}: too few voters renew its lease", key.node.text, lapsed));
+    if (!kept.empty() && !gone(key.node)) out.push_back(fmt::format("{} would keep serving {}", key.node.text, kept));
     if (held.empty() || gone(key.node)) continue;
     if (!stops && fences_itself_without_quorum(s, key.node)) {
       out.push_back(fmt::format("{} would stop {}, or be reset by its watchdog", key.node.text, held));

@@ -17,6 +17,9 @@ using target_roles = std::map<resource_name, config::role>;
 std::vector<std::string> overruled_targets(const cluster::state& s, const target_roles& before);
 // The guarded addresses whose lease is not renewed if the nodes that are `gone` are each cut off from all others.
 std::set<resource_name> unserved_addresses(const cluster::state& s, const std::function<bool(const node_name&)>& gone);
+// The addresses that the remaining nodes keep serving, whatever `no-quorum` says.
+std::set<resource_name> addresses_served_alone(const cluster::state& s,
+                                               const std::function<bool(const node_name&)>& gone);
 // No majority is left, so nothing is committed: no loss, no fencing, no start. What the nodes that are not `gone` do,
 // each does by itself.
 std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone);

@@ -3,10 +3,21 @@
 #include "messages/types/assert.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
 namespace troupe::sim {
+
+// The service network is not the cluster's own, so no partition affects it.
+static std::string service_ip(machine_index machine) {
+  return fmt::format("198.18.{}.{}", machine.value / 256, machine.value % 256);
+}
+
+static std::string service_mac(machine_index machine) {
+  return fmt::format("02:00:00:00:{:02x}:{:02x}", machine.value / 256, machine.value % 256);
+}
 
 address_table::address_table(kernel& k, machine_index machine, const address_book& book)
   : kernel_(k)
@@ -32,7 +43,8 @@ void address_table::start_timer(duration length, done on_done) {
   });
 }
 
-void address_table::set_gates(agents::address::gates all, bool swap_timers, done on_done) {
+void address_table::set_gates(agents::address::gates all, std::vector<config::virtual_ip>, bool swap_timers,
+                              done on_done) {
   enqueue([this, wanted = std::move(all), swap_timers, reply = std::move(on_done)] {
     if (swap_timers && !spare_ends_) return reply(failure("the spare timer has not been started"));
     if (swap_timers) active_ends_ = std::exchange(spare_ends_, std::nullopt);
@@ -56,8 +68,8 @@ void address_table::add(config::virtual_ip address, done on_done) {
   });
 }
 
-void address_table::remove(std::string ip, done on_done) {
-  enqueue([this, removed = std::move(ip), reply = std::move(on_done)] {
+void address_table::remove(config::virtual_ip address, done on_done) {
+  enqueue([this, removed = std::move(address.ip), reply = std::move(on_done)] {
     if (present_.erase(removed) != 0) tell_watchers();
     publish();
     reply({});
@@ -78,12 +90,36 @@ void address_table::inspect(agents::address::question what,
     for (const auto& address : asked.addresses) {
       const auto there = present_.find(address.ip);
       const bool is_present = there != present_.end();
-      found.addresses.push_back({is_present, link_of(interface_of(is_present ? there->second.address : address))});
+      found.addresses.push_back({is_present, link_of(interface_of(is_present ? there->second.address : address)),
+                                 service_mac(machine_), service_ip(machine_)});
     }
     for (const auto& name : asked.interfaces) found.interfaces.push_back(link_of(name));
     if (asked.with_gates) found.installed = gates_;
     reply(std::move(found));
   });
+}
+
+void address_table::ask(std::vector<agents::address::neighbour_question> questions, duration wait,
+                        std::function<void(result<agents::address::neighbour_answers>)> on_answers) {
+  enqueue([this, asked = std::move(questions), wait, reply = std::move(on_answers)] {
+    agents::address::neighbour_answers answers;
+    for (const auto& question : asked) answers.push_back(answer_to(question));
+    kernel_.after(wait, kernel_.life_of(machine_), [reply, answers] { reply(answers); });
+  });
+}
+
+std::string address_table::answer_to(const agents::address::neighbour_question& question) const {
+  const auto is_attached = [&](machine_index m) {
+    const bool is_cut = question.interface == default_interface && kernel_.faults().is_cut_from_service_network(m);
+    if (is_cut) kernel_.effects().add(effect::neighbour_silent);
+    return !is_cut && kernel_.answers(m) && !kernel_.faults().without_carrier(m).contains(question.interface);
+  };
+  if (!is_attached(machine_)) return {};
+  for (machine_index m{0}; m.value < kernel_.machine_count(); ++m.value)
+    if (service_ip(m) == question.ip) return is_attached(m) ? service_mac(m) : std::string{};
+  if (!kernel_.faults().duplicates_addresses()) return {};
+  kernel_.effects().add(effect::address_duplicated);
+  return "02:00:00:ff:ff:ff";
 }
 
 void address_table::watch(std::function<bool()> on_change) {
@@ -137,6 +173,14 @@ void address_table::lose_power() {
   gates_.clear();
   active_ends_ = spare_ends_ = std::nullopt;
   publish(truth_cause::power_off);
+}
+
+void address_table::remove_all() {
+  if (present_.empty()) return;
+  kernel_.effects().add(effect::address_removed);
+  present_.clear();
+  publish(truth_cause::address_removed);
+  tell_watchers();
 }
 
 void address_table::clock_changed() {

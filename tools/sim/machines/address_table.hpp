@@ -29,11 +29,14 @@ public:
   address_table(kernel& k, machine_index machine, const address_book& book);
 
   void start_timer(duration length, done on_done) override;
-  void set_gates(agents::address::gates all, bool swap_timers, done on_done) override;
+  void set_gates(agents::address::gates all, std::vector<config::virtual_ip> places, bool swap_timers,
+                 done on_done) override;
   void add(config::virtual_ip address, done on_done) override;
-  void remove(std::string ip, done on_done) override;
+  void remove(config::virtual_ip address, done on_done) override;
   void announce(config::virtual_ip address) override;
   void inspect(agents::address::question what, std::function<void(result<agents::address::survey>)> on_found) override;
+  void ask(std::vector<agents::address::neighbour_question> questions, duration wait,
+           std::function<void(result<agents::address::neighbour_answers>)> on_answers) override;
   void watch(std::function<bool()> on_change) override;
 
   // --- for the world ---
@@ -41,6 +44,7 @@ public:
   void finish_calls(); // the daemon exits by itself
   void daemon_ended(); // calls that still wait are lost
   void lose_power();
+  void remove_all();    // as another program would
   void clock_changed(); // its rate, or it runs again
 
   [[nodiscard]] bool serves(const std::string& resource) const { return served_.contains(resource); }
@@ -58,6 +62,7 @@ private:
   [[nodiscard]] instant local_now() const;
   [[nodiscard]] bool passes(const std::string& ip) const;
   [[nodiscard]] agents::address::link_status link_of(const std::string& name) const;
+  [[nodiscard]] std::string answer_to(const agents::address::neighbour_question& question) const;
   void publish(truth_cause of_removals = truth_cause::other);
   void wake_at_end_of_timer();
   void tell_watchers();

@@ -28,7 +28,7 @@ struct bench {
     for (const auto end = k.now() + time; k.step(end);) {
     }
   }
-  void set_gate(gate how, bool swaps) { table.set_gates({{vip.ip, how}}, swaps, note()); }
+  void set_gate(gate how, bool swaps) { table.set_gates({{vip.ip, how}}, {}, swaps, note()); }
   void serve_for(duration length) {
     table.start_timer(length, note());
     set_gate(gate::leased, true);
@@ -98,7 +98,7 @@ TEST_CASE_FIXTURE(bench, "simulated addresses: a timer is swapped in once") {
 
 TEST_CASE_FIXTURE(bench, "simulated addresses: without a gate an address is served until the power goes") {
   serve_for(1s);
-  table.set_gates({}, false, note());
+  table.set_gates({}, {}, false, note());
   table.finish_calls();
   table.daemon_ended();
   run(1min);

@@ -100,6 +100,10 @@ public:
   }
 
   void before_track_report(address::tracking_results& results) const override {
+    for (auto& each : results.networks) {
+      if (has(plant::ignore_neighbours)) each.silent.clear();
+      if (has(plant::ignore_duplicate_address)) each.other_mac.clear();
+    }
     if (!has(plant::ignore_tracks)) return;
     for (auto& each : results.conditions) each = {each.id, address::verdict::holds};
   }

@@ -92,6 +92,18 @@ void replace_resources_and_devices(config::cluster& c, random_source& random) {
     c.groups.push_back({config::group_name{"vips"}, {c.resources[1].name, c.resources[2].name}, {}});
 }
 
+// Last, so that the other draws do not depend on it.
+void restrict_tracks(config::cluster& c, random_source& random) {
+  for (auto& r : c.resources)
+    for (auto& t : r.tracks) {
+      t.required = t.weight == 0 && one_in(random, 3);
+      if (!one_in(random, 4)) continue;
+      for (const auto& n : c.nodes) t.nodes.push_back(n.name);
+      t.nodes.erase(t.nodes.begin() + static_cast<std::ptrdiff_t>(random.below(t.nodes.size())));
+      std::ranges::sort(t.nodes);
+    }
+}
+
 } // namespace address_draws
 
 bool has_addresses(const draws& drawn) {
@@ -104,6 +116,7 @@ void draw_addresses(config::cluster& c, const draws& drawn, random_source random
     address_draws::replace_resources_and_devices(c, random);
   else
     address_draws::add_beside_other_resources(c, random);
+  address_draws::restrict_tracks(c, random);
   std::ranges::sort(c.resources, {}, &config::resource::name);
   std::ranges::sort(c.groups, {}, &config::group::name);
 }

@@ -309,6 +309,26 @@ struct carrier_loss {
   }
 };
 
+struct service_network_cut { // from "eth0", which keeps its carrier. Of all machines: as with port isolation
+  static constexpr std::string_view name = "service-network-cut";
+  nodes machines;
+  bool operator==(const service_network_cut&) const = default;
+  void visit(auto&& field) { field("machines", machines); }
+};
+
+struct addresses_removed { // once, as by a network manager
+  static constexpr std::string_view name = "addresses-removed";
+  nodes machines;
+  bool operator==(const addresses_removed&) const = default;
+  void visit(auto&& field) { field("machines", machines); }
+};
+
+struct addresses_duplicated { // a machine outside the cluster answers for all addresses
+  static constexpr std::string_view name = "addresses-duplicated";
+  bool operator==(const addresses_duplicated&) const = default;
+  void visit(auto&&) {}
+};
+
 struct tracked_service_fails { // the service on port 9000, which the cluster does not manage
   static constexpr std::string_view name = "tracked-service-fails";
   nodes machines;
@@ -465,6 +485,9 @@ using fault_kind =
                  faults::fence_on_fails,
     faults::carrier_loss,
     faults::tracked_service_fails,
+    faults::service_network_cut,
+    faults::addresses_removed,
+    faults::addresses_duplicated,
                  faults::repair,
                  faults::heal>;
 inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, of which the basic plan consists

@@ -174,7 +174,7 @@ const std::vector<row>& rows() {
       // Fencing
       {"swapped-plugs", script, 0, plan_no_faults, 3},
       // Addresses
-      {only_addresses_draw, script, 0, plan_no_faults, 3, family::none, aim_at_addresses},
+      {only_addresses_draw, script, 0, plan_no_faults, 2, family::none, aim_at_addresses},
   };
   return all;
 }

@@ -55,7 +55,8 @@ const seed_card& card_of_seed(std::uint64_t seed) {
   static const std::map<std::string_view, seed_card> alternates{
       {"restored-snapshot", {3, {}, {"early-snapshot"}}}, {"forked-snapshot", {2, {}, {"kept-fork"}}},
       {"recover", {3, {}, {"second-founding"}}},          {"one-way-links", {3, {"late-units"}}},
-      {"brief-cuts", {3, {"witness-down"}, {"witness"}}}, {"sbd-missing", {3, {}, {"only-addresses"}}}};
+      {"brief-cuts", {3, {"witness-down"}, {"witness"}}}, {"sbd-missing", {3, {}, {"only-addresses"}}},
+      {"shutdown-lock", {2, {}, {"only-addresses"}}}};
   const auto& card = seed_deck()[seed % seed_deck().size()];
   const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
   return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;

@@ -5,6 +5,7 @@
 #include "messages/types/utf8.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/catalog/actions.hpp"
+#include "tools/troupe/catalog/check_client.hpp"
 #include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/catalog/resource_command.hpp"
 #include "tools/troupe/commands.hpp"
@@ -18,8 +19,8 @@ namespace troupe::cli {
 
 namespace catalog::address_command {
 
-// Above the default stickiness, so the address returns to the node.
-constexpr score preference{100};
+constexpr score preference{100}; // above the stickiness, so the address returns to the node
+constexpr duration question_limit = std::chrono::seconds{5};
 
 struct options : resource_command::options {
   std::optional<std::string> interface, prefer, interval, timeout;
@@ -50,6 +51,40 @@ std::vector<config::track> tracks_of(const options& o) {
   return out;
 }
 
+// A node that has the address will keep it, so its answers are expected.
+int unless_in_use(const options& o, const std::function<int()>& then) {
+  const auto ip = config::parse_virtual_ip(o.arguments.front());
+  if (!ip || o.stopped) return then();
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+    if (!s.cluster || s.unled || !has(s.cluster->level, feature::address_neighbours)) return then();
+    return with_cluster_view(o, [&](const cluster_view& view) {
+      std::vector<check_job> jobs;
+      for (const auto& n : view.configuration.nodes)
+        if (!n.witness)
+          jobs.push_back({n.name, console::check_task::new_address, config::to_text(*ip), question_limit,
+                          o.interface.value_or("")});
+      return run_checks(o, view, jobs, [&](std::vector<check_report> reports) {
+        std::erase_if(reports, [](const auto& r) { return r.line.result != console::check_result::failed; });
+        std::set<node_name> holders;
+        for (const auto& r : reports)
+          if (r.line.kind == console::check_kind::probe) holders.insert(r.node);
+        std::erase_if(reports, [&](const check_report& r) {
+          return r.line.kind == console::check_kind::probe || (!holders.empty() && !holders.contains(r.node));
+        });
+        for (const auto& node : holders)
+          if (reports.empty() && !conf::resources_named(view.configuration, o.name))
+            fail(fmt::format("warning: {0} is already on {1}. Troupe adopts it, and removes it from {1} when it moves.",
+                             ip->ip, node.text));
+        if (reports.empty()) return then();
+        return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}),
+                    fmt::format("{} is in use: {}. Choose another address, or remove it from that machine. To add the "
+                                "resource first, use --stopped.",
+                                ip->ip, reports.front().line.detail));
+      });
+    });
+  });
+}
+
 int add(const options& o) {
   if (o.arguments.size() != 1)
     return fail(o, "`add` needs a name and one address, as in `troupe address add vip 10.0.0.200/24`", usage);
@@ -60,12 +95,14 @@ int add(const options& o) {
   resource_command::options plain = o;
   plain.arguments = {conf::text_of(config::address_agent()), "ip=" + o.arguments.front()};
   if (o.interface) plain.arguments.push_back("interface=" + *o.interface);
-  return resource_command::add(plain, [&](config::resource& r, config::cluster& c) {
+  const auto amend = [&](config::resource& r, config::cluster& c) {
     r.tracks = tracks;
     if (!o.prefer) return;
+    if (c.stickiness >= preference) r.stickiness = score{1};
     const config::location preferred{r.name.text, node_name{*o.prefer}, preference};
     if (std::ranges::count(c.locations, preferred) == 0) c.locations.push_back(preferred);
-  });
+  };
+  return unless_in_use(o, [&] { return resource_command::add(plain, amend); });
 }
 
 std::vector<std::string> address_names(const config::cluster& c) {

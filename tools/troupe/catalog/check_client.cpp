@@ -65,8 +65,10 @@ private:
   int ask_once(node_queue& queue) {
     auto job = queue.jobs.front();
     if (!queue.deadline) queue.deadline = env::posix_now() + job.time_limit;
-    console::ask_node question{
-        .node = job.node, .what = console::about::check, .subject = job.subject, .check = {job.task, run_, entry_}};
+    console::ask_node question{.node = job.node,
+                               .what = console::about::check,
+                               .subject = job.subject,
+                               .check = {job.task, run_, entry_, job.interface}};
     return ask_for<console::node_facts>(options_, question, [&](const console::node_facts& facts) {
       queue.silences = facts.silent.empty() ? 0 : queue.silences + 1;
       auto kind = job.task == check_task::device ? check_kind::device : check_kind::agent;

@@ -125,6 +125,7 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   bool all_stop = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
   if (planned.leaderless)
     out.why = all_stop ? "no quorum, so every node stops its resources" : "no quorum, so no resource is recovered";
+  if (all_stop && !planned.served_alone.empty()) out.why += ", except for addresses that need only their lease";
   // Who is cut off and not dead goes on, if that is what no-quorum says.
   bool cut_off = planned.leaderless && kind == lost_thing::network;
   auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
@@ -139,6 +140,8 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   for (const auto& service : planned.unserved) after.erase(service);
   if (planned.obstacle)
     for (const auto& service : planned.obstacle->resources) after.erase(service);
+  for (const auto& [service, places] : services_in(calm))
+    if (std::ranges::count(planned.served_alone, service) > 0) after[service] = places;
   auto fenced = planned.watchdog_wait ? length_of_time{*planned.watchdog_wait} : times.noticed() + times.proved();
   time_away takes(c, planned, times);
   auto interrupted = interrupted_by(planned);

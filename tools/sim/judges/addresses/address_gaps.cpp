@@ -1,6 +1,6 @@
 // I9: the gate of a healthy holder never closes while a majority of the voters is healthy, whatever happens to the
-// other nodes. A disk that pauses for a second counts as healthy. In maintenance, an address is served even without a
-// daemon.
+// other nodes. In a pair it never closes. A disk that pauses for a second counts as healthy. In maintenance, an address
+// is served even without a daemon.
 #include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
@@ -65,7 +65,7 @@ private:
       auto reaches = [&](const node_name& other) { return health_.link_ok(voter, other, since); };
       if (is_healthy(voter, since) && std::ranges::all_of(side, reaches)) side.push_back(voter);
     }
-    return 2 * (side.size() - 1) > voters.size();
+    return 2 * (side.size() - 1) > voters.size() || is_pair(world_.config());
   }
 
   // Datagrams move to a second network only after half a lease, so the failure of one network may cost a gap.

@@ -10,6 +10,7 @@ std::unique_ptr<observer> addresses_fail_over(const situation& w);
 std::unique_ptr<observer> lost_holders_return(const situation& w);
 std::unique_ptr<observer> addresses_have_no_gaps(const situation& w);
 std::unique_ptr<observer> addresses_survive_maintenance(const situation& w);
+std::unique_ptr<observer> addresses_resist_meddling(const situation& w);
 std::unique_ptr<observer> addresses_are_announced(const situation& w);
 std::unique_ptr<observer> addresses_follow_tracks(const situation& w);
 

@@ -1,5 +1,5 @@
 // I8: an address leaves a node whose track or carrier has failed, if a fit node exists. If the condition fails
-// everywhere, the address stays where it is once all nodes have noticed that.
+// everywhere, the address stays where it is once all nodes have noticed that, unless the track is required.
 //
 // Only addresses without constraints are judged, because other resources may have a say in their place.
 #include "tools/sim/judges/addresses/address_judges.hpp"
@@ -50,14 +50,17 @@ public:
         count_case();
         stays_since_.insert(*stayed_before.try_emplace(name, at).first);
       }
-      if (!is_free_to_move(r, node) || !may_be_unfit(world_, r, node) || hosts_for(world_, {name}).empty()) continue;
+      if (!is_free_to_move(r, node) || !may_be_unfit(world_, r, node)) continue;
+      const auto* unfitness = noticed_unfitness(world_, r, node);
+      const bool is_forbidden = unfitness != nullptr && breaks_required_track(r, *unfitness, node, at);
+      if (!is_forbidden && hosts_for(world_, {name}).empty()) continue;
       count_case();
-      if (noticed_unfitness(world_, r, node) == nullptr) continue;
+      if (unfitness == nullptr) continue;
       auto& clock = must_leave_.insert(*left_before.try_emplace(name, at).first).first->second;
       if (!is_in_progress(world_, name) && clock.count(world_))
         report(at, "I8",
-               fmt::format("the address {} is on the unfit node {} {}; {} is fit", name, node.text, clock.text(),
-                           hosts_for(world_, {name}).front().text),
+               fmt::format("the address {} is on the unfit node {} {}; {}", name, node.text, clock.text(),
+                           is_forbidden ? "its track is required" : hosts_for(world_, {name}).front().text + " is fit"),
                {symptom::stays_down, name, node, clock.since()});
     }
   }
@@ -83,7 +86,9 @@ private:
 
   [[nodiscard]] bool must_stay(const config::resource& r, const node_name& holder) const {
     const auto* unfitness = noticed_unfitness(world_, r, holder);
-    if (unfitness == nullptr || !affects_all_machines(*unfitness) || !is_free_to_move(r, holder)) return false;
+    if (unfitness == nullptr || !affects_all_machines(r, *unfitness) ||
+        breaks_required_track(r, *unfitness, holder, instant::max()) || !is_free_to_move(r, holder))
+      return false;
     // Any other fault may have made one node worse than the others.
     const auto since = unfitness->from - 1s;
     auto is_another = [&](const world_health::fault_period& p) { return &p != unfitness && p.until > since; };

@@ -1,7 +1,9 @@
 // I15: with no-quorum = "stop", who is left without a majority of the voters begins to stop what it runs within
 // no-contact-stop and a moment; with "freeze" it never does. Judged by the machines alone: while so many voters are
 // off, paused, without a daemon or cut off from it, it can hear no leader.
+#include "actors/cluster/address_failover.hpp"
 #include "conf/timers.hpp"
+#include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
@@ -56,7 +58,14 @@ public:
     judge(op.at);
   }
 
+  // A required track may have failed.
+  [[nodiscard]] bool may_be_forbidden(const std::string& slice) const {
+    auto* r = configured_resource(*configuration(), slice);
+    return r && std::ranges::any_of(r->tracks, &config::track::required);
+  }
+
   void logged(const log_line& line) override {
+    if (line.signal.kind == env::log_kind::joined) machines_[line.machine].has_joined = true;
     if (line.signal.kind == env::log_kind::disk_failed) machines_[line.machine].leaves = true;
     // Half of the voters may go on as soon as the others are proved dead: until that has failed for long, all is kept.
     if (line.signal.kind == env::log_kind::even_split)
@@ -66,6 +75,12 @@ public:
     if (line.signal.kind == env::log_kind::self_stop_failed) // without its agent no call begins
       machines_[line.machine].stopped_at = line.at;
     if (line.signal.kind != env::log_kind::stopping_without_quorum || !configuration()) return;
+    if (const auto& m = machines_[line.machine];
+        is_pair(*configuration()) && m.has_joined && !m.leaves && !m.runs.empty() &&
+        configured_since() + settled_in < line.at &&
+        std::ranges::all_of(m.runs, [&](auto& r) { return m.outlasts_quorum.contains(r) && !may_be_forbidden(r); }))
+      report(line.at, "I15",
+             fmt::format("n{} stops its addresses although it is one of a pair", line.machine.value + 1));
     if (must_keep_serving(machines_[line.machine], line.at))
       report(line.at, "I15",
              fmt::format("n{} stops its resources although its only peer cannot start them", line.machine.value + 1));
@@ -83,6 +98,8 @@ private:
     int acts = 0;            // under way: a stop may have to wait for them
     std::set<std::string> runs;
     std::map<std::string, log_index> kept_until; // in maintenance, unmanaged or released
+    std::set<std::string> outlasts_quorum;       // addresses whose lease needs no other node
+    bool has_joined = false;
     log_index read{};
     std::optional<instant> alone_since;
     bool leaves = false; // its disk has failed
@@ -96,7 +113,8 @@ private:
     if (event.kind == truth_kind::daemon_up) m.daemon = true;
     if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.daemon = m.paused = false;
     if (event.kind == truth_kind::power_off) m.acts = 0;
-    if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off) m.seeks = m.leaves = false;
+    if (event.kind == truth_kind::daemon_down || event.kind == truth_kind::power_off)
+      m.seeks = m.leaves = m.has_joined = false;
     if (event.kind == truth_kind::paused) m.paused = true;
     if (event.kind == truth_kind::resumed) m.paused = false;
     m.since = event.at;
@@ -130,6 +148,14 @@ private:
     auto before = std::exchange(voters_, {});
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
     for (auto& [who, m] : machines_) {
+      m.outlasts_quorum.clear();
+      if (auto* lease = after.find(cluster::address_lease_key{name_of(who)});
+          lease && after.has(feature::lone_holders)) {
+        auto as_it_knows = lease->value; // a node that is cut off does not learn of its loss
+        as_it_knows.revoked = false;
+        for (auto& r : cluster::served_without_quorum(*configuration(), name_of(who), as_it_knows))
+          m.outlasts_quorum.insert(r.text);
+      }
       for (auto& [slice, until] : m.kept_until) until = std::min(until, newest());
       for (auto& slice : m.runs)
         if (is_hands_off(after, slice, name_of(who)) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
@@ -171,7 +197,9 @@ private:
       if (!must_stop(m)) continue;
       const auto due = *m.alone_since + stops_after_ * 5 / 4;
       if (now < std::clamp(m.launches_from, due, due + launch_retried_for) + stop_begins_within) continue;
-      auto left = std::ranges::find_if(m.runs, [&it = m](auto& slice) { return it.kept_until[slice] <= it.read; });
+      auto left = std::ranges::find_if(m.runs, [&it = m](auto& slice) {
+        return it.kept_until[slice] <= it.read && !it.outlasts_quorum.contains(slice);
+      });
       if (left == m.runs.end() || m.acts > 0) continue;
       report(now, "I15",
              fmt::format("n{} has been without a quorum since {} and goes on to run {}", who.value + 1,

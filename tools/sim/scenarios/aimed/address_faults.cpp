@@ -150,9 +150,35 @@ duration make_unfit(stage& s, const target& t) {
   return inject_for(s, lasts, faults::carrier_loss{machines, track.interface});
 }
 
-constexpr std::array<incident, 14> incidents{
-    lose_power,  cut_off,     cut_one_way,   pause_holder, pause_holder, kill_holding_daemon, restart_in_maintenance,
-    lose_leader, pause_disks, restart_voter, change_terms, make_unfit,   make_unfit,          cut_off_voter};
+// --- its network ---
+
+duration cut_service_network(stage& s, const target& t) {
+  const auto machines = one_in(s.random(), 4) ? nodes{} : nodes{t.holder};
+  return inject_for(s, s.between(20s, 26s) + s.log().config().tolerate, faults::service_network_cut{machines});
+}
+
+duration meddle(stage& s, const target& t) {
+  s.inject(1ms, faults::addresses_removed{{t.holder}});
+  return inject_for(s, 10s, faults::addresses_duplicated{});
+}
+
+constexpr std::array<incident, 17> incidents{lose_power,
+                                             cut_off,
+                                             cut_one_way,
+                                             pause_holder,
+                                             pause_holder,
+                                             kill_holding_daemon,
+                                             restart_in_maintenance,
+                                             lose_leader,
+                                             pause_disks,
+                                             restart_voter,
+                                             change_terms,
+                                             make_unfit,
+                                             make_unfit,
+                                             cut_off_voter,
+                                             cut_service_network,
+                                             cut_service_network,
+                                             meddle};
 
 std::vector<target> served_addresses(stage& s) {
   std::vector<target> all;
@@ -180,8 +206,10 @@ void strike_next(stage& s, incident chosen = nullptr) {
 void aim_at_addresses(stage& s) {
   if (!has_addresses(s.outside().options().drawn)) return;
   // Fitness is judged only while no directive exists, which is rare later in a run.
-  const auto first = s.outside().options().drawn.has(only_addresses_draw) ? aimed_addresses::make_unfit : nullptr;
-  s.after(aimed_addresses::calm_time(s), [&s, first] { aimed_addresses::strike_next(s, first); });
+  using namespace aimed_addresses;
+  constexpr std::array<incident, 3> of_fitness{make_unfit, make_unfit, cut_service_network};
+  const auto first = s.outside().options().drawn.has(only_addresses_draw) ? pick(s.random(), of_fitness) : nullptr;
+  s.after(calm_time(s), [&s, first] { strike_next(s, first); });
 }
 
 } // namespace troupe::sim
