@@ -3,6 +3,7 @@
 #include "conf/cluster/defaults.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/keepalived/preferences.hpp"
+#include "tools/keepalived/script_effects.hpp"
 #include "tools/keepalived/tracks.hpp"
 
 #include <fmt/format.h>
@@ -148,6 +149,10 @@ conversion convert(const std::vector<node_file>& nodes, const file_access& files
           note_kind::error, {n.path, 0}, "",
           "no vrrp_instance with an address. Give the node's keepalived.conf, with the files that it includes");
     report_unused_scripts(all.back(), out.found);
+    report_script_effects(n, all.back(), files, out.found);
+    if (nodes.size() == 2)
+      out.found.add(note_kind::differs, {n.path, 0}, "two nodes",
+                    "an address survives the crash of its node only with a witness or fence devices. Add a witness");
   }
   for (const auto& s : find_services(all)) converting::add_service(s, known, out.additions, out.found);
   std::ranges::sort(out.additions.resources, {}, &config::resource::name);

@@ -60,7 +60,9 @@ config::track track_of(const std::string& script, const std::string& use = "s") 
 }
 
 texts differences(const conversion& c) {
-  return reported(c.found, note_kind::differs);
+  auto all = reported(c.found, note_kind::differs);
+  CHECK(std::erase_if(all, [](const std::string& text) { return text.ends_with(" two nodes"); }) == 2);
+  return all;
 }
 
 texts scores(const conversion& c) {
@@ -81,7 +83,7 @@ TEST_CASE("a file in the shape of kolla-ansible's imports whole") {
   const auto& second = named(c, "kolla_internal_vip_51-2");
   CHECK(first.params == config::parameters{{"ip", "10.0.0.250/32"}, {"interface", "eth0"}});
   CHECK(second.params == config::parameters{{"ip", "192.0.2.250/32"}, {"interface", "eth1"}});
-  CHECK(first.tracks == std::vector<config::track>{{"", "", {"/check_alive.sh"}, "", 2s, 2s, 2, 10, 0}});
+  CHECK(first.tracks == std::vector<config::track>{{"", "", {"/check_alive.sh"}, "", 2s, 2s, 2, 10, 0, true}});
   CHECK(first.stickiness == nopreempt_stickiness);
   CHECK(second.tracks.empty());
   CHECK(c.additions.groups.at(0).members == std::vector{first.name, second.name});
@@ -106,7 +108,8 @@ TEST_CASE("a file in the shape of openstack-ansible's imports whole") {
 }
 
 TEST_CASE("a script keeps Keepalived's defaults and its way to run a command") {
-  CHECK(track_of("script /bin/x") == config::track{"", "", {"/bin/x"}, "", 1s, 1s, 1, 1, 0});
+  CHECK(track_of("script /bin/x") == config::track{"", "", {"/bin/x"}, "", 1s, 1s, 1, 1, 0, true});
+  CHECK(track_of("script /bin/x\ninterval 0.5").timeout == 500ms);
   CHECK(track_of("script /bin/x\ninterval 3\ntimeout 7").timeout == 7s);
   CHECK(track_of(R"(script "/bin/x 'a b' && $HOME")").command == texts{"/bin/x", "a b", "&&", "$HOME"});
   CHECK(track_of(R"(script "killall -0 haproxy")").command == texts{"/usr/bin/env", "killall", "-0", "haproxy"});
@@ -178,13 +181,38 @@ TEST_CASE("instances are matched by address, then by router id and interface") {
   CHECK(differences(lone) == texts{"a:7 vrrp_instance"});
 }
 
-TEST_CASE("tracks that differ between nodes are named") {
-  const auto other_command = of(with_script("script /bin/x"), with_script("script /bin/y"));
-  CHECK(named(other_command, "vip").tracks.empty());
-  CHECK(differences(other_command) == texts{"a:5 track_script", "b:5 track_script"});
-  const auto other_fall = of(with_script("script /bin/x\nfall 2"), with_script("script /bin/x\nfall 3"));
-  CHECK(named(other_fall, "vip").tracks.at(0).fall == 2);
-  CHECK(differences(other_fall) == texts{"b:6 track_script"});
+TEST_CASE("a track that differs between nodes is tested only by its own nodes") {
+  for (const auto* other : {"script /bin/y", "script /bin/x\nfall 3"}) {
+    const auto c = of(with_script("script /bin/x"), with_script(other));
+    const auto& tracks = named(c, "vip").tracks;
+    REQUIRE(tracks.size() == 2);
+    CHECK(tracks[0].nodes == std::vector{node_name{"n1"}});
+    CHECK(tracks[1].nodes == std::vector{node_name{"n2"}});
+    CHECK(differences(c).empty());
+  }
+}
+
+TEST_CASE("a script that stops Keepalived is a difference, and one that cannot be read is a note") {
+  const auto notes_for = [](const std::string& command, const std::string& text, note_kind kind) {
+    const auto file = "global_defs { script_user root }\n" + with_script("script \"" + command + "\"");
+    const auto c = convert({{"n1", "n1/a", "n1"}}, in_memory({{"n1/a", file}, {"n1/bin/check", text}}));
+    return std::ranges::count(reported(c.found, kind), "n1/a:2 vrrp_script");
+  };
+  for (const auto* command : {"/etc/keepalived/bin/check", "/bin/bash -e /etc/keepalived/bin/check"}) {
+    CHECK(notes_for(command, "pidof nginx || systemctl stop keepalived", note_kind::differs) == 1);
+    CHECK(notes_for(command, "p=$(pidof keepalived)\npidof nginx || kill $p", note_kind::differs) == 1);
+    CHECK(notes_for(command, "# for keepalived\nkillall -0 nginx", note_kind::differs) == 0);
+    CHECK(notes_for(command, "killall -0 nginx", note_kind::remark) == 0);
+  }
+  CHECK(notes_for("/bin/sh -c 'pidof nginx || pkill keepalived'", "", note_kind::differs) == 1);
+  CHECK(notes_for("/opt/check", "", note_kind::remark) == 1);
+  CHECK(notes_for("/usr/bin/test -e /run/ok", "", note_kind::remark) == 0);
+}
+
+TEST_CASE("advert_int is related to tolerate") {
+  CHECK(differences(of(vrrp("advert_int 1"))).empty());
+  CHECK(differences(of(vrrp("advert_int 0.1"))) == texts{"a:2 advert_int", "b:2 advert_int"});
+  CHECK(result_text(of(vrrp("advert_int 5"))).find("cluster.tolerate 15s") != std::string::npos);
 }
 
 TEST_CASE("nothing is dropped silently") {

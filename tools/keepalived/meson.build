@@ -6,6 +6,7 @@ import_sources += files(
   'preferences.cpp',
   'preprocess.cpp',
   'report.cpp',
+  'script_effects.cpp',
   'script_track.cpp',
   'services.cpp',
   'settings.cpp',

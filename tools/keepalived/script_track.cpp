@@ -73,8 +73,8 @@ std::optional<config::track> script_track(const script& s, const settings& node,
     return std::nullopt;
   };
   config::track out;
-  out.interval = std::chrono::seconds{s.interval};
-  out.timeout = std::chrono::seconds{s.timeout.value_or(s.interval)};
+  out.interval = s.interval;
+  out.timeout = s.timeout.value_or(s.interval);
   out.fall = static_cast<std::uint32_t>(reversed ? s.rise : s.fall);
   out.rise = static_cast<std::uint32_t>(reversed ? s.fall : s.rise);
   if (!reversed && is_text(s.command)) out.tcp = tcp_target(s.command);

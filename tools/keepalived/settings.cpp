@@ -1,5 +1,7 @@
 #include "tools/keepalived/settings.hpp"
 
+#include "conf/timers.hpp"
+#include "conf/toml/units.hpp"
 #include "tools/keepalived/unconverted.hpp"
 #include "tools/keepalived/values.hpp"
 
@@ -11,7 +13,6 @@ namespace troupe::keepalived {
 
 namespace reading {
 
-constexpr int longest_seconds = 3'600; // of a track's interval and timeout
 constexpr int most_repeats = static_cast<int>(config::max_failures);
 
 template <class T>
@@ -60,6 +61,25 @@ bool read_tracks(const statement& s, const settings& known, std::vector<tracked>
   return true;
 }
 
+// Unset for 0.
+std::optional<duration> script_time(const statement& s, notes& found) {
+  const auto time = seconds_of(s, found);
+  if (time % std::chrono::seconds{1} != duration{})
+    found.add(note_kind::remark, s.at, s.keyword, "the value is used, although Keepalived 2.2 ignores a fraction");
+  return time > duration{} ? std::optional(std::max<duration>(time, std::chrono::milliseconds{100})) : std::nullopt;
+}
+
+// A backup waits for three advertisements, and for less than one more (RFC 5798, 6.1).
+void read_advertisement_interval(const statement& s, notes& found) {
+  const auto wait = std::clamp(3 * seconds_of(s, found), conf::min_tolerate, conf::max_tolerate);
+  const bool is_close = wait >= config::default_tolerate && wait <= 2 * config::default_tolerate;
+  found.add(
+      is_close ? note_kind::remark : note_kind::differs, s.at, s.keyword,
+      fmt::format("Troupe fails over after `tolerate`, which is {} by default and applies to the whole cluster. For "
+                  "Keepalived's time, run `troupe set cluster.tolerate {}`",
+                  conf::text_of(config::default_tolerate), conf::text_of(wait)));
+}
+
 script read_script(const statement& block, notes& found) {
   script out;
   for (const auto& s : block.block) {
@@ -67,10 +87,9 @@ script read_script(const statement& block, notes& found) {
       out.command = word_of(s, found);
       if (s.unmatched_quote) found.add(note_kind::error, s.at, s.keyword, "a quote is not closed. Close it");
     } else if (s.keyword == "interval") {
-      out.interval = number_of(s, 1, longest_seconds, found);
+      out.interval = script_time(s, found).value_or(std::chrono::seconds{1});
     } else if (s.keyword == "timeout") {
-      const int seconds = number_of(s, 0, longest_seconds, found);
-      out.timeout = seconds > 0 ? std::optional(seconds) : std::nullopt;
+      out.timeout = script_time(s, found);
     } else if (s.keyword == "fall" || s.keyword == "rise") {
       (s.keyword == "fall" ? out.fall : out.rise) = number_of(s, 1, most_repeats, found);
     } else if (s.keyword == "weight") {
@@ -106,6 +125,8 @@ instance read_instance(const statement& block, const settings& known, notes& fou
       out.router_id = number_of(s, 1, 255, found);
     } else if (s.keyword == "priority") {
       priority = number_of(s, 1, owner_priority, found);
+    } else if (s.keyword == "advert_int") {
+      read_advertisement_interval(s, found);
     } else if (s.keyword == "state") {
       master = word_of(s, found) == "MASTER";
     } else if (flag(s, "nopreempt", found) || flag(s, "preempt", found)) {

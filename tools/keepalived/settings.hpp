@@ -18,8 +18,8 @@ struct script {
   place at{};
   std::string name{};
   std::string command{};
-  int interval = 1;             // seconds
-  std::optional<int> timeout{}; // unset: the interval
+  duration interval = std::chrono::seconds{1};
+  std::optional<duration> timeout{}; // unset: the interval
   int fall = 1, rise = 1;
   weighting weighted{};
   std::vector<std::string> user{}; // the user, and perhaps a group

@@ -91,6 +91,7 @@ private:
   // The instances of a sync group usually repeat the same tracks.
   void keep(entry e, int weight) {
     e.value.weight = weight * score_per_priority;
+    e.value.required = weight == 0; // Keepalived enters its FAULT state
     const auto known = std::ranges::find_if(out_, same_target_as(e.value));
     if (known == out_.end())
       out_.push_back(std::move(e));
@@ -107,40 +108,37 @@ private:
 } // namespace track_lists
 
 std::vector<config::track> tracks_of(const service& s, notes& found) {
-  using track_lists::same_target_as;
-  std::vector<std::vector<track_lists::entry>> lists;
-  for (const auto& c : s.candidates) lists.push_back(track_lists::collector(c, found).run());
   std::vector<config::track> out;
-  for (const auto& list : lists)
-    for (const auto& e : list) {
-      const auto has_it = [&](const auto& other) { return std::ranges::any_of(other, same_target_as(e.value)); };
-      const auto first = std::ranges::find_if(lists.front(), same_target_as(e.value));
-      if (!std::ranges::all_of(lists, has_it))
-        found.add(note_kind::differs, e.at, e.keyword,
-                  "not converted, because it is not the same on all nodes. Track one script that exists on every node");
-      else if (first->value != e.value)
-        found.add(note_kind::differs, e.at, e.keyword,
-                  "the nodes have different settings. Those of " + to_text(first->at) + " are used");
-      else if (&list == &lists.front() && out.size() == config::max_tracks)
+  std::vector<std::vector<node_name>> testers;
+  for (const auto& c : s.candidates)
+    for (const auto& e : track_lists::collector(c, found).run()) {
+      const auto at = static_cast<std::size_t>(std::ranges::find(out, e.value) - out.begin());
+      if (at == config::max_tracks) {
         found.add(note_kind::error, e.at, e.keyword,
                   fmt::format("more than {} tracks for one service. Combine some scripts", config::max_tracks));
-      else if (&list == &lists.front())
-        out.push_back(e.value);
+        continue;
+      }
+      if (at == out.size()) out.push_back(e.value);
+      testers.resize(out.size());
+      testers[at].emplace_back(c.of->node);
     }
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    std::ranges::sort(testers[i]);
+    if (testers[i].size() < s.candidates.size()) out[i].nodes = testers[i];
+  }
   return out;
 }
 
-void report_unused_scripts(const settings& node, notes& found) {
-  std::set<std::string> used;
-  const auto collect = [&](const auto& owners) {
-    for (const auto& owner : owners)
-      for (const auto& t : owner.tracks)
-        if (t.is_script) used.insert(t.name);
+bool is_tracked(const settings& node, const script& s) {
+  const auto tracks_it = [&](const auto& owner) {
+    return std::ranges::any_of(owner.tracks, [&](const tracked& t) { return t.is_script && t.name == s.name; });
   };
-  collect(node.instances);
-  collect(node.groups);
+  return std::ranges::any_of(node.instances, tracks_it) || std::ranges::any_of(node.groups, tracks_it);
+}
+
+void report_unused_scripts(const settings& node, notes& found) {
   for (const auto& s : node.scripts)
-    if (!used.contains(s.name)) found.add(note_kind::not_needed, s.at, "vrrp_script", "nothing tracks it");
+    if (!is_tracked(node, s)) found.add(note_kind::not_needed, s.at, "vrrp_script", "nothing tracks it");
 }
 
 } // namespace troupe::keepalived

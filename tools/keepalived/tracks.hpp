@@ -1,4 +1,4 @@
-// The tracks of a service. Keepalived has a list on each node, and Troupe has one for all nodes.
+// The tracks of a service. Keepalived has a list on each node, and Troupe has one list whose tracks may name nodes.
 #pragma once
 
 #include "tools/keepalived/services.hpp"
@@ -8,9 +8,9 @@ namespace troupe::keepalived {
 // Priorities and weights are multiplied by this, so that a stickiness of 1 breaks a tie and outweighs no priority.
 inline constexpr int score_per_priority = 10;
 
-// Those that all candidates have, with the settings of the first one.
 [[nodiscard]] std::vector<config::track> tracks_of(const service& s, notes& found);
 
+[[nodiscard]] bool is_tracked(const settings& node, const script& s);
 // Reports the scripts that nothing tracks.
 void report_unused_scripts(const settings& node, notes& found);
 

@@ -14,7 +14,7 @@ struct row {
 
 constexpr row rows[] = {
     {note_kind::not_needed, "it concerns only VRRP",
-     "accept advert_int authentication check_unicast_src disable_local_igmp down_timer_adverts higher_prio_send_advert "
+     "accept authentication check_unicast_src disable_local_igmp down_timer_adverts higher_prio_send_advert "
      "kernel_rx_buf_size log_unknown_vrids lower_prio_no_advert mcast_dst_ip mcast_src_ip native_ipv6 "
      "old_unicast_checksum router_id skip_check_adv_addr unicast_* version vmac_xmit_base vrrp_check_unicast_src "
      "vrrp_down_timer_adverts vrrp_higher_prio_send_advert vrrp_lower_prio_no_advert vrrp_mcast_group* vrrp_rx_bufs_* "
@@ -33,7 +33,7 @@ constexpr row rows[] = {
     // Such scripts usually act on their own node, so running them on the leader would do harm.
     {note_kind::differs,
      "not converted, because an alert runs on the leader and not on the node that changes state. Use an alert to "
-     "send messages, and a resource to start services",
+     "send messages. A resource can start a service, but the address then needs fencing to fail over with it",
      "notify* vrrp_notify_*"},
     {note_kind::differs, "not converted. Use an alert to send mail", "notification_email* smtp_* no_email_faults"},
     {note_kind::differs, "Troupe does not balance load. Keep Keepalived for IPVS, or use a proxy",

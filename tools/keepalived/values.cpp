@@ -34,6 +34,20 @@ int number_of(const statement& s, int lowest, int highest, notes& found) {
   return s.arguments.empty() ? lowest : parse_number(s, text, lowest, highest, found);
 }
 
+duration seconds_of(const statement& s, notes& found) {
+  constexpr double longest = 3'600;
+  const auto text = word_of(s, found);
+  double out = 0;
+  const auto* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data() + (text.starts_with('+') ? 1 : 0), end, out, std::chars_format::fixed);
+  if (read.ec == std::errc{} && read.ptr == end && out >= 0 && out <= longest)
+    return std::chrono::round<std::chrono::milliseconds>(std::chrono::duration<double>(out));
+  if (!s.arguments.empty())
+    found.add(note_kind::error, s.at, s.keyword,
+              fmt::format("invalid value '{}'. Write a number of seconds up to {}", text, longest));
+  return std::chrono::seconds{1};
+}
+
 std::vector<std::string> user_of(const statement& s, notes& found) {
   if (s.arguments.size() < 2) return {word_of(s, found)};
   expect_at_most(2, s, found);

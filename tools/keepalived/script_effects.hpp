@@ -1,0 +1,12 @@
+// Finds scripts that cause a failover by stopping Keepalived, instead of by their exit code.
+#pragma once
+
+#include "tools/keepalived/input.hpp"
+#include "tools/keepalived/settings.hpp"
+
+namespace troupe::keepalived {
+
+// Reads the copies of the tracked scripts, which lie in the directory of the node's file.
+void report_script_effects(const node_file& main, const settings& node, const file_access& files, notes& found);
+
+} // namespace troupe::keepalived
