@@ -52,9 +52,14 @@ public:
     incremental_ = asked.incremental;
     fencing_succeeds_ = asked.fencing_succeeds;
     if (!asked.failing.empty() || !asked.failing_sites.empty()) faults_ = asked.faults;
+    const auto leases = s_.all<cluster::address_lease_key>();
     out_.refused = suppose(asked);
     if (out_.refused.empty() && out_.quorum_obstacle) {
       out_.leaderless = true;
+      // Without quorum the losses would not reach the log, so they would change no lease's voters.
+      cluster::transaction restored(s_, s_.index().next(), s_.now(), {});
+      for (auto& [key, lease] : leases) restored.put(key, lease.value);
+      restored.commit();
       out_.unserved = unserved_addresses(s_, [&](auto& n) { return is_gone(n); });
       out_.served_alone = addresses_served_alone(s_, [&](auto& n) { return is_gone(n); });
       say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
