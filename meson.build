@@ -120,6 +120,7 @@ libraries = {
   'kernel': ['1'],
   'actor': ['1', [caf_dep]],
   'sim': ['1', [caf_dep]],
+  'sim_judges': ['1', [caf_dep]],
   # -Os: the rest of the daemon's regular work.
   'schema': ['s', [capnp_dep]],
   'values': ['s'],
@@ -158,7 +159,7 @@ core_libraries = config_libraries + ['schema', 'codec', 'log_codec', 'transport'
   'kernel', 'engine', 'planning', 'core', 'status', 'operation']
 actor_libraries = core_libraries + ['loop', 'actor', 'console']
 client_libraries = core_libraries + ['client']
-sim_libraries = actor_libraries + ['client', 'sim_core', 'sim', 'sim_command']
+sim_libraries = actor_libraries + ['client', 'sim_core', 'sim', 'sim_judges', 'sim_command']
 
 programs = {
   'troupe': client_libraries + import_libraries + ['loop', 'curses', 'command_core', 'command', 'operation_command'],

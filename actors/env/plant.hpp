@@ -34,6 +34,7 @@ enum class plant : std::uint8_t {
   groups_wait_for_fenced,
   primary_waits_for_fenced,
   both_fence_at_once,
+  pair_fences_late,
   retry_out_of_turn,
   swap_turns_at_restart,
   skip_power_cycle,
@@ -131,6 +132,9 @@ enum class plant : std::uint8_t {
   trust_wrong_plug,
   trust_swapped_plug,
   forget_power_on,
+  retry_on_one_node,
+  wait_after_fencing,
+  expire_without_majority,
 
   count, // not a plant
 };

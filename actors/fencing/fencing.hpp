@@ -53,6 +53,7 @@ struct fencing_settings {
   bool asks_nobody = false;     // a plant
   bool retries_out_of_turn = false; // a plant
   bool takes_first_turn = false;    // a plant
+  bool fences_late = false;         // a plant
   bool swaps_turns = false;         // a plant
   bool blames_every_off = false;    // a plant
   bool waits_out_silence = false;   // a plant

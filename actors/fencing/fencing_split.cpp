@@ -132,6 +132,7 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   if (sought.heard != instant{}) r.turns_from = sought.heard + state.timers.lost_if_suspected;
   r.first_by_name = std::ranges::min(ours) < std::ranges::min(sought.others);
   if (state.set.swaps_turns && sought.backdated) r.first_by_name = !r.first_by_name;
+  if (state.set.fences_late) r.idles_for = std::chrono::seconds{20};
   r.retries_out_of_turn = state.set.retries_out_of_turn;
   remark_on(self, false,
             fmt::format("only half of the voters are reachable: checking the power state of {}{}",

@@ -36,7 +36,10 @@ split_duties::outputs split_duties::begin(instant now, round r) {
     w.what = t;
     drop_distrusted_levels(w.what);
     w.pause = first_split_pause;
-    take_level(now, w, out);
+    if (round_.idles_for == duration{})
+      take_level(now, w, out);
+    else
+      w.at = phase::pausing, w.again_at = now + round_.idles_for;
   }
   tell_of_shots(now, out);
   restore(out);

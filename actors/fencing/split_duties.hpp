@@ -67,6 +67,7 @@ public:
     slot_number chosen{};             // see consensus::even_split
     duration fallback{};              // see turn_schedule
     duration serves_for{};            // after every level has failed
+    duration idles_for{};             // a plant
   };
 
   // --- outputs ---

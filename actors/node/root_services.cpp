@@ -86,6 +86,7 @@ caf::actor spawn_fencing(root_actor* self) {
   s.trusts_failures = state.env->planted(plant::failed_is_off);
   s.retries_out_of_turn = state.env->planted(plant::retry_out_of_turn);
   s.takes_first_turn = state.env->planted(plant::both_fence_at_once);
+  s.fences_late = state.env->planted(plant::pair_fences_late);
   s.swaps_turns = state.env->planted(plant::swap_turns_at_restart);
   s.waits_out_silence = state.env->planted(plant::wait_out_silence);
   s.stops_before_proof = state.env->planted(plant::stop_before_proof);

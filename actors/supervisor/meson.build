@@ -46,12 +46,15 @@ core_sources += files(
 )
 actor_sources += files('supervisor.cpp', 'placement/planner.cpp', 'director.cpp')
 
-# The placement check. tests/bench uses these files too.
-brute_force_sources = files(
+# The placement check. The simulator uses its model, and tests/bench all of these files.
+placement_model_sources = files(
   'testing/brute_force/scenario.cpp',
   'testing/brute_force/generator.cpp',
   'testing/brute_force/rules.cpp',
   'testing/brute_force/search.cpp',
+)
+sim_core_sources += placement_model_sources
+brute_force_sources = placement_model_sources + files(
   'testing/brute_force/judge.cpp',
   'testing/brute_force/driver.cpp',
 )

@@ -1,4 +1,4 @@
-"""Default runs of the simulator: they are clean, exercise everything, and find the known failures and planted bugs."""
+"""Default runs of the simulator: they are clean, exercise everything, and find the planted bugs."""
 import re
 import subprocess
 
@@ -6,13 +6,13 @@ import pytest
 
 from project import SIM
 
-# A seed for each entry of tools/sim/known_failures.cpp. A sweep prints the seeds that show each one.
-KNOWN: dict[str, int] = {}
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
-          "skip-repair": "I8", "only-direct-stop-orders": "I6"}
+          "skip-repair": "I8", "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
+          "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
+          "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
 # These need rarer faults: (invariant, seed, options).
 RARE_PLANTS = {"forget-power-on": ("I7", 14, "--seconds 120 --quiet 60 --also failing-on"),
                "omit-warnings": ("I17", 31, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
@@ -49,18 +49,13 @@ def test_a_gap_fails_a_sweep_on_request():
     assert code == 1 and "NEVER: key node.runs-in:" in out and "VIOLATED" not in out, out
 
 
+def test_released_flags_are_accepted():
+    assert run("--list-known") == (0, "")
+    assert run("run", "--seed", 1, "--basic", "--nodes", 1, "--strict")[0] == 0
+
+
 def test_the_lists_are_complete():
-    assert {line.split()[0] for line in run("--list-known")[1].splitlines()} == set(KNOWN)
     assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == {*PLANTS, *RARE_PLANTS}
-
-
-@pytest.mark.slow
-def test_known_failures():
-    for name, seed in KNOWN.items():
-        code, out = run("run", "--seed", seed)
-        assert f"KNOWN {name}:" in out, "Delete the entry if the fault is fixed. Otherwise sweep for a new seed."
-        assert code == 0, out
-        assert run("run", "--seed", seed, "--strict")[0] == 1
 
 
 @pytest.mark.slow

@@ -16,8 +16,8 @@ SHORT = [("1", shape) for shape in ("2", "3", "3+witness", "4+always-even", "5")
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
                                  ("2", "long-stall"), ("2", "disk-freezes"), ("3", "raise-level"),
-                                 ("2", "promised-loss"), ("3", "promised-loss"), ("5", "promised-loss"),
-                                 ("5", "promised-site-loss"), ("5", "sites"),
+                                 ("3", "hard-placement"), ("3", "failing-calls"), ("2", "slow-devices"),
+                                 ("3", "slow-boots"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("2", "kept-fork"), ("3", "early-snapshot"), ("3", "second-founding"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
@@ -218,8 +218,6 @@ PLANTED = {
     "unprobed-is-stopped": "1",
     "trust-late-nodes": "1",
     "wait-for-any-dependent": "1",
-    "promise-without-fencing": "15",
-    "misplaced-fence-device": "1",
     "trust-lease": "56",
     "storage-for-death": "81",
     "forget-shut-out": "8",
@@ -266,13 +264,12 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "ignore-certificates": "early-snapshot", "found-without-asking": "second-founding",
            "forget-lost-starts": "crashing-start",
            "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
-           "distrust-idle-supply": "one-supply", "keep-executor": "dead-devices", "wait-out-silence": "silent-devices",
+           "distrust-idle-supply": "one-supply", "keep-executor": "silent-devices",
+           "wait-out-silence": "silent-devices",
            "stop-before-proof": "fence-outage", "keep-single-voter": "witness-down", "failed-is-off": "isolation",
            "ignore-dampening": "dampening",
            "erase-other-claims": "claims", "keep-removed-requests": "claims",
            "keep-older-requests": "group-requests", "forget-stops": "group-requests",
-           "promise-without-fencing": "promised-loss",
-           "misplaced-fence-device": "promised-site-loss",
            "watchdog-for-death": "only-watchdogs"}
 
 OPERATION_PLANTS = {

@@ -52,8 +52,13 @@ void coverage_meter::answered(instant, const exchange& done) {
     reached_.insert(coverage_detail::goal_of(done.call.what));
 }
 
+void coverage_meter::operation(const operation_event& op) {
+  if (op.status.value_or(0) != 0 && (op.target.empty() || is_pair_)) reached_.insert("failure of " + op.action);
+}
+
 void coverage_meter::applied(instant, machine_index, const node::applied_command& what) {
   if (what.what == nullptr) return;
+  is_pair_ = what.after != nullptr && what.after->constitution().voters.size() == 2;
   const auto& body = what.what->what;
   if (what.refused != refusal::none && !std::holds_alternative<command::denied>(body))
     return; // which is always refused
@@ -87,6 +92,8 @@ std::vector<gap> gaps_in(const coverage& reached, const invariant_registry& judg
   for (const auto& each : alternatives_of<command::any_body>()) require(goal_of(each));
   for (const auto& each : alternatives_of<operations::request>()) require(goal_of_success(each));
   for (std::size_t i = 0; i < effect_count; ++i) require(goal_of(static_cast<effect>(i)));
+  for (const std::string action : {"start", "stop", "promote", "demote", "reload-agent", "migrate_to", "notify", "off"})
+    require("failure of " + action);
   for (const auto& each : judges.rows()) require(goal_of(each));
   return gaps;
 }

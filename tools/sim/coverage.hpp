@@ -15,12 +15,14 @@ class coverage_meter final : public observer {
 public:
   void answered(instant at, const exchange& done) override;
   void applied(instant at, machine_index who, const node::applied_command& what) override;
+  void operation(const operation_event& op) override;
   void add(const tally& effects);
   void add(const invariant_registry::row& judge);
   [[nodiscard]] const coverage& goals_met() const { return reached_; }
 
 private:
   std::optional<log_index> configuration_;
+  bool is_pair_ = false;
   coverage reached_;
   std::set<std::size_t> commands_;
 };

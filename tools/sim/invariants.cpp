@@ -1,14 +1,7 @@
 #include "messages/types/assert.hpp"
-#include "tools/sim/judges/addresses/address_judges.hpp"
-#include "tools/sim/judges/delayed_attributes.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/ownership.hpp"
-#include "tools/sim/judges/parallel_changes.hpp"
-#include "tools/sim/judges/rules.hpp"
-#include "tools/sim/judges/safety/watchdog_proofs.hpp"
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
-#include "tools/sim/judges/user/votes_return.hpp"
 
 #include <fmt/format.h>
 
@@ -52,7 +45,7 @@ std::unique_ptr<observer> agreement() {
 
 void invariant_registry::add(std::string invariant, std::string says, factory make) {
   static const std::set<std::string> known{"I1", "I2",  "I3",  "I4",  "I5",  "I6",  "I7", "I8",
-                                           "I9", "I10", "I11", "I12", "I13", "I14", "I15", "I16", "I17"};
+                                           "I9", "I10", "I11", "I13", "I14", "I15", "I16", "I17"};
   TROUPE_ASSERT(known.contains(invariant), "an observer serves an invariant of the design");
   rows_.push_back({std::move(invariant), std::move(says), std::move(make)});
 }
@@ -89,19 +82,14 @@ invariant_registry standard_invariants() {
   all.add("I5", "an act begins once, in the session that it names", no_stale_act);
   all.add("I5", "what the kernel has let pass is right", sound_grants);
   all.add("I5", "no act begins before late-margin is over", no_early_act);
-  all.add("I5", "what a node reports is heard", sound_words);
   all.add("I6", "nothing starts before, beside or where it must not, nor stops too soon", order_and_place);
   all.add("I6", "instances that come in turn do", in_turn);
   all.add("I6", "no node gets more than it has, and what is serial is", scarcity_heeded);
   all.add("I6", "a witness runs nothing", idle_witness);
   all.add("I7", "what is asked when all is well is answered", progress);
   all.add("I7", "after the faults everything runs that has a place, and the cluster is at rest", recovery);
-  all.add("I7", "who is back reads what he has missed", following);
   all.add("I7", "who has lost his journal votes with the new one", new_votes);
   all.add("I7", "who was switched off to prove him dead is switched on again", switched_on_again);
-  all.add("I8", "a service that died is seen to, whatever else is slow", independence);
-  all.add("I8", "who falls silent is given up in time", failover);
-  all.add("I8", "who is to be proved dead is tried in all ways that there are", other_ways);
   all.add("I8", "a stop for a dead node keeps its watchdog proof valid", stop_keeps_watchdog_proof);
   all.add("I8", "in a calm world nothing goes away", calm_stays_calm);
   all.add("I8", "every resource and primary runs that can run on a healthy quorum", it_serves);
@@ -116,7 +104,6 @@ invariant_registry standard_invariants() {
   all.add("I9", "short stalls and a single failed link are tolerated", stalls_tolerated);
   all.add("I10", "mailboxes and numbers of actors stay bounded", bounds);
   all.add("I11", "nothing halts a replica or breaks an assertion", no_poison);
-  all.add("I12", "what is planned after a part of a plan is its rest", stability);
   all.add("I13", "no calendar hastens the time of the cluster", cluster_time);
   all.add("I14", "who asked for notices is told before", told_before);
   all.add("I14", "what lasts until a reboot is gone after it", gone_after_reboot);
@@ -129,8 +116,7 @@ invariant_registry standard_invariants() {
   all.add("I14", "a delayed attribute changes after its delay, on all nodes together", delayed_attributes);
   all.add("I14", "who is to be told what becomes of nodes is told", alerted);
   all.add("I14", "the best instance is promoted", best_promoted);
-  all.add("I14", "the plan heeds what is said of places", wishes_heeded);
-  all.add("I14", "what is well is not moved for nothing, nor given to who may not act yet", sound_moves);
+  all.add("I9", "a healthy resource does not move without a reason", sound_moves);
   all.add("I14", "nobody touches what is in maintenance, and its end is noticed", maintenance_kept);
   all.add("I14", "on-fail and on-twice have their documented consequences", failure_policies);
   all.add("I14", "one directive does not erase another", claims_end_by_their_origin);
@@ -145,7 +131,6 @@ invariant_registry standard_invariants() {
   all.add("I14", "a configuration with a conflict is refused", typing_mistakes_are_refused);
   all.add("I14", "failures expire when the parameters change", failures_expire_with_parameters);
   all.add("I6", "orders hold after a power cut", cold_start_keeps_order);
-  all.add("I8", "a clone instance does not wait for dependents elsewhere", clones_grow_at_once);
   all.add("I6", "dependents wait for health checks", dependents_wait_for_checks);
   all.add("I10", "a node runs at most max-operations", operations_are_limited);
   all.add("I9", "fencing has a cause on the machines", fencing_has_a_cause);

@@ -72,6 +72,7 @@ public:
   trace& record() { return trace_; }
   truth_log& truth() { return truth_; }
   feed<operation_event>& operations() { return operations_; }
+  feed<operation_event>& planned_calls() { return planned_calls_; } // a fault that begins now affects the call
   feed<log_line>& logs() { return logs_; }
   void tell(truth_kind kind, machine_index m, std::string slice = {}, truth_detail detail = {});
 
@@ -90,7 +91,7 @@ private:
   tally effects_;
   trace trace_;
   truth_log truth_;
-  feed<operation_event> operations_;
+  feed<operation_event> operations_, planned_calls_;
   feed<log_line> logs_;
 };
 

@@ -3,7 +3,6 @@
 #include "conf/saved_text.hpp"
 #include "tools/sim/crowd/crowd.hpp"
 #include "tools/sim/crowd/meter.hpp"
-#include "tools/sim/known_failures.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 #include "tools/sim/plants/catalog.hpp"
 #include "tools/sim/storms/stand_in.hpp"
@@ -42,7 +41,7 @@ struct arguments {
   bool calm = false;
   std::vector<std::string> plants;
   std::vector<std::string> also;
-  bool basic = false, no_hints = false, strict = false, require_coverage = false;
+  bool basic = false, no_hints = false, require_coverage = false;
 
   // As asked for; else where the planted bug shows, as the catalogue says.
   [[nodiscard]] sweep_options settings() const {
@@ -57,8 +56,7 @@ struct arguments {
             .of = theme_asked.empty() && hints ? hints->of : theme_named(theme_asked),
             .plants = {plants.begin(), plants.end()},
             .drawn = draws(std::move(names)),
-            .basic = basic || calm || !cluster_file.empty() || hints != nullptr,
-            .strict = strict};
+            .basic = basic || calm || !cluster_file.empty() || hints != nullptr};
   }
 };
 
@@ -127,7 +125,6 @@ std::optional<run_report> run_traced(world_options options, const std::string& t
 }
 
 int tell_verdict(const run_report& report) {
-  for (const auto& v : report.known) fmt::print("{:>14} KNOWN {}: {}\n", show_time(v.at), v.known_as, v.text);
   fmt::print("{}", report.violations.empty() ? "no violation\n" : tell_story(report));
   return report.violations.empty() ? exit_good : exit_violation;
 }
@@ -196,7 +193,6 @@ int sweep_command(const arguments& a) {
   fmt::print("{} seeds, {} failed{}; how often each fault had its effect:\n{}", report.seeds, report.failed.size(),
              report.seeds <= seeds->second - seeds->first ? " (stopped there)" : "", show(report.effects));
   fmt::print("services were down for {}\n", show(report.away));
-  for (const auto& [name, found] : report.known) fmt::print("KNOWN: {}: seeds {}\n", name, fmt::join(found, ", "));
   for (const auto& g : report.gaps)
     fmt::print("NEVER: {}: {}\n", g.goal, g.reason.empty() ? "this sweep did not test it" : g.reason);
   bool incomplete = a.require_coverage && std::ranges::count(report.gaps, "", &gap::reason) != 0;
@@ -222,7 +218,7 @@ void common_options(CLI::App& command, arguments& a, bool with_plants, std::int6
         return known ? "" : fmt::format("'{}' is not an optional fault class; use {}, or all", name, fmt::join(names, ", "));
       });
   command.add_flag("--basic", a.basic, "Draw only the basic cluster and faults, and what --also names");
-  if (with_plants) command.add_flag("--strict", a.strict, "Treat known failures as violations (see --list-known)");
+  if (with_plants) command.add_flag("--strict")->group(""); // released; every run is strict
   if (with_plants) command.add_flag("--no-hints", a.no_hints, "Ignore the settings that --list-plants gives for a bug");
   if (with_plants)
     command.add_option("--plant", a.plants, "Plant this bug (see --list-plants)")->check([](const std::string& name) {
@@ -249,8 +245,8 @@ int main_of_troupe_sim(int argc, char** argv) {
   int status = exit_good;
   CLI::App app{"Simulate Troupe clusters in virtual time, reproducibly from a seed", "troupe-sim"};
   app.require_subcommand(0, 1);
-  bool list = false, list_known = false;
-  app.add_flag("--list-known", list_known, "List the known failures, which a run reports without failing");
+  bool list = false;
+  const auto* list_known = app.add_flag("--list-known")->group(""); // released; the list is empty
   app.add_flag("--list-plants", list,
                "List the bugs that can be planted, with the judge and the settings that detect each");
 
@@ -301,8 +297,6 @@ int main_of_troupe_sim(int argc, char** argv) {
       fmt::print("{:<28} {:<4} {} nodes, {:<9} {}\n", p.name, p.invariant, p.machines == 0 ? "-" : std::to_string(p.machines),
                  p.of ? name_of(*p.of) : "-",
                  p.does);
-  else if (list_known)
-    for (const auto& known : known_failures()) fmt::print("{:<28} {}\n", known.name, known.fault);
   else if (*plan)
     status = plan_command(a);
   else if (*run)
@@ -313,7 +307,7 @@ int main_of_troupe_sim(int argc, char** argv) {
     status = crowd_command(a);
   else if (*storms_app)
     status = storms::run_storms(of_storms);
-  else {
+  else if (!*list_known) {
     fmt::print(stderr, "{}", app.help());
     status = exit_usage;
   }

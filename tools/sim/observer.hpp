@@ -19,39 +19,10 @@ class disk_image;
 class situation;
 struct exchange;
 
-// What a user would have noticed. known_failures.cpp matches on it.
-enum class symptom : std::uint8_t {
-  other,
-  runs_twice,
-  stays_down,
-  false_ok,
-  broken_promise,
-  request_not_done,
-  request_costs_quorum,
-  request_costs_service,
-  unclean_shutdown,
-  needless_fencing,
-  majority_fenced,
-  left_powered_off,
-  early_dependent,
-  block_ended,
-  late_monitor,
-  old_parameters,
-};
-
-struct evidence {
-  symptom what = symptom::other;
-  std::string resource{};
-  node_name node{};
-  instant since{}; // when the wrong state began
-};
-
 struct violation {
   instant at;
   std::string invariant;
   std::string text;
-  evidence seen{};
-  std::string_view known_as{}; // its entry in known_failures.cpp; empty: unexpected
 };
 
 // What an operator was told.
@@ -103,8 +74,8 @@ public:
 protected:
   // Call this where the judge has a case to decide: its preconditions hold, and no excuse applies.
   void count_case() const { ++cases_; }
-  void report(instant at, std::string_view invariant, std::string text, evidence seen = {}) {
-    if (found_.size() < max_violations) found_.push_back({at, std::string(invariant), std::move(text), std::move(seen)});
+  void report(instant at, std::string_view invariant, std::string text) {
+    if (found_.size() < max_violations) found_.push_back({at, std::string(invariant), std::move(text)});
   }
 
 private:

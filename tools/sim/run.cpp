@@ -1,9 +1,6 @@
 #include "tools/sim/run.hpp"
 
-#include "tools/sim/judges/rules.hpp"
-#include "tools/sim/judges/user/situation.hpp"
-#include "tools/sim/known_failures.hpp"
-#include "tools/sim/scenarios/promised_loss.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/availability/lost_majority.hpp"
 #include "tools/sim/load.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
@@ -19,14 +16,13 @@ namespace {
 constexpr duration look_every = std::chrono::seconds{1};
 constexpr int most_quiet_times = 4; // what takes long agents one after the other; more is a cluster that never rests
 
-// Sorts what the judges report into known failures and violations, and keeps the story that led to the first violation.
+// Collects what the judges report, and keeps the story that led to the first violation.
 class verdict_keeper final : public observer {
 public:
-  verdict_keeper(world& w, const std::vector<std::unique_ptr<observer>>& judges, bool strict, run_report& into)
+  verdict_keeper(world& w, const std::vector<std::unique_ptr<observer>>& judges, run_report& into)
     : world_(w)
     , judges_(judges)
     , taken_(judges.size())
-    , strict_(strict)
     , report_(into) {}
 
   void see(const truth_event&) override { collect(); }
@@ -37,23 +33,15 @@ public:
     collect();
     keep_story();
   }
-  [[nodiscard]] bool goes_on() const { return report_.violations.empty() && !cut_short_; }
+  [[nodiscard]] bool goes_on() const { return report_.violations.empty(); }
 
 private:
   void collect() {
     for (std::size_t i = 0; i < judges_.size(); ++i)
-      while (taken_[i] < judges_[i]->found().size() && !cut_short_) take(judges_[i]->found()[taken_[i]++]);
-  }
-
-  void take(violation v) {
-    const auto* known = match_known_failure({v.invariant, v.seen, dynamic_cast<const situation&>(*judges_.front()), world_.limits()});
-    if (known != nullptr) v.known_as = known->name;
-    if (known == nullptr || strict_) {
-      keep_story();
-      return report_.violations.push_back(std::move(v));
-    }
-    cut_short_ = known->ends_run;
-    if (std::ranges::count(report_.known, known->name, &violation::known_as) == 0) report_.known.push_back(std::move(v));
+      while (taken_[i] < judges_[i]->found().size()) {
+        keep_story();
+        report_.violations.push_back(judges_[i]->found()[taken_[i]++]);
+      }
   }
 
   void keep_story() {
@@ -65,7 +53,6 @@ private:
   world& world_;
   const std::vector<std::unique_ptr<observer>>& judges_;
   std::vector<std::size_t> taken_; // of each judge's findings
-  bool strict_, cut_short_ = false;
   run_report& report_;
 };
 
@@ -84,7 +71,7 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   run_report report;
   report.seed = options.seed;
   auto quiet = options.plan.quiet_for;
-  const bool heals = !options.plan.never_heals, strict = options.strict;
+  const bool heals = !options.plan.never_heals;
   auto end = instant{options.plan.faults_for + (heals ? quiet : -options.plan.tick)};
   bool restores = rewrites_history(options.plan, options.drawn);
   if (restores) {
@@ -96,7 +83,6 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   auto judges = restores ? invariants_for_restores().make_all()
                 : script ? invariants_for_swapped_plugs().make_all()
                          : invariants.make_all();
-  if (!script) script = prepare_promised_loss(options);
   world w{std::move(options)};
   disk_restorer restorer(w);
   if (restores) w.watch(restorer);
@@ -106,7 +92,7 @@ run_report run_seed(world_options options, const invariant_registry& invariants,
   }
   judges.push_back(leases_are_backed(w));
   for (auto& judge : judges) w.watch(*judge);
-  verdict_keeper keeper{w, judges, strict, report}; // after the judges, so that it sees what they found
+  verdict_keeper keeper{w, judges, report}; // after the judges, so that it sees what they found
   w.watch(keeper);
   coverage_meter covered;
   w.watch(covered);

@@ -20,7 +20,6 @@ struct run_report {
   absences away;                     // of services
   std::string load;                  // messages handled, by kind of actor
   std::vector<violation> violations; // by time
-  std::vector<violation> known;      // the first one of each entry of known_failures.cpp
   coverage reached;
   std::vector<std::string> story;    // the lines that led to the first violation, or the last ones
 };

@@ -22,7 +22,6 @@ world_options options_of_seed(std::uint64_t seed, const sweep_options& how) {
   }
   options.drawn = basic ? how.drawn.of(seed) : draws_of_seed(seed, machines, how.drawn, !how.of);
   options.plan = plan_from_seed(seed, machines, how.faults_for, how.quiet_for, how.of, options.drawn);
-  options.strict = how.strict;
   return options;
 }
 
@@ -42,7 +41,6 @@ sweep_report sweep(const sweep_options& how, const invariant_registry& invariant
        ++seed) {
     auto report = run_seed(options_of_seed(seed, how), invariants);
     reached.merge(report.reached);
-    for (const auto& v : report.known) all.known[v.known_as].push_back(seed);
     ++all.seeds;
     all.effects.add(report.effects);
     all.away.add(report.away);
@@ -62,7 +60,6 @@ std::string replay_line(std::uint64_t seed, const sweep_options& how) {
   line += fmt::format(" --seconds {} --quiet {}", seconds(how.faults_for), seconds(how.quiet_for));
   if (how.basic) line += " --basic";
   if (!how.basic && !how.plants.empty()) line += " --no-hints";
-  if (how.strict) line += " --strict";
   if (how.of) line += fmt::format(" --theme {}", name_of(*how.of));
   for (const auto& name : how.drawn.also()) line += " --also " + name;
   for (const auto& name : how.plants) line += " --plant " + name;

@@ -16,7 +16,6 @@ struct sweep_options {
   std::set<std::string> plants{};
   draws drawn{};
   bool basic = false;  // the seeds select no optional draws
-  bool strict = false; // see world_options
 };
 
 struct sweep_report {
@@ -24,11 +23,10 @@ struct sweep_report {
   std::vector<run_report> failed; // stops at max_failed; with a plant where that is found: the last
   tally effects;
   absences away;
-  std::map<std::string_view, std::vector<std::uint64_t>> known; // the seeds of each known failure
   std::vector<gap> gaps;
 };
 
-inline constexpr std::size_t max_failed = 5;
+inline constexpr std::size_t max_failed = 20;
 
 world_options options_of_seed(std::uint64_t seed, const sweep_options& how);
 

@@ -18,7 +18,6 @@
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cloud.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
-#include "tools/sim/scenarios/network_draws.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
 #include "transport/endpoint.hpp"
@@ -412,6 +411,8 @@ void world::watch_the_moment() {
 
 // --- machines ---
 duration world::boot_time() {
+  if (options_.drawn.has("slow-boots") && kernel_.now() < options_.plan.unattended_from())
+    return time_between(random_, 20s, 90s);
   return boot_takes_least + std::chrono::milliseconds{static_cast<std::int64_t>(random_.below(boot_takes_spread_ms))};
 }
 

@@ -40,7 +40,6 @@ struct world_options {
   std::optional<node::tuning> sizes{}; // unset: the seed draws them
   bool calm = false; // the default tolerate, and operators who seldom speak and want nothing changed
   draws drawn{};
-  bool strict = false; // a known failure counts as a violation
   bool with_operators = true; // who form a cluster and speak to it; tests of the world alone do without
   // In the place of a drawn one. Its nodes are the machines of their names, and get their keys and addresses.
   std::optional<config::cluster> given{};

@@ -2,8 +2,8 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
-#include "tools/sim/judges/ownership.hpp"
 
 #include <fmt/format.h>
 

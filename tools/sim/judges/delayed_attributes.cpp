@@ -1,7 +1,6 @@
 // I14: a delayed attribute changes only when no node has reported a new value for the length of the delay. It then
 // changes on all nodes in one command.
-#include "tools/sim/judges/delayed_attributes.hpp"
-
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/gateway_monitors.hpp"
 

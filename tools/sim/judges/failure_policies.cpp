@@ -175,8 +175,7 @@ class policy_observer final : public log_observer {
       if (stops_found_copy && key.node != act.at.node) return false; // see docs/internals/safety.md, "Stray instances"
       report(at, "I14",
              fmt::format("{} on {} is told to {}, although on-fail has blocked it since {}", key.resource.text,
-                         act.at.node.text, config::name_of(act.action), show_time(since)),
-             {symptom::block_ended, key.resource.text, key.node, since});
+                         act.at.node.text, config::name_of(act.action), show_time(since)));
       return true;
     });
   }

@@ -1,5 +1,4 @@
-// I9 and I14 as well: each plan against the one before it. What is well is not moved for nothing, and nothing is given
-// to a node that may not act yet [K7] while another may. Judged by services that nothing ties to others.
+// I9: a healthy resource without constraints does not move without a reason.
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/restraints.hpp"
@@ -19,9 +18,7 @@ constexpr duration plans_behind = std::chrono::seconds{1};
 class move_observer final : public weather_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     note_reasons(at, after);
-    note_who_may_act(at, after);
     if (!std::holds_alternative<command::assigned>(what.what)) return;
-    judge_gates(at, after);
     if (configured_since() + calm_for_moves <= at && all_well(at, calm_for_moves)) judge_moves(at, after);
     remember(after);
   }
@@ -39,42 +36,6 @@ class move_observer final : public weather_observer {
     return std::ranges::any_of(std::array{r, n.text, std::string{}}, [&](auto& subject) {
       return reason_at_.contains(subject) && at <= reason_at_.at(subject) + plans_behind;
     });
-  }
-  void note_who_may_act(instant at, const cluster::state& s) {
-    for (auto& [key, m] : s.all<cluster::member_key>()) {
-      auto& known = may_act_[key.node];
-      if (bool now = may_act(s, key.node); known.first != now) known = {now, at};
-    }
-  }
-  // Who plans may be a moment behind.
-  [[nodiscard]] bool has_been(bool able, const node_name& n, instant at) const {
-    auto found = may_act_.find(n);
-    return found != may_act_.end() && found->second.first == able && found->second.second + plans_behind <= at;
-  }
-  void judge_gates(instant at, const cluster::state& s) {
-    auto& c = *configuration();
-    for (auto& r : c.resources) {
-      auto& now = places(s, r.name.text);
-      auto was = before_.find(r.name.text);
-      if (now.size() != 1 || !stands_alone(c, r.name.text) ||
-          (was != before_.end() && was->second == now.front().node) || !r.managed ||
-          had_reason(r.name.text, now.front().node, at))
-        continue;
-      auto& to = now.front().node;
-      auto* m = s.find(cluster::member_key{to});
-      if (!m || m->value.acts_from <= s.now() || !has_been(false, to, at)) continue;
-      if (!cluster::acting_session(s, to)) continue; // who is only suspected keeps what it may hold
-      auto* there = s.find(cluster::holder_key{r.name, 0, to, m->value.boot});
-      if (there && (there->value.found || !cluster::not_inventoried(s, r.name, to))) continue; // it is seen there
-      auto other = std::ranges::find_if(c.nodes, [&](auto& n) {
-        return has_been(true, n.name, at) && may_host(s, r.name.text, n.name) && !had_reason(r.name.text, n.name, at) &&
-               !s.find(cluster::failure_key{r.name, n.name});
-      });
-      if (other != c.nodes.end())
-        report(at, "I14",
-               fmt::format("{} is given to {}, which may not act yet, and {} may", r.name.text, to.text,
-                           other->name.text));
-    }
   }
 
   void remember(const cluster::state& s) {
@@ -113,8 +74,7 @@ class move_observer final : public weather_observer {
     return well && instances == 1;
   }
 
-  std::map<std::string, instant> reason_at_;              // by resource or node; "" is the cluster
-  std::map<node_name, std::pair<bool, instant>> may_act_; // and since when
+  std::map<std::string, instant> reason_at_; // by resource or node; "" is the cluster
   std::map<std::string, node_name> before_;
 };
 

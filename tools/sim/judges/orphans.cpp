@@ -2,8 +2,8 @@
 // failures and scores, and the maintenance of its own or of its group.
 #include "actors/cluster/holdings.hpp"
 #include "messages/promotion.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
-#include "tools/sim/judges/ownership.hpp"
 
 #include <fmt/format.h>
 

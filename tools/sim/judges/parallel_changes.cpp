@@ -1,7 +1,6 @@
 // What an operator has read is known only from the request, because the daemon rewrites a change before it is logged.
-#include "tools/sim/judges/parallel_changes.hpp"
-
 #include "actors/cluster/state.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/requests/exchange.hpp"
 

@@ -2,8 +2,8 @@
 // change ends a stop (docs/reference/requests.md#directives).
 #include "actors/cluster/directive_claims.hpp"
 #include "messages/config/numbered.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
-#include "tools/sim/judges/ownership.hpp"
 
 #include <fmt/format.h>
 

@@ -34,6 +34,8 @@ void process_table::run(const scope_name& scope, command call, processes::done o
     return;
   }
   TROUPE_ASSERT(running_.size() < max_running_agents, "a node starts agents without bound");
+  const auto about = about_call(call);
+  kernel_.planned_calls().tell({kernel_.now(), machine_, 0, scope.slice, scope.scope, about.action, about.target, {}});
   auto plan_ = plan(scope, call);
   if (plan_.launch_error != 0) return on_end(not_started{plan_.launch_error, "the host has no room for a process"});
   if (plan_.status < 0) {

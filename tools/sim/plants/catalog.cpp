@@ -86,7 +86,10 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "nothing is promoted until a fenced node has returned", 0},
     {plant::both_fence_at_once, "both-fence-at-once", "I9",
      "both halves of an even split take the first turn to fence", 0},
+    {plant::retry_on_one_node, "retry-on-one-node", "I8", "a failed start never tries another node", 0},
     // Fencing
+    {plant::wait_after_fencing, "wait-after-fencing", "I8", "no node acts for a minute after a fencing", 0},
+    {plant::pair_fences_late, "pair-fences-late", "I8", "half of the voters begins to fence 20 s late", 0},
     {plant::fence_each_other, "fence-each-other", "I9", "a node fences while it is being fenced", 3, {},
      "failing-stops"},
     {plant::retry_out_of_turn, "retry-out-of-turn", "I9", "with the link cut, fencing is retried at any time", 2, {},
@@ -100,7 +103,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
     {plant::trust_swapped_plug, "trust-swapped-plug", "I3", "a node that went down with a wrong plug keeps its own", 3,
      {}, "swapped-plugs"},
     {plant::keep_executor, "keep-executor", "I8", "one node makes all attempts to fence a target", 3, {},
-     "dead-devices"},
+     "silent-devices"},
     {plant::wait_out_silence, "wait-out-silence", "I8", "a silent fence device gets its whole timeout", 3, {},
      "silent-devices"},
     {plant::stop_before_proof, "stop-before-proof", "I15", "one of two nodes stops as soon as fencing has failed", 2,
@@ -126,6 +129,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      {}, "reboot-beside-stall"},
 
     // Addresses
+    {plant::expire_without_majority, "expire-without-majority", "I3", "a lease expires with one vote too few", 0},
     {plant::lapse_early, "lapse-early", "I3", "a voter waits only half a lease before it logs a lapse", 3, {},
      "only-addresses"},
     {plant::lease_without_grants, "lease-without-grants", "I3", "a holder swaps its timers without any grant", 3, {},
@@ -196,10 +200,10 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "a failure still counts after a change of parameters", 0},
 
     // The survival forecast
-    {plant::promise_without_fencing, "promise-without-fencing", "I8",
-     "status promises a failover with a failing fence device", 3, {}, "promised-loss"},
-    {plant::misplaced_fence_device, "misplaced-fence-device", "I8",
-     "status counts on a device that fails with its site", 3, {}, "promised-site-loss"},
+    {plant::promise_without_fencing, "promise-without-fencing", "I16",
+     "status promises a failover with a failing fence device", 0},
+    {plant::misplaced_fence_device, "misplaced-fence-device", "I16",
+     "status counts on a device that fails with its site", 0},
 
     // Watchdogs and live migration
     {plant::ignore_watchdog_close, "ignore-watchdog-close", "I3",

@@ -79,6 +79,22 @@ void request_start_of_member(transaction& t, const command::directive& d) {
     if (g.name.text == d.subject) t.put(directive_key{d.kind, g.members.front().text}, {config::role::started});
 }
 
+void delay_all_nodes(transaction& t) {
+  const auto opens = t.now().now() + std::chrono::minutes{1};
+  for (auto& key : keys_of<member_key>(t.now())) t.update(key, [&](member& m) { m.acts_from = opens; });
+}
+
+void add_missing_lapse(transaction& t, const address::lease_lapsed& lapse) {
+  if (lapse.withdrawn || t.now().find(address_lease_key{lapse.holder}) == nullptr) return;
+  t.update(address_lease_key{lapse.holder}, [](address::lease_record& lease) {
+    auto& lapsed = lease.lapsed_at;
+    for (const auto& voter : lease.terms.back().voters)
+      if (!lease.expired && !std::ranges::binary_search(lapsed, voter))
+        return void(lapsed.insert(std::ranges::upper_bound(lapsed, voter), voter));
+  });
+  rules::follow_addresses(t);
+}
+
 } // namespace
 
 void spoil_state(state& s, const command::command& c, applied& done, const plant_set& planted) {
@@ -152,6 +168,12 @@ void spoil_state(state& s, const command::command& c, applied& done, const plant
   if (has(plant::forget_stops) && std::holds_alternative<command::config_set>(c.what))
     for (auto& key : keys_of<directive_key>(s))
       if (key.kind == command::directive_kind::target_role && s.version_of(key) == s.index()) t.erase(key);
+  if (has(plant::retry_on_one_node))
+    for (auto& key : keys_of<failure_key>(s))
+      if (s.find(key)->value.lost_starts == 0) t.update(key, [](failures& f) { f.failed_starts = 0; });
+  if (std::holds_alternative<command::fence_proof>(c.what) && good && has(plant::wait_after_fencing)) delay_all_nodes(t);
+  if (auto* r = std::get_if<command::address_report>(&c.what); r && good && has(plant::expire_without_majority))
+    if (auto* lapse = std::get_if<address::lease_lapsed>(&r->what)) add_missing_lapse(t, *lapse);
   if (has(plant::no_late_margin)) open_all_gates(t);
   if (std::holds_alternative<command::tick>(c.what) && has(plant::forget_failures))
     for (auto& key : keys_of<failure_key>(t.now())) t.erase(key);

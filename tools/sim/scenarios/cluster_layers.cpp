@@ -1,5 +1,6 @@
 #include "tools/sim/scenarios/cluster_layers.hpp"
 
+#include "actors/supervisor/testing/brute_force/generator.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "tools/sim/machines/process_table.hpp"
@@ -73,26 +74,28 @@ void add_constraints(config::cluster& c, random_source& random) {
       for (const auto& target : d.targets) d.plugs[target] = std::string(outlet_prefix) + target.text;
 }
 
-// Shapes in which placing one resource after the other leaves a service down.
+// A configuration of the placement check, on the first nodes. Some of its resources may have no place.
 void add_hard_placement(config::cluster& c, random_source& random) {
-  const auto depends = [&](const char* what, const char* target, std::optional<config::role> role = {}) {
-    c.colocations.push_back({what, {}, target, role});
-    if (!one_in(random, 3)) c.orders.push_back({target, role ? config::action::promote : config::action::start, what});
-  };
-  for (const auto* name : {"left", "right", "span"}) add_resource(c, name, random);
-  depends("span", "left");
-  depends("span", "right");
-  c.locations.push_back({"left", c.nodes[0].name, score{300}});
-  c.locations.push_back({"right", c.nodes[1].name, score{300}});
-  if (one_in(random, 2)) return;
-  auto& ledger = add_resource(c, "ledger", random);
-  ledger.clone.emplace();
-  ledger.promotable.emplace().score = 1;
-  ledger.target = config::role::promoted;
-  for (const auto* name : {"teller1", "teller2"}) {
-    add_resource(c, name, random);
-    depends(name, "ledger", config::role::promoted);
+  const auto hosts = std::ranges::count(c.nodes, false, &config::node::witness);
+  config::cluster hard;
+  while (std::ssize(hard.nodes) != std::clamp<std::ptrdiff_t>(hosts, 2, 4))
+    hard = supervisor::brute_force::draw_scenario(random.below(UINT32_MAX)).configuration;
+  for (std::size_t n = 0; n < hard.nodes.size(); ++n) {
+    if (!hard.nodes[n].capacity.empty()) c.nodes[n].capacity["slots"] = hard.nodes[n].capacity.at("cpu");
+    c.nodes[n].attributes.merge(hard.nodes[n].attributes);
   }
+  const auto usual = draw_resource({}, random);
+  for (auto& r : hard.resources) {
+    std::tie(r.agent, r.params, r.monitors, r.accepts) =
+        std::tie(usual.agent, usual.params, usual.monitors, usual.accepts);
+    r.start_timeout = r.stop_timeout = r.promote_timeout = r.demote_timeout = usual.start_timeout;
+    if (!r.uses.empty()) r.uses = {{"slots", r.uses.at("cpu")}};
+  }
+  const auto append = [](auto& to, const auto& from) { to.insert(to.end(), from.begin(), from.end()); };
+  append(c.resources, hard.resources), append(c.groups, hard.groups), append(c.locations, hard.locations);
+  append(c.colocations, hard.colocations), append(c.orders, hard.orders);
+  std::ranges::sort(c.resources, {}, &config::resource::name);
+  std::ranges::sort(c.groups, {}, &config::group::name);
 }
 
 // The last node is opt-in, and everything except "office" is assigned to it.
@@ -141,7 +144,7 @@ void add_cluster_layers(config::cluster& c, const draws& drawn, random_source ra
   if (drawn.has("raise-level")) return; // the rest needs the newest level
   if (drawn.has("checks")) add_checks(c, random);
   if (drawn.has("constraints")) add_constraints(c, random);
-  if (drawn.has("hard-placement")) add_hard_placement(c, random);
+  if (drawn.has("hard-placement") && c.nodes.size() > 1) add_hard_placement(c, random);
   if (drawn.has("compute-nodes")) add_compute_node(c, random);
   if (!drawn.has("keys")) return;
   // The cluster takes resources with equal parameters for one service under two names.

@@ -3,7 +3,7 @@
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 #include "tools/sim/scenarios/address_draws.hpp"
-#include "tools/sim/scenarios/fencing_draws.hpp"
+#include "tools/sim/scenarios/incidents.hpp"
 #include "transport/endpoint.hpp"
 #include "transport/identity.hpp"
 

@@ -8,6 +8,7 @@
 #include "messages/types/ids.hpp"
 #include "messages/types/time.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -25,6 +26,48 @@ using nodes = std::vector<node_name>; // empty: all of them
 [[nodiscard]] bool includes(const nodes& list, const node_name& node);
 
 namespace faults {
+// --- the parameters that several kinds share ---
+template <std::size_t Size>
+struct literal {
+  constexpr literal(const char (&from)[Size]) { std::copy_n(from, Size, text); }
+  char text[Size]{};
+};
+template <literal Name>
+struct of_world {
+  static constexpr std::string_view name = Name.text;
+  bool operator==(const of_world&) const = default;
+  void visit(auto&&) {}
+};
+template <literal Name>
+struct of_machine {
+  static constexpr std::string_view name = Name.text;
+  node_name node{};
+  bool operator==(const of_machine&) const = default;
+  void visit(auto&& field) { field("node", node); }
+};
+template <literal Name>
+struct of_machines {
+  static constexpr std::string_view name = Name.text;
+  nodes machines{};
+  bool operator==(const of_machines&) const = default;
+  void visit(auto&& field) { field("machines", machines); }
+};
+template <literal Name>
+struct of_devices {
+  static constexpr std::string_view name = Name.text;
+  nodes target{};
+  bool operator==(const of_devices&) const = default;
+  void visit(auto&& field) { field("target", target); }
+};
+template <literal Name>
+struct of_agents {
+  static constexpr std::string_view name = Name.text;
+  nodes on{};
+  std::string slice{};
+  bool operator==(const of_agents&) const = default;
+  void visit(auto&& field) { field("on", on), field("slice", slice); }
+};
+
 // --- machines ---
 struct power_loss { // off at once, unsynced writes at the mercy of the disk; boots after `lasts`
   static constexpr std::string_view name = "power-loss";
@@ -37,24 +80,12 @@ struct power_loss { // off at once, unsynced writes at the mercy of the disk; bo
   }
 };
 
-struct machine_shutdown { // SIGTERM; the machine powers off when the daemon has exited, and boots `lasts` later
-  static constexpr std::string_view name = "machine-shutdown";
-  node_name node;
-  bool operator==(const machine_shutdown&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct daemon_restart { // SIGKILL of the daemon alone: its children live on; it is back after `lasts`
-  static constexpr std::string_view name = "daemon-restart";
-  node_name node;
-  bool operator==(const daemon_restart&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct daemon_leaves { // told to leave in order (SIGTERM); it is started again `lasts` after it has ended
-  static constexpr std::string_view name = "daemon-leaves";
-  node_name node;
-  bool operator==(const daemon_leaves&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
+// SIGTERM; the machine powers off when the daemon has exited, and boots `lasts` later
+using machine_shutdown = of_machine<"machine-shutdown">;
+// SIGKILL of the daemon alone: its children live on; it is back after `lasts`
+using daemon_restart = of_machine<"daemon-restart">;
+// told to leave in order (SIGTERM); it is started again `lasts` after it has ended
+using daemon_leaves = of_machine<"daemon-leaves">;
 struct pause { // the machine stands still, services included; `clock_stops`: and so does its monotonic clock
   static constexpr std::string_view name = "pause";
   node_name node;
@@ -116,35 +147,19 @@ struct network_fails { // one of two networks; needs `--also two-networks`
     field("only-tcp", only_tcp);
   }
 };
-struct renumbering { // daemons that start from now on have their own address and their seeds on the second network
-  static constexpr std::string_view name = "renumbering";
-  bool operator==(const renumbering&) const = default;
-  void visit(auto&&) {}
+// daemons that start from now on have their own address and their seeds on the second network
+using renumbering = of_world<"renumbering">;
+template <literal Name>
+struct of_packets {
+  static constexpr std::string_view name = Name.text;
+  nodes from{};
+  nodes to{};
+  rate of{};
+  bool operator==(const of_packets&) const = default;
+  void visit(auto&& field) { field("from", from), field("to", to), field("of", of); }
 };
-struct loss {
-  static constexpr std::string_view name = "loss";
-  nodes from;
-  nodes to;
-  rate of;
-  bool operator==(const loss&) const = default;
-  void visit(auto&& field) {
-    field("from", from);
-    field("to", to);
-    field("of", of);
-  }
-};
-struct duplication {
-  static constexpr std::string_view name = "duplication";
-  nodes from;
-  nodes to;
-  rate of;
-  bool operator==(const duplication&) const = default;
-  void visit(auto&& field) {
-    field("from", from);
-    field("to", to);
-    field("of", of);
-  }
-};
+using loss = of_packets<"loss">;
+using duplication = of_packets<"duplication">;
 struct delay { // each packet is late by this much
   static constexpr std::string_view name = "delay";
   nodes from;
@@ -169,12 +184,7 @@ struct reordering { // each datagram is late by a random time up to this: they o
     field("up-to", up_to);
   }
 };
-struct tcp_blocked { // the node's firewall drops TCP and passes UDP
-  static constexpr std::string_view name = "tcp-blocked";
-  node_name node;
-  bool operator==(const tcp_blocked&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
+using tcp_blocked = of_machine<"tcp-blocked">; // the node's firewall drops TCP and passes UDP
 struct port_closed { // the firewall of `to` drops datagrams and incoming connections; its outgoing connections work
   static constexpr std::string_view name = "port-closed";
   nodes from;
@@ -241,47 +251,11 @@ struct agent_stuck { // not even KILL ends it: uninterruptible sleep, until the 
     field("wakes", wakes);
   }
 };
-struct agent_missing { // its program is not there: an upgrade, or it was never installed
-  static constexpr std::string_view name = "agent-missing";
-  nodes on;
-  std::string slice;
-  bool operator==(const agent_missing&) const = default;
-  void visit(auto&& field) {
-    field("on", on);
-    field("slice", slice);
-  }
-};
-struct launch_fails { // the host cannot start resource agents or health checks, as when /run is full
-  static constexpr std::string_view name = "launch-fails";
-  nodes on;
-  std::string slice{};
-  bool operator==(const launch_fails&) const = default;
-  void visit(auto&& field) {
-    field("on", on);
-    field("slice", slice);
-  }
-};
-
-struct stop_leaves { // a stop ends with 0, and processes of the service run on
-  static constexpr std::string_view name = "stop-leaves";
-  nodes on;
-  std::string slice;
-  bool operator==(const stop_leaves&) const = default;
-  void visit(auto&& field) {
-    field("on", on);
-    field("slice", slice);
-  }
-};
-struct boot_starts { // the system itself starts this service whenever such a machine boots
-  static constexpr std::string_view name = "boot-starts";
-  nodes on;
-  std::string slice;
-  bool operator==(const boot_starts&) const = default;
-  void visit(auto&& field) {
-    field("on", on);
-    field("slice", slice);
-  }
-};
+using agent_missing = of_agents<"agent-missing">; // its program is not there: an upgrade, or it was never installed
+// the host cannot start resource agents or health checks, as when /run is full
+using launch_fails = of_agents<"launch-fails">;
+using stop_leaves = of_agents<"stop-leaves">; // a stop ends with 0, and processes of the service run on
+using boot_starts = of_agents<"boot-starts">; // the system itself starts this service whenever such a machine boots
 struct service_dies { // the service itself ends, unasked; an empty slice: one of those that run there
   static constexpr std::string_view name = "service-dies";
   node_name node;
@@ -309,32 +283,15 @@ struct carrier_loss {
   }
 };
 
-struct service_network_cut { // from "eth0", which keeps its carrier. Of all machines: as with port isolation
-  static constexpr std::string_view name = "service-network-cut";
-  nodes machines;
-  bool operator==(const service_network_cut&) const = default;
-  void visit(auto&& field) { field("machines", machines); }
-};
+// from "eth0", which keeps its carrier. Of all machines: as with port isolation
+using service_network_cut = of_machines<"service-network-cut">;
+using addresses_removed = of_machines<"addresses-removed">; // once, as by a network manager
 
-struct addresses_removed { // once, as by a network manager
-  static constexpr std::string_view name = "addresses-removed";
-  nodes machines;
-  bool operator==(const addresses_removed&) const = default;
-  void visit(auto&& field) { field("machines", machines); }
-};
+// a machine outside the cluster answers for all addresses
+using addresses_duplicated = of_world<"addresses-duplicated">;
 
-struct addresses_duplicated { // a machine outside the cluster answers for all addresses
-  static constexpr std::string_view name = "addresses-duplicated";
-  bool operator==(const addresses_duplicated&) const = default;
-  void visit(auto&&) {}
-};
-
-struct tracked_service_fails { // the service on port 9000, which the cluster does not manage
-  static constexpr std::string_view name = "tracked-service-fails";
-  nodes machines;
-  bool operator==(const tracked_service_fails&) const = default;
-  void visit(auto&& field) { field("machines", machines); }
-};
+// the service on port 9000, which the cluster does not manage
+using tracked_service_fails = of_machines<"tracked-service-fails">;
 
 // --- fence devices, by the machine they act upon ---
 struct fence_fails { // says so, whatever it is asked, and nothing happens
@@ -351,18 +308,9 @@ struct fence_fails { // says so, whatever it is asked, and nothing happens
     field("silent", silent);
   }
 };
-struct fence_lies { // says that it is done, and nothing happens; asked for the state it tells the truth
-  static constexpr std::string_view name = "fence-lies";
-  nodes target;
-  bool operator==(const fence_lies&) const = default;
-  void visit(auto&& field) { field("target", target); }
-};
-struct fence_hangs { // the agent never answers, and nothing happens
-  static constexpr std::string_view name = "fence-hangs";
-  nodes target;
-  bool operator==(const fence_hangs&) const = default;
-  void visit(auto&& field) { field("target", target); }
-};
+// says that it is done, and nothing happens; asked for the state it tells the truth
+using fence_lies = of_devices<"fence-lies">;
+using fence_hangs = of_devices<"fence-hangs">; // the agent never answers, and nothing happens
 struct fence_late { // says that it failed, and the power goes `by` later
   static constexpr std::string_view name = "fence-late";
   nodes target;
@@ -373,33 +321,13 @@ struct fence_late { // says that it failed, and the power goes `by` later
     field("by", by);
   }
 };
-struct wrong_plug { // the devices switch and read an unused outlet, which is off
-  static constexpr std::string_view name = "wrong-plug";
-  nodes target;
-  bool operator==(const wrong_plug&) const = default;
-  void visit(auto&& field) { field("target", target); }
-};
-
-struct fence_on_fails { // `on` fails; all other actions work
-  static constexpr std::string_view name = "fence-on-fails";
-  nodes target;
-  bool operator==(const fence_on_fails&) const = default;
-  void visit(auto&& field) { field("target", target); }
-};
+using wrong_plug = of_devices<"wrong-plug">; // the devices switch and read an unused outlet, which is off
+using fence_on_fails = of_devices<"fence-on-fails">; // `on` fails; all other actions work
 
 // --- disks ---
-struct disk_sync_fails { // EIO from each sync; what was to be written may be gone for good
-  static constexpr std::string_view name = "disk-sync-fails";
-  node_name node;
-  bool operator==(const disk_sync_fails&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct disk_full { // ENOSPC from whatever would make a file longer
-  static constexpr std::string_view name = "disk-full";
-  node_name node;
-  bool operator==(const disk_full&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
+// EIO from each sync; what was to be written may be gone for good
+using disk_sync_fails = of_machine<"disk-sync-fails">;
+using disk_full = of_machine<"disk-full">; // ENOSPC from whatever would make a file longer
 struct disk_slow { // each request takes this much longer
   static constexpr std::string_view name = "disk-slow";
   node_name node;
@@ -410,54 +338,16 @@ struct disk_slow { // each request takes this much longer
     field("by", by);
   }
 };
-struct disk_hangs { // no request finishes until the fault ends; a reboot does not help
-  static constexpr std::string_view name = "disk-hangs";
-  node_name node;
-  bool operator==(const disk_hangs&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct disk_replaced { // power goes, and comes back after `lasts` with an empty disk
-  static constexpr std::string_view name = "disk-replaced";
-  node_name node;
-  bool operator==(const disk_replaced&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct disk_snapshot { // a copy of the disk is kept; see restores.hpp
-  static constexpr std::string_view name = "disk-snapshot";
-  node_name node;
-  bool operator==(const disk_snapshot&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct disk_restored { // the machine reboots from its latest disk_snapshot, or with an empty disk
-  static constexpr std::string_view name = "disk-restored";
-  node_name node;
-  bool operator==(const disk_restored&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct recovered { // the machine reboots after `troupe recover`
-  static constexpr std::string_view name = "recovered";
-  node_name node;
-  bool operator==(const recovered&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct disk_bit_flip { // one bit of one file changes, on the platter
-  static constexpr std::string_view name = "disk-bit-flip";
-  node_name node;
-  bool operator==(const disk_bit_flip&) const = default;
-  void visit(auto&& field) { field("node", node); }
-};
-struct repair { // these machines are powered on, their daemons are started, and their stuck agents end
-  static constexpr std::string_view name = "repair";
-  nodes machines;
-  bool operator==(const repair&) const = default;
-  void visit(auto&& field) { field("machines", machines); }
-};
-
-struct heal { // all of the above ends, and every machine that is off boots
-  static constexpr std::string_view name = "heal";
-  bool operator==(const heal&) const = default;
-  void visit(auto&&) {}
-};
+using disk_hangs = of_machine<"disk-hangs">; // no request finishes until the fault ends; a reboot does not help
+using disk_replaced = of_machine<"disk-replaced">; // power goes, and comes back after `lasts` with an empty disk
+using disk_snapshot = of_machine<"disk-snapshot">; // a copy of the disk is kept; see restores.hpp
+// the machine reboots from its latest disk_snapshot, or with an empty disk
+using disk_restored = of_machine<"disk-restored">;
+using recovered = of_machine<"recovered">; // the machine reboots after `troupe recover`
+using disk_bit_flip = of_machine<"disk-bit-flip">; // one bit of one file changes, on the platter
+// these machines are powered on, their daemons are started, and their stuck agents end
+using repair = of_machines<"repair">;
+using heal = of_world<"heal">; // all of the above ends, and every machine that is off boots
 
 } // namespace faults
 
@@ -469,26 +359,12 @@ using fault_kind =
                  faults::fence_fails, faults::fence_lies, faults::fence_hangs, faults::fence_late,
                  faults::disk_sync_fails, faults::disk_full, faults::disk_slow, faults::disk_bit_flip,
                  faults::disk_replaced,
-                 // The following kinds come from incidents (optional_draws.cpp). One kind per line.
-                 faults::disk_snapshot,
-                 faults::disk_restored,
-                 faults::recovered,
-                 faults::mtu_black_hole,
-                 faults::network_fails,
-                 faults::renumbering,
-                 faults::disk_hangs,
-                 faults::tcp_blocked,
-                 faults::machine_shutdown,
-                 faults::port_closed,
-                 faults::launch_fails,
-                 faults::wrong_plug,
-                 faults::fence_on_fails,
-    faults::carrier_loss,
-    faults::tracked_service_fails,
-    faults::service_network_cut,
-    faults::addresses_removed,
-    faults::addresses_duplicated,
-                 faults::repair,
+                 // The following kinds come from incidents (optional_draws.cpp).
+                 faults::disk_snapshot, faults::disk_restored, faults::recovered, faults::mtu_black_hole,
+                 faults::network_fails, faults::renumbering, faults::disk_hangs, faults::tcp_blocked,
+                 faults::machine_shutdown, faults::port_closed, faults::launch_fails, faults::wrong_plug,
+                 faults::fence_on_fails, faults::carrier_loss, faults::tracked_service_fails,
+                 faults::service_network_cut, faults::addresses_removed, faults::addresses_duplicated, faults::repair,
                  faults::heal>;
 inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, of which the basic plan consists
 static_assert(std::is_same_v<std::variant_alternative_t<default_fault_kinds - 1, fault_kind>, faults::disk_replaced>);

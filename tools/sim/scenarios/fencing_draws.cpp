@@ -1,4 +1,4 @@
-#include "tools/sim/scenarios/fencing_draws.hpp"
+#include "tools/sim/scenarios/incidents.hpp"
 
 #include <algorithm>
 
@@ -68,10 +68,11 @@ void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
       d.timeout += fencing_draw_detail::silence_of_agents;
       d.budget += fencing_draw_detail::silence_of_agents;
     }
-    if (!slow) continue;
-    d.params["takes"] = std::to_string(fencing_draw_detail::slow_switch.count());
-    d.timeout += fencing_draw_detail::slow_switch;
-    d.budget += fencing_draw_detail::slow_switch;
+    if (!slow && !drawn.has("slow-devices")) continue;
+    const auto takes = drawn.has("slow-devices") ? std::chrono::seconds{15} : fencing_draw_detail::slow_switch;
+    d.params["takes"] = std::to_string(takes.count());
+    d.timeout += takes;
+    d.budget += takes;
   }
   if (!drawn.has("power-only")) return;
   auto plain = std::ranges::find_if(c.resources, [](const auto& r) { return !r.clone && !r.promotable; });

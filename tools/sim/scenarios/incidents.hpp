@@ -1,6 +1,7 @@
 // Incidents: several faults with one cause. Each function adds to the plan.
 #pragma once
 
+#include "messages/config/config.hpp"
 #include "tools/sim/scenarios/scenario.hpp"
 
 namespace troupe::sim {
@@ -36,5 +37,44 @@ void draw_bad_disk(scenario& s, random_source& random);     // its syncs fail be
 // The machines whose disks lose or corrupt data.
 [[nodiscard]] std::set<node_name> forgetful_machines(const scenario& s);
 [[nodiscard]] nodes all_except(const scenario& s, const node_name& node);
+
+// --- stall_draws.cpp ---
+// One node's disk hangs or its TCP is blocked until the final heal. A resource on that node fails meanwhile.
+void draw_long_stall(scenario& s, random_source& random);
+// One disk freezes briefly. Later all disks hang for a long time, and recover one by one.
+void draw_disk_freezes(scenario& s, random_source& random);
+// Links fail in one direction, one link at a time.
+void draw_one_way_links(scenario& s, random_source& random);
+
+// These three affect only clusters of two machines.
+// One node receives nothing. It may also be unable to reach the fence devices.
+void draw_deaf_peer(scenario& s, random_source& random);
+// One node's disk hangs, and then the other node reboots.
+void draw_reboot_beside_stall(scenario& s, random_source& random);
+// The link and the fence devices fail together, and daemons restart before the devices return.
+void draw_restart_during_cut(scenario& s, random_source& random);
+
+// --- network_draws.cpp ---
+// With this draw each machine has an address on both networks.
+inline constexpr std::string_view two_networks_draw = "two-networks";
+
+// Large packets are dropped, and later a machine loses power.
+void draw_mtu_black_hole(scenario& s, random_source& random);
+// The two networks fail in turn, completely or only for TCP.
+void draw_network_failures(scenario& s, random_source& random);
+// All machines lose power and boot with new addresses, before their switch does.
+void draw_renumbering(scenario& s, random_source& random);
+
+// --- fencing_draws.cpp ---
+void draw_failing_stops(scenario& s, random_source& random);
+// A machine loses power. Its first level falls silent if it has a second, and only one node reaches its other devices.
+void draw_silent_devices(scenario& s, random_source& random);
+void draw_fence_outage(scenario& s, random_source& random);
+void draw_power_only(scenario& s, random_source& random);
+// A node is fenced, returns on one of its two power supplies, and has to be fenced again.
+void draw_one_supply(scenario& s, random_source& random);
+
+// Gives the cluster the devices and resources that these draws and `queued-off` need.
+void adapt_to_fencing_draws(config::cluster& c, const draws& drawn);
 
 } // namespace troupe::sim

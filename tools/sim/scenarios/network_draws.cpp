@@ -1,4 +1,4 @@
-#include "tools/sim/scenarios/network_draws.hpp"
+#include "tools/sim/scenarios/incidents.hpp"
 
 #include <array>
 

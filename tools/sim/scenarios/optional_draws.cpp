@@ -6,14 +6,11 @@
 #include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
-#include "tools/sim/scenarios/fencing_draws.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
 #include "tools/sim/scenarios/lasting_faults.hpp"
-#include "tools/sim/scenarios/network_draws.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
 #include "tools/sim/scenarios/seed_deck.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
-#include "tools/sim/scenarios/stall_draws.hpp"
 
 #include <algorithm>
 
@@ -61,6 +58,7 @@ const std::vector<row>& rows() {
       {"small-limits", feature, 2},
       {"raise-level", feature, 20},
       {"agent-questions", feature, 8},
+      {"slow-boots", feature, 5},
       // Nodes
       {"guests", feature, 6, nullptr, 5, family::nodes},
       {"compute-nodes", feature, 6, nullptr, 4, family::nodes},
@@ -73,7 +71,7 @@ const std::vector<row>& rows() {
       {"request-costs", feature, 6, nullptr, 2},
       // Resources
       {"constraints", feature, 4},
-      {"hard-placement", feature, 5, nullptr, 2},
+      {"hard-placement", feature, 3, nullptr, 2},
       {"convoys", feature, 8},
       {"migration-lands", feature, 8},
       {"shutdown-lock", feature, 8},
@@ -128,6 +126,8 @@ const std::vector<row>& rows() {
       {"renumbering", incident, 20, draw_renumbering, 2, family::networks},
       // Aimed during the run
       aimed("aimed-faults", 6, aim_at_operations),
+      aimed("failing-calls", 2, fail_calls),
+      aimed("slow-devices", 0, fence_slowly),
       aimed("leader-changes", 16, aim_at_leaders, 3),
       aimed("leader-links", 16, aim_at_leader_links, 3),
       aimed(addresses_draw, 2, aim_at_addresses),
@@ -166,9 +166,6 @@ const std::vector<row>& rows() {
       {early_snapshot_draw, script, 0, plan_early_snapshot, 2},
       {second_founding_draw, script, 0, plan_second_founding, 2},
       {"recover", script, 0, plan_recovery, 2},
-      // The survival forecast
-      {"promised-loss", script, 0, plan_no_faults},
-      {"promised-site-loss", script, 0, plan_no_faults},
       // SBD
       {"sbd-missing", script, 0, draw_sbd_missing},
       // Fencing

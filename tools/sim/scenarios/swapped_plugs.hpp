@@ -3,9 +3,16 @@
 #pragma once
 
 #include "tools/sim/observer.hpp"
-#include "tools/sim/scenarios/promised_loss.hpp"
 
 namespace troupe::sim {
+
+class world;
+struct world_options;
+
+class drill : public observer {
+public:
+  virtual void start(world& w) = 0;
+};
 
 std::unique_ptr<drill> prepare_swapped_plugs(world_options& options); // null unless the options ask for it
 

@@ -14,7 +14,10 @@ public:
     while (steps_.size() < options_.size()) add_step(most_constrained());
   }
 
-  std::optional<layout> run() { return extend(0) ? std::optional(current_) : std::nullopt; }
+  std::optional<layout> run(std::size_t max_steps) {
+    steps_left_ = max_steps;
+    return extend(0) ? std::optional(current_) : std::nullopt;
+  }
 
 private:
   struct search_step {
@@ -58,6 +61,8 @@ private:
     if (depth == steps_.size()) return true;
     const auto& next = steps_[depth];
     for (const auto option : options_[next.resource]) {
+      if (steps_left_ == 0) break;
+      --steps_left_;
       current_[next.resource] = option;
       if (is_legal(next) && extend(depth + 1)) return true;
     }
@@ -69,6 +74,7 @@ private:
   std::vector<std::vector<instances>> options_;
   std::vector<search_step> steps_;
   layout current_;
+  std::size_t steps_left_ = 0;
 };
 
 static std::vector<instances> permitted_by(const resource_rules& own) {
@@ -80,7 +86,7 @@ static std::vector<instances> permitted_by(const resource_rules& own) {
 }
 
 std::optional<layout> find_layout(const rules& all, const requirement& required, std::size_t first,
-                                  const layout& preferred) {
+                                  const layout& preferred, std::size_t max_steps) {
   std::vector<std::vector<instances>> options;
   for (std::size_t r = 0; r < all.resources.size(); ++r) {
     auto& own = options.emplace_back(permitted_by(all.resources[r]));
@@ -88,7 +94,7 @@ std::optional<layout> find_layout(const rules& all, const requirement& required,
     if (own.empty()) return std::nullopt;
     if (const auto found = std::ranges::find(own, preferred[r]); found != own.end()) std::iter_swap(own.begin(), found);
   }
-  return backtracking(all, std::move(options), first).run();
+  return backtracking(all, std::move(options), first).run(max_steps);
 }
 
 } // namespace troupe::supervisor::brute_force

@@ -2,7 +2,6 @@
 //
 // serving.cpp judges every outage, with a limit that allows for fencing. The limit here is short, and applies only if
 // the holder is plainly gone and nothing else is wrong.
-#include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -42,8 +41,7 @@ public:
       if (at <= since + 2 * world_.config().tolerate + 1s) continue;
       report(
           at, "I8",
-          fmt::format("the address {} is down since {}, and has not left {}", resource, show_time(since), holder.text),
-          {symptom::stays_down, resource, holder, since});
+          fmt::format("the address {} is down since {}, and has not left {}", resource, show_time(since), holder.text));
       down_since_.erase(resource);
     }
   }
@@ -98,8 +96,7 @@ public:
       if (duty.empty() || !world_.quorum().contains(n.name)) continue;
       auto& clock = waits_.insert(*before.try_emplace(n.name, at).first).first->second;
       if (clock.count(world_))
-        report(at, "I8", fmt::format("{} is healthy, and has not {} {}", n.name.text, duty, clock.text()),
-               {symptom::stays_down, {}, n.name, clock.since()});
+        report(at, "I8", fmt::format("{} is healthy, and has not {} {}", n.name.text, duty, clock.text()));
     }
   }
 

@@ -1,7 +1,6 @@
 // I9: the gate of a healthy holder never closes while a majority of the voters is healthy, whatever happens to the
 // other nodes. In a pair it never closes. A disk that pauses for a second counts as healthy. In maintenance, an address
 // is served even without a daemon.
-#include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -37,8 +36,7 @@ public:
     if (event.cause != truth_cause::gate_closed || !can_renew(node)) return;
     report(event.at, "I9",
            fmt::format("the address {} has a gap on {}, although that node and a majority of the voters are healthy",
-                       event.slice, node.text),
-           {symptom::stays_down, event.slice, node, event.at});
+                       event.slice, node.text));
   }
 
   void each_second(instant at) override {
@@ -100,8 +98,8 @@ public:
     const auto was = pinned_.extract({event.slice, node});
     if (!was || !was.mapped().is_known || event.cause == truth_cause::power_off) return;
     if (event.cause != truth_cause::gate_closed && may_remove_.contains(node)) return;
-    report(event.at, "I9", fmt::format("the address {} is in maintenance, and has a gap on {}", event.slice, node.text),
-           {symptom::stays_down, event.slice, node, event.at});
+    report(event.at, "I9",
+           fmt::format("the address {} is in maintenance, and has a gap on {}", event.slice, node.text));
   }
 
   void each_second(instant at) override {

@@ -1,6 +1,5 @@
 // I8: neighbours learn where an address is. A new holder announces it, and announces it again after a partition between
 // the holder and a voter has healed.
-#include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/trace.hpp"
@@ -81,8 +80,7 @@ private:
     if (announced_at_[where] >= since) return;
     report(world_.now(), "I8",
            fmt::format("{} has not announced the address {}, although {} at {}", where.second.text, where.first,
-                       occasion, show_time(since)),
-           {symptom::stays_down, where.first, where.second, since});
+                       occasion, show_time(since)));
   }
 
   // A holder cannot miss a voter that has never answered it.

@@ -2,7 +2,6 @@
 // everywhere, the address stays where it is once all nodes have noticed that, unless the track is required.
 //
 // Only addresses without constraints are judged, because other resources may have a say in their place.
-#include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -35,8 +34,7 @@ public:
         !must_stay(*world_.log().resource(event.slice), node))
       return;
     report(event.at, "I8",
-           fmt::format("the address {} leaves {}, although no node is fit for it", event.slice, node.text),
-           {symptom::stays_down, event.slice, node, event.at});
+           fmt::format("the address {} leaves {}, although no node is fit for it", event.slice, node.text));
   }
 
   void each_second(instant at) override {
@@ -58,10 +56,10 @@ public:
       if (unfitness == nullptr) continue;
       auto& clock = must_leave_.insert(*left_before.try_emplace(name, at).first).first->second;
       if (!is_in_progress(world_, name) && clock.count(world_))
-        report(at, "I8",
-               fmt::format("the address {} is on the unfit node {} {}; {}", name, node.text, clock.text(),
-                           is_forbidden ? "its track is required" : hosts_for(world_, {name}).front().text + " is fit"),
-               {symptom::stays_down, name, node, clock.since()});
+        report(
+            at, "I8",
+            fmt::format("the address {} is on the unfit node {} {}; {}", name, node.text, clock.text(),
+                        is_forbidden ? "its track is required" : hosts_for(world_, {name}).front().text + " is fit"));
     }
   }
 

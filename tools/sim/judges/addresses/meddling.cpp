@@ -1,6 +1,5 @@
 // I8: a healthy holder adds an address again that another program has removed, without a failure, and reports a second
 // machine that answers for it.
-#include "tools/sim/judges/addresses/address_judges.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
@@ -33,7 +32,7 @@ public:
   void each_second(instant at) override {
     std::erase_if(removed_at_, [&](const auto& each) {
       if (at < each.second + returns_within) return false;
-      if (is_undisturbed(each.first, each.second)) fail(each.first, each.second, "was removed, and has not returned");
+      if (is_undisturbed(each.first, each.second)) fail(each.first, "was removed, and has not returned");
       return true;
     });
     const auto since = at - duplicate_reported_within;
@@ -52,7 +51,7 @@ private:
         if (!is_undisturbed(where, since)) continue;
         count_case();
         if (!reporting_.contains(key.node))
-          fail(where, since, "has a second machine that answers for it, which is not reported");
+          fail(where, "has a second machine that answers for it, which is not reported");
       }
   }
 
@@ -81,9 +80,8 @@ private:
         if (!network.other_mac.empty()) reporting_.insert(key.node);
   }
 
-  void fail(const place& where, instant since, std::string_view what) {
-    report(world_.now(), "I8", fmt::format("the address {} on {} {}", where.first, where.second.text, what),
-           {symptom::stays_down, where.first, where.second, since});
+  void fail(const place& where, std::string_view what) {
+    report(world_.now(), "I8", fmt::format("the address {} on {} {}", where.first, where.second.text, what));
   }
 
   std::map<place, instant> removed_at_;

@@ -2,7 +2,8 @@
 //
 // - A machine whose clock stopped during a pause answers for the rest of its lease.
 // - With fencing = "off", a lost node's addresses are freed without waiting. That ends when the node has probed them.
-#include "tools/sim/judges/addresses/address_judges.hpp"
+//
+// The expiry of a lease counts as a second holder, because the address may start elsewhere from then on.
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
@@ -34,7 +35,7 @@ public:
   }
 
 private:
-  void fact(instant, const command::command& what, const cluster::state&) override {
+  void fact(instant at, const command::command& what, const cluster::state&) override {
     const auto& c = world_.config();
     longest_lease_ = std::max(longest_lease_, c.tolerate);
     const auto* proof = std::get_if<command::fence_proof>(&what.what);
@@ -44,6 +45,20 @@ private:
       for (const auto& item : r->items)
         if (const auto* probe = std::get_if<command::probed>(&item))
           assumed_off_.erase({probe->resource.text, r->node});
+    const auto* said = std::get_if<command::address_report>(&what.what);
+    if (const auto* lapse = said != nullptr ? std::get_if<address::lease_lapsed>(&said->what) : nullptr)
+      judge_expiry(at, lapse->holder);
+    leases_ = world_.log().all<cluster::address_lease_key>();
+  }
+
+  void judge_expiry(instant at, const node_name& holder) {
+    const auto before = leases_.find({holder});
+    const auto* lease = world_.log().find(cluster::address_lease_key{holder});
+    if (before == leases_.end() || before->second.value.expired || lease == nullptr || !lease->expired) return;
+    for (const auto& held : before->second.value.addresses)
+      if (held.how == address::protection::guarded && world_.find(held.resource.text, holder) != nullptr &&
+          at >= late_until_[holder])
+        report(at, "I3", fmt::format("{} serves {} after the expiry of its lease", holder.text, held.resource.text));
   }
 
   void judge(instant at, const std::string& resource) {
@@ -51,10 +66,10 @@ private:
     for (const auto& [node, instance] : world_.instances(resource))
       if (at >= late_until_[node] && !assumed_off_.contains({resource, node})) holders.push_back(node.text);
     if (holders.size() > 1)
-      report(at, "I3", fmt::format("the address {} is served on {}", resource, fmt::join(holders, " and ")),
-             {symptom::runs_twice, resource, node_name{holders.front()}, at});
+      report(at, "I3", fmt::format("the address {} is served on {}", resource, fmt::join(holders, " and ")));
   }
 
+  cluster::table<cluster::address_lease_key> leases_; // before the latest command
   duration longest_lease_{};
   std::map<node_name, instant> late_until_;
   std::set<std::pair<std::string, node_name>> assumed_off_;

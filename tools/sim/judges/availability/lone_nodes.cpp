@@ -203,8 +203,7 @@ private:
       if (left == m.runs.end() || m.acts > 0) continue;
       report(now, "I15",
              fmt::format("n{} has been without a quorum since {} and goes on to run {}", who.value + 1,
-                         show_time(*m.alone_since), *left),
-             {symptom::other, *left, name_of(who), *m.alone_since});
+                         show_time(*m.alone_since), *left));
       m.stopped_at = now; // once
     }
   }

@@ -187,8 +187,7 @@ private:
       drained &= key.node != shot.target || key.boot < m.boot;
     }
     if (!stop_failed && !ordered && !(left_over && drained) && !std::holds_alternative<cluster::lost>(m.here))
-      report(at, "I9", fmt::format("{} is fenced: it is not lost, and no stop failed there", shot.target.text),
-             {symptom::needless_fencing, {}, shot.target, at});
+      report(at, "I9", fmt::format("{} is fenced: it is not lost, and no stop failed there", shot.target.text));
   }
 
   std::map<machine_index, node_name> requested_; // by executor, until fencing fails, the log advances or the daemon ends

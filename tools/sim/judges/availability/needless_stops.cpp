@@ -47,8 +47,7 @@ public:
   void logged(const log_line& line) override {
     if (line.signal.kind != env::log_kind::stopping_without_quorum || !configuration()) return;
     if (auto why = why_it_has_quorum(line.machine, line.at); !why.empty())
-      report(line.at, "I9", fmt::format("n{} {}; {}", line.machine.value + 1, line.text, why),
-             {symptom::other, {}, name_of(line.machine), line.at});
+      report(line.at, "I9", fmt::format("n{} {}; {}", line.machine.value + 1, line.text, why));
   }
   void each_second(instant at) override {
     if (!configuration() || (weather_.troubled(at, {}).empty() && weather_.network_calm(at, {}))) return;
@@ -120,8 +119,51 @@ private:
   std::vector<std::pair<instant, std::set<machine_index>>> voters_; // since when
 };
 
+constexpr duration long_calm = std::chrono::seconds{35}; // longer than the brake and the gate after a fencing look back
+
+// I9: the leader does not change while all nodes are healthy.
+class steady_leader_observer final : public log_observer {
+public:
+  void begins(const scenario& s) override { weather_.begins(s); }
+  void struck(instant at, const fault& f) override {
+    weather_.struck(at, f);
+    // Datagrams move to the other network only after link-silent, which is also when an election begins. The move
+    // and the election each take less than tolerate. Blocked TCP is no excuse.
+    auto* failed = std::get_if<faults::network_fails>(&f.what);
+    if (failed && !failed->only_tcp && configuration()) moved_by_ = at + 2 * configuration()->tolerate;
+  }
+  void see(const truth_event& event) override { weather_.see(event); }
+  void logged(const log_line& line) override {
+    if (line.signal.kind != env::log_kind::became_leader) return;
+    auto before = std::exchange(leads_, line.machine);
+    if (!before || !is_calm(line.at)) return;
+    report(
+        line.at, "I9",
+        fmt::format("n{} leads after n{}, and all machines have been well", line.machine.value + 1, before->value + 1));
+  }
+  void each_second(instant at) override {
+    if (leads_ && is_calm(at)) count_case();
+  }
+
+private:
+  [[nodiscard]] bool is_calm(instant at) const {
+    return weather_.network_calm(at, long_calm) && weather_.disks_calm(at, long_calm) &&
+           weather_.others_well(std::nullopt, at, long_calm) && elected_ + long_calm <= at && moved_by_ <= at;
+  }
+  void fact(instant at, const command::command& what, const cluster::state&) override {
+    bool others_vote = std::holds_alternative<command::voters_elected>(what.what);
+    if (others_vote || std::holds_alternative<command::config_set>(what.what)) elected_ = at;
+  }
+  weather weather_;
+  instant elected_{}, moved_by_{};
+  std::optional<machine_index> leads_;
+};
+
 } // namespace
 
+std::unique_ptr<observer> steady_leader() {
+  return std::make_unique<steady_leader_observer>();
+}
 std::unique_ptr<observer> no_needless_stops() {
   return std::make_unique<needless_stops_observer>();
 }

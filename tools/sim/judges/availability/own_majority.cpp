@@ -39,13 +39,11 @@ public:
     auto off = std::ranges::count_if(voters_, [&](const voter& v) { return fenced_.contains(v.node.text); });
     if (std::ranges::count(voters_, target, &voter::node) != 0) count_case();
     if (allowed || 2 * off <= std::ssize(voters_)) return;
-    auto first = std::ranges::min_element(fenced_, {}, [](const auto& f) { return f.second; })->second;
     std::string names;
     for (const auto& [name, since] : fenced_) names += (names.empty() ? "" : ", ") + name;
     report(
         event.at, "I9",
-        fmt::format("the cluster has powered off its own majority: {} ({} of {} voters)", names, off, voters_.size()),
-        {symptom::majority_fenced, {}, target, first});
+        fmt::format("the cluster has powered off its own majority: {} ({} of {} voters)", names, off, voters_.size()));
   }
 
 private:

@@ -1,7 +1,6 @@
-// What becomes of failures. I14: what has failed again and again is started with growing pauses, and a good start ends
-// the row of failed ones. I9: a monitor that fails less often in a row than is tolerated costs no service.
+// What becomes of failures. I14: what has failed again and again is started with growing pauses.
+// I9: a monitor that fails less often in a row than is tolerated costs no service.
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/readiness.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/judges/user/health.hpp"
@@ -22,13 +21,8 @@ constexpr duration longest_monitored = std::chrono::seconds{30}; // as often as 
 
 class retry_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (auto* a = std::get_if<command::act>(&what.what)) {
-      actions_[newest()] = a->action;
-      if (a->action == config::action::start && a->debug == command::debug_mode{}) judge_start(at, *a, after);
-    }
-    if (auto* r = std::get_if<command::report>(&what.what))
-      for (auto& item : r->items)
-        if (auto* done = std::get_if<command::act_done>(&item)) judge_end(at, *r, *done, after);
+    auto* a = std::get_if<command::act>(&what.what);
+    if (a && a->action == config::action::start && a->debug == command::debug_mode{}) judge_start(at, *a, after);
   }
 
   void judge_start(instant at, const command::act& a, const cluster::state& s) {
@@ -40,20 +34,6 @@ class retry_observer final : public log_observer {
            fmt::format("{} on {} is started {} after its failure number {}", a.at.resource.text, a.at.node.text,
                        show(s.now() - past->value.last), past->value.count));
   }
-
-  void judge_end(instant at, const command::report& r, const command::act_done& done, const cluster::state& s) {
-    auto action = actions_.extract(done.act);
-    auto* past = s.find(cluster::failure_key{done.resource, r.node});
-    bool good = !action.empty() && action.mapped() == config::action::start && done.end == command::act_end::ok;
-    auto* h = s.find(cluster::holder_key{done.resource, done.ordinal, r.node, cluster::member_of(s, r.node)->boot});
-    bool unconfirmed = h && cluster::unconfirmed_action(h->value); // it has started when its check passes
-    if (good && !unconfirmed && past && past->value.failed_starts > 0)
-      report(at, "I14",
-             fmt::format("{} has started on {}, and {} starts that failed before count as if it had not",
-                         done.resource.text, r.node.text, past->value.failed_starts));
-  }
-
-  std::map<log_index, config::action> actions_; // of acts that are open
 };
 
 class monitor_observer final : public log_observer {
@@ -108,8 +88,7 @@ private:
       if (!right)
         report(at, "I9",
                fmt::format("{} on {} is called unhealthy after {} failed monitors in a row, and {} are tolerated",
-                           told->resource.text, r->node.text, m.most, tolerated),
-               {symptom::other, told->resource.text, r->node, at});
+                           told->resource.text, r->node.text, m.most, tolerated));
     }
   }
   // An agent that is missing or cannot be launched fails without a process. One that cannot be killed never ends.

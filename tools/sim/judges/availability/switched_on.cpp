@@ -38,8 +38,7 @@ public:
       if (by.at + switched_on_within > at) return false;
       report(at, "I7",
              fmt::format("{} has proved {} dead at {}, and does not switch it on again", name_of(by.executor).text,
-                         target, show_time(by.at)),
-             {symptom::left_powered_off, {}, node_name{target}, by.at});
+                         target, show_time(by.at)));
       return true;
     });
     std::erase_if(failed_on_, [&](auto& f) {
@@ -47,8 +46,7 @@ public:
       if (outside().changed(by.executor) > by.at) return true;
       if (by.at + switched_on_within > at) return false;
       report(at, "I7",
-             fmt::format("{} is still off: its power-on failed at {}, and is not retried", target, show_time(by.at)),
-             {symptom::left_powered_off, {}, node_name{target}, by.at});
+             fmt::format("{} is still off: its power-on failed at {}, and is not retried", target, show_time(by.at)));
       return true;
     });
   }

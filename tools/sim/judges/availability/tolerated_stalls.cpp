@@ -50,8 +50,7 @@ public:
     if (stall == nullptr || !op.began() || op.action != "stop") return;
     // A watchdog's lease cannot be renewed while the log is blocked.
     if (uses_watchdog_ && std::holds_alternative<faults::disk_hangs>(stall->what)) return;
-    report(op.at, "I9", fmt::format("n{} stops {} during a tolerated fault", op.machine.value + 1, op.slice),
-           {symptom::other, op.slice, name_of(op.machine), instant{stall->at}});
+    report(op.at, "I9", fmt::format("n{} stops {} during a tolerated fault", op.machine.value + 1, op.slice));
   }
 
 private:
@@ -94,9 +93,8 @@ private:
                          return r.accepts.contains(config::proof_kind::watchdog);
                        });
     const auto* lost = std::get_if<command::node_lost>(&what.what);
-    if (const auto* stall = lost != nullptr && !what.from.by.user ? tolerated_at(at) : nullptr)
-      report(at, "I9", fmt::format("{} is declared lost during a tolerated fault", lost->node.text),
-             {symptom::other, {}, lost->node, instant{stall->at}});
+    if (lost != nullptr && !what.from.by.user && tolerated_at(at) != nullptr)
+      report(at, "I9", fmt::format("{} is declared lost during a tolerated fault", lost->node.text));
     if (voters_ == after.constitution().voters) return;
     voters_ = after.constitution().voters;
     unsettled_until_ = std::max(unsettled_until_, at + catching_up);

@@ -1,7 +1,6 @@
 // A service that was started by hand before the cluster began to manage it (docs/reference/changes.md).
 // I4: it does not start a second time, even if its node is lost.
 // I9: a new resource that runs in the right place is not restarted.
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/machines/process_table.hpp"
@@ -59,8 +58,7 @@ private:
     if (node != c.node && real != nullptr && real->since == c.started && !world_.log().is<cluster::down>(c.node))
       report(at, "I4",
              fmt::format("{} starts on {} while it runs on {}, where it was started by hand", name, node.text,
-                         c.node.text),
-             {symptom::runs_twice, name, c.node, at});
+                         c.node.text));
     const auto disturbed_at =
         std::max({directed_at_, configured_since(), world_.member_disturbed_at(), world_.failed_at(name)});
     if (node == c.node && c.is_new && disturbed_at <= c.managed && at < c.managed + adopted_within)

@@ -1,8 +1,8 @@
 // I3: while a lease covers a running resource, the node's watchdog would reset the machine before the lease ends, even
 // if the daemon died at the worst moment.
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/world.hpp"
 
 #include <fmt/format.h>

@@ -39,8 +39,7 @@ private:
       if (needs_probe(after, resource, node) && !agent_was_missing(resource, node, each.second) &&
           !failed_to_launch(after, resource, node, each.second))
         report(at, "I3",
-               fmt::format("{} counts as probed on {} after a reboot, but no probe ran", resource.text, node.text),
-               {symptom::other, resource.text, node, each.second});
+               fmt::format("{} counts as probed on {} after a reboot, but no probe ran", resource.text, node.text));
       return true;
     });
   }

@@ -1,8 +1,8 @@
 // I14: a configuration with a typing mistake is refused unless it says that the sharing is intended. Failures do not
 // outlive the parameters that caused them.
 #include "actors/cluster/state.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/requests/exchange.hpp"
 #include "tools/sim/requests/typing_mistakes.hpp"
 

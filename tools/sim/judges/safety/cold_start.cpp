@@ -1,5 +1,4 @@
 // I6: after a power cut of all machines, a resource on a node that has not returned does not count as running.
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 

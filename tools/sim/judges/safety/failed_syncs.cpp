@@ -1,5 +1,4 @@
 // I2: a voter whose journal could not be synced reports a disk failure, because the data may be lost for good.
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 

@@ -47,8 +47,7 @@ private:
       if (std::ranges::count(half.voters, v) == 0 && standing_.contains(machine_of(v.node)))
         report(
             at, "I1",
-            fmt::format("half of the voters goes on alone, and {} of the other half has never been off", v.node.text),
-            {symptom::runs_twice, {}, v.node, at});
+            fmt::format("half of the voters goes on alone, and {} of the other half has never been off", v.node.text));
   }
 
   lost_majority journals_;

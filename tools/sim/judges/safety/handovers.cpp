@@ -1,5 +1,4 @@
 // I3: a resource that takes over the parameter `disk` starts after its last user stops (docs/reference/changes.md).
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
@@ -23,8 +22,7 @@ public:
     for (const auto& [key, held] : world_.log().all<cluster::holder_key>()) {
       const auto* other = world_.find(key.resource.text, key.node);
       if (other != nullptr && key.resource.text != event.slice && disk_in(other->parameters) == disk)
-        report(event.at, "I3", fmt::format("{} starts while {} runs with {}", event.slice, key.resource.text, disk),
-               {symptom::runs_twice, key.resource.text, key.node, event.at});
+        report(event.at, "I3", fmt::format("{} starts while {} runs with {}", event.slice, key.resource.text, disk));
     }
   }
 

@@ -215,6 +215,8 @@ private:
       bool judged = (promotion || o.first_action == action::start) && o.then_action == action::start;
       if (o.kind == config::order_kind::mandatory && judged && o.or_first.empty())
         pairs(o.first, o.then, [&](auto& x, auto& y) {
+          // Any instance of a numbered clone is enough, and only some members of a group may be promotable.
+          if (configured_resource(c, x)->numbered || (promotion && most_promoted(c, x) == 0)) return;
           order.insert({promotion ? promotion_of(x) : x, y, false, o.symmetrical, must_be_with(c, y, x)});
         });
     }
@@ -222,7 +224,7 @@ private:
       if (k.weight.must_not() && !k.what_role && !k.with_role)
         pairs(k.what, k.with, [&](auto& x, auto& y) { apart.insert({x, y}), apart.insert({y, x}); });
     for (auto& l : c.locations)
-      if (l.weight.must_not())
+      if (l.weight.must_not() && !l.promoted)
         for (auto& x : members_of(c, l.what)) never.insert({x, l.node});
     keep_orders_of_removed(c);
     keep(order_, order, at);
@@ -298,9 +300,11 @@ private:
     return all;
   }
   [[nodiscard]] bool lacks_alternatives(const config::order& o) const {
-    if (o.kind != config::order_kind::mandatory || o.or_first.empty()) return false;
+    if (o.kind != config::order_kind::mandatory || o.or_first.empty() || o.then_action != config::action::start)
+      return false;
     auto counts = [&](auto& u) {
-      return u.second != up::no && (u.first.first == o.first || std::ranges::count(o.or_first, u.first.first) != 0);
+      auto matches = [&](auto& first) { return std::ranges::count(members_of(*configuration(), first), u.first.first); };
+      return u.second != up::no && (matches(o.first) || std::ranges::any_of(o.or_first, matches));
     };
     return std::ranges::count_if(up_, counts) < std::max(o.at_least, 1U);
   }

@@ -1,6 +1,6 @@
 // I5: a refused command, such as a proof for an earlier boot, changes no node and no instance.
 #include "actors/cluster/state.hpp"
-#include "tools/sim/judges/rules.hpp"
+#include "tools/sim/judges/judges.hpp"
 
 #include <algorithm>
 

@@ -123,8 +123,7 @@ private:
     counted.erase(start.machine);
     report(at, "I3",
            promoted_ ? fmt::format("{} is promoted on{} and may be on {}", slice, list_of(where), most)
-                     : fmt::format("{} runs on{} and may run on {}", slice, list_of(where), most),
-           {symptom::runs_twice, slice, name_of(counted.empty() ? start.machine : *counted.begin()), start.at});
+                     : fmt::format("{} runs on{} and may run on {}", slice, list_of(where), most));
   }
 
   void fact(instant at, const command::command& what, const cluster::state&) override {
@@ -211,8 +210,7 @@ private:
       if (calm && active_[here.first].size() > limits_.of(here.first))
         report(at, "I3",
                fmt::format("{} runs on{}: the system has started it on n{}, and nothing ends it", here.first,
-                           list_of(active_[here.first]), here.second.value + 1),
-               {symptom::runs_twice, here.first, name_of(here.second), since});
+                           list_of(active_[here.first]), here.second.value + 1));
       return true;
     });
   }
@@ -251,8 +249,7 @@ public:
     if (keys_.count(event.slice, where) <= limits_.of(event.slice)) return;
     report(event.at, "I4",
            fmt::format("{} starts on n{} while it may still run on{}, declared lost and not off", event.slice,
-                       event.machine.value + 1, list_of(claims)),
-           {symptom::runs_twice, event.slice, name_of(*claims.begin()), event.at});
+                       event.machine.value + 1, list_of(claims)));
   }
 
 private:

@@ -1,6 +1,5 @@
-#include "tools/sim/judges/safety/watchdog_proofs.hpp"
-
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 #include "tools/sim/machines/sim_watchdog.hpp"
 

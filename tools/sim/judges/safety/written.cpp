@@ -1,6 +1,5 @@
 // I1: a command is committed only after a majority of the voters has written it. So no request is faster than their
 // disks, and a leader commits nothing while half of them has been off since its election.
-#include "tools/sim/judges/rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 

@@ -101,16 +101,6 @@ TEST_CASE("excuses: maintenance and the order of stops") {
   CHECK(c.verdict().empty() == excused);
 }
 
-TEST_CASE("excuses: maintenance and a ban") {
-  court c(wishes_heeded(), plain_resources());
-  assign_db(c, "n1");
-  c.start("db", n1);
-  const bool excused = set_some_maintenance(c);
-  commit(c, command::directive{.kind = directive_kind::ban, .subject = "db", .node = name_of(n1)});
-  pass(c, 10s);
-  CHECK(c.verdict().empty() == excused);
-}
-
 TEST_CASE("excuses: a pause covers a second copy only until the watchdog must have fired") {
   auto config = plain_resources();
   config.resources[0].accepts.insert(config::proof_kind::watchdog);

@@ -40,7 +40,6 @@ TEST_CASE("policies: a block holds until a cleanup of its resource") {
     let_pass(c, command::cleanup{resource_name{cleaned}, {}});
     let_pass(c, command::act{c.log.cell("db", "n2"), config::action::start});
     REQUIRE(c.verdict().empty() == (cleaned == db_name.text));
-    for (const auto& v : c.judge->found()) CHECK(v.seen.what == symptom::block_ended);
   }
 }
 

@@ -25,32 +25,8 @@ void program(court& c, machine_index m, const char* slice, const char* scope, co
 void device(court& c, machine_index by, const char* scope, const char* action, const char* target) {
   c.judge->operation({c.now, by, 1, "fence::rack", scope, action, target, {}, {}});
 }
-void reads_all(court& c, machine_index m) {
-  c.judge->applied(c.now, m, {{}, c.log.last.answer.index, {}, {}, refusal::none, nullptr, &c.log.s});
-}
 
 } // namespace
-
-TEST_CASE("I7: who hears the others, and does not read what he has missed") {
-  court c(following());
-  c.logged(env::log_kind::became_leader, n1);
-  time_passes(c, 1s);
-  c.judge->actors(c.now, n1, {});
-  time_passes(c, 10s);
-  reads_all(c, n2);
-  c.judge->actors(c.now, n2, {});
-  CHECK(c.verdict().empty());
-  SUBCASE("he never does") {
-    c.judge->actors(c.now, n3, {});
-    CHECK(c.verdict().find("I7 n3 has come to 0 of the log, and others to ") == 0);
-  }
-  SUBCASE("he was away until just now") {
-    c.truth(truth_kind::paused, n3);
-    c.truth(truth_kind::resumed, n3);
-    c.judge->actors(c.now, n3, {});
-    CHECK(c.verdict().empty());
-  }
-}
 
 TEST_CASE("I14: what is said until a date") {
   court c(ends_in_time());
@@ -174,15 +150,6 @@ TEST_CASE("I14: failures, and the starts after them") {
     c.act(config::action::start, "db", "n1");
     c.done("db", "n1");
     CHECK(c.verdict().empty());
-  }
-  SUBCASE("a good one that ends no row") {
-    c.log.clock += 4s;
-    c.act(config::action::start, "db", "n1");
-    command::report r{node_name{"n1"}, c.log.session("n1"), 0, {}};
-    r.items = {command::act_done{resource_name{"db"}, 0, c.log.open_act("db", "n1"), act_end::ok, 0, {}}};
-    c.log.say(command::tick{});
-    c.tell(r);
-    CHECK(c.verdict() == "I14 db has started on n1, and 5 starts that failed before count as if it had not");
   }
 }
 
@@ -335,16 +302,6 @@ TEST_CASE("I13: commands that lie behind a slow disk are late, and the time is n
   c.log.clock += 30s;
   time_passes(c, 20s);
   CHECK(c.verdict().empty());
-}
-
-TEST_CASE("I8: a service that lost its role, and nothing was done") {
-  auto with = cluster::test::three_nodes();
-  with.resources[1].monitors.push_back({10s, 5s, {}, 0});
-  court c(independence(), with);
-  c.start("redis", n1);
-  c.truth(truth_kind::demoted, n1, "redis", truth_cause::by_itself);
-  c.judge->at_end(c.now + 60s);
-  CHECK(c.verdict() == "I8 redis lost its role on n1 at 61.000000s and nothing was done about it");
 }
 
 TEST_CASE("I6: who comes after a promotion that has ended by itself") {

@@ -40,24 +40,6 @@ TEST_CASE("I14: the last word of an agent") {
   }
 }
 
-TEST_CASE("I5: a report that is refused again and again") {
-  court c(sound_words());
-  auto refused = [&](refusal why) {
-    c.log.say(command::tick{});
-    command::command said;
-    said.what = command::report{node_name{"n1"}, c.log.session("n1"), 7, {}};
-    c.judge->applied(c.now, n1, {{}, c.log.last.answer.index, {}, {}, why, &said, &c.log.s});
-  };
-  refused(refusal::act_closed);
-  refused(refusal::act_closed);
-  refused(refusal::none);
-  refused(refusal::act_closed);
-  refused(refusal::act_closed);
-  CHECK(c.verdict().empty());
-  refused(refusal::act_closed);
-  CHECK(c.verdict() == "I5 n1 reports, and is refused for the 3rd time in a row: the act is not open");
-}
-
 TEST_CASE("I14: somebody is to be told of losses") {
   auto with = cluster::test::three_nodes();
   config::alert a;

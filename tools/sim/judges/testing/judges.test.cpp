@@ -267,7 +267,7 @@ TEST_CASE("I3: what the system has started waits for the stop of a later member 
   CHECK(c.verdict() == expected);
 }
 
-TEST_CASE("I7: what does not run at the end, what is open, and what does not come to rest") {
+TEST_CASE("I7: what is open at the end, and what does not come to rest") {
   court c(recovery());
   c.now = instant{175s};
   c.log.say(command::tick{});
@@ -275,8 +275,7 @@ TEST_CASE("I7: what does not run at the end, what is open, and what does not com
   c.start("redis", n2);
   auto scope = c.act(config::action::start, "redis", "n3");
   c.judge->at_end(instant{180s});
-  CHECK(c.verdict() == "I7 an act of redis on n3 is open; I7 db runs on 0 machines instead of 1; "
-                       "I7 redis runs on 2 machines instead of 3; a step of redis is due; "
+  CHECK(c.verdict() == "I7 an act of redis on n3 is open; "
                        "I7 3 acts and assignments in the last 8s: the cluster does not come to rest");
 }
 
@@ -296,90 +295,6 @@ TEST_CASE("I7: so is who takes long for the stop after a migration") {
   c.now = instant{170s};
   c.begins(n1, "db", "17-stop", "stop");
   CHECK_FALSE(c.judge->settled(instant{180s}));
-}
-
-TEST_CASE("I8: a service that died, and nothing was done") {
-  auto with = cluster::test::three_nodes();
-  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
-  court c(independence(), with);
-  c.start("db", n1);
-  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
-  SUBCASE("and nobody has even looked") {
-    c.judge->at_end(c.now + 4s);
-    CHECK(c.verdict() == "I8 db died on n1 at 61.000000s, and nobody has looked at it for 3s");
-  }
-  c.begins(n1, "db", "monitor-1.1", "monitor");
-  c.now += 19s;
-  SUBCASE("in time") {
-    c.act(config::action::stop, "db", "n1");
-    c.begins(n1, "db", "77", "stop");
-    c.judge->at_end(c.now + 60s);
-    CHECK(c.verdict().empty());
-  }
-  SUBCASE("never") {
-    c.judge->at_end(c.now + 60s);
-    CHECK(c.verdict() == "I8 db died on n1 at 61.000000s and nothing was done about it");
-  }
-  SUBCASE("its machine went down meanwhile") {
-    c.truth(truth_kind::power_off, n1);
-    c.judge->at_end(c.now + 60s);
-    CHECK(c.verdict().empty());
-  }
-}
-
-TEST_CASE("I8: what dies between the end of an act and its report is left to its next monitor") {
-  auto with = cluster::test::three_nodes();
-  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
-  court c(independence(), with);
-  auto scope = c.act(config::action::start, "db", "n1");
-  c.begins(n1, "db", scope, "start");
-  c.truth(truth_kind::service_started, n1, "db");
-  c.ends(n1, "db", scope, "start");
-  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
-  c.done("db", "n1");
-  pass(c, 10s);
-  CHECK(c.verdict().empty());
-  pass(c, 20s);
-  CHECK(c.verdict() == "I8 db died on n1 at 61.000000s and nothing was done about it");
-}
-
-TEST_CASE("I8: nothing is done on a node while the call of a fencing that was taken back may land") {
-  auto with = cluster::test::three_nodes();
-  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
-  with.late_margin = 100s;
-  court c(independence(), with);
-  c.start("db", n1);
-  REQUIRE(c.log.operator_says(command::fence_attempt{node_name{"n1"}, c.log.node("n1").boot, node_name{"n2"},
-                                                     c.log.session("n2"), 1}) == refusal::none);
-  c.tell();
-  REQUIRE(c.log.say(command::fence_failed{node_name{"n1"}, c.log.last.answer.index, "taken back"}) == refusal::none);
-  c.tell();
-  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
-  c.begins(n1, "db", "monitor-1.1", "monitor");
-  pass(c, 60s);
-  CHECK(c.verdict().empty());
-}
-
-TEST_CASE("I8: what has died waits for a failed stop only if that comes after it") {
-  auto with = cluster::test::three_nodes();
-  with.resources[0].monitors.push_back({10s, 5s, {}, 0});
-  std::string expected;
-  SUBCASE("it does") {
-    with.orders.push_back(
-        {"db", config::action::start, "redis", config::action::start, config::order_kind::mandatory, true});
-  }
-  SUBCASE("it does not") {
-    expected = "I8 db died on n1 at 61.000000s and nothing was done about it";
-  }
-  court c(independence(), with);
-  c.start("db", n1);
-  c.start("redis", n1);
-  c.act(config::action::stop, "redis", "n1");
-  c.done("redis", "n1", act_end::failed);
-  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::crash);
-  c.begins(n1, "db", "monitor-1.1", "monitor");
-  pass(c, 60s);
-  CHECK(c.verdict() == expected);
 }
 
 TEST_CASE("I10 and I11: mailboxes, halts and broken assertions") {

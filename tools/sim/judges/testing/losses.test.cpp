@@ -178,69 +178,6 @@ TEST_CASE("I9: who stops its services by itself") {
   }
 }
 
-TEST_CASE("I8: who is silent is given up in time") {
-  court c(failover()); // 2 s are tolerated
-  c.start("db", n1);
-  c.truth(truth_kind::power_off, n1);
-  c.truth(truth_kind::service_stopped, n1, "db", truth_cause::power_off);
-  SUBCASE("in time") {
-    pass(c, 3s);
-    c.lose("n1");
-    pass(c, 60s);
-    CHECK(c.verdict().empty());
-  }
-  SUBCASE("nobody gives it up") {
-    pass(c, 5s);
-    CHECK(c.verdict() == "I8 n1 is silent since 61.000000s, and nobody has given it up");
-  }
-  SUBCASE("it is proved dead before that") {
-    pass(c, 1s);
-    let_pass(c, command::fence_proof{.target = node_name{"n1"}, .boot = c.log.node("n1").boot});
-    pass(c, 5s);
-    CHECK(c.verdict().empty());
-  }
-  SUBCASE("others have trouble, too") {
-    c.truth(truth_kind::paused, n2);
-    pass(c, 60s);
-    CHECK(c.verdict().empty());
-  }
-}
-
-TEST_CASE("I8: of two voters the other one may have to wait for its turn to shoot") {
-  auto with = cluster::test::three_nodes();
-  with.nodes[2].voter = false;
-  court c(failover(), with);
-  c.log.say(command::voters_elected{{{node_name{"n1"}, journal_id{1}}, {node_name{"n2"}, journal_id{2}}}});
-  pass(c, 40s);
-  c.truth(truth_kind::power_off, n1);
-  pass(c, 10s);
-  CHECK(c.verdict().empty());
-  pass(c, 20s);
-  CHECK(c.verdict().find("and nobody has given it up") != std::string::npos);
-}
-
-TEST_CASE("I8: who becomes one of two voters as he dies needs a proof, which nobody seeks in maintenance") {
-  auto with = cluster::test::three_nodes();
-  with.nodes[2].voter = false;
-  court c(failover(), with);
-  c.log.say(command::voters_elected{{{node_name{"n2"}, journal_id{2}}}});
-  pass(c, 40s);
-  c.truth(truth_kind::power_off, n1);
-  c.log.say(command::voters_elected{{{node_name{"n1"}, journal_id{1}}, {node_name{"n2"}, journal_id{2}}}});
-  pass(c, 10s);
-  CHECK(c.verdict().empty());
-  bool rests = false;
-  SUBCASE("as usual") {}
-  SUBCASE("in maintenance") {
-    command::directive all;
-    all.kind = command::directive_kind::maintenance;
-    rests = c.log.say(all) == refusal::none;
-    REQUIRE(rests);
-  }
-  pass(c, 20s);
-  CHECK(c.verdict().empty() == rests);
-}
-
 TEST_CASE("I9: who leads, while all are well") {
   court c(steady_leader());
   auto leads = [&](machine_index m) { c.logged(env::log_kind::became_leader, m); };

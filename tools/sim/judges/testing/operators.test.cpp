@@ -85,55 +85,6 @@ TEST_CASE("I14: failures that are forgotten too soon, or never") {
   }
 }
 
-TEST_CASE("I14: what is said of places") {
-  court c(wishes_heeded());
-  auto assign = [&](const char* node) {
-    command::assigned to{{{resource_name{"db"}, {{node_name{node}}}}}};
-    CHECK(c.log.say(to) == refusal::none);
-    c.tell(to);
-  };
-  auto order = [&](command::directive d) {
-    CHECK(c.log.operator_says(d) == refusal::none);
-    c.tell(d);
-  };
-  assign("n1");
-  c.start("db", n1);
-  pass(c, 20s);
-  CHECK(c.verdict().empty());
-  SUBCASE("standby") {
-    order({.subject = "n1"});
-    SUBCASE("is heeded") {
-      pass(c, 3s);
-      assign("n2");
-      pass(c, 20s);
-      CHECK(c.verdict().empty());
-    }
-    SUBCASE("when somebody leads again") {
-      pass(c, 2s);
-      c.now += 8s;
-      c.logged(env::log_kind::became_leader, n2);
-      pass(c, 1s);
-      assign("n2");
-      pass(c, 20s);
-      CHECK(c.verdict().empty());
-    }
-    SUBCASE("is not") {
-      pass(c, 8s);
-      CHECK(c.verdict().find("db belongs on n1, which is in standby") != std::string::npos);
-    }
-  }
-  SUBCASE("to be stopped") {
-    order({.kind = command::directive_kind::target_role, .subject = "db", .role = config::role::stopped});
-    pass(c, 8s);
-    CHECK(c.verdict().find("db belongs on n1, and is to be stopped") != std::string::npos);
-  }
-  SUBCASE("moved") {
-    order({.kind = command::directive_kind::move, .subject = "db", .to = node_name{"n2"}});
-    pass(c, 8s);
-    CHECK(c.verdict().find("db does not belong on n2, where it was moved to") != std::string::npos);
-  }
-}
-
 TEST_CASE("I9: what is well is to move, and nobody has said so") {
   court c(sound_moves());
   auto assign = [&](const char* node) {

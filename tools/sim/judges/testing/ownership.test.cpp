@@ -1,6 +1,5 @@
-#include "tools/sim/judges/ownership.hpp"
-
 #include "actors/env/plant.hpp"
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/testing/court.hpp"
 #include "tools/sim/plants/kernel_plants.hpp"
 

@@ -1,5 +1,4 @@
-#include "tools/sim/judges/parallel_changes.hpp"
-
+#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/testing/court.hpp"
 #include "tools/sim/requests/exchange.hpp"
 

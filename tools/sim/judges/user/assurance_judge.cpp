@@ -44,8 +44,7 @@ void assurance_judge::each_second(instant at) {
   if (!given_) return;
   const bool by_status = given_->invariant == "I16";
   if (!by_status && !has_quorum() && no_quorum_.count(world_, assurance_patience, has_slow_node())) {
-    report(at, "I17", given_->text + ", and the cluster has lost quorum",
-           {symptom::request_costs_quorum, {}, given_->node, no_quorum_.since()});
+    report(at, "I17", given_->text + ", and the cluster has lost quorum");
     return end(at);
   }
   std::erase_if(services_, [&](const auto& s) { return fails_its_check(s.first, s.second.since()); });
@@ -53,9 +52,7 @@ void assurance_judge::each_second(instant at) {
     if (serving_count(world_, s) > 0 || (!by_status && !has_quorum()) || is_in_progress(world_, s.resource) ||
         !clock.count(world_, assurance_patience, has_slow_node()))
       continue;
-    report(at, given_->invariant, fmt::format("{}, but {} is down {}", given_->text, s.name(), clock.text()),
-           {by_status ? symptom::broken_promise : symptom::request_costs_service, s.resource, given_->node,
-            clock.since()});
+    report(at, given_->invariant, fmt::format("{}, but {} is down {}", given_->text, s.name(), clock.text()));
     return end(at);
   }
 }

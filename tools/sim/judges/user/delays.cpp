@@ -1,7 +1,5 @@
 #include "tools/sim/judges/user/delays.hpp"
 
-#include "actors/cluster/restart_pauses.hpp"
-#include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/machines/process_table.hpp"
@@ -37,27 +35,15 @@ nodes assigned_nodes(const situation& w, const std::string& resource) {
   return found;
 }
 
-// Retries on a node where starts keep failing are no reason while a node without failures could take the resource.
-bool backs_off(const situation& w, const std::string& resource, const node_name& node) {
-  auto failures_on = [&](const node_name& n) { return w.log().find(cluster::failure_key{resource_name{resource}, n}); };
-  const auto* f = failures_on(node);
-  if (f == nullptr || w.log().time_of(f->last) + cluster::restart_pause(f->in_a_row()) <= w.now()) return false;
-  return f->failed_starts < 2 || !stands_alone(w.config(), resource) ||
-         w.log().directive(directive_kind::move, resource) != nullptr ||
-         std::ranges::all_of(hosts_for(w, {resource}), failures_on);
+duration doubled(duration first, std::uint32_t times, duration most) {
+  return std::min(first * (1 << std::min(times, 10U)), most);
 }
 
-bool fencing_goes_on(const situation& w, const node_name& node) {
-  const auto* attempt = w.log().find(cluster::attempt_key{node});
-  if (attempt == nullptr || attempt->ended == cluster::attempt::end::proved || !w.quorum().can_fence(node))
-    return false;
-  if (attempt->ended == cluster::attempt::end::open)
-    return std::ranges::any_of(w.config().devices, [&](const auto& d) {
-      return w.now() < w.log().time_of(attempt->opened_at) + d.budget + d.timeout;
-    });
-  const auto pause = std::min<duration>(supervisor::first_fence_pause * (1 << std::min(attempt->failures, 8U)),
-                                        supervisor::longest_fence_pause);
-  return w.now() < w.attempt_failed_at(node) + pause;
+// The pause before a restart (docs/guide/troubleshoot.md). It is a step only if the restart will succeed.
+bool backs_off(const situation& w, const std::string& resource, const node_name& node) {
+  const auto* f = w.log().find(cluster::failure_key{resource_name{resource}, node});
+  return f != nullptr && f->in_a_row() >= 2 && w.health().agent_ok(resource, node, w.now()) &&
+         w.now() < w.log().time_of(f->last) + doubled(500ms, f->in_a_row() - 2, 30s);
 }
 
 // A lost voter is not fenced while its own `off` may still reach a voter that the quorum needs. The wait ends when that
@@ -67,7 +53,7 @@ bool waits_for_own_late_off(const situation& w, const node_name& node) {
   return std::ranges::any_of(w.log().all<cluster::attempt_key>(), [&](const auto& attempt) {
     const auto& target = attempt.first.target;
     return attempt.second.value.executor == node && w.quorum().depends_on(target) &&
-           w.now() < w.log().time_of(w.log().find(cluster::member_key{target})->acts_from);
+           w.now() < w.fencing_may_land_until(target);
   });
 }
 
@@ -79,7 +65,7 @@ std::optional<instant> lease_end(const situation& w, const config::resource& r, 
     return {};
   auto is_newer = [&](const auto& h) { return h.first.node == node && h.second.version > lease->seen; };
   if (std::ranges::any_of(w.log().all<cluster::holder_key>(), is_newer)) return {};
-  return w.log().time_of(lease->renewed) + lease->lasts;
+  return w.reset_by_watchdog_at(node);
 }
 
 bool believed_healthy(const situation& w, const holder_row& h) {
@@ -119,9 +105,7 @@ bool waits_for_stop_retry(const situation& w, const std::string& resource) {
     const auto* stop = std::get_if<cluster::stop_failed>(&h.second.value.now);
     if (stop == nullptr || h.first.resource.text != resource || stop->instead != config::consequence::usual)
       return false;
-    const auto pause = std::min<duration>(supervisor::first_stop_retry_pause * (1 << std::min(stop->retries, 8U)),
-                                          supervisor::longest_stop_retry_pause);
-    return !w.health().agent_ok(resource, h.first.node, w.now() - pause);
+    return !w.health().agent_ok(resource, h.first.node, w.now() - doubled(2s, stop->retries, 1min));
   });
 }
 
@@ -141,8 +125,7 @@ bool pauses_after_losses(const situation& w, const std::string& resource) {
     last = std::max(last, w.log().time_of(f.value.last));
   }
   if (losses < 2) return false;
-  const auto pause = 30s * (1 << std::min(losses - 2, 6U)) * (lost_nodes > 1 && is_risky ? 4 : 1);
-  return w.now() < last + std::min<duration>(pause, 30min);
+  return w.now() < last + doubled(lost_nodes > 1 && is_risky ? 2min : 30s, losses - 2, 30min);
 }
 
 // Another resource still runs with the parameters that this one has now, so they may be the same service.
@@ -185,21 +168,32 @@ bool waits_for_value_on_gated_node(const situation& w, const config::resource& r
   return false;
 }
 
+// A new instance of a healthy clone does not wait for a single resource that starts after the clone on another node.
+bool is_unrelated_start(const situation& w, const std::string& resource, const situation::call& c) {
+  const auto& r = *w.log().resource(resource);
+  const auto* there = w.find(resource, c.node);
+  const auto is_unsettled = [&](const auto& h) {
+    const auto* believed = std::get_if<cluster::running>(&h.second.value.now);
+    return h.first.resource == r.name && (believed == nullptr || !believed->healthy);
+  };
+  return r.clone && !r.promotable && c.is_start && there != nullptr && w.relations(resource).needs.empty() &&
+         !is_clone(w.config(), c.subject) && w.log().all<cluster::directive_key>().empty() &&
+         outdated_on(w, r).empty() && std::ranges::none_of(w.log().all<cluster::holder_key>(), is_unsettled);
+}
+
 bool waits_by_timer(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
+  const auto holder_waits = [&](const node_name& n) {
+    return is_gated(w, n) || waits_for_own_late_off(w, n) || is_at_operation_limit(w, n) ||
+           (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n));
+  };
+  const auto host_waits = [&](const node_name& n) { return is_gated(w, n) || backs_off(w, resource, n); };
   return warms_up(w, r) || waits_for_broken_check(w, r) || waits_for_stop_retry(w, resource) ||
          waits_for_replaced_instance(w, r) || waits_for_removed_instance(w, r) || waits_for_value_on_gated_node(w, r) ||
-         std::ranges::any_of(possible_holders(w, resource),
-                             [&](const auto& n) {
-                               return is_gated(w, n) || fencing_goes_on(w, n) || waits_for_own_late_off(w, n) ||
-                                      is_at_operation_limit(w, n) ||
-                                      (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n));
-                             }) ||
-         std::ranges::any_of(assigned_nodes(w, resource), [&](const auto& n) {
-           return is_gated(w, n) || (backs_off(w, resource, n) && w.health().agent_ok(resource, n, w.now()));
-         });
+         std::ranges::any_of(possible_holders(w, resource), holder_waits) ||
+         std::ranges::any_of(assigned_nodes(w, resource), host_waits);
 }
 
 bool holds_something_left_alone(const situation& w, const node_name& node) {
@@ -225,6 +219,10 @@ bool holder_blocks(const situation& w, const holder_row& h) {
     return false;
   const auto* node = config::find_node(w.config(), key.node);
   if (node != nullptr && node->is_always_fenced()) return true; // it is power-cycled only on request
+  const auto* attempt = w.log().find(cluster::attempt_key{key.node});
+  if (attempt != nullptr && attempt->ended == cluster::attempt::end::failed && attempt->boot == member->boot &&
+      w.now() < w.log().time_of(attempt->opened_at) + 5min) // the node serves again before the next drain
+    return true;
   return !w.quorum().contains(key.node) || !can_be_power_cycled(w, key.node) ||
          !std::ranges::all_of(w.config().devices, &config::fence_device::reboot);
 }
@@ -236,7 +234,7 @@ bool is_freed_by_expiry(const situation& w, const std::string& resource, const n
 
 bool node_blocks(const situation& w, const std::string& resource, const node_name& node) {
   const bool online = w.log().is<cluster::joined>(node);
-  if (online && !w.health().agent_ok(resource, node, w.now())) return true;
+  if (online && !w.health().agent_can_stop(resource, node, w.now())) return true;
   if (w.quorum().contains(node) || lease_end(w, *w.log().resource(resource), node)) return false;
   if (is_freed_by_expiry(w, resource, node)) return false;
   return !w.quorum().can_fence(node) || w.is_in_mass_loss(node) || w.log().is<cluster::detached>(node);
@@ -246,11 +244,11 @@ bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (pauses_after_losses(w, resource)) return true;
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
-  // An instance of a clone that cannot start holds nothing in place.
+  const bool repairs = has(w.log().level(), feature::placement_repair);
   const auto holds_up = [&](const node_name& n) {
-    const bool is_bypassed =
-        repairs_placements(w) && most_instances(w.config(), resource) > 1 && !w.health().agent_ok(resource, n, w.now());
-    return is_left_alone(w, resource, n) || (backs_off(w, resource, n) && !is_bypassed);
+    const auto& health = w.health();
+    return is_left_alone(w, resource, n) ||
+           !(repairs ? health.agent_can_stop(resource, n, w.now()) : health.agent_ok(resource, n, w.now()));
   };
   if (std::ranges::any_of(assigned_nodes(w, resource), holds_up)) return true;
   // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.
@@ -271,11 +269,12 @@ bool can_be_power_cycled(const situation& w, const node_name& node) {
 bool is_in_progress(const situation& w, const std::string& resource) {
   using namespace delay_detail;
   using enum situation::call_kind;
-  if (w.quorum().may_wait() || w.now() < w.member_disturbed_at() + detection_time(w.config())) return true;
+  if (w.quorum().may_wait() || w.now() < w.detected_by()) return true;
   const auto& related = w.relations(resource).waits_for;
   auto works = [&](const situation::call* c) {
-    if (c->kind == fencing) // a half fences without a log
-      return w.quorum().is_half() && std::min(c->to, w.now()) - c->from > 1s;
+    if (w.now() > c->counts_until) return false;
+    if (c->kind == fencing) return !w.quorum().contains(node_name{c->subject}) || is_gated(w, node_name{c->subject});
+    if (is_unrelated_start(w, resource, *c)) return false;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node);
   };
   return std::ranges::any_of(w.calls(w.now() - 1s), works) ||

@@ -1,14 +1,13 @@
-// Why the cluster may leave something undone for one resource at this moment (docs/internals/simulator.md#it-serves).
-//
-// A judge counts the seconds in which no reason applies. A reason pauses that count, and never resets it.
+// The bound on an outage (docs/internals/simulator.md#it-serves): a fixed reaction time, and the steps that the
+// configuration and the simulated world require. Only a fault or a request adds steps. The cluster's retries add none,
+// and its deadlines are not read.
 #pragma once
 
 #include "tools/sim/judges/user/demand.hpp"
 
 namespace troupe::sim {
 
-// Something that ends by itself within a configured time: an agent's call, the detection of a fault, a pause between
-// retries.
+// A required step is under way: the detection of a fault, the call of an agent, or a configured wait.
 [[nodiscard]] bool is_in_progress(const situation& w, const std::string& resource);
 
 // Something that only a repair or an operator ends, such as no quorum, maintenance, or a node that cannot be fenced.

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
+#include "tools/sim/judges/user/feasibility.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
@@ -12,13 +13,6 @@ namespace troupe::sim {
 namespace demand_detail {
 
 using command::directive_kind;
-
-const cluster::directive* directive_for(const situation& w, directive_kind kind, const std::string& resource,
-                                        const node_name& node = {}) {
-  if (const auto* own = w.log().directive(kind, resource, node)) return own;
-  const auto& group = w.relations(resource).group;
-  return group.empty() ? nullptr : w.log().directive(kind, group, node);
-}
 
 bool names(const situation& w, const std::string& subject, const std::string& resource) {
   return subject == resource || subject == w.relations(resource).group;
@@ -41,16 +35,24 @@ bool has_failed_out(const situation& w, const config::resource& r, const node_na
          ((f->exit_code >= 2 && f->exit_code <= 6) || (r.failure_threshold != 0 && f->count >= r.failure_threshold));
 }
 
+// After a failure on every node, the cluster may take long to leave a node on which the agent still fails.
+bool can_start_on(const situation& w, const std::string& resource, const node_name& node) {
+  const auto works_on = [&](const config::node& n) { return w.health().agent_ok(resource, n.name, w.now()); };
+  const bool has_failed = w.log().find(cluster::failure_key{resource_name{resource}, node}) != nullptr;
+  return has_failed ? std::ranges::all_of(w.config().nodes, works_on) : w.health().agent_ok(resource, node, w.now());
+}
+
 bool is_allowed_on(const situation& w, const std::string& resource, const config::node& n) {
   const auto& r = *w.log().resource(resource);
   const auto* ban = directive_for(w, directive_kind::ban, resource, n.name);
   auto forbids = [&](const config::location& l) {
-    return l.weight.must_not() && names(w, l.what, resource) && (l.node == n.name || l.node.empty());
+    return l.weight.must_not() && !l.promoted && names(w, l.what, resource) && (l.node == n.name || l.node.empty());
   };
   return (ban == nullptr || ban->role == config::role::promoted) &&
          std::ranges::none_of(w.config().locations, forbids) &&
          !(n.opt_in && config::unassigned_on(w.config(), n).contains(r.name)) && !is_unfit(w, r, n.name) &&
-         !has_failed_out(w, r, n.name) && w.health().agent_ok(resource, n.name, w.now()) && !may_be_unfit(w, r, n.name);
+         !has_failed_out(w, r, n.name) && !may_be_unfit(w, r, n.name) &&
+         (can_start_on(w, resource, n.name) || std::ranges::count(serving_nodes(w, {resource}), n.name) > 0);
 }
 
 bool can_be_promoted(const situation& w, const config::resource& r, const node_name& node) {
@@ -58,7 +60,9 @@ bool can_be_promoted(const situation& w, const config::resource& r, const node_n
     return w.log().find(cluster::attribute_key{node, lasts, promotion_attribute(r.name)}) != nullptr;
   };
   const auto* f = w.log().find(cluster::failure_key{r.name, node});
-  return w.find(r.name.text, node) != nullptr && directive_for(w, directive_kind::ban, r.name.text, node) == nullptr &&
+  const auto* there = w.find(r.name.text, node);
+  return r.promotable && there != nullptr && directive_for(w, directive_kind::ban, r.name.text, node) == nullptr &&
+         (there->promoted || can_start_on(w, r.name.text, node)) &&
          (r.promotable->score || has_score(command::lifetime::reboot) || has_score(command::lifetime::forever)) &&
          (f == nullptr || r.promotable->failure_threshold == 0 || f->count < r.promotable->failure_threshold);
 }
@@ -70,20 +74,14 @@ bool has_its_needs_on(const situation& w, const std::string& resource, const nod
   });
 }
 
-// For all resources of its kind. Those of a drawn cluster are equally large.
-bool has_room(const config::cluster& c, const config::resource& r, const nodes& hosts) {
-  if (r.numbered && hosts.size() * r.numbered->node_max < r.numbered->max) return false;
-  return std::ranges::all_of(r.uses, [&](const auto& use) {
-    std::ptrdiff_t places = 0;
-    for (const auto& host : hosts)
-      if (const auto& offered = config::find_node(c, host)->capacity; offered.contains(use.first))
-        places += offered.at(use.first) / std::max(use.second, 1);
-    return places >=
-           std::ranges::count_if(c.resources, [&](const auto& other) { return other.uses.contains(use.first); });
-  });
-}
-
 } // namespace demand_detail
+
+const cluster::directive* directive_for(const situation& w, command::directive_kind kind, const std::string& resource,
+                                        const node_name& node) {
+  if (const auto* own = w.log().directive(kind, resource, node)) return own;
+  const auto& group = w.relations(resource).group;
+  return group.empty() ? nullptr : w.log().directive(kind, group, node);
+}
 
 std::vector<service> services_of(const config::cluster& c) {
   std::vector<service> all;
@@ -133,10 +131,7 @@ bool is_left_alone(const situation& w, const std::string& resource, const node_n
 }
 
 bool is_gated(const situation& w, const node_name& node) {
-  if (!w.log().is<cluster::joined>(node)) return false;
-  const auto* attempt = w.log().find(cluster::attempt_key{node});
-  return w.log().time_of(w.log().find(cluster::member_key{node})->acts_from) > w.now() || w.log().lacks_storage(node) ||
-         (attempt != nullptr && attempt->ended == cluster::attempt::end::open);
+  return w.log().is<cluster::joined>(node) && (w.log().lacks_storage(node) || w.now() < w.fencing_may_land_until(node));
 }
 
 bool is_unfit(const situation& w, const config::resource& r, const node_name& node) {
@@ -146,60 +141,41 @@ bool is_unfit(const situation& w, const config::resource& r, const node_name& no
   return colour != nullptr && colour->value == "red";
 }
 
-static nodes allowed_hosts(const situation& w, const service& s) {
+nodes allowed_nodes(const situation& w, const service& s) {
   using namespace demand_detail;
-  const auto& r = *w.log().resource(s.resource);
-  const auto& relations = w.relations(s.resource);
-  nodes hosts;
+  nodes found;
+  if (!is_requested(w, s) || is_left_alone(w, s.resource)) return found;
   for (const auto& n : w.config().nodes)
-    if (takes_resources(w, n) &&
-        std::ranges::all_of(relations.together, [&](const auto& each) { return is_allowed_on(w, each, n); }))
-      hosts.push_back(n.name);
-  if (!has_room(w.config(), r, hosts) || hosts.size() <= relations.rivals) return {}; // each rival can take one node
-  return hosts;
-}
-
-bool repairs_placements(const situation& w) {
-  return has(w.log().level(), feature::placement_repair);
-}
-
-nodes hosts_after_moves(const situation& w, const service& s) {
-  const auto& together = w.relations(s.resource).together;
-  const auto may_move = [&](const std::string& name) {
-    const auto& r = *w.log().resource(name);
-    return r.critical && !r.promotable && most_instances(w.config(), name) == 1 &&
-           demand_detail::directive_for(w, command::directive_kind::move, name) == nullptr;
-  };
-  const auto lacks_influence = [&](const config::colocation& k) {
-    return k.influence == false && together.contains(members_of(w.config(), k.what).front());
-  };
-  const bool all_may_move = repairs_placements(w) && std::ranges::all_of(together, may_move) &&
-                            std::ranges::none_of(w.config().colocations, lacks_influence);
-  return all_may_move ? allowed_hosts(w, s) : hosts_for(w, s);
+    if (takes_resources(w, n) && is_allowed_on(w, s.resource, n) &&
+        (!s.promoted || can_be_promoted(w, *w.log().resource(s.resource), n.name)))
+      found.push_back(n.name);
+  return found;
 }
 
 nodes hosts_for(const situation& w, const service& s) {
-  using namespace demand_detail;
-  const auto& r = *w.log().resource(s.resource);
-  auto hosts = allowed_hosts(w, s);
-  std::erase_if(hosts, [&](const auto& n) {
-    return !has_its_needs_on(w, s.resource, n) || (s.promoted && !can_be_promoted(w, r, n));
-  });
+  auto hosts = allowed_nodes(w, s);
+  std::erase_if(hosts, [&](const auto& n) { return !demand_detail::has_its_needs_on(w, s.resource, n); });
   return hosts;
 }
 
-std::size_t serving_count(const situation& w, const service& s) {
-  return static_cast<std::size_t>(std::ranges::count_if(w.instances(s.resource), [&](const auto& each) {
-    const auto& [node, instance] = each;
+nodes serving_nodes(const situation& w, const service& s) {
+  nodes found;
+  for (const auto& [node, instance] : w.instances(s.resource)) {
     const bool cut_off = w.log().is<cluster::lost>(node) && !w.quorum().contains(node);
-    return (instance.promoted || !s.promoted) && !instance.broken && !w.health().is_paused(node) && !cut_off;
-  }));
+    if ((instance.promoted || !s.promoted) && !instance.broken && !w.health().is_paused(node) && !cut_off)
+      found.push_back(node);
+  }
+  return found;
+}
+
+std::size_t serving_count(const situation& w, const service& s) {
+  return serving_nodes(w, s).size();
 }
 
 bool is_short(const situation& w, const service& s) {
   const auto count = serving_count(w, s);
   const auto most = s.promoted ? most_promoted(w.config(), s.resource) : most_instances(w.config(), s.resource);
-  return count == 0 || (count < most && count < hosts_for(w, s).size());
+  return count == 0 || (count < most && count < hosts_for(w, s).size() && could_grow(w, s));
 }
 
 node_name outdated_on(const situation& w, const config::resource& r) {

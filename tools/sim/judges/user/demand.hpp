@@ -15,6 +15,9 @@ struct service {
 
 [[nodiscard]] std::vector<service> services_of(const config::cluster& c);
 
+// That of the resource, or else of its group.
+[[nodiscard]] const cluster::directive* directive_for(const situation& w, command::directive_kind kind,
+                                                      const std::string& resource, const node_name& node = {});
 // By its own target role and tickets.
 [[nodiscard]] bool is_requested(const situation& w, const service& s);
 // The same for everything that it needs.
@@ -26,13 +29,12 @@ struct service {
 // `#health` keeps the resource off the node.
 [[nodiscard]] bool is_unfit(const situation& w, const config::resource& r, const node_name& node);
 
-// The cluster's level lets it move healthy resources for one that is down.
-[[nodiscard]] bool repairs_placements(const situation& w);
-// The healthy nodes on which the service could run now.
+// The nodes that could have an instance, if no other resource were in the way or missing.
+[[nodiscard]] nodes allowed_nodes(const situation& w, const service& s);
+// Those that have what it needs now.
 [[nodiscard]] nodes hosts_for(const situation& w, const service& s);
-// Those on which it could run if the resources that it must run with moved there.
-[[nodiscard]] nodes hosts_after_moves(const situation& w, const service& s);
 // The instances that clients can use.
+[[nodiscard]] nodes serving_nodes(const situation& w, const service& s);
 [[nodiscard]] std::size_t serving_count(const situation& w, const service& s);
 // It is down, or has fewer instances than it could have.
 [[nodiscard]] bool is_short(const situation& w, const service& s);

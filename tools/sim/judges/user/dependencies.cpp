@@ -22,14 +22,13 @@ resource_names reachable(graph& edges, const std::string& from) {
 struct builder {
   const config::cluster& c;
   std::map<std::string, dependencies> all{};
-  graph together{}, tied{}, waits{};
+  graph tied{}, waits{};
 
   static void link(graph& g, const std::string& a, const std::string& b) { g[a].insert(b), g[b].insert(a); }
   void tie(const std::string& a, const std::string& b) { link(tied, a, b), link(waits, a, b); }
   void add_need(const std::string& of, const dependencies::need& need) {
     all[of].needs.push_back(need);
     tie(of, need.resource);
-    if (need.same_node) link(together, of, need.resource);
   }
   void each_pair(const std::string& a, const std::string& b, auto use) {
     for (const auto& x : members_of(c, a))
@@ -39,6 +38,7 @@ struct builder {
   void add(const config::group& g) {
     for (std::size_t i = 0; i < g.members.size(); ++i) {
       all[g.members[i].text].group = g.name.text;
+      tie(g.members[i].text, g.members[0].text);
       if (i > 0 && !g.numbered) add_need(g.members[i].text, {g.members[i - 1].text, false, true, true});
     }
   }
@@ -55,13 +55,13 @@ struct builder {
   void add(const config::colocation& k) {
     each_pair(k.what, k.with, [&](const auto& x, const auto& y) {
       if (k.weight.must()) add_need(x, {y, k.with_role == config::role::promoted, k.by.empty()});
-      if (k.weight.must_not()) tie(x, y);
+      if (k.weight < score{}) tie(x, y);
     });
   }
   void add(const config::resource& r) {
     if (r.params.contains("needs")) all[r.name.text].needs.push_back({r.params.at("needs")});
     for (const auto& other : c.resources)
-      if ((!r.uses.empty() && !other.uses.empty()) || (r.numbered && other.numbered)) tie(r.name.text, other.name.text);
+      if (!r.uses.empty() && !other.uses.empty()) tie(r.name.text, other.name.text);
   }
 };
 
@@ -76,12 +76,8 @@ std::map<std::string, dependencies> dependencies_in(const config::cluster& c) {
   for (const auto& each : c.resources) b.add(each);
   for (const auto& r : c.resources) {
     auto& d = b.all[r.name.text];
-    d.together = reachable(b.together, r.name.text);
     d.tied = reachable(b.tied, r.name.text);
     d.waits_for = reachable(b.waits, r.name.text);
-    auto is_near = [&](const std::string& name) { return d.together.contains(members_of(c, name).front()); };
-    for (const auto& k : c.colocations)
-      if (k.weight.must_not() && (is_near(k.what) || is_near(k.with))) ++d.rivals;
   }
   return std::move(b.all);
 }

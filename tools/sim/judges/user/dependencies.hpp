@@ -17,10 +17,8 @@ struct dependencies {
 
   std::string group;
   std::vector<need> needs;  // it cannot serve without these
-  resource_names together;  // they must share its node; includes itself
   resource_names tied;      // by mandatory constraints, in either direction: a dependent must stop before a restart
   resource_names waits_for; // `tied`, and whatever an optional or serial order puts in front of these
-  std::size_t rivals = 0;   // they must not share its node
 };
 
 [[nodiscard]] std::map<std::string, dependencies> dependencies_in(const config::cluster& c);

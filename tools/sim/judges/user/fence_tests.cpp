@@ -40,8 +40,7 @@ public:
     if (tested_ && *tested_ == name_of(op.machine))
       report(op.at, "I17",
              fmt::format("{} is healthy and not yet fenced, but its fence request causes the {} of {}", tested_->text,
-                         op.action, op.slice),
-             {symptom::request_costs_service, op.slice, *tested_, op.at});
+                         op.action, op.slice));
     disturbed(op.at);
   }
 

@@ -42,8 +42,7 @@ public:
     if (event.kind != truth_kind::fence_landed) return;
     count_case();
     if (has_cause(node) || stop_failed_.contains(node) || event.at < cause_at_[node] + lands_within) return;
-    report(event.at, "I9", node.text + " is fenced, although it is healthy and no agent has failed a stop there",
-           {symptom::needless_fencing, {}, node, cause_at_[node]});
+    report(event.at, "I9", node.text + " is fenced, although it is healthy and no agent has failed a stop there");
     cause_at_[node] = event.at;
   }
 
@@ -62,8 +61,7 @@ private:
     if (proof.kind != config::proof_kind::power || joined == boots_.end() || !world_.health().has_power(proof.target))
       return;
     if (off_at_.contains(proof.target) && off_at_[proof.target] + lands_within > joined->second) return; // a late join
-    report(at, "I4", proof.target.text + " counts as powered off, and has never lost its power",
-           {symptom::runs_twice, {}, proof.target, at});
+    report(at, "I4", proof.target.text + " counts as powered off, and has never lost its power");
   }
 
   [[nodiscard]] bool has_cause(const node_name& node) const {

@@ -62,8 +62,6 @@ void world_health::struck(instant at, const fault& f) {
           devices_.push_back({kind.asked_by, kind.target, kind.replaceable ? at : until});
         else if constexpr (requires { kind.target; })
           devices_.push_back({{}, kind.target, until});
-        else if constexpr (requires { kind.slice; })
-          for (const auto& node : kind.on.empty() ? nodes(1) : kind.on) extend(agents_until_[{kind.slice, node}]);
       },
       f.what);
 }
@@ -93,11 +91,24 @@ bool world_health::can_fence(const node_name& executor, const node_name& target,
   return std::ranges::none_of(devices_, [&](const auto& d) { return d.affects(executor, target, since); });
 }
 
+bool world_health::has_agent_fault(const std::string& resource, const node_name& node, instant since,
+                                   bool of_starts_too) const {
+  const auto applies = [&]<class K>(const K& kind) {
+    if constexpr (health_detail::is_one_of<K, faults::agent_fails, faults::agent_hangs>)
+      if (!of_starts_too && (kind.action == "start" || kind.action == "promote")) return false;
+    if constexpr (requires { kind.on; } && !std::is_same_v<K, faults::boot_starts>)
+      return includes(kind.on, node) && (kind.slice.empty() || kind.slice == resource);
+    return false;
+  };
+  return std::ranges::any_of(periods_, [&](const auto& p) { return p.until > since && std::visit(applies, p.what); });
+}
+
 bool world_health::agent_ok(const std::string& resource, const node_name& node, instant since) const {
-  return std::ranges::none_of(agents_until_, [&](const auto& a) {
-    const auto& [of, on] = a.first;
-    return a.second > since && (of.empty() || of == resource) && (on.empty() || on == node);
-  });
+  return !has_agent_fault(resource, node, since, true);
+}
+
+bool world_health::agent_can_stop(const std::string& resource, const node_name& node, instant since) const {
+  return !has_agent_fault(resource, node, since, false);
 }
 
 bool world_health::has_power(const node_name& node) const {

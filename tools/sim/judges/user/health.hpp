@@ -27,6 +27,8 @@ public:
   [[nodiscard]] bool link_ok(const node_name& a, const node_name& b, instant since) const; // in both directions
   [[nodiscard]] bool can_fence(const node_name& executor, const node_name& target, instant since) const;
   [[nodiscard]] bool agent_ok(const std::string& resource, const node_name& node, instant since) const;
+  // At most its starts and promotions fail, so the resource can leave the node.
+  [[nodiscard]] bool agent_can_stop(const std::string& resource, const node_name& node, instant since) const;
   [[nodiscard]] bool daemon_started(const node_name& node, instant since) const;
   [[nodiscard]] bool has_power(const node_name& node) const;
   [[nodiscard]] bool has_daemon(const node_name& n) const { return machines_.contains(n) && machines_.at(n).daemon; }
@@ -66,10 +68,11 @@ private:
     [[nodiscard]] bool affects(const node_name& a, const node_name& b, instant since) const;
   };
 
+  bool has_agent_fault(const std::string& resource, const node_name& node, instant since, bool of_starts_too) const;
+
   instant healed_at_{};
   std::map<node_name, machine> machines_;
-  std::vector<impaired_path> links_, devices_;                        // at most one entry for each fault of the plan
-  std::map<std::pair<std::string, node_name>, instant> agents_until_; // an empty name means all
+  std::vector<impaired_path> links_, devices_; // at most one entry for each fault of the plan
   std::vector<fault_period> periods_;
 };
 

@@ -17,7 +17,10 @@ duration rejoin_time(const config::cluster& c) {
 
 // A half may have to wait for three turns before it fences. A turn has room for an `off` of each voter in a half.
 duration turn_time(const config::cluster& c, std::size_t half) {
-  return 3 * (static_cast<int>(half) * 10s + c.tolerate / 2);
+  duration off = 10s;
+  for (const auto& d : c.devices)
+    if (d.params.contains("takes")) off = std::max<duration>(off, 1ms * std::stoll(d.params.at("takes")) + 2s);
+  return 3 * (static_cast<int>(half) * off + c.tolerate / 2);
 }
 
 struct survey {
@@ -114,7 +117,12 @@ void healthy_quorum::update(instant now, const log_view& log, const world_health
     degraded_ = degraded_ || health.was_degraded(n.name, world.since) ||
                 std::ranges::any_of(voters_, [&](const auto& v) { return !health.link_ok(n.name, v, world.since); });
   }
-  may_wait_ = may_wait_ || (half_since_ && now < *half_since_ + detection_time(c) + turn_time(c, voters_.size()));
+  // No turn is needed to read that a machine is off. The outlets of a machine with two supplies stay on.
+  const auto reads_on = [&](const voter& v) { return !voters_.contains(v.node) && health.has_power(v.node); };
+  const bool takes_turns = std::ranges::any_of(log.voters(), reads_on) ||
+                           std::ranges::any_of(c.devices, [](const auto& d) { return d.params.contains("supplies"); });
+  if (half_since_ && takes_turns && now < *half_since_ + detection_time(c) + turn_time(c, voters_.size()))
+    may_wait_ = true;
 }
 
 } // namespace troupe::sim

@@ -4,6 +4,7 @@
 // and starts that fail on other nodes.
 #include "messages/operations/text.hpp"
 #include "tools/sim/judges/user/assurance_judge.hpp"
+#include "tools/sim/judges/user/feasibility.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
 namespace troupe::sim {
@@ -62,17 +63,9 @@ private:
     begin({"I17", "the " + said.title + " was admitted", said.node, true});
     exempt_without_way_back();
     if (const auto* leaves = std::get_if<operations::leave>(&what))
-      exempt([&](const service& s) { return world_.config().shutdown_lock || is_pinned(s, leaves->node); });
-  }
-
-  // A resource that only its own node can run stops when that node leaves.
-  [[nodiscard]] bool is_pinned(const service& s, const node_name& node) const {
-    auto has_no_other_host = [&](const service& each) {
-      const auto hosts = hosts_for(world_, each);
-      return std::ranges::count(hosts, node) == std::ssize(hosts);
-    };
-    return has_no_other_host(s) || std::ranges::any_of(world_.relations(s.resource).tied,
-                                                       [&](const auto& r) { return has_no_other_host({r}); });
+      exempt([&](const service& s) {
+        return world_.config().shutdown_lock || !could_do_without(world_, s, leaves->node);
+      });
   }
 
   void exempt_without_way_back() {

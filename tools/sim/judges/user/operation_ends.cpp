@@ -28,8 +28,7 @@ public:
       if (r.result || !r.deadline || at < world_.log().time_of(*r.deadline)) continue;
       auto& clock = overdue_.insert(*before.try_emplace(key.id, at).first).first->second;
       if (can_decide() && clock.count(world_))
-        report(at, "I17", fmt::format("{} is past its deadline {}", title_of(r), clock.text()),
-               {symptom::request_not_done, {}, {}, clock.since()});
+        report(at, "I17", fmt::format("{} is past its deadline {}", title_of(r), clock.text()));
     }
   }
 
@@ -37,8 +36,7 @@ public:
 
   // Operators have cancelled it.
   void at_end(instant end) override {
-    if (const auto* r = first_open())
-      report(end, "I17", title_of(*r) + " never ends", {symptom::request_not_done, {}, {}, end});
+    if (const auto* r = first_open()) report(end, "I17", title_of(*r) + " never ends");
   }
 
 private:

@@ -38,7 +38,7 @@ TEST_CASE("operation costs: quorum must outlast an admitted leave") {
   CHECK_FALSE(c.objects_after(60s));
   c.truth(truth_kind::daemon_down, n3, {}, truth_cause::left);
   REQUIRE(c.objects_after(100s));
-  CHECK(c.first().seen.what == symptom::request_costs_quorum);
+  CHECK(c.first().text.ends_with("the cluster has lost quorum"));
 }
 
 TEST_CASE("operation costs: only a fault that the operation cannot cope with excuses a lost service") {

@@ -120,8 +120,7 @@ public:
     std::erase_if(exits_due_, [&](const auto& due) {
       if (at < due.second + exits_within) return false;
       if (world_.quorum().contains(due.first) && world_.health().machine_ok(due.first, due.second))
-        report(at, "I17", "the daemon of " + due.first.text + " still runs after a successful leave",
-               {symptom::request_not_done, {}, due.first, due.second});
+        report(at, "I17", "the daemon of " + due.first.text + " still runs after a successful leave");
       return true;
     });
   }
@@ -135,9 +134,7 @@ private:
       seen->second.admitted = seen->second.admitted || found.value.admitted;
       auto why = unpatched_node(found.value, seen->second);
       if (!why && found.value.result) why = judge_result(at, found.value, seen->second);
-      if (why)
-        report(at, "I17", fmt::format("the {} {}", operations::describe(found.value.what).title, *why),
-               {symptom::request_not_done, {}, {}, at});
+      if (why) report(at, "I17", fmt::format("the {} {}", operations::describe(found.value.what).title, *why));
       if (why || found.value.result) open_.erase(seen);
     }
   }
@@ -181,8 +178,7 @@ private:
       if (p == nullptr || p->client != operations::command_state::running || p->remaining.at(0) != patched) continue;
       if (auto why =
               success_check{world_, seen}.survivor([&](const auto&, const auto& node) { return node == patched; }))
-        report(at, "I17", fmt::format("{} is being patched, but {}", patched.text, *why),
-               {symptom::request_costs_service, {}, patched, at});
+        report(at, "I17", fmt::format("{} is being patched, but {}", patched.text, *why));
     }
   }
 

@@ -30,8 +30,7 @@ private:
       if (!blames_plug(f) || world_.health().has_power(f.node)) continue;
       if (fenced_at_.contains(f.node) && fenced_at_.at(f.node) > since) continue;
       if (!could_read(changed->node, f.node, since)) continue;
-      report(at, "I16", fmt::format("{} blames the working plug of {}: {}", changed->node.text, f.node.text, f.cause),
-             {symptom::other, {}, f.node, at});
+      report(at, "I16", fmt::format("{} blames the working plug of {}: {}", changed->node.text, f.node.text, f.cause));
     }
   }
 
@@ -43,8 +42,7 @@ private:
     if (miswired_ || device == nullptr || !cluster::was_seen_on(after, *device, c.target)) return;
     count_case();
     if (c.event == command::plug_event::reads_off)
-      report(at, "I16", fmt::format("the right plug of {} on {} is distrusted", c.target.text, c.device.text),
-             {symptom::other, {}, c.target, at});
+      report(at, "I16", fmt::format("the right plug of {} on {} is distrusted", c.target.text, c.device.text));
   }
 
   [[nodiscard]] bool could_read(const node_name& checker, const node_name& target, instant since) const {

@@ -31,8 +31,7 @@ private:
       if (std::ranges::any_of(all, [](const auto& each) { return each.second.checked || each.second.by_system; }))
         continue;
       report(at, "I6",
-             fmt::format("{} starts, and {} has never passed its health check", act->at.resource.text, need.resource),
-             {symptom::early_dependent, need.resource, all.begin()->first, all.begin()->second.since});
+             fmt::format("{} starts, and {} has never passed its health check", act->at.resource.text, need.resource));
     }
   }
 };

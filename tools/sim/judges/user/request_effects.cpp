@@ -28,8 +28,7 @@ public:
         continue;
       count_case();
       if (!is_in_progress(world_, d.resource) && clock.count(world_))
-        report(at, "I17", fmt::format("{} runs on {} {}, {}", d.resource, d.node.text, d.despite, clock.text()),
-               {d.seen, d.resource, d.node, clock.since()});
+        report(at, "I17", fmt::format("{} runs on {} {}, {}", d.resource, d.node.text, d.despite, clock.text()));
     }
   }
 
@@ -38,7 +37,6 @@ private:
     std::string resource;
     node_name node;
     std::string_view despite;
-    symptom seen = symptom::request_not_done;
     auto operator<=>(const duty&) const = default;
   };
 
@@ -46,8 +44,7 @@ private:
     std::set<duty> all;
     for (const auto& r : world_.config().resources) {
       const auto& name = r.name.text;
-      if (auto node = outdated_on(world_, r); !node.empty())
-        all.insert({name, node, "with old parameters", symptom::old_parameters});
+      if (auto node = outdated_on(world_, r); !node.empty()) all.insert({name, node, "with old parameters"});
       for (const auto& [node, instance] : world_.instances(name)) {
         if (!is_requested(world_, {name, instance.promoted}) && !debugged_.contains(name))
           all.insert({name, node, "against its target role or ticket"});
@@ -144,8 +141,7 @@ private:
           same != nullptr && same->since == since && world_.log().resource(resource) != nullptr)
         report(at, "I17",
                fmt::format("the restart of {} counts as done, but {} has run on {} since {}", subject, resource,
-                           node.text, show_time(since)),
-               {symptom::request_not_done, resource, node, since});
+                           node.text, show_time(since)));
     return true;
   }
 

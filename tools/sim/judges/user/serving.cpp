@@ -1,5 +1,7 @@
 // I8: every resource, clone instance and primary that can run on a healthy quorum does.
+// I7: after the faults, the placement obeys all mandatory rules.
 #include "tools/sim/judges/user/delays.hpp"
+#include "tools/sim/judges/user/feasibility.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
 #include <fmt/format.h>
@@ -14,37 +16,43 @@ class serving_observer final : public user_judge {
 public:
   using user_judge::user_judge;
 
-  void see(const truth_event& event) override {
-    const service s{event.slice, event.kind == truth_kind::promoted};
-    if (s.promoted || event.kind == truth_kind::service_started) outages_.erase(s);
+  // A service that appears during a failed start has not recovered.
+  void operation(const operation_event& op) override {
+    if (op.action != "start" && op.action != "promote") return;
+    const service s{op.slice, op.action == "promote"};
+    if (op.status == 0 && world_.find(op.slice, name_of(op.machine)) != nullptr) outages_.erase(s);
+    op.began() ? void(starting_.insert(s)) : void(starting_.erase(s));
   }
 
   void each_second(instant at) override {
     std::erase_if(outages_, [&](const auto& o) { return world_.log().resource(o.first.resource) == nullptr; });
     for (const auto& s : services_of(world_.config())) {
       if (!is_short(world_, s)) {
-        outages_.erase(s);
+        if (!starting_.contains(s)) outages_.erase(s);
         continue;
       }
       auto& clock = outages_.try_emplace(s, at).first->second;
-      if (!could_run(s)) continue;
+      // A needed service that is down is judged by itself.
+      if (!is_wanted(world_, s) || !has_its_needs(world_, s.resource) || is_blocked(world_, s.resource)) continue;
       count_case();
-      if (!is_in_progress(world_, s.resource) && clock.count(world_))
+      if (!is_in_progress(world_, s.resource) && could_grow(world_, s) && clock.count(world_))
         report(at, "I8",
-               fmt::format("{} {} {}; {} could run it", s.name(),
-                           serving_count(world_, s) == 0 ? "is down" : "lacks an instance", clock.text(),
-                           hosts_after_moves(world_, s).front().text),
-               {symptom::stays_down, s.resource, {}, clock.since()});
+               fmt::format("{} {} {}, although it could run", s.name(),
+                           serving_count(world_, s) == 0 ? "is down" : "lacks an instance", clock.text()));
+    }
+  }
+
+  void at_end(instant end) override {
+    for (const auto& s : services_of(world_.config())) {
+      if (is_blocked(world_, s.resource)) continue;
+      if (const auto rule = broken_rule(world_, s.resource); !rule.empty())
+        return report(end, "I7", "the final placement breaks the " + rule);
+      if (is_short(world_, s) && could_grow(world_, s)) report(end, "I7", s.name() + " has not recovered");
     }
   }
 
 private:
-  // A needed service that is down is judged by itself.
-  [[nodiscard]] bool could_run(const service& s) const {
-    return world_.quorum().exists() && is_wanted(world_, s) && has_its_needs(world_, s.resource) &&
-           !hosts_after_moves(world_, s).empty() && !is_blocked(world_, s.resource);
-  }
-
+  std::set<service> starting_;
   std::map<service, outage_clock> outages_;
 };
 

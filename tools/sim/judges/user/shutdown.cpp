@@ -34,8 +34,7 @@ public:
           key.boot != world_.log().find(cluster::member_key{node})->boot || was_left_alone(knows, r, node))
         continue;
       return report(event.at, "I17",
-                    fmt::format("the daemon of {} exits for a shutdown, and {} still runs", node.text, r),
-                    {symptom::unclean_shutdown, r, node, event.at});
+                    fmt::format("the daemon of {} exits for a shutdown, and {} still runs", node.text, r));
     }
   }
 

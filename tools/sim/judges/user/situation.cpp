@@ -1,16 +1,32 @@
 #include "tools/sim/judges/user/situation.hpp"
 
+#include "conf/timers.hpp"
 #include "tools/sim/machines/process_table.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::sim {
 
 using namespace std::chrono_literals;
 
 static constexpr std::size_t max_ended_calls = 20'000;
+// A recovery may need a call again, for example after a failover that had to be undone. More calls are no progress.
+static constexpr std::size_t max_repeats = 3;
+static constexpr duration longest_silence = 11s; // of a fence device that is not the only route
+
+template <class Kind>
+concept affects_links = requires(Kind kind) {
+  kind.from;
+};
+
+static instant time_in(const auto& times, const auto& key) {
+  return times.contains(key) ? times.at(key) : instant{};
+}
 
 void situation::see(const truth_event& event) {
   now_ = event.at;
   if (event.kind <= truth_kind::resumed) return see_machine(event);
+  if (event.kind == truth_kind::fault_began || event.kind == truth_kind::fault_ended) repeats_.clear();
   if (event.slice.empty()) return;
   auto& all = instances_[event.slice];
   const auto node = name_of(event.machine);
@@ -30,10 +46,18 @@ void situation::see(const truth_event& event) {
     failed_at_[event.slice] = event.at;
 }
 
+void situation::disturb_member(instant at) {
+  member_disturbed_at_ = at;
+  const bool may_restart = at <= daemon_stopped_at_ + detection_time(config());
+  detected_by_ = std::max(detected_by_, at + (may_restart ? detection_time(config()) : 2 * config().tolerate));
+}
+
 void situation::see_machine(const truth_event& event) {
   const auto node = name_of(event.machine);
   health_.see(event);
-  if (log_.is<cluster::joined>(node)) member_disturbed_at_ = event.at;
+  repeats_.clear();
+  if (event.kind == truth_kind::daemon_down && event.cause != truth_cause::power_off) daemon_stopped_at_ = event.at;
+  if (log_.is<cluster::joined>(node)) disturb_member(event.at);
   if (event.kind != truth_kind::power_off) return;
   quorum_.left(node);
   std::erase_if(open_calls_, [&](const auto& c) { return c.second.node == node; });
@@ -43,19 +67,27 @@ void situation::struck(instant at, const fault& f) {
   now_ = at;
   health_.struck(at, f);
   journals_.struck(at, f);
-  if (std::visit(
-          [](const auto& kind) {
-            return requires {
-              kind.from;
-            };
-          },
-          f.what))
-    member_disturbed_at_ = at;
+  if (std::visit([](const auto& kind) { return affects_links<decltype(kind)>; }, f.what)) disturb_member(at);
 }
 
 void situation::logged(const log_line& line) {
   health_.logged(line);
   journals_.logged(line);
+}
+
+// Each instance of a clone causes its own notifications, and a fence attempt reads the power several times.
+instant situation::counts_until(const operation_event& op, call_kind kind) {
+  const auto rounds = op.action == "notify" ? config().nodes.size() : kind == call_kind::fencing ? 3 : 1;
+  const auto key = fmt::format("{} {} {} {} {}", op.machine.value, op.slice, op.action, op.notice, op.target);
+  if (++repeats_[key] > (kind == call_kind::monitor ? SIZE_MAX : max_repeats * rounds)) return {};
+  if (kind != call_kind::fencing || op.action != "status") return instant::max();
+  const auto is_other_level = [&](const config::fence_device& d) { return d.level != config().devices.front().level; };
+  const auto can_fence = [&](const config::node& n) {
+    return !n.witness && !n.light && log_.is<cluster::joined>(n.name);
+  };
+  const bool has_other_route =
+      std::ranges::any_of(config().devices, is_other_level) || std::ranges::count_if(config().nodes, can_fence) > 1;
+  return has_other_route ? op.at + longest_silence : instant::max();
 }
 
 void situation::operation(const operation_event& op) {
@@ -64,20 +96,23 @@ void situation::operation(const operation_event& op) {
   if (op.action == tells) return;
   const auto node = name_of(op.machine);
   if (op.began()) {
-    auto kind = op.action == checks              ? check
-                : op.action != "monitor"         ? action
-                : op.scope.starts_with("probe-") ? probe
-                                                 : monitor;
-    open_calls_[{op.machine, op.slice, op.scope}] = op.target.empty()
-                                                        ? call{kind, node, op.slice, op.at, instant::max()}
-                                                        : call{fencing, node, op.target, op.at, instant::max()};
+    const auto kind = !op.target.empty()               ? fencing
+                      : op.action == checks            ? check
+                      : op.action != "monitor"         ? action
+                      : op.scope.starts_with("probe-") ? probe
+                                                       : monitor;
+    const auto& subject = kind == fencing ? op.target : op.slice;
+    open_calls_[{op.machine, op.slice, op.scope}] = {
+        kind, node, subject, op.at, instant::max(), counts_until(op, kind), op.action == "start"};
     return;
   }
   const bool passed = op.action == checks && op.status == 0;
   if (passed && find(op.slice, node) != nullptr) instances_[op.slice][node].checked = true;
   auto ended = open_calls_.extract({op.machine, op.slice, op.scope});
   if (!ended || passed || (ended.mapped().kind == monitor && op.at < ended.mapped().from + 1s)) return;
-  ended.mapped().to = op.at;
+  // After a failed attempt, the target gets twice `tolerate` to rejoin.
+  ended.mapped().to =
+      op.at + (ended.mapped().kind == fencing && op.status != 0 && op.status != 2 ? 2 * config().tolerate : 0s);
   ended_calls_.push_front(std::move(ended.mapped()));
   if (ended_calls_.size() > max_ended_calls) ended_calls_.pop_back();
 }
@@ -92,7 +127,11 @@ void situation::applied(instant at, machine_index who, const node::applied_comma
   if (version != what.after->version_of(cluster::configuration_key{})) note_removals(what.after->config().value);
   log_.follow(at, *what.after);
   if (version != log_.config_version() || dependencies_.empty()) dependencies_ = dependencies_in(config());
-  if (what.what != nullptr && what.refused == refusal::none) read(what.what->what);
+  if (version != log_.config_version())
+    longest_lease_ = std::max(longest_lease_, conf::timers_of(config()).lease_lasts);
+  if (what.what == nullptr || what.refused != refusal::none) return;
+  if (what.what->from.by.user) repeats_.clear();
+  read(what.what->what);
 }
 
 void situation::note_removals(const config::cluster& next) {
@@ -124,12 +163,22 @@ bool situation::had_fault(const node_name& node, instant since) const {
   });
 }
 
+// A call may go on for its timeout, and land up to `late-margin` later.
+void situation::note_fencing(const node_name& target) {
+  auto& until = may_land_until_[target];
+  until = std::max(until, now_ + config().late_margin);
+  for (const auto& d : config().devices) until = std::max(until, now_ + d.timeout + config().late_margin);
+}
+
 void situation::read(const command::body& what) {
   if (const auto* join = std::get_if<command::node_joined>(&what))
     quorum_.joined(join->node), mass_loss_.erase(join->node);
   if (const auto* left = std::get_if<command::node_left>(&what)) quorum_.left(left->node);
-  if (const auto* failed = std::get_if<command::fence_failed>(&what)) attempt_failed_at_[failed->target] = now_;
+  if (const auto* late = std::get_if<command::late_power_off>(&what)) note_fencing(late->target);
+  for (const auto& [key, attempt] : log_.all<cluster::attempt_key>())
+    if (attempt.version == log_.index()) note_fencing(key.target);
   const auto* lost = std::get_if<command::node_lost>(&what);
+  if (lost != nullptr) reset_at_[lost->node] = now_ + longest_lease_;
   if (lost == nullptr || !log_.is<cluster::under_suspicion>(lost->node)) return;
   const auto& c = config();
   const auto since = now_ - 10 * c.tolerate - detection_time(c);
@@ -157,16 +206,23 @@ const situation::instance* situation::find(const std::string& resource, const no
 std::vector<const situation::call*> situation::calls(instant since) const {
   std::vector<const call*> found;
   for (const auto& [key, c] : open_calls_) found.push_back(&c);
-  for (auto c = ended_calls_.begin(); c != ended_calls_.end() && c->to > since; ++c) found.push_back(&*c);
+  for (auto c = ended_calls_.begin(); c != ended_calls_.end() && c->to + 2 * config().tolerate > since; ++c)
+    if (c->to > since) found.push_back(&*c);
   return found;
 }
 
 instant situation::failed_at(const std::string& resource) const {
-  return failed_at_.contains(resource) ? failed_at_.at(resource) : instant{};
+  return time_in(failed_at_, resource);
 }
 
-instant situation::attempt_failed_at(const node_name& target) const {
-  return attempt_failed_at_.contains(target) ? attempt_failed_at_.at(target) : instant{};
+instant situation::fencing_may_land_until(const node_name& target) const {
+  const auto* attempt = log_.find(cluster::attempt_key{target});
+  if (attempt != nullptr && attempt->ended == cluster::attempt::end::open) return instant::max();
+  return time_in(may_land_until_, target);
+}
+
+instant situation::reset_by_watchdog_at(const node_name& lost) const {
+  return time_in(reset_at_, lost);
 }
 
 } // namespace troupe::sim

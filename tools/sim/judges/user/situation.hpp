@@ -27,6 +27,8 @@ public:
     node_name node;
     std::string subject; // a resource, or the node that is fenced
     instant from, to;
+    instant counts_until{}; // as work that an outage has to wait for
+    bool is_start = false;
   };
 
   void begins(const scenario& s) override { health_.begins(s); }
@@ -51,7 +53,9 @@ public:
 
   [[nodiscard]] instant member_disturbed_at() const { return member_disturbed_at_; } // its machine, disk or links
   [[nodiscard]] instant failed_at(const std::string& resource) const;                // by itself; 0: never
-  [[nodiscard]] instant attempt_failed_at(const node_name& target) const;
+  [[nodiscard]] instant detected_by() const { return detected_by_; }                 // the latest fault of a member
+  [[nodiscard]] instant fencing_may_land_until(const node_name& target) const;
+  [[nodiscard]] instant reset_by_watchdog_at(const node_name& lost) const;
   // So many machines really had a fault when this node became suspected that the mass-loss brake applies.
   [[nodiscard]] bool is_in_mass_loss(const node_name& node) const { return mass_loss_.contains(node); }
   // `added` has the agent type of `removed` and is newer than its removal, and `removed` had no unique parameter value.
@@ -64,11 +68,15 @@ private:
   };
 
   void note_removals(const config::cluster& next);
+  void disturb_member(instant at);
+  [[nodiscard]] instant counts_until(const operation_event& op, call_kind kind);
+  void note_fencing(const node_name& target);
   void see_machine(const truth_event& event);
   void read(const command::body& what);
   [[nodiscard]] bool had_fault(const node_name& node, instant since) const;
 
-  instant now_{}, member_disturbed_at_{};
+  instant now_{}, member_disturbed_at_{}, detected_by_{}, daemon_stopped_at_{};
+  duration longest_lease_{};
   log_view log_;
   world_health health_;
   lost_majority journals_;
@@ -78,7 +86,8 @@ private:
   std::map<std::tuple<machine_index, std::string, std::string>, call> open_calls_; // by slice and scope
   std::deque<call> ended_calls_;                                                   // the latest first
   std::map<std::string, instant> failed_at_;
-  std::map<node_name, instant> attempt_failed_at_;
+  std::map<node_name, instant> may_land_until_, reset_at_;
+  std::map<std::string, std::size_t> repeats_; // of each call, since the latest fault or request
   std::set<node_name> mass_loss_;
   std::map<resource_name, removal> removed_; // only those without a parameter value of their own
 };

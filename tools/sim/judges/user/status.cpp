@@ -43,8 +43,7 @@ public:
       const bool down = is_short(world_, s);
       report(at, "I16",
              fmt::format("status on {} says ok, but {} has {} since {}", status->node.text, s.name(),
-                         down ? "been down or short of instances" : "had old parameters", show_time(since)),
-             {down ? symptom::false_ok : symptom::old_parameters, s.resource, status->node, since});
+                         down ? "been down or short of instances" : "had old parameters", show_time(since)));
     }
   }
 

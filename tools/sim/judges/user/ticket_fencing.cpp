@@ -26,8 +26,7 @@ private:
       if (!confirmed || !may_hold(node, revoked->ticket))
         report(at, "I9",
                fmt::format("the revocation of {} fences {}, which {}", revoked->ticket, node.text,
-                           confirmed ? "runs nothing that needs it" : "the operator has not confirmed"),
-               {symptom::needless_fencing, {}, node, at});
+                           confirmed ? "runs nothing that needs it" : "the operator has not confirmed"));
     }
   }
 

@@ -2,7 +2,6 @@
 
 #include "tools/sim/alternatives.hpp"
 #include "tools/sim/judges/testing/running_cluster.hpp"
-#include "tools/sim/known_failures.hpp"
 #include "tools/sim/requests/catalog.hpp"
 #include "tools/sim/world.hpp"
 
@@ -30,7 +29,7 @@ TEST_CASE("serving: faults and requests that concern something else excuse nothi
   }
   CHECK_FALSE(c.objects_after(7s));
   REQUIRE(c.objects_after(1s));
-  CHECK(c.first().seen.resource == "db");
+  CHECK(c.first().text.starts_with("db is down"));
 }
 
 TEST_CASE("serving: the lasting fault of one node only extends the limit") {
@@ -42,7 +41,7 @@ TEST_CASE("serving: the lasting fault of one node only extends the limit") {
   }
   SUBCASE("a partition") {
     c.strike(faults::partition{{name_of(n3)}, {}});
-    limit = 17s;
+    limit = 10s;
   }
   CHECK_FALSE(c.objects_after(limit));
   CHECK(c.objects_after(1s));
@@ -79,6 +78,18 @@ TEST_CASE("serving: a reason pauses the count, and does not reset it") {
   CHECK(c.objects_after(1s));
 }
 
+TEST_CASE("serving: retries on a node where the start fails do not renew the limit") {
+  running c(it_serves);
+  c.stop("db", n1);
+  c.strike(faults::agent_fails{{name_of(n1)}, "db", "start"});
+  for (int second = 1; second <= 11; ++second) {
+    c.begins(n1, "db", "77", "start");
+    c.now += 10ms;
+    c.judge->operation({c.now, n1, 1, "db", "77", "start", {}, 1});
+    CHECK(c.objects_after(990ms) == (second >= 8));
+  }
+}
+
 TEST_CASE("serving: a replica stands neither for the primary nor for another instance") {
   running c(it_serves);
   SUBCASE("no primary") {
@@ -88,7 +99,7 @@ TEST_CASE("serving: a replica stands neither for the primary nor for another ins
     c.stop("redis", n3);
   }
   REQUIRE(c.objects_after(8s));
-  CHECK(c.first().seen.resource == "redis");
+  CHECK(c.first().text.find("redis") != std::string::npos);
 }
 
 TEST_CASE("serving: a suspicion without a mass loss excuses nothing") {
@@ -138,15 +149,6 @@ TEST_CASE("answers and accepted commands must agree with the log") {
     let_pass(c, command::directive{directive_kind::standby, "n1"}, "root");
   }
   CHECK(c.objects_after(0s));
-}
-
-TEST_CASE("no symptom is a known failure without its cause") {
-  running c(it_serves);
-  for (int i = 0; i <= static_cast<int>(symptom::old_parameters); ++i) {
-    CAPTURE(i);
-    const evidence seen{static_cast<symptom>(i), "db", name_of(n1), c.now};
-    CHECK(match_known_failure({"I16", seen, c.both().world, {}}) == nullptr);
-  }
 }
 
 TEST_CASE("the generators cover every command that an operator may send") {

@@ -1,4 +1,4 @@
-#include "tools/sim/judges/user/votes_return.hpp"
+#include "tools/sim/judges/judges.hpp"
 
 #include <fmt/format.h>
 
@@ -19,7 +19,7 @@ public:
     count_case();
     for (const auto& node : due)
       if (std::ranges::count(world_.log().voters(), node, &voter::node) == 0)
-        report(at, "I7", fmt::format("{} is healthy, but has no vote", node.text), {symptom::other, {}, node, since_});
+        report(at, "I7", fmt::format("{} is healthy, but has no vote", node.text));
   }
 
 private:

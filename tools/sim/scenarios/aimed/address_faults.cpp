@@ -115,6 +115,15 @@ duration cut_off_voter(stage& s, const target& t) {
   return inject_for(s, longer_than_a_lease(s), faults::partition{from, {voter}});
 }
 
+// The holder loses its grants one after the other, so the first lapse proves nothing.
+duration cut_off_gradually(stage& s, const target& t) {
+  const auto voter = other_voter(s, t.holder);
+  const auto lasts = longer_than_a_lease(s);
+  s.inject(lasts, faults::partition{{t.holder}, {voter}});
+  s.after(s.log().config().tolerate / 2, [&s, t] { cut_off(s, t); });
+  return lasts + 3s;
+}
+
 // Disks that forget must stay a minority of the voters, so a plan with such disks keeps its voters.
 void choose_other_terms(stage& s, config::cluster& c) {
   std::vector<config::node*> able;
@@ -162,23 +171,26 @@ duration meddle(stage& s, const target& t) {
   return inject_for(s, 10s, faults::addresses_duplicated{});
 }
 
-constexpr std::array<incident, 17> incidents{lose_power,
-                                             cut_off,
-                                             cut_one_way,
-                                             pause_holder,
-                                             pause_holder,
-                                             kill_holding_daemon,
-                                             restart_in_maintenance,
-                                             lose_leader,
-                                             pause_disks,
-                                             restart_voter,
-                                             change_terms,
-                                             make_unfit,
-                                             make_unfit,
-                                             cut_off_voter,
-                                             cut_service_network,
-                                             cut_service_network,
-                                             meddle};
+constexpr auto incidents = std::to_array<incident>({lose_power,
+                                                    lose_power,
+                                                    cut_off,
+                                                    cut_off_gradually,
+                                                    cut_off_gradually,
+                                                    cut_one_way,
+                                                    pause_holder,
+                                                    pause_holder,
+                                                    kill_holding_daemon,
+                                                    restart_in_maintenance,
+                                                    lose_leader,
+                                                    pause_disks,
+                                                    restart_voter,
+                                                    change_terms,
+                                                    make_unfit,
+                                                    make_unfit,
+                                                    cut_off_voter,
+                                                    cut_service_network,
+                                                    cut_service_network,
+                                                    meddle});
 
 std::vector<target> served_addresses(stage& s) {
   std::vector<target> all;

@@ -16,6 +16,10 @@ void aim_power_cut(stage& s);       // the node that others depend on boots last
 void crash_at_start(stage& s);      // the start of a new resource crashes its machine, up to three times
 void aim_at_promises(stage& s);     // the node or site is lost whose loss `status` promises to survive
 
+// failing_calls.cpp
+void fail_calls(stage& s);
+void fence_slowly(stage& s);
+
 // reconfigurations.cpp
 void rename_volumes(stage& s);        // or exchange their disks
 void adopt_services(stage& s);        // their probes answer in any order

@@ -1,0 +1,60 @@
+// Faults that hit a call as it begins. A fault with a drawn name and time rarely meets a promotion or a reload.
+#include "messages/config/virtual_ip.hpp"
+#include "tools/sim/scenarios/address_draws.hpp"
+#include "tools/sim/scenarios/aimed/aimed_draws.hpp"
+#include "tools/sim/scenarios/aimed/stage.hpp"
+
+namespace troupe::sim {
+
+using namespace std::chrono_literals;
+
+static fault_kind failure_of(stage& s, const operation_event& call) {
+  const nodes caller{s.outside().inside().hardware(call.machine).name}, target{node_name{call.target}};
+  const bool hangs = one_in(s.random(), 4);
+  if (call.action == "on") return faults::fence_on_fails{target};
+  if (call.action == "off") return faults::fence_fails{.target = target, .asked_by = caller, .silent = hangs};
+  if (hangs) return faults::agent_hangs{caller, call.slice, call.action};
+  return faults::agent_fails{caller, call.slice, call.action};
+}
+
+static void cause_calls(stage& s) {
+  auto next = s.log().config();
+  auto& r = pick(s.random(), next.resources);
+  const auto node = s.any_host();
+  if (one_in(s.random(), 6)) return s.inject(s.between(10s, 20s), faults::pause{node});
+  if (one_in(s.random(), 5)) return s.inject(1ms, faults::service_dies{node, {}, true});
+  if (!one_in(s.random(), 3) || r.numbered || config::is_address(r)) {
+    const auto host = s.host_of(r.name.text);
+    if (one_in(s.random(), 2)) s.inject(s.between(40s, 70s), faults::agent_fails{{host}, r.name.text, "start"});
+    return s.inject(1ms, faults::service_dies{host, r.name.text});
+  }
+  change_parameter(r, s.random().below(1000));
+  s.request(command::config_set{s.log().config_version(), next, {}, {r.name}});
+}
+
+// Half of the faults outlast the retries on the same node.
+void fail_calls(stage& s) {
+  s.outside().inside().planned_calls().subscribe([&s, next = instant{}](const operation_event& call) mutable {
+    static const std::map<std::string_view, std::uint64_t> odds{
+        {"start", 3},        {"stop", 12},      {"notify", 8},       {"promote", 1}, {"demote", 2},
+        {"reload-agent", 1}, {"migrate_to", 2}, {"migrate_from", 2}, {"off", 2},     {"on", 3}};
+    if (call.at < next || !odds.contains(call.action) || !one_in(s.random(), odds.at(call.action))) return;
+    next = call.at + s.between(2s, 20s);
+    const auto lasts = one_in(s.random(), 2) ? 1ms : s.between(30s, 70s);
+    s.inject(lasts, failure_of(s, call));
+  });
+  s.after(10s, [&s] { s.repeat(8s, 20s, [&s] { cause_calls(s); }); });
+}
+
+// The cluster must be told of a device that is slower than 10 s (docs/guide/quorum.md).
+void fence_slowly(stage& s) {
+  for (const auto& n : s.log().config().nodes)
+    s.request(command::attributes{{{n.name, command::lifetime::forever, "slowest-off", "17s"}}});
+  s.after(s.between(15s, 25s), [&s] {
+    const auto node = s.any_host();
+    s.inject(s.between(60s, 80s),
+             one_in(s.random(), 2) ? fault_kind{faults::pause{node}} : faults::partition{{node}, s.others(node)});
+  });
+}
+
+} // namespace troupe::sim
