@@ -41,8 +41,8 @@ std::vector<node_name> lease_voters(const state& s, const node_name& holder) {
   auto all = lease_voters(s);
   const auto is_gone = [&](const node_name& node) {
     const auto* m = member_of(s, node);
-    return m != nullptr &&
-           (std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here) || is_lost_or_dead(*m));
+    return m == nullptr || // removed, but still a voter
+           std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here) || is_lost_or_dead(*m);
   };
   if (!s.has(feature::lone_holders) || is_gone(holder)) return all;
   const auto remaining = all.size() - static_cast<std::size_t>(std::ranges::count_if(all, is_gone));

@@ -134,6 +134,19 @@ TEST_CASE("after an election the expiry needs both sets of voters, until the hol
   CHECK(c.held("vip", "n1") == nullptr);
 }
 
+TEST_CASE("a holder stays its own voter when a node that has left is removed") {
+  address_script c;
+  c.run("vip", "n1");
+  c.lose("n2");
+  REQUIRE(c.say(command::node_left{node_name{"n3"}, c.session("n3")}, "n3") == refusal::none);
+  const std::vector alone{node_name{"n1"}};
+  REQUIRE(c.lease()->value.terms.back().voters == alone);
+  auto next = with_address();
+  next.nodes.pop_back();
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
+  CHECK(c.lease()->value.terms.back().voters == alone);
+}
+
 TEST_CASE("too many unconfirmed elections leave the addresses unguarded") {
   address_script c;
   c.run("vip", "n1");
