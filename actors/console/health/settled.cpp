@@ -19,8 +19,9 @@ namespace settling {
 
 using command::directive_kind;
 
-constexpr std::uint32_t hopeless_attempts = 3;                   // the cluster keeps trying, but the wait ends
-constexpr duration promotion_patience = std::chrono::minutes{2}; // agents set scores in a later monitor
+constexpr std::uint32_t hopeless_attempts = 3;                    // the cluster keeps trying, but the wait ends
+constexpr duration promotion_patience = std::chrono::minutes{2};  // agents set scores in a later monitor
+constexpr duration attribute_patience = std::chrono::seconds{30}; // agents such as ping set attributes with a delay
 constexpr std::size_t max_dependency_chain = 256;
 constexpr std::size_t max_explained = 256;
 
@@ -130,6 +131,9 @@ public:
     for (const auto& m : c_.members)
       if (awaits_fencing(c_, m.node)) awaiting_fencing_.push_back(m.node);
     find_expected_stops(configuration);
+    if (configuration != nullptr)
+      for (const auto& l : configuration->locations)
+        if (!l.where.empty()) placed_by_attributes_.insert(l.what);
     for (const auto& w : c_.waits) waits_[w.resource].push_back(&w);
     add_resource_findings(c_, facts_);
     add_node_findings(status, facts_);
@@ -282,6 +286,8 @@ private:
     if (is_at_rest(s.now)) return assess_resting(s);
     if (is_stopped_on_purpose(s, root)) return {};
     if (steps_.contains(root.resource)) return {settle_result::pending, explain(root)};
+    if (root.now == service_state::nowhere && is_among(root, placed_by_attributes_))
+      return {settle_result::blocked, explain(s), attribute_patience};
     return {settle_result::blocked, explain(s),
             root.now == service_state::not_promoted ? promotion_patience : usual_patience};
   }
@@ -422,8 +428,9 @@ private:
   std::map<resource_name, const service_line*> services_;
   std::map<resource_name, const step_line*> steps_; // the next one of each resource
   std::map<resource_name, earlier_state> earlier_;
-  std::set<resource_name> expected_stops_; // those that the change has stopped or demoted, and their dependents
-  bool retrying_ = false;                  // the plan assumes success, so it may never run out of steps
+  std::set<std::string> placed_by_attributes_; // resources and groups
+  std::set<resource_name> expected_stops_;     // those that the change has stopped or demoted, and their dependents
+  bool retrying_ = false;                      // the plan assumes success, so it may never run out of steps
   settle_verdict failed_, pending_, blocked_;
   std::size_t pending_count_ = 0;
 };

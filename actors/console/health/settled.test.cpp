@@ -80,6 +80,17 @@ TEST_CASE("settle: an idle cluster has not necessarily done what was requested")
   }
 }
 
+TEST_CASE("settle: a resource whose location depends on an attribute gets time for a delayed value") {
+  auto seen = running_db();
+  seen.status.cluster->holders.clear();
+  seen.status.cluster->services = {{.resource = db, .wanted = config::role::started}};
+  seen.status.cluster->services[0].now = service_state::nowhere;
+  config::cluster c;
+  CHECK(assess_goal({}, seen.plan, seen.status, &c).verdict.patience == usual_patience);
+  c.locations.push_back({.what = "db", .node = {}, .weight = score::minus_infinity(), .where = "not pingd"});
+  CHECK(assess_goal({}, seen.plan, seen.status, &c).verdict.patience == std::chrono::seconds{30});
+}
+
 TEST_CASE("settle: a slow fence device does not end the wait for the fencing of an online node") {
   auto seen = running_db();
   auto& c = *seen.status.cluster;
