@@ -37,7 +37,8 @@ class rank_observer final : public weather_observer {
 
   [[nodiscard]] bool is_named(const std::string& r) const {
     auto& c = *configuration();
-    return std::ranges::any_of(c.colocations, [&](auto& k) { return k.what == r || k.with == r; }) ||
+    return group_of(c, r) != nullptr || // its members are promoted together
+           std::ranges::any_of(c.colocations, [&](auto& k) { return k.what == r || k.with == r; }) ||
            std::ranges::any_of(c.tickets, [&](auto& t) { return t.what == r; }) ||
            std::ranges::any_of(c.locations, [&](auto& l) { return l.what == r; });
   }

@@ -176,8 +176,11 @@ bool is_unrelated_start(const situation& w, const std::string& resource, const s
     const auto* believed = std::get_if<cluster::running>(&h.second.value.now);
     return h.first.resource == r.name && (believed == nullptr || !believed->healthy);
   };
+  const auto is_dependent = [&](const std::string& other) {
+    return std::ranges::count(w.relations(other).needs, resource, &dependencies::need::resource) > 0;
+  };
   return r.clone && !r.promotable && c.is_start && there != nullptr && w.relations(resource).needs.empty() &&
-         !is_clone(w.config(), c.subject) && w.log().all<cluster::directive_key>().empty() &&
+         is_dependent(c.subject) && !is_clone(w.config(), c.subject) && w.log().all<cluster::directive_key>().empty() &&
          outdated_on(w, r).empty() && std::ranges::none_of(w.log().all<cluster::holder_key>(), is_unsettled);
 }
 
@@ -274,8 +277,8 @@ bool is_in_progress(const situation& w, const std::string& resource) {
   auto works = [&](const situation::call* c) {
     if (w.now() > c->counts_until) return false;
     if (c->kind == fencing) return !w.quorum().contains(node_name{c->subject}) || is_gated(w, node_name{c->subject});
-    if (is_unrelated_start(w, resource, *c)) return false;
-    return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node);
+    return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&
+           !is_unrelated_start(w, resource, *c);
   };
   return std::ranges::any_of(w.calls(w.now() - 1s), works) ||
          std::ranges::any_of(related, [&](const auto& r) { return waits_by_timer(w, r); });
