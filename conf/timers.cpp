@@ -44,7 +44,12 @@ constexpr row rows[] = {
      {1, &t::tick, 4},
      {},
      "faster heartbeat while a node has not answered the last one"},
-    {"idle-noop", &t::idle_noop, {3, &t::tick, 1}, {}, "an idle leader checks that a quorum can still write to disk"},
+    {"idle-noop",
+     &t::idle_noop,
+     {3, &t::tick, 1},
+     {},
+     "an idle leader checks that a quorum can still write to disk; with an odd number of healthy voters, the interval "
+     "grows to 10s"},
     {"own-index-stalled",
      &t::own_index_stalled,
      {1, &t::tolerate, 2},

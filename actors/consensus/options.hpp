@@ -15,6 +15,9 @@ namespace troupe::consensus {
 // Some rounds of consensus: from a loss to the start elsewhere there are four.
 inline constexpr duration longest_gathering = std::chrono::milliseconds{25};
 
+// How much later an idle cluster may notice a stall. Each empty batch costs every node one disk sync.
+inline constexpr duration longest_idle_pause = std::chrono::seconds{10};
+
 struct options {
   // --- times ---
   duration tick{};            // leader to all members: ballot, newest chosen slot

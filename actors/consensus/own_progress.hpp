@@ -20,6 +20,7 @@ public:
   void write_issued(sync_token newest, instant now); // a repeated token is ignored
   void write_finished(sync_token token, instant now);
   void journal_closed();
+  void nothing_to_commit(instant now) { advanced_at_ = now; } // the log stands still, but not for a fault
   void snapshot_data_received() { network_stall_ = {}; }
   // Call after each step. `newest` is the last slot known to be chosen anywhere. Returns whether `chosen` advanced.
   bool observe(slot_number chosen, slot_number newest, instant now);

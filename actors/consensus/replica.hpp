@@ -173,6 +173,7 @@ private:
     std::optional<instant> ticked_at{};  // with a tick of its own time, or with one that told of progress
     instant resent_at{};                 // what had no answer
     instant proposed_at{};               // the newest slot
+    instant calm_since{};                // no proposal of the owner, and no sign of a stall
     slot_number news{};                  // the newest chosen one with commands
     std::vector<journal_id> half{};      // we lead in an even split: only to elect these
     std::optional<instant> feed_at{};    // a crowd of learners gets what it has not been told
@@ -225,6 +226,8 @@ private:
   [[nodiscard]] instant lead_again(const leading_state& l) const;
   [[nodiscard]] duration between_ticks() const;
   void prove_writing(leading_state& l, instant now);
+  [[nodiscard]] bool may_pause_writes() const;
+  [[nodiscard]] duration idle_pause(const leading_state& l) const;
   void feed_learners(leading_state& l, effects& out);
   void send_ticks(leading_state& l, instant now, effects& out);
   void retransmit(leading_state& l, instant now, effects& out);

@@ -347,7 +347,9 @@ TEST_CASE("far behind, a node installs a snapshot fetched in chunks, also when c
     if (c.wire.empty()) c.wake("n1");
   }
   c.pass(2s);
-  for (auto name : {"n3", "n4"}) CHECK(c.at(name).applied == c.seen.newest());
+  const auto newest = c.seen.newest();
+  c.pass(400ms); // a voter learns of a no-op with the next tick
+  for (auto name : {"n3", "n4"}) CHECK(c.at(name).applied >= newest);
   for (auto& n : c.nodes) {
     c.crash(n);
     c.restart(n);

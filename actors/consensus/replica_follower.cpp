@@ -83,6 +83,8 @@ void replica::on(const node_name& from, journal_id sender, const tick& m, instan
   stalled_by_tick_ = m.stalled;
   take_chosen(m.number, m.chosen, out);
   catch_up_.told(from, m.chosen);
+  const bool has_open_slot = m.chosen > log_.chosen() || log_.find(log_.chosen().next()) != nullptr;
+  if (may_pause_writes() && !has_open_slot) own_.nothing_to_commit(now);
   // The leader's election lies in what we have, and we have not seen it.
   unfit_ = unfit_ || (m.number.era > voters_.era() && log_.chosen() >= m.chosen);
   auto reply = make_ack(m.number, now);

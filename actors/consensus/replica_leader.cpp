@@ -17,7 +17,7 @@ void replica::begin_leading(const campaign& won, std::vector<journal_id> half, i
   if (!won.base_known_by().empty()) catch_up_.told(won.base_known_by(), won.base());
   leading_state l{won.number(), std::move(open), won.last(),    false, now - limits_.tick,
                   now,          log_.chosen(),   log_.chosen(), {},    {}};
-  l.proposed_at = now;
+  l.proposed_at = l.calm_since = now;
   l.half = std::move(half);
   led_ = won.number();
   for (const auto& v : voters_.voters()) l.acked[v.journal] = now;
@@ -53,7 +53,7 @@ proposal_result replica::propose(shared_batch value, instant now, effects& out) 
   if (size_of(*value) > limits_.max_batch_bytes || value->commands.size() > max_batch_commands)
     return refused::too_large;
   if (l.open.empty()) l.progress_at = now;
-  l.proposed_at = now;
+  l.proposed_at = l.calm_since = now;
   auto commands = value->commands.size();
   auto slot = l.open.add(std::move(value));
   trace_(now, [&] { return fmt::format("proposing slot {} with {} entries", slot.value, commands); });
@@ -116,10 +116,26 @@ void replica::lead(leading_state& l, instant now, effects& out) {
   prove_writing(l, now);
 }
 
+// With an even number of voters, a voter must know that its disk hangs before the link is cut, or it would fence a
+// healthy peer.
+bool replica::may_pause_writes() const {
+  return voters_.voters().size() % 2 == 1;
+}
+
+// Doubles with each empty batch while the cluster is calm. Stall time is counted only while slots are chosen, so any
+// sign of a stall brings back the shortest pause.
+duration replica::idle_pause(const leading_state& l) const {
+  if (!may_pause_writes()) return limits_.idle_noop;
+  return std::max(limits_.idle_noop, std::min(l.proposed_at - l.calm_since, longest_idle_pause));
+}
+
 // An idle leader shows itself that its disk and a majority still write. That goes out with the tick that is nearest to
 // its time, so that nobody wakes up for it alone.
 void replica::prove_writing(leading_state& l, instant now) {
-  if (!l.announced || !l.half.empty() || !l.open.empty() || now + limits_.tick / 2 < l.proposed_at + limits_.idle_noop) return;
+  if (own_.disk_slow(now)) l.calm_since = now;
+  if (!l.announced || !l.half.empty() || !l.open.empty()) return;
+  if (may_pause_writes()) own_.nothing_to_commit(now);
+  if (now + limits_.tick / 2 < l.proposed_at + idle_pause(l)) return;
   l.proposed_at = l.progress_at = now;
   l.open.add(std::make_shared<const batch>());
 }
@@ -263,6 +279,9 @@ void replica::on(const node_name& from, journal_id sender, const ack& m, instant
     tell_candidates(out);
   }
   contacts_.applied(from, m.applied);
+  // The newest slot takes a tick or two to be applied. The progress reports of relayed members do not arrive here.
+  const bool lags = (now >= l->progress_at + limits_.stall ? m.applied : m.applied.next()) < log_.chosen();
+  if (lags || !m.wards.empty()) l->calm_since = now;
 }
 
 } // namespace troupe::consensus

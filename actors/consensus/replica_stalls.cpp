@@ -51,6 +51,8 @@ bool replica::admit(const node_name& from, const message& m, instant now, effect
   peers_.received(from, m, {is_blocked(now), own_.disk_slow(now), may_exclude(), planted_.has(plant::trust_deaf_peer)},
                   now);
   const auto after = peers_.exclusion_of(from);
+  if (auto* l = std::get_if<leading_state>(&state_); l != nullptr && m.progress)
+    if (m.progress->disk_slow || m.progress->cause != stall_cause::none) l->calm_since = now;
   if (after == exclusion::none || after != before) tie_.heard(from, m, now);
   if (voters_.find(from, m.sender) != nullptr) {
     standing_.set_peer_stalled(after != exclusion::none && after != exclusion::deaf);

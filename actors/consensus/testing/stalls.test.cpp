@@ -90,6 +90,64 @@ TEST_CASE("stalls: a stalled node counts as silent after the limit, and returns 
     }
 }
 
+TEST_CASE("stalls: a calm cluster with an odd number of voters writes every ten seconds") {
+  for (const std::size_t count : {1U, 3U, 5U}) {
+    CAPTURE(count);
+    running c(count, 1);
+    const auto slots_in = [&](duration time) {
+      const auto before = c.seen.newest();
+      c.pass(time);
+      return c.seen.newest().since(before);
+    };
+    c.pass(30s);
+    CHECK(slots_in(100s) == 10);
+    c.propose(c.first, "x");
+    c.settle();
+    CHECK(slots_in(1s) >= 1); // it records on each disk that the command is chosen
+    c.crash(c.at(c.others[0]));
+    c.pass(30s);
+    CHECK(slots_in(100s) == 10);
+  }
+}
+
+TEST_CASE("stalls: a calm cluster notices a stall at most ten seconds later") {
+  for (const auto cause : {stall_cause::disk, stall_cause::network})
+    for (const std::string name : {"n1", "n2", "n3", "n4"})
+      for (const duration calm : {40s, 43s, 46s, 49s}) {
+        CAPTURE(name);
+        CAPTURE(cause);
+        running c(3, 1);
+        c.pass(calm);
+        if (cause == stall_cause::disk)
+          c.at(name).disk_hangs = true;
+        else
+          c.block_tcp(name);
+        c.pass(limit - 2s);
+        if (c.leader() != name) CHECK(c.silence_of(name) < 1s);
+        c.pass(longest_idle_pause + 5s);
+        CHECK(c.contact_of(name).withdrawn_for == cause);
+      }
+}
+
+TEST_CASE("stalls: a stall is counted at full speed on a node that needs a relay") {
+  running c(3);
+  c.cut(c.first, c.others[0]);
+  c.pass(40s);
+  REQUIRE(c.leader() == c.first);
+  c.at(c.others[0]).disk_hangs = true;
+  c.pass(limit + 8s);
+  CHECK(c.now - c.core(c.others[0]).leader_heard(c.now) > 4s);
+}
+
+TEST_CASE("stalls: a short freeze of all disks after a pause between writes is not reported") {
+  running c(3);
+  c.pass(40s);
+  for (auto& n : c.nodes) n.disk_hangs = true;
+  while (c.at(c.first).unsynced.empty()) c.pass(100ms);
+  c.pass(700ms);
+  for (const auto& n : c.nodes) CHECK(n.core->stalled(c.now).empty());
+}
+
 TEST_CASE("stalls: when all disks hang and recover one by one, no node is blamed") {
   for (const std::size_t count : {1U, 2U, 3U, 4U}) {
     CAPTURE(count);

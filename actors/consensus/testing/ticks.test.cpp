@@ -110,15 +110,15 @@ TEST_CASE("another `tolerate` is lived by at once: a leader's ticks, and how soo
   CHECK(c.seen.violation() == "");
 }
 
-TEST_CASE("an idle leader proves that it can write: with every third tick, and ticks no more often for it") {
-  cluster c{3, 1};
+TEST_CASE("an idle leader of two voters proves that it can write with every third tick, and ticks no more for it") {
+  cluster c{2, 1};
   REQUIRE(c.pass_until_leader());
   c.pass(1s);
   auto ticks = c.at("n1").ticks;
   auto slots = c.seen.newest();
   c.pass(12s);
   CHECK(c.seen.newest().since(slots) == 20);
-  CHECK(c.at("n1").ticks - ticks == 2 * 60);
+  CHECK(c.at("n1").ticks - ticks == 60);
   std::size_t proofs = 0;
   for (int i = 0; i < 30; ++i) {
     c.wake("n1");
