@@ -1,6 +1,7 @@
 #include "actors/attributes/book.hpp"
 
 #include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -20,16 +21,13 @@ void book::take(const cluster::state& whole) {
   of_records_.clear();
   of_findings_.clear();
   configured_.clear();
-  whole.for_each([this](const auto& key, const auto& entry) {
-    using key_type = std::remove_cvref_t<decltype(key)>;
-    row(cluster::row_change<key_type>{key, entry});
-  });
+  cluster::for_each_followed_row(whole, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = whole.index();
   forget_landed();
 }
 
 void book::take(const cluster::delta& news) {
-  for (auto& c : news.changes) std::visit([this](auto& one) { row(one); }, c);
+  cluster::for_each_followed_row(news, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = news.at;
   forget_landed();
 }

@@ -68,8 +68,6 @@ private:
   void row(const cluster::row_change<cluster::cleanup_key>& c);
   void row(const cluster::row_change<cluster::recovery_key>& c);
   void row(const cluster::row_change<cluster::findings_key>& c);
-  template <class Key>
-  void row(const cluster::row_change<Key>&) {} // none of ours
   void forget_landed();
 
   std::map<cluster::attribute_key, std::string> said_, of_records_, configured_;

@@ -1,5 +1,6 @@
 #include "actors/attributes/finding_publisher.hpp"
 
+#include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/trouble_attributes.hpp"
 #include "messages/findings/catalog.hpp"
@@ -13,14 +14,12 @@ void finding_publisher::take(const cluster::state& whole) {
   online_.clear();
   attributes_.clear();
   records_.clear();
-  whole.for_each([this](const auto& key, const auto& entry) {
-    row(cluster::row_change<std::remove_cvref_t<decltype(key)>>{key, entry});
-  });
+  cluster::for_each_followed_row(whole, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = whole.index();
 }
 
 void finding_publisher::take(const cluster::delta& news) {
-  for (const auto& c : news.changes) std::visit([this](const auto& one) { row(one); }, c);
+  cluster::for_each_followed_row(news, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = news.at;
 }
 

@@ -39,8 +39,6 @@ private:
   void row(const cluster::row_change<cluster::findings_key>& c);
   void row(const cluster::row_change<cluster::member_key>& c);
   void row(const cluster::row_change<cluster::charter_key>& c);
-  template <class Key>
-  void row(const cluster::row_change<Key>&) {}
 
   [[nodiscard]] std::vector<console::finding> relevant(command::finding_source source) const;
   [[nodiscard]] command::attributes attribute_changes(command::finding_source source) const;

@@ -83,6 +83,11 @@ const configuration& state::config() const {
   return found->value;
 }
 
+std::shared_ptr<const config::cluster> state::shared_config() const {
+  const auto& value = config().value;
+  return {find(configuration_key{})->shared, &value};
+}
+
 const charter& state::constitution() const {
   auto* found = find(charter_key{});
   TROUPE_ASSERT(found, "a state has a charter from genesis on");
@@ -165,7 +170,7 @@ void transaction::remember(const Key& key) {
   if (found == t.end()) {
     undo_.push_back([&t, key] { t.erase(key); });
   } else {
-    undo_.push_back([&t, key, before = std::move(found->second)] { t[key] = before; });
+    undo_.push_back([&t, key, before = std::move(found->second)] { t.insert_or_assign(key, before); });
   }
   touched_.push_back(key);
   if constexpr (std::is_same_v<Key, configuration_key>) state_.allowed_on_.clear();
@@ -252,7 +257,7 @@ void mirror::follow(const delta& d) {
           if (!row.now) return;
           add(state_.sum_, row.now->hash);
           recount<Key>(state_.bytes_, 0, row.now->bytes);
-          t[row.key] = *row.now;
+          t.insert_or_assign(row.key, *row.now);
         },
         one);
   if (state_.encoding_level() != level_before) state_.rehash();

@@ -36,6 +36,35 @@ struct entry {
   std::size_t bytes = 0; // encoded; 0 as long as it has no hash
 };
 
+// The configuration and the definitions make up most of a large state, and seldom change. All copies of a state, its
+// deltas and its followers share them. A write replaces the value, so a reference to `value` never shows a later one.
+template <class Record>
+concept shared_record = std::is_same_v<Record, configuration> || std::is_same_v<Record, definition>;
+
+template <shared_record Record>
+struct entry<Record> {
+  entry(Record record = {}, log_index written_by = {}, because why = {}, digest hashed = {})
+    : shared(std::make_shared<const Record>(std::move(record)))
+    , value(*shared)
+    , version(written_by)
+    , origin(why)
+    , hash(hashed) {}
+  entry(const entry&) noexcept = default;
+  // `value` is a reference so that all entries are read in the same way. Only construction can bind it again.
+  entry& operator=(const entry& other) noexcept {
+    if (this == &other) return *this;
+    std::destroy_at(this);
+    return *std::construct_at(this, other);
+  }
+
+  const std::shared_ptr<const Record> shared;
+  const Record& value;
+  log_index version;
+  because origin;
+  digest hash;
+  std::size_t bytes = 0;
+};
+
 // Encoded sizes of records. Earlier configurations, pending alerts and clients' answers have their own limits and do
 // not count: they grow even when a command removes something.
 struct state_bytes {
@@ -82,6 +111,8 @@ public:
   // These two exist from genesis on.
   [[nodiscard]] const configuration& config() const;
   [[nodiscard]] const charter& constitution() const;
+  // config().value, without a copy. It stays valid when the state changes or ends.
+  [[nodiscard]] std::shared_ptr<const config::cluster> shared_config() const;
   [[nodiscard]] bool has(feature f) const { return troupe::has(constitution().level, f); }
 
   // The level that decides how records are encoded and hashed: that of the charter, if there is one yet.
@@ -93,6 +124,10 @@ public:
   template <class Visit>
   void for_each(Visit visit) const {
     std::apply([&](auto&... t) { (visit_table(t, visit), ...); }, tables_);
+  }
+  template <class Visit>
+  void for_each_table(Visit visit) const {
+    std::apply([&](auto&... t) { (visit(t), ...); }, tables_);
   }
 
 private:

@@ -1,4 +1,5 @@
 #include "actors/cluster/changes.hpp"
+#include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/types/assert.hpp"
@@ -38,6 +39,54 @@ TEST_CASE("what was put and not committed is undone, also the digest") {
   CHECK(c.s.index() == index);
   CHECK(c.node("n1").reports == 2);
   CHECK(member_of(c.s, node_name{"n2"}));
+}
+
+TEST_CASE("copies, mirrors and kept versions share the configuration and the definitions") {
+  script c;
+  c.assemble();
+  const resource_name db{"db"};
+  const auto definition_in = [&](const state& s) {
+    return &s.find(definition_key{db, s.config().resources.at(db).defined_at})->value;
+  };
+  const auto before = c.s;
+  CHECK(&before.config() == &c.s.config());
+  CHECK(definition_in(before) == definition_in(c.s));
+
+  auto next = c.s.config().value;
+  std::ranges::find(next.resources, db, &config::resource::name)->priority = 7;
+  mirror follower(before);
+  c.say(command::config_set{c.s.version_of(configuration_key{}), next});
+  REQUIRE(c.s.config().value == next);
+  follower.follow({c.s.index(), c.s.now(), changes_of(c.s, c.last.touched), {}});
+  CHECK(&follower.now().config() == &c.s.config());
+  CHECK(definition_in(follower.now()) == definition_in(c.s));
+  CHECK(c.s.find(kept_version_key{before.version_of(configuration_key{})})->value.what == before.shared_config());
+  CHECK(definition_in(before)->priority == 0);
+}
+
+TEST_CASE("an undone change of the configuration brings back the shared value") {
+  script c;
+  const auto before = c.s;
+  {
+    transaction t(c.s, c.s.index().next(), c.clock, {});
+    t.update(configuration_key{}, [](configuration& next) { next.value.resources.clear(); });
+    CHECK(c.s.config().value.resources.empty());
+    CHECK_FALSE(before.config().value.resources.empty());
+  }
+  CHECK(&c.s.config() == &before.config());
+  CHECK(c.s.content() == before.content());
+}
+
+TEST_CASE("a follower gets only the tables that it has an overload for") {
+  script c;
+  std::size_t rows = 0;
+  const auto count_members = [&](const row_change<member_key>&) { ++rows; };
+  for_each_followed_row(c.s, count_members);
+  CHECK(rows == c.s.all<member_key>().size());
+  rows = 0;
+  c.join("n1");
+  for_each_followed_row(delta{c.s.index(), c.s.now(), changes_of(c.s, c.last.touched), {}}, count_members);
+  CHECK(rows == 1);
 }
 
 TEST_CASE("what one command writes twice, or erases again, counts as it is in the end") {

@@ -1,6 +1,7 @@
 #include "actors/resource/node_view.hpp"
 
 #include "actors/cluster/attributes.hpp"
+#include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
@@ -36,10 +37,7 @@ void node_view::take(const cluster::state& whole) {
   present_.clear();
   rounds_.clear();
   secret_copies_.clear();
-  whole.for_each([this](const auto& key, const auto& entry) {
-    using key_type = std::remove_cvref_t<decltype(key)>;
-    row(cluster::row_change<key_type>{key, entry});
-  });
+  cluster::for_each_followed_row(whole, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = whole.index();
   all_dirty_ = true;
   notice_death(before, std::move(held));
@@ -55,7 +53,7 @@ void node_view::take(const cluster::delta& news) {
     return std::holds_alternative<cluster::down>(next.here) || std::ranges::count(next.dead_marks, boot_) > 0;
   });
   auto held = may_die ? holdings() : std::vector<holding>{};
-  for (auto& c : news.changes) std::visit([this](auto& one) { row(one); }, c);
+  cluster::for_each_followed_row(news, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = news.at;
   notice_death(before, std::move(held));
 }
@@ -76,7 +74,7 @@ void node_view::notice_death(standing before, std::vector<holding> held) {
 
 void node_view::row(const cluster::row_change<cluster::configuration_key>& c) {
   if (!c.now) return;
-  configuration_ = std::make_shared<const cluster::configuration>(c.now->value);
+  configuration_ = c.now->shared;
   configured_at_ = c.now->version;
   priorities_ = cluster::priorities(configuration_->value);
   std::erase_if(failed_, [this](auto& name) { return !configuration_->resources.contains(name); });
@@ -96,7 +94,7 @@ void node_view::row(const cluster::row_change<cluster::kept_version_key>& c) {
 
 void node_view::row(const cluster::row_change<cluster::definition_key>& c) {
   if (c.now)
-    definitions_[c.key] = std::make_shared<const config::resource>(c.now->value);
+    definitions_[c.key] = c.now->shared;
   else
     definitions_.erase(c.key);
 }

@@ -108,8 +108,6 @@ private:
   void row(const cluster::row_change<cluster::storage_key>& c);
   void row(const cluster::row_change<cluster::cleanup_key>& c);
   void row(const cluster::row_change<cluster::attribute_key>& c);
-  template <class Key>
-  void row(const cluster::row_change<Key>&) {} // none of ours
   void handed_over(const cluster::row_change<cluster::holder_key>& c); // to another node
   void track_failure(const cluster::row_change<cluster::holder_key>& c);
   void notice_death(standing before, std::vector<holding> held);

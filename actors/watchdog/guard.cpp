@@ -1,5 +1,6 @@
 #include "actors/watchdog/guard.hpp"
 
+#include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>
@@ -47,17 +48,14 @@ void guard::row(const cluster::row_change<cluster::charter_key>& c) {
 guard::outputs guard::whole(instant now, const cluster::state& s) {
   holders_.clear();
   accepting_.clear();
-  s.for_each([this](const auto& key, const auto& entry) {
-    using key_type = std::remove_cvref_t<decltype(key)>;
-    row(cluster::row_change<key_type>{key, entry});
-  });
+  cluster::for_each_followed_row(s, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   std::erase_if(incoming_, [this](const auto& key) { return !holders_.contains(key); });
   seen_ = s.index();
   return consider(now);
 }
 
 guard::outputs guard::changed(instant now, const cluster::delta& d) {
-  for (const auto& one : d.changes) std::visit([this](const auto& each) { row(each); }, one);
+  cluster::for_each_followed_row(d, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   seen_ = d.at;
   return consider(now);
 }

@@ -97,8 +97,6 @@ private:
   void row(const cluster::row_change<cluster::member_key>& c);
   void row(const cluster::row_change<cluster::configuration_key>& c);
   void row(const cluster::row_change<cluster::charter_key>& c);
-  template <class Key>
-  void row(const cluster::row_change<Key>&) {}
 
   [[nodiscard]] std::set<instance> held() const; // of what accepts 'watchdog'
   [[nodiscard]] bool follows() const { return session_.value != 0 && seen_.value != 0; }

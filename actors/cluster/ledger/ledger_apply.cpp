@@ -38,8 +38,7 @@ void tell_root(ledger_actor* self, bool configuration_changed) {
   if (auto* m = member_of(state.content, state.set.self)) told.self = *m;
   told.is_to_go = told.self && is_told_to_go(state.content, *told.self);
   told.configuration_changed = configuration_changed;
-  if (configuration_changed)
-    told.configuration = std::make_shared<const config::cluster>(state.content.config().value);
+  if (configuration_changed) told.configuration = state.content.shared_config();
   told.index = state.content.index();
   told.level = state.content.constitution().level;
   for (const auto& [key, token] : state.content.all<token_key>()) told.tokens.push_back(token.value.key);

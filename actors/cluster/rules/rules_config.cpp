@@ -139,7 +139,8 @@ std::optional<log_index> reloadable_from(const standing& before, config::resourc
 
 void install_resources(transaction& t, const config::cluster& next, const std::set<resource_name>& reloadable) {
   auto* before = t.now().find(configuration_key{});
-  auto old = before ? before->value.resources : std::map<resource_name, standing>{};
+  const auto replaced = before ? before->shared : std::make_shared<const configuration>();
+  const auto& old = replaced->resources;
   std::set<node_name> witnesses; // before; nobody has ever looked there
   std::map<node_name, std::set<resource_name>> unsought;
   if (before)
@@ -153,7 +154,7 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
     auto found = old.find(r.name);
     auto* same = found == old.end() ? nullptr : t.now().find(definition_key{r.name, found->second.defined_at});
     auto defined_at = same && same->value == r ? found->second.defined_at : t.at();
-    t.put(definition_key{r.name, defined_at}, r);
+    if (defined_at == t.at()) t.put(definition_key{r.name, defined_at}, r);
     if (same && defined_at == t.at() && config::is_same_service(same->value, r))
       move_holders(t, r.name, found->second.defined_at, defined_at);
     if (same && defined_at == t.at())
@@ -162,14 +163,15 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
     if (same)
       record.resources[r.name].reloadable_from = reloadable_from(found->second, same->value, r, reloadable.contains(r.name));
   }
-  t.put(configuration_key{}, record);
+  t.put(configuration_key{}, std::move(record));
+  const auto& configured = t.now().config().resources;
   for (auto& [key, waits] : std::map(t.now().all<untold_key>()))
     if (!notifies(next, key.resource)) t.erase(key);
   for (auto& [key, waits] : std::map(t.now().all<succession_key>()))
     if (!notifies(next, key.resource)) t.erase(key);
   for (auto& [name, was] : old) {
     forget_definition(t, name, was.defined_at);
-    if (record.resources.contains(name)) continue;
+    if (configured.contains(name)) continue;
     t.erase(assignment_key{name});
     t.erase(notices_key{name});
     if (next.on_removal == config::removal_policy::release) release(t, name);
@@ -183,7 +185,7 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
     auto* open = t.now().find(inventory_key{key.node});
     auto pending = open && !offline ? open->value.pending : std::vector<resource_name>{};
     bool only_new = has_never_joined(t.now(), key.node);
-    for (auto& [name, standing] : record.resources)
+    for (auto& [name, standing] : configured)
       if (!old.contains(name) || (!only_new && (witnesses.contains(key.node) || unsought[key.node].contains(name))))
         pending.push_back(name);
     if (offline)

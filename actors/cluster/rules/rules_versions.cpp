@@ -74,7 +74,7 @@ void keep_version(transaction& t, const provenance& from, const command::config_
   kept_version_key before{t.now().version_of(configuration_key{})};
   const auto* noted = t.now().find(before);
   auto old = noted != nullptr ? noted->value : kept_version{};
-  old.what = std::make_shared<const config::cluster>(present);
+  old.what = t.now().shared_config();
   t.put(before, std::move(old));
   t.put(kept_version_key{t.at()}, {{}, t.now().now(), from.by.node, from.by.user.value_or(""), c.note});
   forget_oldest(t);
