@@ -84,7 +84,10 @@ instant next_placement(const director_state& state) {
 void place(director_actor* self) {
   auto& state = self->state;
   if (state.assigned_on_its_way || !state.places.wanted(seen(self)) || env::now_of(self) < next_placement(state)) return;
-  state.pace.ran(env::now_of(self), seen(self).config().resources.size());
+  const bool nodes_probe = std::ranges::any_of(seen(self).all<cluster::inventory_key>(), [&](const auto& owed) {
+    return cluster::acting_session(seen(self), owed.first.node).has_value();
+  });
+  state.pace.ran(env::now_of(self), seen(self).config().resources.size(), nodes_probe);
   state.places_after_gate = state.places.gate_has_opened();
   state.placing_causes = state.places.started();
   place_now ask{{}, std::exchange(state.unplaced, {})};
@@ -156,15 +159,21 @@ bool waits_for_placement(director_actor* self) {
          (state.places.gate_has_opened() && state.places.wanted(seen(self)));
 }
 
-void advise_all(director_actor* self) {
+// False: it is too early for advice.
+bool prepare_advice(director_actor* self) {
   auto& state = self->state;
-  if (waits_for_placement(self)) return;
+  if (waits_for_placement(self)) return false;
   auto late = state.late.update(seen(self), env::now_of(self));
-  if (!late) return; // the replica's first list of contacts is on its way
+  if (!late) return false; // the replica's first list of contacts is on its way
   state.ready.set_time(time_now(self));
   state.ready.set_late_nodes(std::move(*late));
   state.ready.set_failing_nodes(failing_nodes(seen(self), state.set.self, state.responding, time_now(self)));
-  for (auto& a : state.ready.take(seen(self))) {
+  return true;
+}
+
+void send_advice(director_actor* self, std::vector<advice> all) {
+  auto& state = self->state;
+  for (auto& a : all) {
     if (a.steps.empty() && !state.supervisors.contains(a.resource)) continue;
     if (a.steps.empty() && !cluster::standing_of(seen(self), a.resource) && !cluster::is_held(seen(self), a.resource)) {
       dismiss(self, a.resource);
@@ -176,6 +185,10 @@ void advise_all(director_actor* self) {
         past[s.at.node] = {f->value.in_a_row(), happened_at(self, f->value.last)};
     self->send(supervisor_of(self, a.resource), advised{std::move(a.steps), std::move(past)});
   }
+}
+
+void advise_all(director_actor* self) {
+  if (prepare_advice(self)) send_advice(self, self->state.ready.take(seen(self)));
 }
 
 void on_steps(director_actor* self, steps_due& due) {
@@ -356,6 +369,16 @@ void update_cores(director_actor* self, const cluster::delta& d) {
   state.places.note(seen(self), d);
 }
 
+// After a new configuration, ready() examines every resource.
+void go_on_with_large_configuration(director_actor* self) {
+  place(self);
+  if (!prepare_advice(self)) return go_on(self);
+  const auto all = std::make_shared<std::vector<advice>>();
+  threads::offload(
+      self, [self, all] { *all = self->state.ready.take(seen(self)); },
+      [self, all] { send_advice(self, std::move(*all)), go_on(self); });
+}
+
 void react(director_actor* self, const cluster::delta_ptr& what) {
   auto& state = self->state;
   auto& d = *what;
@@ -364,7 +387,7 @@ void react(director_actor* self, const cluster::delta_ptr& what) {
   state.losses->note(seen(self), d);
   if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);
   for (auto& told : d.told) on_told(self, told);
-  go_on(self);
+  cluster::has_large_configuration(d) ? go_on_with_large_configuration(self) : go_on(self);
 }
 
 void follow(director_actor* self, const cluster::delta_ptr& what) {

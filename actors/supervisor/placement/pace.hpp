@@ -15,15 +15,19 @@ namespace troupe::supervisor {
 class placement_pace {
 public:
   static constexpr std::size_t min_resources = 256; // with fewer, a run costs little more than a commit
-  static constexpr duration pause_per_resource = std::chrono::microseconds{200}; // about 20 times the cost of a run
+  static constexpr duration pause_per_resource = std::chrono::microseconds{200}; // 10 to 20 times the cost of a run
   static constexpr int max_burst = 8;                                            // runs without a pause
+  // While nodes probe, each run also computes the resources that cannot be assigned yet, and discards the result. The
+  // last probe of a node is urgent, so the longer pause does not delay the end.
+  static constexpr int probing_factor = 4;
 
-  void ran(instant now, std::size_t resources) {
+  void ran(instant now, std::size_t resources, bool nodes_probe = false) {
     if (resources < min_resources) {
       next_ = {};
       return;
     }
-    const duration pause = pause_per_resource * static_cast<duration::rep>(resources);
+    const duration pause =
+        pause_per_resource * static_cast<duration::rep>(resources) * (nodes_probe ? probing_factor : 1);
     // Urgent runs count too, but they never lengthen the wait beyond one pause.
     next_ = std::min(std::max(next_, now - (max_burst - 1) * pause), now) + pause;
   }
