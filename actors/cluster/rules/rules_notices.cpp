@@ -130,7 +130,7 @@ void ask_anew(transaction& t, const node_name& node) {
 static bool may_notify(const state& s, const resource_name& resource) {
   const auto* configured = standing_of(s, resource);
   const auto* defined = configured != nullptr ? definition_of(s, resource, configured->defined_at) : nullptr;
-  if (defined == nullptr || defined->clone) return true;
+  if (defined == nullptr || (defined->clone && defined->clone->notify)) return true;
   return std::ranges::any_of(s.config().value.groups, [](const auto& g) { return g.clone && g.clone->notify; });
 }
 

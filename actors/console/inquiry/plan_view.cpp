@@ -59,13 +59,16 @@ void promotions_to_come(plan_answer& out, const supervisor::plan& made) {
 }
 
 // What a node holds that is gone may run there, and serves nobody.
-void runs_after(plan_answer& out, const cluster::state& s, const std::vector<node_name>& failing) {
+// The answer lists only a part of a long result.
+std::vector<running_line> runs_after(const cluster::state& s, const std::vector<node_name>& failing) {
+  std::vector<running_line> out;
   for (auto& [key, found] : s.all<cluster::holder_key>()) {
     auto* there = cluster::member_of(s, key.node);
     bool gone = !there || !cluster::is_present(*there) || std::ranges::count(failing, key.node) > 0;
     if (!gone && std::holds_alternative<cluster::running>(found.value.now))
-      append(out.after, out.left_out, {key.resource, key.node, found.value.role});
+      out.push_back({key.resource, key.node, found.value.role});
   }
+  return out;
 }
 
 void add_deferred_stops(plan_answer& out, const cluster::state& before, const config::cluster& next) {
@@ -78,10 +81,10 @@ void add_deferred_stops(plan_answer& out, const cluster::state& before, const co
 }
 
 // For the resources that lack an instance or a primary when the plan ends.
-void add_rule_conflicts(plan_answer& out, const cluster::state& after) {
+void add_rule_conflicts(plan_answer& out, const cluster::state& after, const std::vector<running_line>& running) {
   const cluster::group_index groups(after.config().value);
   std::map<resource_name, config::role> reached;
-  for (auto& line : out.after) reached[line.resource] = std::max(reached[line.resource], line.role);
+  for (auto& line : running) reached[line.resource] = std::max(reached[line.resource], line.role);
   std::vector<resource_name> down;
   for (auto& r : after.config().value.resources)
     if (reached[r.name] < cluster::wanted_role(after, r, groups.of(r.name))) down.push_back(r.name);
@@ -140,11 +143,12 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   out.watchdog_wait = made.watchdog_wait;
   for (auto& [key, lease] : s.all<cluster::lease_key>())
     if (supervisor::fences_itself_without_quorum(s, key.node)) out.self_fencing.push_back(key.node);
-  runs_after(out, made.after, made.lost);
-  std::erase_if(out.after, [&](const running_line& line) { return made.unserved.contains(line.resource); });
+  auto running = runs_after(made.after, made.lost);
+  std::erase_if(running, [&](const running_line& line) { return made.unserved.contains(line.resource); });
+  for (const auto& line : running) append(out.after, out.left_out, line);
   for (const auto& name : made.unserved) append(out.unserved, out.left_out, name);
   for (const auto& name : made.served_alone) append(out.served_alone, out.left_out, name);
-  if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after);
+  if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after, running);
   out.fails_over_by_lease = cluster::fails_over_by_lease(made.after);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
   return out;

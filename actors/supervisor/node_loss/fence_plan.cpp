@@ -232,7 +232,8 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
   if (open) return consider_open(v, paces_[v.target], now, out);
   if (v.order == nullptr && !bugs_.skips_power_cycle && needs_power_cycle(v.s, v.target))
     return consider_power_cycle(v, now, out);
-  if (dead_but_held(v.s, v.target))
+  // dead_but_held() reads all holders, and this runs for each commit while the node is down.
+  if (std::ranges::count(unclean_.keys(), v.target, &holder_key::node) > 0 && dead_but_held(v.s, v.target))
     wait(v, fence_wait::dead_but_held,
          "fenced, but some resources do not accept this kind of fencing and are blocked until it reboots" +
            or_confirm(v.target));
