@@ -4,8 +4,10 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
@@ -14,6 +16,7 @@ static struct readings {
   _Atomic int64_t longest_turn; // CPU nanoseconds between two waits of the event loop
   _Atomic int64_t syncs;
   _Atomic int64_t bytes; // passed to pwrite; write_bytes in /proc counts whole folios of the page cache
+  _Atomic int64_t searches; // directories that were made for the probes of a search for stray instances
 } * shared;
 
 __attribute__((constructor)) static void map_readings(void) {
@@ -41,6 +44,11 @@ int epoll_pwait(int poller, struct epoll_event* events, int count, int timeout, 
 
 int epoll_wait(int poller, struct epoll_event* events, int count, int timeout) {
   return epoll_pwait(poller, events, count, timeout, NULL);
+}
+
+int mkdir(const char* path, mode_t mode) {
+  if (strstr(path, "/glance-") != NULL) ++shared->searches;
+  return (int)syscall(SYS_mkdirat, AT_FDCWD, path, mode);
 }
 
 int fsync(int file) {
