@@ -46,6 +46,7 @@ struct scene {
         see(mine.over(o->device, {.what = o->what, .called = true, .opposite_state = true})); // the power is on
       } else if (o != nullptr) {
         said += std::string(name_of(o->what.what)) + ":" + o->device.text + " ";
+        last_yields = o->what.yields;
       } else if (const auto* w = std::get_if<duties::withdraw>(&each)) {
         said += "withdraw:" + w->device.text + " ";
       } else if (const auto* l = std::get_if<orders::listen>(&each)) {
@@ -97,6 +98,7 @@ struct scene {
   // The log has come to its end.
   void nothing_follows() { see(mine.changed({s.s.index(), s.s.now(), {}, {}}, more = false)); }
 
+  bool last_yields = false;
   script s;
   duties mine{node_name{"n2"}};
   bool more = false; // of the log is known to follow
@@ -343,6 +345,7 @@ TEST_CASE("it came back in its old boot: given up, unless the attempt was asked 
   SUBCASE("after an off that may still land") {
     c.over("ipmi", aim::off, false);
     CHECK(c.told() == "FAILED(the node has rejoined; ipmi: no) confirm off:ipmi ");
+    CHECK(c.last_yields); // a silent plug must not keep the device from fencing another node
     c.over("ipmi", aim::confirm_off, false);
     CHECK(c.told() == "on:ipmi ");
   }

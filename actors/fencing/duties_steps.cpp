@@ -59,7 +59,8 @@ void duties::order_all(log_index id, duty& d, aim what, outputs& out) {
     if (!p.proves || (what == aim::on && !(p.reboot && p.tried))) continue;
     p.outstanding = true;
     p.reached = false;
-    job other{.attempt = id, .what = what, .target = d.target, .yields = what == aim::on};
+    // No failover waits for the reading after a withdrawn `off` either.
+    job other{.attempt = id, .what = what, .target = d.target, .yields = what == aim::on || d.at == phase::looking};
     out.push_back(order{name, what == aim::off ? off_job(id, d, p) : other});
   }
 }

@@ -71,10 +71,11 @@ std::vector<running_line> runs_after(const cluster::state& s, const std::vector<
   return out;
 }
 
-void add_deferred_stops(plan_answer& out, const cluster::state& before, const config::cluster& next) {
+void add_deferred_stops(plan_answer& out, const cluster::state& before, const config::cluster& next,
+                        const std::vector<running_line>& running) {
   for (auto& r : next.resources) {
     auto* known = r.target == config::role::stopped ? cluster::standing_of(before, r.name) : nullptr;
-    if (known == nullptr || std::ranges::count(out.after, r.name, &running_line::resource) == 0) continue;
+    if (known == nullptr || std::ranges::count(running, r.name, &running_line::resource) == 0) continue;
     if (cluster::definition_of(before, r.name, known->defined_at)->target != r.target)
       append(out.deferred_stops, out.left_out, r.name);
   }
@@ -150,7 +151,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   for (const auto& name : made.served_alone) append(out.served_alone, out.left_out, name);
   if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after, running);
   out.fails_over_by_lease = cluster::fails_over_by_lease(made.after);
-  if (asked.configuration) add_deferred_stops(out, s, *asked.configuration);
+  if (asked.configuration) add_deferred_stops(out, s, *asked.configuration, running);
   return out;
 }
 

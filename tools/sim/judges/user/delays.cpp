@@ -277,6 +277,10 @@ bool is_in_progress(const situation& w, const std::string& resource) {
   auto works = [&](const situation::call* c) {
     if (w.now() > c->counts_until) return false;
     if (c->kind == fencing) return !w.quorum().contains(node_name{c->subject}) || is_gated(w, node_name{c->subject});
+    // A node that was taken for dead stops all its resources before it probes any (docs/internals/safety.md).
+    const auto owes_probe = [&](const auto& r) { return possible_holders(w, r).contains(c->node); };
+    if (c->is_self_stop && w.log().is<cluster::joined>(c->node) && std::ranges::any_of(related, owes_probe))
+      return true;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&
            !is_unrelated_start(w, resource, *c);
   };

@@ -102,8 +102,14 @@ void situation::operation(const operation_event& op) {
                       : op.scope.starts_with("probe-") ? probe
                                                        : monitor;
     const auto& subject = kind == fencing ? op.target : op.slice;
-    open_calls_[{op.machine, op.slice, op.scope}] = {
-        kind, node, subject, op.at, instant::max(), counts_until(op, kind), op.action == "start"};
+    open_calls_[{op.machine, op.slice, op.scope}] = {kind,
+                                                     node,
+                                                     subject,
+                                                     op.at,
+                                                     instant::max(),
+                                                     counts_until(op, kind),
+                                                     op.action == "start",
+                                                     op.scope.starts_with("alone-")};
     return;
   }
   const bool passed = op.action == checks && op.status == 0;

@@ -28,7 +28,7 @@ public:
     std::string subject; // a resource, or the node that is fenced
     instant from, to;
     instant counts_until{}; // as work that an outage has to wait for
-    bool is_start = false;
+    bool is_start = false, is_self_stop = false;
   };
 
   void begins(const scenario& s) override { health_.begins(s); }
