@@ -93,6 +93,7 @@ struct contact_list {
   bool quorum_blocked = false;           // see replica::quorum_blocked
   std::vector<stalled_node> stalled{};
   instant listening_since{}; // the start of this replica: a member that was never heard is silent for at least as long
+  std::vector<node_name> unproven{}; // see replica::unproven_voters
 };
 
 // --- tells those who watch ---

@@ -53,6 +53,10 @@ proposal_result replica::propose(shared_batch value, instant now, effects& out) 
   if (size_of(*value) > limits_.max_batch_bytes || value->commands.size() > max_batch_commands)
     return refused::too_large;
   if (l.open.empty()) l.progress_at = now;
+  if (idle_pause(l) > limits_.idle_noop) {
+    l.unproven.clear();
+    for (const auto& v : voters_.voters()) l.unproven.push_back(v.node);
+  }
   l.proposed_at = l.calm_since = now;
   auto commands = value->commands.size();
   auto slot = l.open.add(std::move(value));
@@ -129,6 +133,11 @@ duration replica::idle_pause(const leading_state& l) const {
   return std::max(limits_.idle_noop, std::min(l.proposed_at - l.calm_since, longest_idle_pause));
 }
 
+std::vector<node_name> replica::unproven_voters() const {
+  const auto* l = std::get_if<leading_state>(&state_);
+  return l != nullptr ? l->unproven : std::vector<node_name>{};
+}
+
 // An idle leader shows itself that its disk and a majority still write. That goes out with the tick that is nearest to
 // its time, so that nobody wakes up for it alone.
 void replica::prove_writing(leading_state& l, instant now) {
@@ -192,6 +201,7 @@ void replica::on(const node_name& from, journal_id sender, const accepted& m, in
   if (l == nullptr || v == nullptr || m.number != l->number) return;
   if (!has_withdrawn(from)) contacts_.heard(from, now);
   l->acked[v->journal] = now;
+  std::erase(l->unproven, from);
   if (l->open.vote(m.slot, v->journal, voters_, l->half)) advance(*l, now, out);
 }
 

@@ -78,6 +78,9 @@ void note_contacts(inquiry& q, const consensus::contact_list& contacts, instant 
     else if (now >= *m.heard + quiet && cluster::acting_session(*q.state, m.node))
       q.briefly_silent.insert(m.node);
   }
+  for (const auto& node : contacts.unproven)
+    if (!faults.stalled.contains(node) && !faults.silent.contains(node) && cluster::acting_session(*q.state, node))
+      q.briefly_silent.insert(node);
 }
 
 void note_replica(inquiry& q, const consensus::replica_status& replica) {

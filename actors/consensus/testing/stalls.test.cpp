@@ -110,6 +110,19 @@ TEST_CASE("stalls: a calm cluster with an odd number of voters writes every ten 
   }
 }
 
+TEST_CASE("stalls: after an idle pause, the leader counts only on voters that have written") {
+  for (const std::string hung : {"", "n1", "n2", "n3"}) {
+    CAPTURE(hung);
+    running c(3, 1);
+    c.pass(43s);
+    if (!hung.empty()) c.at(hung).disk_hangs = true;
+    c.propose(c.first, "x");
+    c.pass(300ms);
+    CHECK(c.core(c.first).unproven_voters() ==
+          (hung.empty() ? std::vector<node_name>{} : std::vector{node_name{hung}}));
+  }
+}
+
 TEST_CASE("stalls: a calm cluster notices a stall at most ten seconds later") {
   for (const auto cause : {stall_cause::disk, stall_cause::network})
     for (const std::string name : {"n1", "n2", "n3", "n4"})
