@@ -211,7 +211,7 @@ void go_on(director_actor* self);
 
 void on_contacts(director_actor* self, const consensus::contact_list& c) {
   auto& state = self->state;
-  look l{env::now_of(self), time_now(self), c.leader_heard, c.members, c.listening_since};
+  look l{env::now_of(self), time_now(self), c.leader_heard, c.members, c.listening_since, c.quorum_blocked};
   for (auto& v : state.losses->judge(seen(self), l)) propose(self, std::move(v.what), v.why, {});
 }
 

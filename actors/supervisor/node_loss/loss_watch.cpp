@@ -130,7 +130,7 @@ loss_watch::measure loss_watch::advance(const look& l) {
   m.first = !last_;
   if (last_) {
     auto longest = timers_.contact_look + timers_.tick / 2;
-    m.growth = std::clamp(l.leader_heard - last_->leader_heard, duration{}, longest);
+    m.growth = l.quorum_blocked ? duration{} : std::clamp(l.leader_heard - last_->leader_heard, duration{}, longest);
     observed_ += m.growth;
     m.on_time = l.now - last_->now <= longest;
     m.sound = m.on_time && m.growth > duration{} && observed_ >= timers_.leader_settle;

@@ -44,6 +44,7 @@ struct look {
   instant leader_heard;
   std::vector<consensus::member_contact> members;
   instant listening_since{};
+  bool quorum_blocked = false; // the ticks may be waiting for a disk, so silence proves nothing
 };
 
 struct verdict { // to be proposed; `what` is node_lost, or suspected{lifted}
