@@ -22,7 +22,7 @@ CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
           for seed in (12, 16, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
-                       1015, 1026, 1033)]
+                       1015, 1026, 1033, 1119, 1184)]
 
 
 def run(*arguments):
@@ -81,6 +81,27 @@ def test_a_group_fails_over_during_a_long_cut(folder):
     arguments = ("run", "--seed", 4400005, "--scenario", plan)
     assert run(*arguments)[0] == 0
     assert "VIOLATED I8:" in run(*arguments, "--plant", "groups-wait-for-fenced")[1]
+
+
+def test_the_only_voter_does_not_blame_others_for_its_own_disk(folder):
+    cluster, plan, trace = folder / "cluster.toml", folder / "plan.toml", folder / "trace"
+    cluster.write_text("""
+        cluster.name = "pair"
+        fence.power = { agent = "fence_sim", targets = ["n1", "n2"] }
+        resource.db.agent = "ocf:troupe:simulated"
+        [node.n1]
+        key = "troupe-ed25519:Kds/TFOx7rXpMplI74o7SQxu98e0Iy7P7trYBF948bE="
+        addresses = ["10.0.0.1"]
+        [node.n2]
+        key = "troupe-ed25519:LaJd+0IzTo6462qt63juvnLmA4tdTgA+gM+UdHV5qhI="
+        addresses = ["10.0.0.2"]
+        voter = false
+        """)
+    plan.write_text('machines = 2\nfaults-for = "100s"\nquiet-for = "30s"\n'
+                    'fault = [{ at = "50s", kind = "disk-hangs", node = "n1", lasts = "12s" }]\n')
+    code, out = run("run", "--seed", 2, "--cluster", cluster, "--scenario", plan, "--trace", trace)
+    assert code == 0, out
+    assert "n2 is lost" not in trace.read_text()
 
 
 @pytest.mark.slow

@@ -1,6 +1,6 @@
 #include "tools/sim/log_view.hpp"
 
-#include "tools/sim/judges/plans.hpp"
+#include "tools/sim/judges/restraints.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/plans.hpp"
+#include "tools/sim/judges/restraints.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 #include "tools/sim/judges/excuses.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "tools/sim/judges/plans.hpp"
+#include "tools/sim/judges/restraints.hpp"
 
 #include <algorithm>
 

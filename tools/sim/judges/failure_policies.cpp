@@ -4,7 +4,6 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/trace.hpp"

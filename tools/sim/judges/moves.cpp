@@ -1,6 +1,5 @@
 // I9: a healthy resource without constraints does not move without a reason.
 #include "actors/cluster/holdings.hpp"
-#include "tools/sim/judges/plans.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 

@@ -2,7 +2,6 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "tools/sim/judges/plans.hpp"
 
 namespace troupe::sim {
 

@@ -87,7 +87,7 @@ void draw_sbd(scenario& s, random_source&) {
 void draw_sbd_missing(scenario& s, random_source& random) {
   const auto& node = s.machines.front();
   duration at = std::chrono::seconds{20 + static_cast<std::int64_t>(random.below(20))};
-  s.plan = {{at, std::chrono::seconds{25}, faults::daemon_restart{node}}};
+  s.plan = {{{}, {}, faults::sbd_missing{{node}}}, {at, std::chrono::seconds{25}, faults::daemon_restart{node}}};
 }
 
 } // namespace troupe::sim

@@ -177,6 +177,7 @@ void console_users::remove_a_node(int attempts_left) {
   if (attempts_left == 0 || log_.config().nodes.size() < at_.plan.machines.size() ||
       at_.k.now() >= instant{at_.plan.faults_for})
     return;
+  if (operations_.uses_old_client()) return send(console::order{command::node_removal{}});
   operations_.play(operations::remove_node{});
   at_.k.after(user_detail::removal_pause, at_.k.world(), [this, attempts_left] { remove_a_node(attempts_left - 1); });
 }

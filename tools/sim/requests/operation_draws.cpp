@@ -25,7 +25,8 @@ void request_operations(stage& s) {
   add_licence(s);
   auto kinds = alternatives_of<operations::request>();
   std::erase(kinds, operations::request{operations::remove_node{}});
-  const auto first = kinds[s.outside().options().seed % kinds.size()];
+  const auto seed = s.outside().options().seed;
+  const auto first = kinds[(seed + seed / 40) % kinds.size()]; // the deck repeats every 40 seeds
   // The judge of their costs needs a calm period before them.
   s.after(node_reports_within + 3s, [&s, first] {
     s.outside().users().operations().play(first);

@@ -321,6 +321,7 @@ struct fence_late { // says that it failed, and the power goes `by` later
     field("by", by);
   }
 };
+using sbd_missing = of_devices<"sbd-missing">; // tells the judges what the draw of that name does
 using wrong_plug = of_devices<"wrong-plug">; // the devices switch and read an unused outlet, which is off
 using fence_on_fails = of_devices<"fence-on-fails">; // `on` fails; all other actions work
 
@@ -364,8 +365,8 @@ using fault_kind =
                  faults::network_fails, faults::renumbering, faults::disk_hangs, faults::tcp_blocked,
                  faults::machine_shutdown, faults::port_closed, faults::launch_fails, faults::wrong_plug,
                  faults::fence_on_fails, faults::carrier_loss, faults::tracked_service_fails,
-                 faults::service_network_cut, faults::addresses_removed, faults::addresses_duplicated, faults::repair,
-                 faults::heal>;
+                 faults::service_network_cut, faults::addresses_removed, faults::addresses_duplicated,
+                 faults::sbd_missing, faults::repair, faults::heal>;
 inline constexpr std::size_t default_fault_kinds = 28; // the first kinds of the variant, of which the basic plan consists
 static_assert(std::is_same_v<std::variant_alternative_t<default_fault_kinds - 1, fault_kind>, faults::disk_replaced>);
 

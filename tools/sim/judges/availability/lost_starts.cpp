@@ -1,7 +1,7 @@
 // I14: a machine that goes down alone during a start has a failed start in the log. After two such failures, the next
 // start waits.
 #include "actors/cluster/holdings.hpp"
-#include "tools/sim/judges/plans.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>

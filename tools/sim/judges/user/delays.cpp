@@ -274,6 +274,11 @@ bool is_in_progress(const situation& w, const std::string& resource) {
   using enum situation::call_kind;
   if (w.quorum().may_wait() || w.now() < w.detected_by()) return true;
   const auto& related = w.relations(resource).waits_for;
+  // A rebooted node is drained before it is fenced for a resource that accepts only `power`.
+  const bool awaits_drain = std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
+    const auto* member = w.log().find(cluster::member_key{h.first.node});
+    return related.contains(h.first.resource.text) && member != nullptr && member->boot != h.first.boot;
+  });
   auto works = [&](const situation::call* c) {
     if (w.now() > c->counts_until) return false;
     if (c->kind == fencing) return !w.quorum().contains(node_name{c->subject}) || is_gated(w, node_name{c->subject});
@@ -281,6 +286,7 @@ bool is_in_progress(const situation& w, const std::string& resource) {
     const auto owes_probe = [&](const auto& r) { return possible_holders(w, r).contains(c->node); };
     if (c->is_self_stop && w.log().is<cluster::joined>(c->node) && std::ranges::any_of(related, owes_probe))
       return true;
+    if (c->kind == action && awaits_drain) return true;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&
            !is_unrelated_start(w, resource, *c);
   };

@@ -220,7 +220,9 @@ void aim_at_addresses(stage& s) {
   // Fitness is judged only while no directive exists, which is rare later in a run.
   using namespace aimed_addresses;
   constexpr std::array<incident, 3> of_fitness{make_unfit, make_unfit, cut_service_network};
-  const auto first = s.outside().options().drawn.has(only_addresses_draw) ? pick(s.random(), of_fitness) : nullptr;
+  const auto& drawn = s.outside().options().drawn;
+  auto first = drawn.has(only_addresses_draw) ? pick(s.random(), of_fitness) : nullptr;
+  if (drawn.has("first:addresses") && one_in(s.random(), 2)) first = meddle;
   s.after(calm_time(s), [&s, first] { strike_next(s, first); });
 }
 

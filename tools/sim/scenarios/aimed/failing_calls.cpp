@@ -23,6 +23,10 @@ static void cause_calls(stage& s) {
   const auto node = s.any_host();
   if (one_in(s.random(), 6)) return s.inject(s.between(10s, 20s), faults::pause{node});
   if (one_in(s.random(), 5)) return s.inject(1ms, faults::service_dies{node, {}, true});
+  if (one_in(s.random(), 8) && !r.numbered && !config::is_address(r)) { // only its monitor may be called
+    s.request(command::directive{command::directive_kind::maintenance, r.name.text});
+    return s.after(3s, [&s, name = r.name.text] { s.on(s.host_of(name)).kill_service(name, truth_cause::by_hand); });
+  }
   if (!one_in(s.random(), 3) || r.numbered || config::is_address(r)) {
     const auto host = s.host_of(r.name.text);
     if (one_in(s.random(), 2)) s.inject(s.between(40s, 70s), faults::agent_fails{{host}, r.name.text, "start"});
