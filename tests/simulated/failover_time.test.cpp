@@ -51,6 +51,10 @@ public:
     CHECK((reported.to - reported.from) / 1ms <= (started_at_ - from + precision) / 1ms);
   }
 
+  node_name leader_known_to(machine_index m) {
+    return std::get<console::node_status>(ask(m, console::ask_status{})).replica.leader;
+  }
+
   static node_name name_at(machine_index m) { return machine_names(m.value + 1).back(); }
 
   world machines;
@@ -151,13 +155,14 @@ TEST_CASE("failover time: it includes the time without quorum") {
     });
 }
 
-TEST_CASE("failover time: after a power cut of all nodes it counts from the first boot") {
+TEST_CASE("failover time: after a power cut of all nodes it counts from the boot of the leader") {
   scene s(3, n3);
   s.cut_power(n1, 1s);
   s.cut_power(n2, 40s);
   s.cut_power(n3);
-  const auto from = s.now();
+  auto from = s.now();
   s.pass(60s);
+  if (s.leader_known_to(n1) == scene::name_at(n2)) from += 39s;
   SUBCASE("boot-grace passes") {}
   SUBCASE("an operator confirms") {
     s.confirm_off(n3, n1);

@@ -14,15 +14,15 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
           "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
 # These need rarer faults: (invariant, seed, options).
-RARE_PLANTS = {"forget-power-on": ("I7", 14, "--seconds 120 --quiet 60 --also failing-on"),
-               "omit-warnings": ("I17", 31, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
+RARE_PLANTS = {"forget-power-on": ("I7", 4, "--nodes 3 --seconds 120 --quiet 60 --also failing-on"),
+               "omit-warnings": ("I17", 36, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
           for seed in (12, 16, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
-                       1015, 1026, 1033, 1119, 1184)]
+                       1015, 1026, 1033, 1086, 1119, 1184)]
 
 
 def run(*arguments):

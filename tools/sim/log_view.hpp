@@ -19,6 +19,7 @@ public:
   [[nodiscard]] log_index config_version() const { return config_version_; }
   [[nodiscard]] const std::vector<voter>& voters() const { return voters_; }
   [[nodiscard]] std::uint32_t level() const { return level_; }
+  [[nodiscard]] stamp after(duration d) const { return stamp_ + std::chrono::ceil<stamp::duration>(d); }
   [[nodiscard]] instant time_of(stamp cluster_time) const { return followed_at_ + (cluster_time - stamp_); }
   [[nodiscard]] bool lacks_storage(const node_name& node) const { return without_storage_.contains(node); }
 

@@ -139,6 +139,8 @@ sim_sources += files(
   'scenarios/aimed/failing_calls.cpp',
 )
 sim_command_sources += files(
+  'judges/user/operation_ends.cpp',
+  'judges/user/request_costs.cpp',
   'scenarios/scenario_file.cpp',
   'plants/catalog.cpp',
   'plants/hooks.cpp',
@@ -164,13 +166,11 @@ sim_judges_sources += files(
   'judges/user/health.cpp',
   'judges/user/healthy_quorum.cpp',
   'judges/user/operation_costs.cpp',
-  'judges/user/operation_ends.cpp',
   'judges/user/operation_limit.cpp',
   'judges/user/operation_results.cpp',
   'judges/user/plug_alarms.cpp',
   'judges/user/postconditions.cpp',
   'judges/user/readiness.cpp',
-  'judges/user/request_costs.cpp',
   'judges/user/request_effects.cpp',
   'judges/user/serving.cpp',
   'judges/user/shutdown.cpp',

@@ -19,10 +19,6 @@ concept affects_links = requires(Kind kind) {
   kind.from;
 };
 
-static instant time_in(const auto& times, const auto& key) {
-  return times.contains(key) ? times.at(key) : instant{};
-}
-
 void situation::see(const truth_event& event) {
   now_ = event.at;
   if (event.kind <= truth_kind::resumed) return see_machine(event);
@@ -172,8 +168,8 @@ bool situation::had_fault(const node_name& node, instant since) const {
 // A call may go on for its timeout, and land up to `late-margin` later.
 void situation::note_fencing(const node_name& target) {
   auto& until = may_land_until_[target];
-  until = std::max(until, now_ + config().late_margin);
-  for (const auto& d : config().devices) until = std::max(until, now_ + d.timeout + config().late_margin);
+  until = std::max(until, log_.after(config().late_margin));
+  for (const auto& d : config().devices) until = std::max(until, log_.after(d.timeout + config().late_margin));
 }
 
 void situation::read(const command::body& what) {
@@ -184,7 +180,7 @@ void situation::read(const command::body& what) {
   for (const auto& [key, attempt] : log_.all<cluster::attempt_key>())
     if (attempt.version == log_.index()) note_fencing(key.target);
   const auto* lost = std::get_if<command::node_lost>(&what);
-  if (lost != nullptr) reset_at_[lost->node] = now_ + longest_lease_;
+  if (lost != nullptr) reset_at_[lost->node] = log_.after(longest_lease_);
   if (lost == nullptr || !log_.is<cluster::under_suspicion>(lost->node)) return;
   const auto& c = config();
   const auto since = now_ - 10 * c.tolerate - detection_time(c);
@@ -218,17 +214,17 @@ std::vector<const situation::call*> situation::calls(instant since) const {
 }
 
 instant situation::failed_at(const std::string& resource) const {
-  return time_in(failed_at_, resource);
+  return failed_at_.contains(resource) ? failed_at_.at(resource) : instant{};
 }
 
 instant situation::fencing_may_land_until(const node_name& target) const {
   const auto* attempt = log_.find(cluster::attempt_key{target});
   if (attempt != nullptr && attempt->ended == cluster::attempt::end::open) return instant::max();
-  return time_in(may_land_until_, target);
+  return may_land_until_.contains(target) ? log_.time_of(may_land_until_.at(target)) : instant{};
 }
 
 instant situation::reset_by_watchdog_at(const node_name& lost) const {
-  return time_in(reset_at_, lost);
+  return reset_at_.contains(lost) ? log_.time_of(reset_at_.at(lost)) : instant{};
 }
 
 } // namespace troupe::sim

@@ -86,8 +86,8 @@ private:
   std::map<std::tuple<machine_index, std::string, std::string>, call> open_calls_; // by slice and scope
   std::deque<call> ended_calls_;                                                   // the latest first
   std::map<std::string, instant> failed_at_;
-  std::map<node_name, instant> may_land_until_, reset_at_;
-  std::map<std::string, std::size_t> repeats_; // of each call, since the latest fault or request
+  std::map<node_name, stamp> may_land_until_, reset_at_; // cluster time, which stands still without quorum
+  std::map<std::string, std::size_t> repeats_;           // of each call, since the latest fault or request
   std::set<node_name> mass_loss_;
   std::map<resource_name, removal> removed_; // only those without a parameter value of their own
 };
