@@ -155,15 +155,16 @@ TEST_CASE("failover time: it includes the time without quorum") {
     });
 }
 
-TEST_CASE("failover time: after a power cut of all nodes it counts from the boot of the leader") {
+TEST_CASE("failover time: after a power cut it counts from the boot of the node that declares the loss") {
   scene s(3, n3);
   s.cut_power(n1, 1s);
   s.cut_power(n2, 40s);
   s.cut_power(n3);
   auto from = s.now();
   s.pass(60s);
-  if (s.leader_known_to(n1) == scene::name_at(n2)) from += 39s;
-  SUBCASE("boot-grace passes") {}
+  SUBCASE("boot-grace passes") {
+    if (s.leader_known_to(n1) == scene::name_at(n2)) from += 39s;
+  }
   SUBCASE("an operator confirms") {
     s.confirm_off(n3, n1);
   }

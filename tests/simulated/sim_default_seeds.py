@@ -14,7 +14,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
           "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
 # These need rarer faults: (invariant, seed, options).
-RARE_PLANTS = {"forget-power-on": ("I7", 4, "--nodes 3 --seconds 120 --quiet 60 --also failing-on"),
+RARE_PLANTS = {"forget-power-on": ("I7", 9, "--nodes 3 --seconds 120 --quiet 60 --also failing-on"),
                "omit-warnings": ("I17", 36, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
