@@ -4,7 +4,7 @@ idle cluster. Each 20 resources are a clone, four groups of four that depend on 
 Times are CPU times of the daemon without its agents. Needs root and a C compiler.
 
 Each node searches for stray instances on a timer, with one agent call for each resource that it does not run. That work
-has its own row. The other rows are measured between two searches, and are marked if one overlaps them all the same."""
+has its own row. The other rows are measured between two searches, and are marked if a search overlaps them."""
 import argparse
 import contextlib
 import mmap

@@ -227,7 +227,7 @@ PLANTED = {
     "ignore-recovery": "1",
     "fence-each-other": "1",
     "retry-out-of-turn": "1",
-    "keep-executor": "7",
+    "keep-executor": "1",
     "wait-out-silence": "1",
     "stop-before-proof": "3",
     "keep-single-voter": "2",
@@ -286,19 +286,19 @@ PLANTED.update(OPERATION_PLANTS)
 DRAW_OF.update(dict.fromkeys(OPERATION_PLANTS, "operations"))
 
 ADDRESS_PLANTS = {
-    "lapse-early": "3",
+    "lapse-early": "5",
     "lease-without-grants": "3",
-    "keep-freed-address": "3",
-    "gate-in-maintenance": "4",
+    "keep-freed-address": "5",
+    "gate-in-maintenance": "18",
     "never-lapse": "2",
     "never-confirm-expiry": "2",
     "lease-needs-all-voters": "3",
     "skip-announcements": "1",
     "ignore-tracks": "5",
     "ignore-neighbours": "1",
-    "ignore-duplicate-address": "1",
-    "leave-address-removed": "1",
-    "stop-address-without-quorum": "18",
+    "ignore-duplicate-address": "9",
+    "leave-address-removed": "9",
+    "stop-address-without-quorum": "12",
 }
 PLANTED.update(ADDRESS_PLANTS)
 DRAW_OF.update(dict.fromkeys(ADDRESS_PLANTS, "only-addresses"))
