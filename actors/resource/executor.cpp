@@ -129,7 +129,7 @@ void send_report(executor_actor* self) {
 
 // Its machine is reset if that does not end in time.
 bool holds_guarded(executor_actor* self) {
-  if (self->state.view->lease_withdrawn()) return false;
+  if (!self->state.view->has_lease() && !self->state.lease_requested) return false;
   return std::ranges::any_of(self->state.view->holdings(), [](auto& h) {
     return h.how.definition->accepts.contains(config::proof_kind::watchdog);
   });
@@ -226,6 +226,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](const stop_all& s) { on_stop_all(self, s), then(); },
       [=](const forbidden_addresses& f) { self->state.addresses.forbidden = f.names, then(); },
+      [=](const lease_requested& l) { self->state.lease_requested = l.active; },
       [=](const stop_locally& s) { on_stop_locally(self, s), then(); },
       [=](const lives_here& l) { end_leftovers(self, l.found), then(); },
       [=](const leftover_ended& l) { on_leftover(self, l), then(); },

@@ -14,6 +14,10 @@ struct executor_ready {};
 struct forbidden_addresses { // a required track of each has failed on this node
   std::set<resource_name> names;
 };
+// To the executor, from the keeper of the watchdog. The other nodes may know a lease that this node's log lacks.
+struct lease_requested {
+  bool active = false;
+};
 // To the executor: the session that this life has joined in. Nothing is wanted of the node before it.
 struct session_is {
   session_id session;
@@ -143,6 +147,7 @@ struct boot_units {
 } // namespace troupe::resource
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::executor_ready)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::lease_requested)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::forbidden_addresses)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::session_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::rejoin_wanted)

@@ -22,7 +22,7 @@ void node_view::take(const cluster::state& whole) {
   auto held = holdings();
   member_.reset();
   storage_.reset();
-  lease_withdrawn_ = false;
+  has_lease_ = false;
   pending_.clear();
   holders_.clear();
   holder_versions_.clear();
@@ -100,7 +100,7 @@ void node_view::row(const cluster::row_change<cluster::definition_key>& c) {
 }
 
 void node_view::row(const cluster::row_change<cluster::lease_key>& c) {
-  if (c.key.node == self_) lease_withdrawn_ = c.now && c.now->value.seen == log_index{};
+  if (c.key.node == self_) has_lease_ = c.now && c.now->value.seen != log_index{};
 }
 
 void node_view::row(const cluster::row_change<cluster::member_key>& c) {

@@ -76,7 +76,7 @@ public:
   // Also of an earlier life, also without a session; and what was taken from us when our boot was declared dead, until
   // forget_taken().
   [[nodiscard]] std::vector<holding> holdings() const;
-  [[nodiscard]] bool lease_withdrawn() const { return lease_withdrawn_; } // nobody relies on this node's watchdog
+  [[nodiscard]] bool has_lease() const { return has_lease_; } // the other nodes rely on this node's watchdog
   void forget_taken() { taken_from_us_.clear(); }
   // Of these, what this node stops when it hears no leader: not what is left alone (maintenance, or managed = false).
   // But that as well if the others may take it for dead by time alone, counting on its end.
@@ -161,7 +161,7 @@ private:
   std::set<std::string> awaited_secrets_;
   bool secrets_changed_ = false;
   std::uint32_t level_ = 1;
-  bool lease_withdrawn_ = false;
+  bool has_lease_ = false;
   struct open_round {
     std::shared_ptr<const notice_round> what;
     std::optional<telling> tell; // us, in our present session

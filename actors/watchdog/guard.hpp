@@ -86,6 +86,7 @@ public:
   [[nodiscard]] std::optional<instant> next_deadline() const;
 
   [[nodiscard]] bool is_armed() const { return device_ == device::armed; }
+  [[nodiscard]] bool has_requested_lease() const { return lease_ == lease::active; }
 
 private:
   enum class device : std::uint8_t { unknown, idle, arming, armed, unstoppable };

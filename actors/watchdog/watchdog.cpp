@@ -65,7 +65,14 @@ void carry_out_one(keeper_actor* self, const guard::look&) {
           [](const caf::error&) {}); // it has crashed: a new session is about to come
 }
 
+void report_lease(keeper_actor* self) {
+  auto& state = self->state;
+  state.reported_lease = state.core->has_requested_lease();
+  if (state.executor) self->send(state.executor, resource::lease_requested{state.reported_lease});
+}
+
 void carry_out(keeper_actor* self, const guard::outputs& all) {
+  if (self->state.reported_lease != self->state.core->has_requested_lease()) report_lease(self);
   for (const auto& each : all) std::visit([self](const auto& one) { carry_out_one(self, one); }, each);
   self->state.alarm.set(self, self->state.core->next_deadline());
 }
@@ -87,6 +94,7 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
       [=](const own_session& s) {
         self->state.executor = s.executor;
         carry_out(self, self->state.core->session_is(env::now_of(self), s.session));
+        report_lease(self); // either actor may have restarted
       },
       [=](const let_go&) { carry_out(self, self->state.core->let_go()); },
       [=](const let_go_if_unleased&) { carry_out(self, self->state.core->let_go_if_unleased()); },

@@ -34,7 +34,8 @@ struct keeper_state {
   keeper_settings set;
   std::unique_ptr<guard> core;
   caf::actor executor;
-  std::string trouble; // why the device cannot be armed
+  bool reported_lease = false; // to the executor
+  std::string trouble;         // why the device cannot be armed
   std::string disarm_trouble;
   env::alarm alarm;
 };

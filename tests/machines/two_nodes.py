@@ -361,6 +361,17 @@ def test_its_board_is_lost_with_it(c):
 
 
 @pytest.mark.slow
+def test_a_survivor_without_a_watchdog_keeps_serving(c):
+    start(c, on="n2")
+    c["n2"].order("set", "resource.db.accepts=power,reboot,operator,watchdog", "--settle")
+    c.power.broken.add("n1")
+    c["n1"].machine.crash()
+    # The pauses between four rounds are longer than `no-contact-stop`.
+    c.wait("fencing fails four times", lambda: c["n2"].machine.log.read_text().count("cannot fence n1: power") >= 4)
+    assert [act for _, _, name, act in c.run_log.lines() if name == "db" and act in ("start", "stop")] == ["start"]
+
+
+@pytest.mark.slow
 def test_an_operator_s_word_counts_in_maintenance(c):
     rest = start(c, on="n1")
     c[rest].order("maintenance", "on")
