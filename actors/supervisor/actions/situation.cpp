@@ -69,6 +69,12 @@ std::uint32_t situation::failures(const resource_name& r, const node_name& n) co
 
 // --- what an act waits for ---
 
+// The node may have rebooted. Its join would then count a start or promotion as one that crashed the machine.
+static std::optional<wait> late_node_waits(const planning_context& context, const cell& at) {
+  if (!context.late.contains(at.node)) return std::nullopt;
+  return wait{at, hold::not_joined, {}, at.node};
+}
+
 std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
   auto* m = cluster::member_of(s_, at.node);
   if (!m || cluster::is_lost_or_dead(*m)) return wait{at, hold::unclean, {}, at.node};
@@ -205,6 +211,7 @@ std::optional<wait> situation::start_waits(const resource_name& r, const node_na
 std::optional<wait> situation::arrival_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
+  if (auto w = late_node_waits(context_, at)) return w;
   if (auto w = lease_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
@@ -304,6 +311,7 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
 std::optional<wait> situation::promote_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
   if (auto w = node_waits(at)) return w;
+  if (auto w = late_node_waits(context_, at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
   if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};

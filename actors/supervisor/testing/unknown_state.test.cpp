@@ -206,6 +206,15 @@ TEST_CASE("unknown state: a dependent does not start on the strength of a late n
   CHECK(c.go() == lines{"start app n1"});
 }
 
+TEST_CASE("unknown state: nothing starts on a late node") {
+  changing c(of({plain("db")}));
+  c.ready.set_late_nodes({n3});
+  c.assign("db", {"n3"});
+  CHECK(c.go().empty());
+  c.ready.set_late_nodes({});
+  CHECK(c.go() == lines{"start db n3"});
+}
+
 TEST_CASE("unknown state: a node is late until it rejoins or has been heard for `tolerate`") {
   script c;
   c.assemble();
