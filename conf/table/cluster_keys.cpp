@@ -64,7 +64,7 @@ section_spec cluster_section() {
           .since(feature::on_removal),
       key("max-operations", &cluster::max_operations,
           count(config::lowest_max_operations, config::highest_max_operations),
-          "How many operations a node runs at a time, including those that only wait. Lower it if many simultaneous "
+          "How many agent calls a node runs at a time, including those that only wait. Lower it if many simultaneous "
           "starts overload the memory or the storage.")
           .since(feature::operation_limit),
       health_key(),

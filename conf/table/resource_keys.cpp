@@ -45,9 +45,9 @@ static row<resource> operation_key(config::action a, duration resource::*timeout
     if (response != config::consequence::usual) r.on_fail[a] = response;
   };
   row_list<resource> keys{
-      key("timeout", timeout, operation_time(), "Time limit of the operation.")
+      key("timeout", timeout, operation_time(), "Time limit of the action.")
           .by_default(R"(`"60s"`; for a systemd unit, `"100s"`)", by_agent),
-      computed_key<resource>("on-fail", get, set, responses_to(a), "What to do when the operation fails.")
+      computed_key<resource>("on-fail", get, set, responses_to(a), "What to do when the action fails.")
           .since(feature::on_fail),
   };
   return key_group<resource>(name_of(a), description, keys);
@@ -273,10 +273,10 @@ section_spec resource_section() {
       check_key(),
       track_key(),
       drill_key(),
-      operation_key(action::start, &resource::start_timeout, "Options of the start operation."),
-      operation_key(action::stop, &resource::stop_timeout, "Options of the stop operation."),
-      operation_key(action::promote, &resource::promote_timeout, "Options of the promote operation."),
-      operation_key(action::demote, &resource::demote_timeout, "Options of the demote operation."),
+      operation_key(action::start, &resource::start_timeout, "Options of the start action."),
+      operation_key(action::stop, &resource::stop_timeout, "Options of the stop action."),
+      operation_key(action::promote, &resource::promote_timeout, "Options of the promote action."),
+      operation_key(action::demote, &resource::demote_timeout, "Options of the demote action."),
       migrate_key(),
       clone_key<resource>({numbered_key()}),
       clone_id_key<resource>(),

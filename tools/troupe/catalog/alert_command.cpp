@@ -75,8 +75,9 @@ void add_alert(CLI::App& troupe, work& chosen) {
                       "  troupe alert remove chat\n\n"
                       "`add` takes the keys of [alert.NAME] in cluster.toml(5), and lists with commas.\n"
                       "`add` and `remove` show the plan and, on a terminal, ask for confirmation.\n\n"
-                      "The test is sent from this node. Any voting node may have to send real alerts,\n"
-                      "so run the test on each of them. The exit status is 1 if a delivery fails.");
+                      "The test is sent from this node. Any node except a light node may have to send\n"
+                      "real alerts, so run the test on each of them. The exit status is 1 if a delivery\n"
+                      "fails.");
   auto o = std::make_shared<catalog::section_options>();
   catalog::declare_action(sub, o->action, {"add", "list", "show", "remove", "test"});
   sub.add_option("ALERT", o->name, "The name of the alert");
