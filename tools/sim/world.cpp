@@ -48,7 +48,7 @@ static node::tuning draw_sizes(const kernel& k) {
 
 static bool has_console(const draws& drawn) {
   return drawn.has("console") || drawn.has("operations") || drawn.has("operations-in-faults") ||
-         drawn.has("parallel-changes");
+         drawn.has("parallel-changes") || drawn.has("rolling-updates") || drawn.has("debug-starts");
 }
 
 static bool needs_watchdogs(const config::cluster& c) {

@@ -1,9 +1,8 @@
 // I14 as well: nobody touches what is in maintenance, and what ends there is noticed all the same: its monitors go on.
 #include "actors/cluster/holdings.hpp"
-#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/last_read.hpp"
 #include "tools/sim/judges/restraints.hpp"
-#include "tools/sim/judges/weather.hpp"
+#include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
@@ -20,13 +19,9 @@ constexpr duration decided_before = std::chrono::seconds{5}; // an act that was 
 constexpr duration calm_for_maintenance = std::chrono::seconds{10};
 constexpr duration time_to_tell = std::chrono::seconds{5};
 
-class maintenance_observer final : public log_observer {
+class maintenance_observer final : public weather_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
-  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
-
-  void see(const truth_event& event) override {
-    weather_.see(event);
+  void happened(const truth_event& event) override {
     read_.see(event);
     if (event.kind == truth_kind::daemon_up) alone_.erase(event.machine);
     if (event.kind == truth_kind::service_started) ended_.erase(event.slice);
@@ -111,10 +106,10 @@ private:
 
   bool is_settled(instant at, const std::string& slice, ending& e, const cluster::state& after) {
     auto since = maintained(slice, name_of(e.on));
-    bool judged = since && since->at <= e.at && weather_.network_calm(at, calm_for_maintenance) &&
-                  weather_.disks_calm(at, calm_for_maintenance) &&
-                  weather_.others_well(std::nullopt, at, calm_for_maintenance) &&
-                  weather_.agents_calm(slice, at, calm_for_maintenance);
+    bool judged = since && since->at <= e.at && outside().network_calm(at, calm_for_maintenance) &&
+                  outside().disks_calm(at, calm_for_maintenance) &&
+                  outside().others_well(std::nullopt, at, calm_for_maintenance) &&
+                  outside().agents_calm(slice, at, calm_for_maintenance);
     if (!judged) return true;
     count_case();
     for (auto& [key, h] : after.all<cluster::holder_key>()) {
@@ -130,7 +125,6 @@ private:
     return true;
   }
 
-  weather weather_;
   std::map<std::string, beginning> since_; // by subject
   last_read read_;
   std::map<std::string, ending> ended_;

@@ -64,12 +64,6 @@ void console_users::applied(const node::applied_command& what) {
   nodes_.applied(what);
 }
 
-machine_index console_users::any_member() {
-  auto online = at_.plan.machines;
-  std::erase_if(online, [&](const node_name& n) { return !log_.is<cluster::joined>(n); });
-  return at_.k.find(online.empty() ? pick(random_, at_.plan.machines) : pick(random_, online));
-}
-
 void console_users::monitor() {
   at_.ask({at_.k.find(pick(random_, at_.plan.machines)), console::ask_status{}}, {});
   at_.k.after(time_between(random_, 1s, 5s), at_.k.world(), [this] { monitor(); });

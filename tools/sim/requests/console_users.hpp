@@ -29,7 +29,7 @@ private:
   void remove_a_node(int attempts_left);
   void cause_promised_loss(const console::node_status& status);
   void undo_changes();
-  [[nodiscard]] machine_index any_member();
+  [[nodiscard]] machine_index any_member() { return at_.any_member(log_, random_); }
 
   workplace at_;
   random_source random_;

@@ -39,4 +39,19 @@ void request_operations_in_faults(stage& s) {
   s.repeat(8s, 30s, [&s] { s.outside().users().operations().play_any(); });
 }
 
+void request_rolling_updates(stage& s) {
+  s.repeat(15s, 30s, [&s] { s.outside().users().operations().play(operations::rolling_update{}); });
+}
+
+// The resource is stopped, because the request is refused for one that runs. Sometimes two operators ask at once.
+void request_debug_starts(stage& s) {
+  s.reconfigure([](config::cluster& c) { ensure_resource(c, "trial").target = config::role::stopped; });
+  s.repeat(8s, 30s, [&s] {
+    for (auto left = 1 + s.random().below(2); left > 0; --left) {
+      const auto node = s.any_host();
+      s.outside().ask({s.outside().inside().find(node), console::debug_start{resource_name{"trial"}, node}}, {});
+    }
+  });
+}
+
 } // namespace troupe::sim

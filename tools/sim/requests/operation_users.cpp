@@ -20,12 +20,6 @@ bool operation_users::uses_old_client() {
   return !are_available() || one_in(random_, 2);
 }
 
-machine_index operation_users::any_member() {
-  auto online = at_.plan.machines;
-  std::erase_if(online, [&](const node_name& n) { return !log_.is<cluster::joined>(n); });
-  return at_.k.find(online.empty() ? pick(random_, at_.plan.machines) : pick(random_, online));
-}
-
 const operations::request& operation_users::any_kind() {
   for (;;)
     if (const auto& kind = pick(random_, alternatives_of<operations::request>());

@@ -35,7 +35,7 @@ private:
   void change_leader();
   void later(duration most, std::function<void()> step);
   [[nodiscard]] const operations::request& any_kind();
-  [[nodiscard]] machine_index any_member();
+  [[nodiscard]] machine_index any_member() { return at_.any_member(log_, random_); }
   [[nodiscard]] bool is_unattended() const { return at_.k.now() >= at_.plan.unattended_from(); }
 
   const workplace& at_;

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "tools/sim/kernel.hpp"
+#include "tools/sim/log_view.hpp"
 #include "tools/sim/requests/exchange.hpp"
+#include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/scenario.hpp"
 
 namespace troupe::sim {
@@ -13,6 +15,11 @@ struct workplace {
   console_access ask;
   std::function<void(const fault&)> inject;
 
+  [[nodiscard]] machine_index any_member(const log_view& log, random_source& random) const {
+    auto online = plan.machines;
+    std::erase_if(online, [&](const node_name& n) { return !log.is<cluster::joined>(n); });
+    return k.find(pick(random, online.empty() ? plan.machines : online));
+  }
   // Does nothing if the fault would outlast the faults of the plan.
   void strike(duration lasts, fault_kind what) const {
     const auto now = k.now().time_since_epoch();

@@ -157,6 +157,8 @@ const std::vector<row>& rows() {
       aimed("watchdog-survivor", 0, isolate_guarded),
       aimed("operations", 0, request_operations),
       aimed("operations-in-faults", 5, request_operations_in_faults),
+      aimed("rolling-updates", 8, request_rolling_updates),
+      aimed("debug-starts", 12, request_debug_starts),
       // This one needs the complete plan.
       {"unattended", feature, 1, add_unattended_phase},
       // Restored snapshots and recovery

@@ -160,6 +160,8 @@ private:
     if (!weather_.network_calm(at, calm) || !weather_.disks_calm(at, calm) || !weather_.others_well(m, at, calm))
       return false;
     auto [from, to] = weather_.last_silence(m);
+    for (auto& p : health_.periods()) // the switch to a second network is part of the silence
+      if (std::holds_alternative<faults::network_fails>(p.what) && p.from < from && from < p.from + c.tolerate) from = p.from;
     bool silent = to > at - 2 * c.tolerate && from <= at - 3 * c.tolerate / 4; // or is back just now
     auto away = away_since_.find(m);
     bool away_too_long = away != away_since_.end() && at - away->second > c.restart_grace - c.tolerate / 2;

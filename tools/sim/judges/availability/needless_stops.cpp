@@ -7,8 +7,7 @@
 // good. A machine whose disk was full is as good as away until its daemon ends: it has no vote. Nor so soon after an
 // operator changed `tolerate` that somebody may have waited by the one before.
 #include "conf/timers.hpp"
-#include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/weather.hpp"
+#include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>
 
@@ -18,16 +17,14 @@ namespace troupe::sim {
 
 namespace {
 
-class needless_stops_observer final : public log_observer {
+class needless_stops_observer final : public weather_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
-  void see(const truth_event& event) override {
-    weather_.see(event);
+  void happened(const truth_event& event) override {
     if (event.kind == truth_kind::daemon_down) voteless_.erase(event.machine);
   }
   void struck(instant at, const fault& f) override {
     using namespace faults;
-    weather_.struck(at, f);
+    weather_observer::struck(at, f);
     auto until = f.lasts == duration{} ? at : at + f.lasts;
     std::visit(
         [&]<class K>(const K& kind) {
@@ -50,7 +47,7 @@ public:
       report(line.at, "I9", fmt::format("n{} {}; {}", line.machine.value + 1, line.text, why));
   }
   void each_second(instant at) override {
-    if (!configuration() || (weather_.troubled(at, {}).empty() && weather_.network_calm(at, {}))) return;
+    if (!configuration() || (outside().troubled(at, {}).empty() && outside().network_calm(at, {}))) return;
     if (!why_it_has_quorum(machine_index{0}, at).empty()) count_case();
   }
 
@@ -64,15 +61,15 @@ private:
     // The second of two voters may be elected some slots behind, and with small files that is a snapshot.
     if (voters_.size() > 1 && voters_.back().second.size() == 2 && at < voters_.back().first + calm) return {};
     auto cut = cut_within(at, calm);
-    if (voter_lost_ || !weather_.disks_calm(at, calm) || cut > tolerate) return {}; // the rest is for an election
-    auto troubled = weather_.troubled(at, calm);
+    if (voter_lost_ || !outside().disks_calm(at, calm) || cut > tolerate) return {}; // the rest is for an election
+    auto troubled = outside().troubled(at, calm);
     auto away = voteless_;
     away.insert(troubled.begin(), troubled.end());
     if (away.size() > (cut == duration{} ? 1 : 0)) return {};
     if (!quorum_without(away, at - calm)) return {};
     bool itself = troubled == std::vector{who};
-    if (itself && (weather_.changed(who) != weather_.last_silence(who).second ||
-                   weather_.silent_within(who, at, calm) >= stops_after * 3 / 4))
+    if (itself && (outside().changed(who) != outside().last_silence(who).second ||
+                   outside().silent_within(who, at, calm) >= stops_after * 3 / 4))
       return {};
     if (itself) return "it was silent for less";
     return cut > duration{} ? "links were in trouble for less" : "all but one machine are well, and it is";
@@ -109,7 +106,6 @@ private:
     return sum;
   }
 
-  weather weather_;
   duration tolerate_{}; // as configured
   instant retimed_at_{};
   duration retimed_from_{};
@@ -122,17 +118,15 @@ private:
 constexpr duration long_calm = std::chrono::seconds{35}; // longer than the brake and the gate after a fencing look back
 
 // I9: the leader does not change while all nodes are healthy.
-class steady_leader_observer final : public log_observer {
+class steady_leader_observer final : public weather_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
   void struck(instant at, const fault& f) override {
-    weather_.struck(at, f);
+    weather_observer::struck(at, f);
     // Datagrams move to the other network only after link-silent, which is also when an election begins. The move
     // and the election each take less than tolerate. Blocked TCP is no excuse.
     auto* failed = std::get_if<faults::network_fails>(&f.what);
     if (failed && !failed->only_tcp && configuration()) moved_by_ = at + 2 * configuration()->tolerate;
   }
-  void see(const truth_event& event) override { weather_.see(event); }
   void logged(const log_line& line) override {
     if (line.signal.kind != env::log_kind::became_leader) return;
     auto before = std::exchange(leads_, line.machine);
@@ -147,14 +141,13 @@ public:
 
 private:
   [[nodiscard]] bool is_calm(instant at) const {
-    return weather_.network_calm(at, long_calm) && weather_.disks_calm(at, long_calm) &&
-           weather_.others_well(std::nullopt, at, long_calm) && elected_ + long_calm <= at && moved_by_ <= at;
+    return outside().network_calm(at, long_calm) && outside().disks_calm(at, long_calm) &&
+           outside().others_well(std::nullopt, at, long_calm) && elected_ + long_calm <= at && moved_by_ <= at;
   }
   void fact(instant at, const command::command& what, const cluster::state&) override {
     bool others_vote = std::holds_alternative<command::voters_elected>(what.what);
     if (others_vote || std::holds_alternative<command::config_set>(what.what)) elected_ = at;
   }
-  weather weather_;
   instant elected_{}, moved_by_{};
   std::optional<machine_index> leads_;
 };

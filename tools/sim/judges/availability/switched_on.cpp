@@ -1,5 +1,6 @@
 // I7 as well: a machine that was switched off to prove it dead is switched on again, where its devices are to reboot.
 // An operator who does it first hides that from the others, but not from this judge: it watches who fenced.
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/disk_array.hpp"
 
@@ -74,6 +75,7 @@ private:
   void fact(instant at, const command::command& what, const cluster::state&) override {
     auto& c = *configuration();
     if (configured_since() == at) owed_.clear(); // other devices, perhaps
+    std::erase_if(failed_on_, [&](auto& f) { return !config::find_node(c, node_name{f.first}); });
     auto* p = std::get_if<command::fence_proof>(&what.what);
     if (!p || p->kind != config::proof_kind::power) return;
     auto off = tried_.find(p->target.text);

@@ -32,7 +32,7 @@ private:
       return;
     count_case();
     for (const auto& need : world_.relations(act->at.resource.text).needs)
-      if (need.ordered && is_only_on_absent_nodes(need.resource))
+      if (need.ordered && !need.of_primary && is_only_on_absent_nodes(need.resource))
         report(at, "I6",
                fmt::format("{} starts, although {} has not run since the power cut", act->at.resource.text,
                            need.resource));

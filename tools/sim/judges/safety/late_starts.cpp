@@ -2,8 +2,7 @@
 // all that a system has started (single_active.cpp).
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/weather.hpp"
+#include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>
 
@@ -14,12 +13,9 @@ namespace troupe::sim {
 
 namespace {
 
-class late_starts_observer final : public log_observer {
+class late_starts_observer final : public weather_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
-  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
-  void see(const truth_event& event) override {
-    weather_.see(event);
+  void happened(const truth_event& event) override {
     if (event.kind == truth_kind::started_unseen) unseen_[{event.machine, event.slice}] = event.at;
     if (event.kind == truth_kind::power_off)
       std::erase_if(looking_, [&](auto& l) { return l.first.first == event.machine; });
@@ -53,8 +49,8 @@ private:
   }
 
   [[nodiscard]] bool was_calm(const std::string& slice, instant at, duration span) const {
-    return weather_.network_calm(at, span) && weather_.disks_calm(at, span) &&
-           weather_.others_well(std::nullopt, at, span) && weather_.agents_calm(slice, at, span);
+    return outside().network_calm(at, span) && outside().disks_calm(at, span) &&
+           outside().others_well(std::nullopt, at, span) && outside().agents_calm(slice, at, span);
   }
   // It is to be started there anyway, or configured no more; or agents keep the node from looking.
   [[nodiscard]] bool is_excused(const place& here, instant at, const cluster::state& s) const {
@@ -69,7 +65,6 @@ private:
     return comes || busy || cluster::standing_of(s, r) == nullptr;
   }
 
-  weather weather_;
   std::map<place, instant> unseen_, looking_; // since
 };
 

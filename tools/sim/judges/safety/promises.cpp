@@ -3,9 +3,8 @@
 // no longer.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/stop_retries.hpp"
-#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
-#include "tools/sim/judges/weather.hpp"
+#include "tools/sim/judges/weather_observer.hpp"
 
 #include <fmt/format.h>
 
@@ -17,13 +16,9 @@ namespace {
 
 constexpr duration well_for = std::chrono::seconds{20}; // before it counts who was not told
 
-class notice_observer final : public log_observer {
+class notice_observer final : public weather_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
-  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
-
-  void see(const truth_event& event) override {
-    weather_.see(event);
+  void happened(const truth_event& event) override {
     if (event.kind == truth_kind::service_started) died_.erase({event.slice, event.machine});
     if (event.kind != truth_kind::service_stopped) return;
     up_since_[event.slice].erase(event.machine);
@@ -51,15 +46,15 @@ private:
   void judge(const operation_event& op) {
     auto asked = asked_since_.find(op.slice);
     bool judged = asked != asked_since_.end() && asked->second + well_for < op.at &&
-                  !unannounced_.contains(*act_number(op)) && weather_.network_calm(op.at, well_for) &&
-                  weather_.disks_calm(op.at, well_for) &&
-                  weather_.others_well(op.machine, op.at, well_for) && // which may just be back
-                  weather_.agents_calm(op.slice, op.at, well_for);
+                  !unannounced_.contains(*act_number(op)) && outside().network_calm(op.at, well_for) &&
+                  outside().disks_calm(op.at, well_for) &&
+                  outside().others_well(op.machine, op.at, well_for) && // which may just be back
+                  outside().agents_calm(op.slice, op.at, well_for);
     if (!judged) return;
     auto& told = told_[op.slice][op.action];
     auto round = round_began_.find(op.slice); // who came up in the course of it is told by the next one
     auto before = round == round_began_.end() ? op.at : round->second;
-    if (!weather_.agents_calm(op.slice, before, well_for))
+    if (!outside().agents_calm(op.slice, before, well_for))
       return; // one that could not speak to them may last until now
     for (auto& [who, since] : up_since_[op.slice]) {
       if (since + well_for >= before || left_alone_at_[{op.slice, who}] >= before) continue;
@@ -92,7 +87,6 @@ private:
     for (auto& name : now) asked_since_.try_emplace(name, at);
   }
 
-  weather weather_;
   std::set<log_index> unannounced_; // debug starts, and retries of failed stops
   std::map<std::pair<std::string, machine_index>, instant> left_alone_at_;
   std::map<std::string, instant> asked_since_; // for notices

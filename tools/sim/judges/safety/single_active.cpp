@@ -2,9 +2,8 @@
 // started by itself is nobody's decision: it does not count, but must end soon where it is too much.
 #include "actors/cluster/holdings.hpp"
 #include "conf/timers.hpp"
-#include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
-#include "tools/sim/judges/weather.hpp"
+#include "tools/sim/judges/weather_observer.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
@@ -154,12 +153,9 @@ private:
   std::map<std::string, truth_event> excused_; // starts beyond the limit, judged again until the excuse ends
 };
 
-class found_twice_observer final : public log_observer {
+class found_twice_observer final : public weather_observer {
 public:
-  void begins(const scenario& s) override { weather_.begins(s); }
-  void struck(instant at, const fault& f) override { weather_.struck(at, f); }
-  void see(const truth_event& event) override {
-    weather_.see(event);
+  void happened(const truth_event& event) override {
     if (event.kind == truth_kind::service_stopped) {
       active_[event.slice].erase(event.machine);
       known_.erase({event.slice, event.machine});
@@ -203,10 +199,10 @@ private:
     std::erase_if(known_, [&](auto& k) {
       auto& [here, since] = k;
       if (since + at_once >= at) return false;
-      bool calm = weather_.network_calm(at, at_once) && weather_.disks_calm(at, at_once) &&
-                  weather_.others_well(std::nullopt, at, at_once) && weather_.agents_calm(here.first, at, at_once);
+      bool calm = outside().network_calm(at, at_once) && outside().disks_calm(at, at_once) &&
+                  outside().others_well(std::nullopt, at, at_once) && outside().agents_calm(here.first, at, at_once);
       for (auto& [key, h] : after.all<cluster::holder_key>()) // what comes after it there is stopped first
-        calm = calm && (machine_of(key.node) != here.second || weather_.agents_calm(key.resource.text, at, at_once));
+        calm = calm && (machine_of(key.node) != here.second || outside().agents_calm(key.resource.text, at, at_once));
       if (calm && active_[here.first].size() > limits_.of(here.first))
         report(at, "I3",
                fmt::format("{} runs on{}: the system has started it on n{}, and nothing ends it", here.first,
@@ -215,7 +211,6 @@ private:
     });
   }
 
-  weather weather_;
   limits limits_;
   std::map<std::string, machines> active_;
   std::set<place> by_system_;

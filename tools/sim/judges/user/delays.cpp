@@ -189,7 +189,7 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
   if (w.now() < w.failed_at(resource) + time_to_notice(r).value_or(0s) && has_unnoticed_failure(w, resource))
     return true;
   const auto holder_waits = [&](const node_name& n) {
-    return is_gated(w, n) || waits_for_own_late_off(w, n) || is_at_operation_limit(w, n) ||
+    return is_gated(w, n) || waits_for_own_late_off(w, n) || is_at_operation_limit(w, n) || w.is_in_boot_grace(n) ||
            (!w.quorum().can_fence(n) && w.now() < lease_end(w, r, n));
   };
   const auto host_waits = [&](const node_name& n) { return is_gated(w, n) || backs_off(w, resource, n); };

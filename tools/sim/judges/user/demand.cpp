@@ -109,7 +109,8 @@ static std::vector<service> with_its_needs(const situation& w, const service& s)
   std::vector<service> needed{s};
   for (std::size_t i = 0; i < needed.size(); ++i)
     for (const auto& need : w.relations(needed[i].resource).needs)
-      if (const service next{need.resource, need.promoted}; std::ranges::count(needed, next) == 0)
+      if (const service next{need.resource, need.promoted};
+          (needed[i].promoted || !need.of_primary) && std::ranges::count(needed, next) == 0)
         needed.push_back(next);
   return needed;
 }
@@ -118,9 +119,9 @@ bool is_wanted(const situation& w, const service& s) {
   return std::ranges::all_of(with_its_needs(w, s), [&](const service& each) { return is_requested(w, each); });
 }
 
-bool has_its_needs(const situation& w, const std::string& resource) {
-  return std::ranges::all_of(with_its_needs(w, {resource}),
-                             [&](const service& each) { return each.resource == resource || !is_short(w, each); });
+bool has_its_needs(const situation& w, const service& s) {
+  return std::ranges::all_of(with_its_needs(w, s),
+                             [&](const service& each) { return each.resource == s.resource || !is_short(w, each); });
 }
 
 bool is_left_alone(const situation& w, const std::string& resource, const node_name& node) {

@@ -39,7 +39,7 @@ struct service {
 // It is down, or has fewer instances than it could have.
 [[nodiscard]] bool is_short(const situation& w, const service& s);
 // Everything that it needs, also indirectly, is serving.
-[[nodiscard]] bool has_its_needs(const situation& w, const std::string& resource);
+[[nodiscard]] bool has_its_needs(const situation& w, const service& s);
 // A managed instance that was started or reloaded with other parameters than the configured ones; empty: none.
 [[nodiscard]] node_name outdated_on(const situation& w, const config::resource& r);
 

@@ -6,6 +6,7 @@ namespace troupe::sim {
 
 namespace dependency_detail {
 
+constexpr auto promoted = config::role::promoted;
 using graph = std::map<std::string, resource_names>;
 
 resource_names reachable(graph& edges, const std::string& from) {
@@ -48,13 +49,13 @@ struct builder {
     for (const auto& first : firsts)
       each_pair(first, o.then, [&](const auto& x, const auto& y) {
         if (o.kind != config::order_kind::mandatory) return link(waits, x, y);
-        add_need(y,
-                 {x, o.first_action == config::action::promote, is_clone(c, x) && is_clone(c, y), o.or_first.empty()});
+        add_need(y, {x, o.first_action == config::action::promote, is_clone(c, x) && is_clone(c, y), o.or_first.empty(),
+                     o.then_action == config::action::promote});
       });
   }
   void add(const config::colocation& k) {
     each_pair(k.what, k.with, [&](const auto& x, const auto& y) {
-      if (k.weight.must()) add_need(x, {y, k.with_role == config::role::promoted, k.by.empty()});
+      if (k.weight.must()) add_need(x, {y, k.with_role == promoted, k.by.empty(), false, k.what_role == promoted});
       if (k.weight < score{}) tie(x, y);
     });
   }

@@ -12,7 +12,8 @@ struct dependencies {
     std::string resource;
     bool promoted = false;
     bool same_node = false;
-    bool ordered = false; // it must be ready before the start
+    bool ordered = false;    // it must be ready before the start
+    bool of_primary = false; // only the promoted role needs it
   };
 
   std::string group;

@@ -25,7 +25,8 @@ private:
     for (const auto& need : world_.relations(act->at.resource.text).needs) {
       const auto& check = world_.log().resource(need.resource)->check;
       const auto& all = world_.instances(need.resource);
-      if (!need.ordered || !check || check->only_in || all.empty() || is_clone(world_.config(), need.resource))
+      if (!need.ordered || need.of_primary || !check || check->only_in || all.empty() ||
+          is_clone(world_.config(), need.resource))
         continue;
       count_case();
       if (std::ranges::any_of(all, [](const auto& each) { return each.second.checked || each.second.by_system; }))

@@ -49,6 +49,9 @@ private:
         if (!is_requested(world_, {name, instance.promoted}) && !debugged_.contains(name))
           all.insert({name, node, "against its target role or ticket"});
         if (is_unfit(world_, r, node)) all.insert({name, node, "although the node's health is red"});
+        if (const auto* f = world_.log().find(cluster::failure_key{r.name, node});
+            f != nullptr && r.failure_threshold != 0 && f->count >= r.failure_threshold + f->lost_starts)
+          all.insert({name, node, "beyond its failure-threshold"});
         for (const auto& [key, d] : world_.log().all<cluster::directive_key>())
           if (auto despite = conflict(key, d.value, name, node); !despite.empty()) all.insert({name, node, despite});
       }

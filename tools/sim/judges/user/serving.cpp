@@ -33,7 +33,7 @@ public:
       }
       auto& clock = outages_.try_emplace(s, at).first->second;
       // A needed service that is down is judged by itself.
-      if (!is_wanted(world_, s) || !has_its_needs(world_, s.resource) || is_blocked(world_, s.resource)) continue;
+      if (!is_wanted(world_, s) || !has_its_needs(world_, s) || is_blocked(world_, s.resource)) continue;
       count_case();
       if (!is_in_progress(world_, s.resource) && could_grow(world_, s) && clock.count(world_))
         report(at, "I8",

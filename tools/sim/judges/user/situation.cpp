@@ -179,6 +179,8 @@ void situation::read(const command::body& what) {
   if (const auto* late = std::get_if<command::late_power_off>(&what)) note_fencing(late->target);
   for (const auto& [key, attempt] : log_.all<cluster::attempt_key>())
     if (attempt.version == log_.index()) note_fencing(key.target);
+  for (const auto& [key, owed] : log_.all<cluster::inventory_key>())
+    if (owed.version == log_.index()) probe_wanted_at_[key.node] = now_;
   const auto* lost = std::get_if<command::node_lost>(&what);
   if (lost != nullptr) reset_at_[lost->node] = log_.after(longest_lease_);
   if (lost == nullptr || !log_.is<cluster::under_suspicion>(lost->node)) return;
@@ -221,6 +223,12 @@ instant situation::fencing_may_land_until(const node_name& target) const {
   const auto* attempt = log_.find(cluster::attempt_key{target});
   if (attempt != nullptr && attempt->ended == cluster::attempt::end::open) return instant::max();
   return may_land_until_.contains(target) ? log_.time_of(may_land_until_.at(target)) : instant{};
+}
+
+// A new leader counts the grace again.
+bool situation::is_in_boot_grace(const node_name& node) const {
+  return log_.is<cluster::never_seen>(node) && probe_wanted_at_.contains(node) &&
+         now_ < std::max(probe_wanted_at_.at(node), detected_by_) + config().boot_grace;
 }
 
 instant situation::reset_by_watchdog_at(const node_name& lost) const {

@@ -56,6 +56,7 @@ public:
   [[nodiscard]] instant detected_by() const { return detected_by_; }                 // the latest fault of a member
   [[nodiscard]] instant fencing_may_land_until(const node_name& target) const;
   [[nodiscard]] instant reset_by_watchdog_at(const node_name& lost) const;
+  [[nodiscard]] bool is_in_boot_grace(const node_name& node) const; // it has never joined, and owes a probe
   // So many machines really had a fault when this node became suspected that the mass-loss brake applies.
   [[nodiscard]] bool is_in_mass_loss(const node_name& node) const { return mass_loss_.contains(node); }
   // `added` has the agent type of `removed` and is newer than its removal, and `removed` had no unique parameter value.
@@ -88,6 +89,7 @@ private:
   std::map<std::string, instant> failed_at_;
   std::map<node_name, stamp> may_land_until_, reset_at_; // cluster time, which stands still without quorum
   std::map<std::string, std::size_t> repeats_;           // of each call, since the latest fault or request
+  std::map<node_name, instant> probe_wanted_at_;
   std::set<node_name> mass_loss_;
   std::map<resource_name, removal> removed_; // only those without a parameter value of their own
 };
