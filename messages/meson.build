@@ -101,5 +101,6 @@ unit_tests += [['base', files(
   'events/event.test.cpp',
   'gossip_codec.test.cpp',
   'operations/codec.test.cpp',
+  'types/backoff.test.cpp',
   'types/types.test.cpp',
 )]]

@@ -2,6 +2,7 @@
 // that nodes that lost each other at one moment do not come back in step.
 #pragma once
 
+#include "messages/types/backoff.hpp"
 #include "transport/link_context.hpp"
 
 #include <algorithm>
@@ -12,7 +13,7 @@ class back_off {
 public:
   duration next(const link_timing& t, const fill_random& random) {
     auto whole = std::clamp(next_, t.reconnect_min, t.reconnect_max);
-    next_ = 2 * whole;
+    next_ = next_backoff(whole, duration::max()); // the limits may change before the next call
     std::array<std::byte, 4> drawn{};
     random(drawn);
     constexpr std::uint64_t range = 0xffffffff;

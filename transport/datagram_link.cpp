@@ -1,5 +1,7 @@
 #include "transport/datagram_link.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <algorithm>
 
 namespace troupe::transport {
@@ -76,7 +78,8 @@ void datagram_link::start(const moment& m, effects& out) {
 }
 
 void datagram_link::send_attempt(const moment& m, effects& out) {
-  attempt_->due = m.now + context_->timing.handshake_retry * (1 << attempt_->sends);
+  attempt_->due = m.now + backoff_delay(context_->timing.handshake_retry, static_cast<std::uint32_t>(attempt_->sends),
+                                        duration::max());
   ++attempt_->sends;
   auto message = attempt_->finishing ? attempt_->hand.finish_message() : attempt_->hand.hello_message();
   out.emplace_back(send_datagram{attempt_->to, std::move(message)});

@@ -1,6 +1,7 @@
 #include "actors/alerts/delivery_queue.hpp"
 
 #include "messages/types/assert.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -52,7 +53,7 @@ void delivery_queue::failed(instant now, entry& e, const call_result& result) {
   failure_ = result.failure;
   oldest_first_ = e.due = false;
   if (e.expires && &e == &entries_.front()) ++rounds_;
-  retry_at_ = now + std::min<duration>(first_pause * (1U << std::min(rounds_, 10U)), longest_pause);
+  retry_at_ = now + backoff_delay(first_pause, rounds_, longest_pause);
   if (!e.expires) e.expires = now + retry_for;
   if (std::exchange(e.overtaken, false)) {
     e.failed_alone = true;

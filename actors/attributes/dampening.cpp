@@ -1,5 +1,7 @@
 #include "actors/attributes/dampening.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <algorithm>
 
 namespace troupe::attributes {
@@ -135,7 +137,7 @@ std::vector<command::attributes> dampening::due_writes(instant now) {
       out.back().items.push_back({node, command::lifetime::reboot, name, p.value});
     }
   }
-  retry_ = out.empty() ? duration{} : std::clamp(2 * retry_, first_write_retry, max_write_retry);
+  retry_ = out.empty() ? duration{} : std::max(first_write_retry, next_backoff(retry_, max_write_retry));
   retry_at_ = now + retry_;
   return out;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 
@@ -16,10 +17,8 @@ inline std::uint32_t failed_tries(const failures& f) {
 }
 
 inline stamp failure_pause_end(const failures& f) {
-  constexpr std::uint32_t enough_doublings = 10;
-  const auto doublings =
-      std::min(std::max(failed_tries(f), tries_before_giving_way) - tries_before_giving_way, enough_doublings);
-  return f.last + std::min<std::chrono::seconds>(first_failure_pause * (1U << doublings), longest_failure_pause);
+  const auto doublings = std::max(failed_tries(f), tries_before_giving_way) - tries_before_giving_way;
+  return f.last + backoff_delay(first_failure_pause, doublings, longest_failure_pause);
 }
 
 // The placement may change then, although no record does.

@@ -1,6 +1,7 @@
 #include "actors/cluster/lost_starts.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 
@@ -65,14 +66,12 @@ std::uint32_t threshold_count(const state& s, const failure_key& key, config::ro
 
 std::optional<stamp> lost_start_pause(const state& s, const command::cell& at, config::action action) {
   using namespace lost_start_detail;
-  constexpr std::uint32_t enough_doublings = 10;
   const auto losses = losses_of(s, at, action);
   if (losses.count < repeated_losses) return std::nullopt;
   auto doublings = losses.count - repeated_losses;
   // The losses follow the resource, and the next try would risk one more node or exceed the operator's limit.
   if (losses.nodes > 1 && (losses.any_offline || has_reached_threshold(s, at))) doublings += 2;
-  const std::chrono::seconds pause = first_lost_start_pause * (1U << std::min(doublings, enough_doublings));
-  return losses.last + std::min<std::chrono::seconds>(pause, longest_lost_start_pause);
+  return losses.last + backoff_delay(first_lost_start_pause, doublings, longest_lost_start_pause);
 }
 
 std::optional<resource_name> suspect_in_progress(const state& s, const command::cell& at, config::action action) {

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "messages/command/records.hpp"
-
-#include <algorithm>
+#include "messages/types/backoff.hpp"
 
 namespace troupe::cluster {
 
@@ -12,10 +11,8 @@ inline constexpr duration longest_restart_pause = std::chrono::seconds{30};
 inline constexpr duration proves_well = std::chrono::seconds{10}; // without a failure, after its pause
 
 inline duration restart_pause(std::uint32_t in_a_row) {
-  constexpr std::uint32_t enough_doublings = 16;
   if (in_a_row < 2) return {};
-  return std::min<duration>(first_restart_pause * (1U << std::min(in_a_row - 2, enough_doublings)),
-                            longest_restart_pause);
+  return backoff_delay(first_restart_pause, in_a_row - 2, longest_restart_pause);
 }
 
 // So who dies once a month is back at once each time. A start or promotion that fails, however slowly, ends no row.

@@ -1,5 +1,7 @@
 #include "actors/consensus/catch_up.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <algorithm>
 
 namespace troupe::consensus {
@@ -29,7 +31,7 @@ std::optional<catch_up::question> catch_up::ask(slot_number chosen, const electo
   }
   if (awaited_ && now < *awaited_) return std::nullopt;
   if (awaited_) {
-    patience_ = std::min(2 * patience_, limits_.resend_most);
+    patience_ = next_backoff(patience_, limits_.resend_most);
     // Who was asked may be dead, and another one has spoken since. Half a snapshot is worth more tries.
     if (++unanswered_ == tries || (!parts_ && informant_ != source_)) turn_to_another(voters);
   }

@@ -1,5 +1,7 @@
 #include "actors/consensus/proposals.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <algorithm>
 
 namespace troupe::consensus {
@@ -27,7 +29,7 @@ std::vector<slot_number> proposals::due_again(const options& limits, instant now
   for (std::size_t i = 0; i < std::min(sent_, limits.resend_slots); ++i) {
     auto& open = open_[i];
     if (open.is_chosen || now < open.resend_at) continue;
-    open.resend_after = std::min(2 * open.resend_after, limits.resend_most);
+    open.resend_after = next_backoff(open.resend_after, limits.resend_most);
     open.resend_at = now + open.resend_after;
     due.push_back(first_.plus(i));
   }

@@ -1,6 +1,7 @@
 // How a replica comes to lead: it asks (pre-vote), campaigns (phase 1), and stands down for a higher ballot.
 #include "actors/consensus/replica.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -136,7 +137,7 @@ void replica::resend_prepare(campaigning& c, instant now, effects& out) {
   if (now < c.resend_at) return;
   c.resend_at = now + c.resend_after;
   if (!c.others_asked) return;
-  c.resend_after = std::min(2 * c.resend_after, limits_.resend_most); // answers may be long, and on their way
+  c.resend_after = next_backoff(c.resend_after, limits_.resend_most); // answers may be long, and on their way
   for (const auto& v : voters_.voters()) ask_again(c, v, out);
 }
 

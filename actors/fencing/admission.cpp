@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/console/console.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -81,7 +82,7 @@ orders::outputs admission::over(instant now, const device_name& device, const jo
 void admission::tell(instant now, orders::outputs& out) {
   bool good = why_not_.empty();
   if (!good) not_before_ = now + pause_;
-  pause_ = good ? first_admission_pause : std::min(2 * pause_, longest_admission_pause);
+  pause_ = good ? first_admission_pause : next_backoff(pause_, longest_admission_pause);
   at_ = step::telling;
   out.emplace_back(orders::remark{!good, good ? "unfenced: storage access granted" : "unfencing failed: " + why_not_});
   out.emplace_back(

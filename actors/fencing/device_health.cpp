@@ -5,6 +5,7 @@
 #include "agents/fence/shutting_out.hpp"
 #include "agents/fence/status_line.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -130,7 +131,7 @@ void device_work::checked(instant now, std::string trouble, outputs& out) {
     bool settled = trouble.empty() && plugs_.is_settled();
     auto interval = device_.agent == fence::own_agent ? check_sbd_every : check_every;
     check_at_ = now + (settled ? interval : check_pause_);
-    check_pause_ = settled ? check_again : std::min(2 * check_pause_, longest_check_again);
+    check_pause_ = settled ? check_again : next_backoff(check_pause_, longest_check_again);
     if (over.test != 0)
       last_test_ = {over.test, trouble,
                     over.weakness.empty() ? parameter_warnings(device_, description()) : over.weakness,

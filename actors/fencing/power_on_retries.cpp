@@ -5,6 +5,7 @@
 #include "actors/cluster/plug_trust.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/console/console.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 
@@ -16,9 +17,7 @@ using cluster::pending_power_on, cluster::plug_key, cluster::state;
 
 duration pause_after(std::uint32_t failures) {
   if (failures >= max_quick_power_ons) return rare_power_on_pause;
-  auto pause = first_power_on_pause;
-  for (std::uint32_t i = 1; i < failures && pause < longest_power_on_pause; ++i) pause *= 2;
-  return std::min(pause, longest_power_on_pause);
+  return backoff_delay(first_power_on_pause, std::max(failures, 1U) - 1, longest_power_on_pause);
 }
 
 bool is_needed(const state& s, const plug_key& plug, const pending_power_on& pending) {

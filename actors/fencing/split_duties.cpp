@@ -1,5 +1,7 @@
 #include "actors/fencing/split_duties.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -134,7 +136,7 @@ void split_duties::pause(instant now, work& w, bool was_readable, outputs& out) 
   w.survey.forget_answers();
   w.was_unreadable = !was_readable;
   w.again_at = now + w.pause;
-  w.pause = std::min(2 * w.pause, longest_split_pause);
+  w.pause = next_backoff(w.pause, longest_split_pause);
   if (failed_at_) return;
   failed_at_ = now;
   out.emplace_back(duties::remark{

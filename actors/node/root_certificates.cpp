@@ -3,6 +3,7 @@
 #include "actors/env/plant.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -124,7 +125,7 @@ void on_certificate_time(root_actor* self) {
   if (missing.empty()) return;
   for (const auto& issuer : missing) send_formation(self, issuer, formation::ask_certificate{});
   own.ask_at = env::now_of(self) + own.ask_pause;
-  own.ask_pause = std::min(2 * own.ask_pause, certificates::longest_pause);
+  own.ask_pause = next_backoff(own.ask_pause, certificates::longest_pause);
 }
 
 void on_certificate_disk(root_actor* self, const certificate_disk_result& done) {

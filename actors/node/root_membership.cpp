@@ -1,10 +1,10 @@
 // The root with a cluster: the ledger and the replica, and the session that this life of the daemon has in it.
-#include "actors/node/root.hpp"
-
 #include "actors/env/plant.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "actors/node/root.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/types/backoff.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -111,7 +111,7 @@ void join(root_actor* self) {
             s.join_at = env::now_of(self) + (stale && wiser ? duration{} : s.join_pause);
             if (!stale) {
               keep_out(self, fmt::format("the cluster rejected this node: {}", plain_text(told.answer.refused)));
-              s.join_pause = std::min(2 * s.join_pause, join_seldom);
+              s.join_pause = next_backoff(s.join_pause, join_seldom);
             }
             on_membership_time(self);
             rearm(self);

@@ -12,6 +12,7 @@
 #include "actors/node/root.hpp"
 #include "actors/resource/messages.hpp"
 #include "actors/watchdog/watchdog.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -96,7 +97,7 @@ void on_succession_time(root_actor* self) {
   if (!state.old || now < state.asks_until) return;
   say(self, env::log_level::info, "no node reports a recovery of this cluster: keeping the local state");
   state.formed = std::exchange(state.old, std::nullopt);
-  state.heir_pause = std::min(2 * state.heir_pause, asks_seldom);
+  state.heir_pause = next_backoff(state.heir_pause, asks_seldom);
   state.heir_at = now + state.heir_pause;
   on_genesis_durable(self); // it always was
 }

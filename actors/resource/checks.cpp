@@ -2,6 +2,7 @@
 
 #include "actors/resource/pulse.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 #include <map>
@@ -53,7 +54,7 @@ void checks::process_ended(agents::generation of, instant now) {
   if (original) return;
   if (now - hurry_from_ > 8 * pause_) pause_ = least_hurry_pause; // it has been quiet
   hurry_from_ = at + pause_;
-  pause_ = std::min(2 * pause_, std::max(least_hurry_pause, definition_->monitors[first.monitor].interval));
+  pause_ = next_backoff(pause_, std::max(least_hurry_pause, definition_->monitors[first.monitor].interval));
 }
 
 std::optional<instant> checks::next_deadline() const {

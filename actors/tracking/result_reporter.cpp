@@ -1,6 +1,7 @@
 #include "actors/tracking/result_reporter.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 
@@ -48,7 +49,7 @@ void result_reporter::answered(std::optional<outcome> answer, instant now) {
     return;
   }
   retry_at_ = now + pause_;
-  pause_ = std::min(2 * pause_, max_report_pause);
+  pause_ = next_backoff(pause_, max_report_pause);
 }
 
 } // namespace troupe::tracking

@@ -1,6 +1,7 @@
 #include "agents/fence/attempt.hpp"
 
 #include "messages/types/assert.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -173,7 +174,7 @@ std::vector<attempt::output> attempt::read_back(instant now, std::size_t plug, c
   if (rules_.what == aim::confirm_off && read.is == power::on) return end(false, std::string(reads_as_on), true);
   if (!off_said_.empty()) why = "off failed: " + off_said_ + (off_said_ == read.why ? "" : "; " + why);
   if (read.is == power::on && too_short_) {
-    patience_ = std::max(patience_, std::min(2 * patience_, longest_off));
+    patience_ = std::max(patience_, next_backoff(patience_, longest_off));
     return end(false, fmt::format("{} (tries: {})", why, ++failures_));
   }
   if (rules_.what != aim::off || rules_.rejoin_wait == duration{}) return again(now, std::move(why));
@@ -202,7 +203,7 @@ std::vector<attempt::output> attempt::next_call(instant now, action what, std::s
     }
     next.in_time = now + (rules_.gate > duration{} ? std::min(rules_.gate, rules_.timeout) : rules_.timeout);
     next.until = now + rules_.delay + patience_;
-    next.longest = std::max(next.until, now + rules_.delay + std::min(2 * patience_, longest_off));
+    next.longest = std::max(next.until, now + rules_.delay + next_backoff(patience_, longest_off));
     next.look = next.until - std::min(patience_ / 2, quick_look);
     timeout = next.longest - now;
   }

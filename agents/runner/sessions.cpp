@@ -2,6 +2,7 @@
 // it, so a leader of that number with another start time means that ours are all gone.
 #include "agents/runner/enclosure.hpp"
 #include "agents/runner/signal_all.hpp"
+#include "messages/types/backoff.hpp"
 #include "transport/loop/watch.hpp"
 
 #include <algorithm>
@@ -62,7 +63,7 @@ public:
 private:
   void arm() {
     timer_ = std::make_unique<loop::timer>(loop_, wait_, [this] {
-      wait_ = std::min(2 * wait_, look_longest);
+      wait_ = next_backoff(wait_, look_longest);
       auto look = look_;
       arm();
       look(); // may destroy us

@@ -1,5 +1,7 @@
 #include "actors/cluster/ledger/front_desk.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <algorithm>
 
 namespace troupe::cluster {
@@ -136,7 +138,7 @@ std::vector<front_desk::delivery> front_desk::due(instant now) {
       first.what.from.sequence = ++l.sequence;
     }
     bool again = l.sent && *l.sent > may_be_lost;
-    l.wait = again ? std::min(2 * l.wait, longest_wait * retry_) : retry_;
+    l.wait = again ? next_backoff(l.wait, longest_wait * retry_) : retry_;
     l.sent = now;
     l.has_new_proof = false;
     out.push_back({leader_, first.what});

@@ -1,5 +1,7 @@
 #include "actors/supervisor/actions/pacing.hpp"
 
+#include "messages/types/backoff.hpp"
+
 #include <algorithm>
 
 namespace troupe::supervisor {
@@ -9,11 +11,6 @@ namespace {
 bool is_start(const step& s) {
   auto* act = std::get_if<command::act>(&s.what);
   return act && act->action == config::action::start;
-}
-
-duration doubled(duration first, std::uint32_t times, duration most) {
-  for (std::uint32_t i = 0; i < times && first < most; ++i) first *= 2;
-  return std::min(first, most);
 }
 
 } // namespace
@@ -69,7 +66,7 @@ bool pacing::told(const command::cell& at, std::optional<refusal> how, instant n
   if (!how)
     again_at_ = now + first_pause;
   else if (!is_ordinary(*how))
-    again_at_ = now + doubled(first_pause, strange_++, longest);
+    again_at_ = now + backoff_delay(first_pause, strange_++, longest);
   else
     again_at_ = now;
   return true;

@@ -8,6 +8,7 @@
 #include "actors/supervisor/node_loss/fence_queue.hpp"
 #include "agents/fence/attempt.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -100,9 +101,7 @@ duration overdue_after(const state& s, const node_name& target, std::uint32_t le
 }
 
 duration pause_after(std::uint32_t rounds, duration longest) {
-  auto pause = first_fence_pause;
-  for (std::uint32_t i = 1; i < rounds && pause < longest; ++i) pause *= 2;
-  return std::min(pause, longest);
+  return backoff_delay(first_fence_pause, std::max(rounds, 1U) - 1, longest);
 }
 
 std::string seconds_of(duration d) {

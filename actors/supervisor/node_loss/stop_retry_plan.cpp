@@ -2,15 +2,14 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/stop_retries.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <algorithm>
 
 namespace troupe::supervisor {
 
 static duration stop_retry_pause(std::uint32_t retries) {
-  constexpr std::uint32_t enough_doublings = 10;
-  return std::min<duration>(first_stop_retry_pause * (1U << std::min(retries, enough_doublings)),
-                            longest_stop_retry_pause);
+  return backoff_delay(first_stop_retry_pause, retries, longest_stop_retry_pause);
 }
 
 void stop_retry_plan::observe(const cluster::state& s, const std::set<cluster::holder_key>& unclean, instant now,

@@ -3,6 +3,7 @@
 #include "actors/env/posix_basics.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/trust.hpp"
+#include "messages/types/backoff.hpp"
 #include "tools/troupe/change.hpp"
 
 #include <deque>
@@ -38,7 +39,7 @@ public:
     while (std::ranges::any_of(nodes_, has_jobs)) {
       for (auto& [name, queue] : nodes_)
         if (auto status = may_ask(queue) ? ask_once(queue) : good; status != good) return status;
-      ::poll(nullptr, 0, std::exchange(pause_, std::min(2 * pause_, longest_pause)));
+      ::poll(nullptr, 0, std::exchange(pause_, next_backoff(pause_, longest_pause)));
     }
     return good;
   }
