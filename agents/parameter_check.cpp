@@ -3,6 +3,7 @@
 #include "agents/text.hpp"
 #include "conf/toml/nearest.hpp"
 #include "messages/config/secret_reference.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,8 +17,7 @@ namespace parameter_check_detail {
 constexpr std::array common{"trace_ra", "trace_file", "trace_dir"};
 
 bool is_boolean(std::string value) {
-  std::transform(value.begin(), value.end(), value.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  value = lower_case(value);
   constexpr std::array words{"yes", "true", "1", "on", "ja", "no", "false", "0", "off", "nein"};
   return std::find(words.begin(), words.end(), value) != words.end();
 }

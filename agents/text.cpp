@@ -1,5 +1,6 @@
 #include "agents/text.hpp"
 
+#include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 
 #include <algorithm>
@@ -48,9 +49,8 @@ std::string one_line(std::string_view raw) {
     auto end = std::min(raw.find('\n', at), raw.size());
     auto line = raw.substr(at, end - at);
     at = end + 1;
-    auto from = line.find_first_not_of(blanks);
-    if (from == std::string_view::npos) continue;
-    line = line.substr(from, line.find_last_not_of(blanks) - from + 1);
+    line = trimmed(line, blanks);
+    if (line.empty()) continue;
     if (!out.empty()) out += "; ";
     out += readable(line);
   }

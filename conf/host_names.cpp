@@ -1,6 +1,7 @@
 #include "conf/host_names.hpp"
 
 #include "conf/toml/units.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 
@@ -103,8 +104,7 @@ result<std::string> choose_address(const std::string& name, std::vector<std::str
   if (distinct.size() == 1) return *distinct.begin();
   if (distinct.empty())
     return failure("'" + name + "' has no address that other nodes can reach. Fix /etc/hosts, or write the IP address");
-  std::string all;
-  for (const auto& ip : distinct) all += (all.empty() ? "" : ", ") + ip;
+  auto all = join_names(distinct);
   return failure("'" + name + "' has several addresses (" + all + "). Write the one to use");
 }
 

@@ -102,5 +102,6 @@ unit_tests += [['base', files(
   'gossip_codec.test.cpp',
   'operations/codec.test.cpp',
   'types/backoff.test.cpp',
+  'types/text.test.cpp',
   'types/types.test.cpp',
 )]]

@@ -1,15 +1,15 @@
 #include "actors/cluster/health.hpp"
 
 #include "actors/cluster/attributes.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
-#include <cctype>
 
 namespace troupe::cluster {
 
 static score worth_of(const config::health_scores& worth, std::string said) {
   if (auto as_it_is = score_of(said)) return *as_it_is;
-  std::ranges::transform(said, said.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  said = lower_case(said);
   return said == "red" ? worth.red : said == "yellow" ? worth.yellow : said == "green" ? worth.green : score{};
 }
 

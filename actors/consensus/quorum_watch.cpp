@@ -1,5 +1,7 @@
 #include "actors/consensus/quorum_watch.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <fmt/format.h>
 
 namespace troupe::consensus {
@@ -13,8 +15,7 @@ std::string text_of(const quorum_change& c) {
   auto text = (c.at_start ? "no quorum yet: " : "quorum lost: ") + votes;
   if (c.votes >= c.needed)
     return text + " Enough voters respond, but this node has no leader. Check the network and the data disks.";
-  std::string missing;
-  for (const auto& node : c.unreachable) missing += (missing.empty() ? "" : ", ") + node.text;
+  auto missing = join_names(c.unreachable);
   return text + " No vote from " + missing + ". Resources cannot be started or recovered here without quorum.";
 }
 

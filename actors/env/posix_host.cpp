@@ -1,6 +1,7 @@
 #include "actors/env/posix_host.hpp"
 
 #include "messages/types/digest.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -15,11 +16,6 @@
 namespace troupe::env {
 
 static constexpr std::size_t max_host_file = 4096;
-
-static std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && (text.back() == '\n' || text.back() == ' ')) text.remove_suffix(1);
-  return text;
-}
 
 // Field 22 of proc(5)'s stat; the second one, the program's name in brackets, may hold anything.
 static std::string_view start_time_of(std::string_view stat) {
@@ -41,7 +37,7 @@ static bool all_digits(std::string_view text) {
 }
 
 result<boot_id> boot_of(std::string_view kernel_boot_id, std::string_view first_process_stat) {
-  auto kernel = trimmed(kernel_boot_id);
+  auto kernel = trimmed_end(kernel_boot_id, " \n");
   auto start = start_time_of(first_process_stat);
   if (kernel.empty()) return failure("the kernel's boot id is empty");
   if (!all_digits(start)) return failure("/proc/1/stat does not say when process 1 started");

@@ -1,18 +1,10 @@
 #include "actors/node/founder.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 
 namespace troupe::node {
-
-namespace {
-
-std::string names(const std::vector<node_name>& missing) {
-  std::string text;
-  for (auto& n : missing) text += (text.empty() ? "" : ", ") + n.text;
-  return text;
-}
-
-} // namespace
 
 founder::founder(config::cluster c, lineage_id lineage, std::uint64_t round, stamp at, instant now, founding_options o)
   : round_(round)
@@ -77,11 +69,12 @@ void founder::on_time(instant now) {
     std::vector<node_name> missing;
     for (auto& v : voters_)
       if (fixed_ ? !formed_.contains(v) : !reserved_.contains(v)) missing.push_back(v);
-    return fail(fixed_ ? "the cluster may have been created, but " + names(missing) +
+    return fail(fixed_ ? "the cluster may have been created, but " + join_names(missing) +
                              " did not confirm. Check `troupe status` on the other nodes. A missing node joins as "
                              "soon as it is reachable."
-                       : "no answer from " + names(missing) + "; no cluster was created. Start trouped there and try "
-                                                              "again.");
+                       : "no answer from " + join_names(missing) +
+                             "; no cluster was created. Start trouped there and try "
+                             "again.");
   }
   if (now >= ask_again_) ask_missing(now);
 }

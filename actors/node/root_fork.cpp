@@ -4,6 +4,7 @@
 #include "actors/history/history.hpp"
 #include "actors/node/fork_files.hpp"
 #include "actors/watchdog/watchdog.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -12,12 +13,6 @@ namespace troupe::node {
 namespace {
 
 constexpr duration copy_check_interval = std::chrono::seconds{5};
-
-std::string comma_separated(const std::vector<node_name>& nodes) {
-  std::string out;
-  for (const auto& n : nodes) out += (out.empty() ? "" : ", ") + n.text;
-  return out;
-}
 
 void ask_fork_disk(root_actor* self, fork_disk_result::step step, env::disk_request request) {
   auto here = caf::actor_cast<caf::actor_addr>(self);
@@ -79,16 +74,16 @@ void on_start_blocked(root_actor* self, const consensus::start_is_blocked& block
         "its log has forked from the log of {0}, and has operator changes that {0} lacks. To keep the changes, stop "
         "trouped on all nodes, wipe the data directory of {0}, and run `troupe recover` here. To discard the changes, "
         "stop trouped here, wipe the data directory, and start trouped",
-        comma_separated(blocked.forked));
+        join_names(blocked.forked));
   else if (!blocked.forked.empty())
     state.kept_out = fmt::format("its log has forked from the log of {}. If neither side regains quorum, run `troupe "
                                  "recover` on the node whose data you want to keep",
-                                 comma_separated(blocked.forked));
+                                 join_names(blocked.forked));
   else if (!blocked.awaited.empty())
     state.kept_out =
         fmt::format("waiting up to boot-grace for {0}, which may have a newer log. Start trouped on {1}. If {1} "
                     "is off, run `troupe fence {1} --confirmed-off --reason TEXT`",
-                    comma_separated(blocked.awaited), blocked.awaited.front().text);
+                    join_names(blocked.awaited), blocked.awaited.front().text);
   if (!state.kept_out.empty()) say(self, env::log_level::info, state.kept_out);
 }
 

@@ -5,18 +5,13 @@
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "messages/config/trust.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 
 namespace troupe::node {
 
 namespace {
-
-std::string listed(const std::vector<node_name>& names) {
-  std::string out;
-  for (const auto& n : names) out += (out.empty() ? "" : ", ") + n.text;
-  return out;
-}
 
 bool named(const std::vector<cluster::gone_node>& gone, const node_name& n) {
   return std::ranges::find(gone, n, &cluster::gone_node::node) != gone.end();
@@ -91,15 +86,15 @@ std::string why_not_recover(const estate& e, const cluster::heir& h, const std::
   for (const auto& v : e.voters)
     if (v.node != h.node && !named(gone, v.node)) left.push_back(v.node);
   if (2 * (left.size() + (votes ? 1 : 0)) > e.voters.size())
-    return "Enough voting nodes remain for quorum: " + listed(left) + (votes ? " and this node" : "") +
+    return "Enough voting nodes remain for quorum: " + join_names(left) + (votes ? " and this node" : "") +
            ". Start trouped on them; no recovery is needed. If a node's data is wiped or permanently lost, confirm "
            "that with --gone NODE=WHY.";
   std::vector<node_name> others; // voters or not: they may have been elected since
   for (const auto& n : c.nodes)
     if (n.name != h.node && !named(gone, n.name)) others.push_back(n.name);
   if (!others.empty())
-    return listed(others) + " may have newer data. Recover there if the log entry there is higher. Otherwise stop "
-                            "trouped there, wipe the data directory, and add --gone NODE=WHY.";
+    return join_names(others) + " may have newer data. Recover there if the log entry there is higher. Otherwise stop "
+                                "trouped there, wipe the data directory, and add --gone NODE=WHY.";
   return {};
 }
 

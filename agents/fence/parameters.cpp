@@ -1,12 +1,12 @@
 #include "agents/fence/parameters.hpp"
 
 #include "agents/fence/protocol.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 
 namespace troupe::agents::fence {
 
@@ -57,12 +57,9 @@ std::string canonical_name(std::string_view name) {
 }
 
 std::string canonical_value(std::string_view value) {
-  while (!value.empty() && std::isspace(static_cast<unsigned char>(value.front())) != 0) value.remove_prefix(1);
-  while (!value.empty() && std::isspace(static_cast<unsigned char>(value.back())) != 0) value.remove_suffix(1);
+  value = trimmed(value, ascii_whitespace);
   if (value.size() >= 2 && value.front() == '"' && value.back() == '"') value = value.substr(1, value.size() - 2);
-  std::string out(value);
-  std::ranges::transform(out, out.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return out;
+  return lower_case(value);
 }
 
 std::optional<bool> flag_value(std::string_view value) {

@@ -1,5 +1,7 @@
 #include "agents/ocf/operation.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <unistd.h>
 
@@ -34,8 +36,7 @@ std::string_view text(config::role r, bool promotable) {
 }
 
 std::string joined(const std::vector<std::string>& words) {
-  std::string out;
-  for (const auto& word : words) out += (out.empty() ? "" : " ") + word;
+  const auto out = join_names(words, " ");
   return out.empty() ? no_entries : out;
 }
 

@@ -5,6 +5,7 @@
 #include "messages/config/plugs.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 #include <sstream>
@@ -58,8 +59,7 @@ equipment at_address(const config::fence_device& d, const std::string& address) 
   equipment out{{}, port.empty() || std::ranges::count(standard_ports, port) > 0 ? host : host + " port " + port};
   out.id = out.shown;
   for (const auto& [name, value] : d.params)
-    if (std::ranges::count(selectors, name) > 0)
-      out.id += "\n" + name + "=" + spelling::lower_case(spelling::any_value(value));
+    if (std::ranges::count(selectors, name) > 0) out.id += "\n" + name + "=" + lower_case(spelling::any_value(value));
   return out;
 }
 
@@ -94,7 +94,7 @@ void add_bmc(std::vector<claim>& out, const config::fence_device& d, const node_
   out.push_back({"BMC " + bmc.id, "the BMC at " + bmc.shown, party{party::kind::plug, target.text, d.name, target.text},
                  key, reach::cluster, true});
   if (auto system = d.params.find("systems_uri"); system != d.params.end())
-    out.back().part = spelling::lower_case(spelling::any_value(system->second));
+    out.back().part = lower_case(spelling::any_value(system->second));
 }
 
 void add_target(std::vector<claim>& out, const config::fence_device& d, const node_name& target, bool of_bmc) {

@@ -6,6 +6,7 @@
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/virtual_ip.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -101,7 +102,7 @@ bool is_in_table(const config::agent_ref& agent) {
 
 std::string value_of(const config::resource& r, std::string_view parameter) {
   auto found = r.params.find(std::string(parameter));
-  return found == r.params.end() ? std::string() : spelling::trimmed(found->second);
+  return found == r.params.end() ? std::string() : std::string(trimmed(found->second));
 }
 
 bool is_shared(const config::resource& r, std::string_view parameter) {
@@ -132,7 +133,7 @@ bool mounts_exclusively(const config::resource& r) {
 
 // As the agent Filesystem decides it, for a disk that is mounted exclusively.
 bool may_be_cloned(const config::resource& r) {
-  if (std::ranges::count(true_words, spelling::lower_case(value_of(r, "force_clones"))) > 0) return true;
+  if (std::ranges::count(true_words, lower_case(value_of(r, "force_clones"))) > 0) return true;
   return has_mount_option(r, "ro") && std::ranges::count(journaling_filesystems, value_of(r, "fstype")) == 0;
 }
 
@@ -186,7 +187,7 @@ std::vector<claim> export_ids(const config::resource& r, const std::string& valu
   std::vector<claim> out;
   std::istringstream directories(value_of(r, "directory"));
   for (std::string directory; directories >> directory;) {
-    out.push_back(named(is_number ? std::to_string(next++) : spelling::lower_case(text)));
+    out.push_back(named(is_number ? std::to_string(next++) : lower_case(text)));
     out.back().shared_as = spelling::any_value(directory);
   }
   return out;

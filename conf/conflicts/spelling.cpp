@@ -1,5 +1,7 @@
 #include "conf/conflicts/spelling.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
@@ -33,24 +35,11 @@ static std::string logical_volume_path(const std::string& mapped) {
 
 static std::string without_quotes(std::string text) {
   std::erase(text, '"');
-  return trimmed(text);
-}
-
-std::string trimmed(std::string_view text) {
-  auto first = text.find_first_not_of(" \t");
-  if (first == std::string_view::npos) return {};
-  return std::string(text.substr(first, text.find_last_not_of(" \t") - first + 1));
-}
-
-std::string lower_case(std::string_view text) {
-  std::string out(text);
-  for (auto& c : out)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return out;
+  return std::string(trimmed(text));
 }
 
 std::optional<std::string> ip_address(std::string_view text) {
-  auto bare = trimmed(text.substr(0, text.find_first_of("/%")));
+  std::string bare(trimmed(text.substr(0, text.find_first_of("/%"))));
   if (bare.starts_with('[')) bare.erase(0, 1);
   if (bare.ends_with(']')) bare.pop_back();
   std::array<char, INET6_ADDRSTRLEN> out{};
@@ -82,7 +71,7 @@ endpoint host_and_port(std::string_view text) {
 }
 
 std::string block_device(std::string_view text) {
-  auto name = trimmed(text);
+  std::string name(trimmed(text));
   if (name.starts_with('/')) name = plain_path(name);
   for (std::string_view prefix : {"-U", "--uuid=", "--uuid", "UUID=", "/dev/disk/by-uuid/"})
     if (name.starts_with(prefix)) return "UUID=" + lower_case(without_quotes(name.substr(prefix.size())));
@@ -103,7 +92,7 @@ std::string plug(std::string_view text) {
 }
 
 std::string any_value(std::string_view text) {
-  auto value = trimmed(text);
+  std::string value(trimmed(text));
   return value.starts_with('/') ? plain_path(value) : ip_address(value).value_or(value);
 }
 

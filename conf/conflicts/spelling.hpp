@@ -7,9 +7,6 @@
 
 namespace troupe::conf::spelling {
 
-std::string trimmed(std::string_view text);
-std::string lower_case(std::string_view text);
-
 // Without netmask, zone or brackets. Nothing if the text is not an IP address.
 std::optional<std::string> ip_address(std::string_view text);
 

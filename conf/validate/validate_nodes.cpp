@@ -1,6 +1,7 @@
 #include "conf/toml/units.hpp"
 #include "conf/validate/validation.hpp"
 #include "messages/config/sites.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 
@@ -25,12 +26,6 @@ static void check_identities(subject& s) {
   }
 }
 
-static std::string joined(const std::vector<node_name>& names) {
-  std::string out;
-  for (const auto& n : names) out += (out.empty() ? "" : ", ") + n.text;
-  return out;
-}
-
 // Half of them may go on alone then.
 static bool can_be_proved_dead(const config::cluster& c, const std::vector<node_name>& voters) {
   return std::ranges::all_of(voters, [&](const node_name& v) { return config::can_be_proved_dead(c, v); });
@@ -45,10 +40,11 @@ static void check_witnesses(subject& s, const std::vector<node_name>& voters) {
               "remove `voter`: a witness votes whenever that makes the number of "
               "voters odd");
     else if (std::ranges::find(voters, n.name) == voters.end() && !voters.empty())
-      s.warning(at, "the witness has no vote, because the number of voters (" + joined(voters) + ") is already odd",
-                voters.size() == config::max_voters && !config::has_several_sites(s.c)
-                    ? "if the other nodes are in two data centres, give each a `site`; otherwise the witness is not needed"
-                    : "remove this node, or keep it until the number is even");
+      s.warning(
+          at, "the witness has no vote, because the number of voters (" + join_names(voters) + ") is already odd",
+          voters.size() == config::max_voters && !config::has_several_sites(s.c)
+              ? "if the other nodes are in two data centres, give each a `site`; otherwise the witness is not needed"
+              : "remove this node, or keep it until the number is even");
   }
   for (std::size_t i = 0; i < s.c.locations.size(); ++i)
     if (const auto& l = s.c.locations[i]; l.weight.value() > 0 && config::is_witness(s.c, l.node))
@@ -67,14 +63,14 @@ static void check_voters(subject& s) {
   } else if (count == 0) {
     s.error({"node"}, "no node may vote", "remove voter = false from an odd number of nodes, three for example");
   } else if (count > config::max_voters) {
-    s.error({"node"}, std::to_string(count) + " voters: " + joined(voters),
+    s.error({"node"}, std::to_string(count) + " voters: " + join_names(voters),
             "at most " + std::to_string(config::max_voters) + " are allowed, so remove voter = true from the others");
   } else if (count == 2 && !can_be_proved_dead(s.c, voters)) {
-    s.warning({"node"}, "two voters (" + joined(voters) + "): the cluster loses quorum if either fails",
+    s.warning({"node"}, "two voters (" + join_names(voters) + "): the cluster loses quorum if either fails",
               "add a fence device for each node, or add a witness");
   } else if (count % 2 == 0 && !can_be_proved_dead(s.c, voters) && !config::has_several_sites(s.c)) {
     s.warning({"node"},
-              std::to_string(count) + " voters (" + joined(voters) + ") tolerate the loss of " +
+              std::to_string(count) + " voters (" + join_names(voters) + ") tolerate the loss of " +
                   std::to_string(count - majority) + ", no more than " + std::to_string(count - 1) + " would",
               "use an odd number of voters");
   } else if (count == 1 && std::ranges::count(s.c.nodes, false, &config::node::light) > 1) {

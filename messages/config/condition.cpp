@@ -1,6 +1,7 @@
 #include "messages/config/condition.hpp"
 
 #include "messages/types/calendar.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -8,13 +9,6 @@
 namespace troupe::config {
 
 namespace condition_detail {
-
-std::string lowered(std::string_view text) {
-  std::string out{text};
-  for (char& c : out)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return out;
-}
 
 std::optional<double> number_in(std::string_view text) {
   while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
@@ -50,7 +44,7 @@ int compare(measure as, std::string_view left, std::string_view right) {
   if (as == measure::version) return compare_versions(left, right);
   if (as == measure::number)
     if (auto a = number_in(left), b = number_in(right); a && b) return sign(*a, *b);
-  return sign(lowered(left), lowered(right));
+  return sign(lower_case(left), lower_case(right));
 }
 
 bool fits(relation is, int compared) {

@@ -1,5 +1,7 @@
 #include "messages/config/plugs.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 
 namespace troupe::config {
@@ -11,9 +13,7 @@ std::vector<std::string> plugs_in(std::string_view text, const fence_device& d) 
   std::vector<std::string> out;
   for (std::size_t at = 0; at <= text.size();) {
     auto end = std::min(text.find(separator, at), text.size());
-    auto part = text.substr(at, end - at);
-    if (auto first = part.find_first_not_of(" \t"); first != std::string_view::npos)
-      out.emplace_back(part.substr(first, part.find_last_not_of(" \t") - first + 1));
+    if (auto part = trimmed(text.substr(at, end - at)); !part.empty()) out.emplace_back(part);
     at = end + separator.size();
   }
   if (out.empty()) out.emplace_back();

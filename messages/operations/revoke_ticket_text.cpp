@@ -1,19 +1,10 @@
 #include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::operations {
-
-namespace revocation_text {
-
-std::string names_of(const std::vector<node_name>& nodes) {
-  std::string out;
-  for (const auto& node : nodes) out += (out.empty() ? "" : ", ") + node.text;
-  return out;
-}
-
-} // namespace revocation_text
 
 description describe(const revoke_ticket& what, const revocation_progress& p) {
   description out{.title = "revocation of ticket " + what.ticket,
@@ -22,7 +13,7 @@ description describe(const revoke_ticket& what, const revocation_progress& p) {
                   .name = what.ticket};
   if (!p.fenced.empty()) {
     out.step = "fence";
-    out.step_text = "fencing " + revocation_text::names_of(p.fenced);
+    out.step_text = "fencing " + join_names(p.fenced);
   }
   return out;
 }
@@ -31,7 +22,7 @@ std::string explain(const revoke_ticket& what, const cause& c) {
   const auto not_fenced = [&](std::string_view why, std::string_view next) {
     return fmt::format("ticket {} is revoked, but its resources were active on {}, and {}. They are stopped without "
                        "fencing. {}",
-                       what.ticket, revocation_text::names_of(c.nodes), why, next);
+                       what.ticket, join_names(c.nodes), why, next);
   };
   if (c.kind == causes::unknown_ticket)
     return "there is no ticket '" + what.ticket + "'. Run `troupe ticket` to list the tickets";
@@ -39,7 +30,7 @@ std::string explain(const revoke_ticket& what, const cause& c) {
   if (c.kind == causes::holder_being_fenced)
     return "the fence request has ended, but an attempt that has begun may still power off " + c.node.text;
   if (c.kind == causes::holder_fencing_ended)
-    return fmt::format("the fencing of {} was cancelled. Check `troupe history`", revocation_text::names_of(c.nodes));
+    return fmt::format("the fencing of {} was cancelled. Check `troupe history`", join_names(c.nodes));
   if (c.kind == causes::holder_not_confirmed)
     return not_fenced("you have not confirmed fencing there",
                       "Run `troupe ticket revoke " + what.ticket + "` again to fence the nodes that still run them");

@@ -1,6 +1,7 @@
 #include "messages/console/procedure_text.hpp"
 #include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -85,8 +86,7 @@ std::string explain(const rolling_update& what, const cause& c) {
                                                 "the update began"
                                               : ". To accept the outage, begin the update with --allow-outage");
   if (c.kind != own::outage || c.resources.empty()) return {};
-  std::string names;
-  for (const auto& r : c.resources) names += (names.empty() ? "" : ", ") + r.text;
+  auto names = join_names(c.resources);
   return fmt::format("{} will be unavailable while {} is drained", names.substr(0, max_cause_detail), c.node.text);
 }
 

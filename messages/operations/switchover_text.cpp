@@ -1,5 +1,6 @@
 #include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -43,15 +44,9 @@ constexpr std::pair<const char*, const char*> sentences[] = {
                          "`troupe move` to keep it on {node}"},
 };
 
-std::string node_list(const std::vector<node_name>& nodes) {
-  std::string out;
-  for (const auto& n : nodes) out += (out.empty() ? "" : ", ") + n.text;
-  return out;
-}
-
 std::string source_text(const cause& c) {
   if (c.nodes.empty()) return fmt::format("{0} is not running. Run `troupe why {0}`", c.name);
-  return fmt::format("{} is active on {}, not on {}", c.name, node_list(c.nodes), c.node.text);
+  return fmt::format("{} is active on {}, not on {}", c.name, join_names(c.nodes), c.node.text);
 }
 
 } // namespace switchover_text
@@ -80,7 +75,7 @@ std::string explain(const switchover&, const cause& c) {
   if (c.kind == causes::not_on_source) return switchover_text::source_text(c);
   const auto* found = std::ranges::find_if(sentences, [&](const auto& each) { return c.kind == each.first; });
   if (found == std::end(sentences)) return {};
-  const auto nodes = c.nodes.empty() ? std::string("no node") : switchover_text::node_list(c.nodes);
+  const auto nodes = c.nodes.empty() ? std::string("no node") : join_names(c.nodes);
   const auto dependency = c.resources.empty() ? std::string() : c.resources.front().text;
   const auto detail = c.detail.empty() ? std::string() : ": " + c.detail;
   return fmt::format(fmt::runtime(found->second), fmt::arg("name", c.name), fmt::arg("resource", c.resource.text),

@@ -3,6 +3,7 @@
 #include "agents/metadata.hpp"
 #include "conf/pacemaker_words.hpp"
 #include "messages/promotion.hpp"
+#include "messages/types/text.hpp"
 #include "tools/agent_commands/options.hpp"
 
 #include <algorithm>
@@ -253,7 +254,7 @@ result<attribute_order> read_attrd_updater(const std::vector<std::string>& words
   out.of_all = has(*all, 'A');
   // As in Pacemaker, an invalid delay is ignored, and a private attribute is never delayed.
   if (auto delay = last_of(*all, 'd'); delay && !has(*all, 'p'))
-    out.delay = agents::parse_time(lowercase(*delay)).value_or(duration{});
+    out.delay = agents::parse_time(lower_case(*delay)).value_or(duration{});
   return finished(std::move(out), *all, "UvB", from);
 }
 

@@ -1,6 +1,7 @@
 #include "tools/agent_commands/options.hpp"
 
 #include "agents/metadata.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -64,14 +65,8 @@ void options::refuse_unread() const {
   }
 }
 
-std::string lowercase(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
-}
-
 std::optional<bool> flag_of(const std::string& word) {
-  auto lower = lowercase(word);
+  auto lower = lower_case(word);
   for (const auto* yes : {"true", "on", "yes", "y", "1"})
     if (lower == yes) return true;
   for (const auto* no : {"false", "off", "no", "n", "0"})

@@ -33,7 +33,6 @@ private:
   std::set<std::string_view> read_{"verbose"};
 };
 
-std::string lowercase(std::string text);
 std::optional<bool> flag_of(const std::string& word); // "on", "false", "1" ...
 // An ISO 8601 duration such as PT5M, up to ten years. Months and years are refused, because their length varies.
 std::optional<std::chrono::seconds> parse_iso_duration(std::string_view text);

@@ -1,6 +1,7 @@
 #include "tools/agent_commands/session.hpp"
 
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/options.hpp"
 #include "tools/client/settle/goal.hpp"
@@ -105,8 +106,8 @@ bool session::is_idle() {
 node_name session::node_named(const std::string& name) {
   if (name == from.node || find_member(nodes(), node_name{name}) != nullptr) return node_name{name};
   for (const auto& m : nodes().members)
-    if (lowercase(m.node.text) == lowercase(name)) return m.node;
-  if (!name.empty() && lowercase(name) == lowercase(from.host)) return node_name{from.node};
+    if (lower_case(m.node.text) == lower_case(name)) return m.node;
+  if (!name.empty() && lower_case(name) == lower_case(from.host)) return node_name{from.node};
   throw command_error(no_such, "there is no node " + name + " in this cluster");
 }
 

@@ -1,5 +1,6 @@
 #include "tools/keepalived/preprocess.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/keepalived/words.hpp"
 
 #include <fmt/format.h>
@@ -153,13 +154,13 @@ private:
   }
 
   void expand(std::string text, const place& at, std::size_t depth) {
-    while (!(text = std::string(trimmed(text))).empty()) {
+    while (!(text = std::string(trimmed(text, blanks))).empty()) {
       if (!within_limits(at, std::min(text.size(), text.find('\n')), depth)) return;
       const auto length = text.front() == '$' ? name_length(std::string_view(text).substr(1)) : 0;
       if (text.front() == '@') {
         if (!take_condition(text, at)) return;
       } else if (length > 0 && text.compare(length + 1, 1, "=") == 0) {
-        definitions_[text.substr(1, length)] = trimmed(std::string_view(text).substr(length + 2));
+        definitions_[text.substr(1, length)] = trimmed(std::string_view(text).substr(length + 2), blanks);
         return;
       } else if (text.find('\n') != std::string::npos) {
         for (std::string_view rest = text; !rest.empty();) expand(std::string(take_line(rest)), at, depth + 1);
@@ -174,7 +175,7 @@ private:
     static const std::set<std::string> includes{"include", "includer", "includem", "includew", "includeb", "includea"};
     const std::string keyword(first_word(text));
     if (includes.contains(keyword))
-      include(keyword, std::string(trimmed(std::string_view(text).substr(keyword.size()))), at, depth);
+      include(keyword, std::string(trimmed(std::string_view(text).substr(keyword.size()), blanks)), at, depth);
     else if (text.starts_with("~SEQ") || text.starts_with("~LST"))
       refuse(at, text.substr(0, 4), "not supported. Write out the lines that it generates");
     else

@@ -1,5 +1,6 @@
 #include "tools/keepalived/script_effects.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/keepalived/tracks.hpp"
 #include "tools/keepalived/words.hpp"
 
@@ -20,7 +21,7 @@ bool may_stop_keepalived(const std::string& text) {
   bool names_it = false, ends_something = false;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
-    if (trimmed(line).starts_with('#')) continue;
+    if (trimmed(line, blanks).starts_with('#')) continue;
     for (std::size_t at = 0; (at = line.find("keepalived", at)) != std::string::npos; ++at) {
       const auto rest = std::string_view(line).substr(at + std::string_view("keepalived").size());
       const bool is_file = rest.starts_with('/') || rest.starts_with(".log") || rest.starts_with('_');

@@ -1,5 +1,6 @@
 #include "tools/keepalived/script_track.hpp"
 
+#include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/keepalived/words.hpp"
 
@@ -18,7 +19,7 @@ void prepend(words& command, const words& wrapper) {
 // HOST:PORT of the idiom </dev/tcp/HOST/PORT. Empty for any other command.
 std::string tcp_target(std::string_view command) {
   constexpr std::string_view device = "/dev/tcp/";
-  if (!command.starts_with('<') || !(command = trimmed(command.substr(1))).starts_with(device)) return {};
+  if (!command.starts_with('<') || !(command = trimmed(command.substr(1), blanks)).starts_with(device)) return {};
   command.remove_prefix(device.size());
   const auto slash = command.find('/');
   if (slash == std::string_view::npos || command.find_first_of(blanks) != std::string_view::npos) return {};

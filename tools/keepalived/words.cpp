@@ -1,5 +1,7 @@
 #include "tools/keepalived/words.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <charconv>
 
@@ -71,23 +73,18 @@ std::string take_word(std::string_view& rest, braces mode, bool& unmatched_quote
 
 } // namespace word_rules
 
-std::string_view trimmed(std::string_view text) {
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(blanks)));
-  return text.substr(0, text.find_last_not_of(blanks) + 1);
-}
-
 std::string_view without_comment(std::string_view line) {
   for (std::size_t at = 0; at < line.size(); ++at) {
-    if (line[at] == '#' || line[at] == '!') return trimmed(line.substr(0, at));
+    if (line[at] == '#' || line[at] == '!') return trimmed(line.substr(0, at), blanks);
     if (!word_rules::is_quote(line[at])) continue;
     if (const auto close = word_rules::closing_quote(line, at); close != std::string_view::npos) at = close;
   }
-  return trimmed(line);
+  return trimmed(line, blanks);
 }
 
 split_line split(std::string_view line, braces mode) {
   split_line out;
-  for (line = trimmed(line); !line.empty(); line = trimmed(line)) {
+  for (line = trimmed(line, blanks); !line.empty(); line = trimmed(line, blanks)) {
     if (word_rules::is_delimiter(line.front(), mode)) {
       out.tokens.push_back({std::string(1, line.front()), true});
       line.remove_prefix(1);

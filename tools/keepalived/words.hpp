@@ -10,7 +10,6 @@ namespace troupe::keepalived {
 
 inline constexpr std::string_view blanks = " \t\r\n\f\v";
 
-[[nodiscard]] std::string_view trimmed(std::string_view text);
 // Up to the first # or ! outside quotes, trimmed.
 [[nodiscard]] std::string_view without_comment(std::string_view line);
 

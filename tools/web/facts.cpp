@@ -1,5 +1,6 @@
 // What nodes say of themselves, for the browser: fence devices, links, actors, what agents answered.
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/screens/judged.hpp"
 #include "tools/web/told.hpp"
 #include "tools/web/words.hpp"
@@ -109,7 +110,7 @@ nlohmann::ordered_json facts_json(const screens::known& k, const console::ask_no
   ordered_json out{{"about", name_of(asked.what)}, {"why_not", k.why_not}};
   auto told = k.facts.find(asked.what);
   if (told == k.facts.end()) return out;
-  out["silent"] = screens::names_of(told->second.silent);
+  out["silent"] = join_names(told->second.silent);
   out["left_out"] = told->second.left_out;
   out.update(told_of(k, told->second, asked));
   return out;

@@ -1,5 +1,7 @@
 #include "tools/web/request.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
@@ -14,12 +16,6 @@ using screens::page;
 bool is_address(const std::string& host) {
   std::array<unsigned char, 16> raw{};
   return ::inet_pton(AF_INET, host.c_str(), raw.data()) == 1 || ::inet_pton(AF_INET6, host.c_str(), raw.data()) == 1;
-}
-
-std::string lower(std::string text) {
-  std::ranges::transform(text, text.begin(),
-                         [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  return text;
 }
 
 // "%2F" -> "/"; nullopt: it is none of these.
@@ -73,9 +69,9 @@ std::string host_of(std::string_view header) {
 verdict judge(const request& r, const std::vector<std::string>& names) {
   using namespace request_detail;
   if (r.method != "GET" && r.method != "HEAD") return {405, "This page is read-only. Use GET or HEAD."};
-  auto host = lower(host_of(r.host));
+  auto host = lower_case(host_of(r.host));
   bool ours = is_address(host) || host == "localhost" ||
-              std::ranges::any_of(names, [&](const std::string& name) { return lower(name) == host; });
+              std::ranges::any_of(names, [&](const std::string& name) { return lower_case(name) == host; });
   if (!ours) return {421, "Unknown host name. Use the IP address, or start troupe-web with --name HOSTNAME."};
   bool foreign = r.site == "cross-site" || r.site == "same-site";
   if (foreign) return {403, "Cross-site request rejected. Enter the address in the browser."};

@@ -4,6 +4,7 @@
 
 #include "conf/pacemaker_words.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "tools/agent_commands/dispatch.hpp"
 #include "tools/agent_commands/views/resource_tree.hpp"
 
@@ -120,7 +121,7 @@ static void run_attribute_order(session& s, attribute_order o, pugi::xml_node xm
   auto& item = o.item;
   bool derived = is_derived_attribute(item.node, item.name);
   // Some agents name their node by `uname -n`. The daemon resolves the other names of ordinary attributes itself.
-  if (!item.node.empty() && (derived || o.pattern || lowercase(item.node.text) == lowercase(s.from.host)))
+  if (!item.node.empty() && (derived || o.pattern || lower_case(item.node.text) == lower_case(s.from.host)))
     item.node = s.node_named(item.node.text);
   if (o.wanted == attribute_order::what::query) return print_attributes(s, std::move(o), xml);
   if (derived) return change_derived(s, std::move(o));

@@ -6,6 +6,7 @@
 #include "conf/toml/units.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/commands/crm_resource.hpp"
 #include "tools/agent_commands/resource_text.hpp"
@@ -65,7 +66,7 @@ static bool flag_value(const resource_request& r, bool if_deleted) {
 }
 
 static score score_value(const resource_request& r) {
-  auto text = lowercase(r.value.value_or("0"));
+  auto text = lower_case(r.value.value_or("0"));
   if (text.starts_with('+')) text.erase(0, 1);
   if (text == "infinity" || text == "-infinity")
     return text == "infinity" ? score::infinity() : score::minus_infinity();
@@ -76,7 +77,7 @@ static score score_value(const resource_request& r) {
 }
 
 static config::role role_value(const resource_request& r, bool promotable) {
-  auto word = lowercase(r.value.value_or("started"));
+  auto word = lower_case(r.value.value_or("started"));
   if (word == "stopped") return config::role::stopped;
   if (word == "started") return promotable ? config::role::promoted : config::role::started;
   if (promotable && (word == "promoted" || word == "master")) return config::role::promoted;

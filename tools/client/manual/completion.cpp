@@ -1,24 +1,14 @@
 #include "tools/client/manual/completion.hpp"
 
+#include "messages/types/text.hpp"
+#include "tools/client/shell_words.hpp"
+
 #include <algorithm>
 #include <sstream>
 
 namespace troupe::manual {
 
 namespace {
-
-// As a word of a shell.
-std::string as_word(const std::string& text) {
-  std::string out = "'";
-  for (auto c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
-}
-
-std::string joined(const std::vector<std::string>& words, const std::string& between) {
-  std::string out;
-  for (const auto& word : words) out += (out.empty() ? "" : between) + word;
-  return out;
-}
 
 std::vector<std::string> all_names(const command& c) {
   std::vector<std::string> out;
@@ -31,7 +21,7 @@ std::string names_with_values(const command& c) {
   std::vector<std::string> out;
   for (const auto& o : c.options)
     if (!o.word.empty()) out.insert(out.end(), o.names.begin(), o.names.end());
-  return joined(out, " ");
+  return join_names(out, " ");
 }
 
 std::string asking_for_names(const std::string& program, const option& o) {
@@ -41,7 +31,7 @@ std::string asking_for_names(const std::string& program, const option& o) {
 // What to offer for a value: lines of bash that set `words`, or `files`.
 std::string offer(const option& o) {
   switch (o.value) {
-  case kind::choice: return "words+=" + as_word(" " + joined(o.choices, " "));
+  case kind::choice: return "words+=" + cli::shell_quoted(" " + join_names(o.choices, " "));
   case kind::file: return "files=-f";
   case kind::folder: return "files=-d";
   case kind::name: return "words+=\" $(" + asking_for_names("\"$1\"", o) + ")\"";
@@ -53,7 +43,7 @@ std::string offer(const option& o) {
 // The same for zsh's _arguments: an action.
 std::string action(const option& o) {
   switch (o.value) {
-  case kind::choice: return "(" + joined(o.choices, " ") + ")";
+  case kind::choice: return "(" + join_names(o.choices, " ") + ")";
   case kind::file: return "_files";
   case kind::folder: return "_files -/";
   case kind::name: return "{compadd -- $(" + asking_for_names("troupe", o) + ")}";
@@ -72,7 +62,7 @@ std::string explained(const std::string& text) {
 std::string names_of_commands(const program& of) {
   std::vector<std::string> out;
   for (const auto& c : of.commands) out.push_back(c.name);
-  return joined(out, " ");
+  return join_names(out, " ");
 }
 
 } // namespace
@@ -98,14 +88,14 @@ _)" << name
       << "  local cur=${COMP_WORDS[COMP_CWORD]} prev=${COMP_WORDS[COMP_CWORD-1]} words= files=\n"
       << "  if [ \"$cur\" = = ]; then cur=; elif [ \"$prev\" = = ]; then prev=${COMP_WORDS[COMP_CWORD-2]}; fi\n"
       << "  COMPREPLY=()\n  if [ \"$COMP_CWORD\" = 1 ]; then\n    words="
-      << as_word(names_of_commands(of) + " " + joined(all_names(of.itself), " "))
+      << cli::shell_quoted(names_of_commands(of) + " " + join_names(all_names(of.itself), " "))
       << "\n  else\n    case ${COMP_WORDS[1]} in\n";
   for (const auto& c : of.commands) {
     out << "    " << c.name << ")\n      case $prev in\n";
     for (const auto& o : c.options)
-      if (!o.word.empty()) out << "      " << joined(o.names, "|") << ") " << offer(o) << " ;;\n";
-    out << "      *) [[ $cur != -* ]] || words=" << as_word(joined(all_names(c), " "));
-    out << "\n        case $(_" << name << "_place " << as_word(names_with_values(c)) << ") in\n";
+      if (!o.word.empty()) out << "      " << join_names(o.names, "|") << ") " << offer(o) << " ;;\n";
+    out << "      *) [[ $cur != -* ]] || words=" << cli::shell_quoted(join_names(all_names(c), " "));
+    out << "\n        case $(_" << name << "_place " << cli::shell_quoted(names_with_values(c)) << ") in\n";
     int place = 0;
     for (const auto& o : c.places)
       out << "        " << (o.repeated ? "*" : std::to_string(++place)) << ") " << offer(o) << " ;;\n";
@@ -121,7 +111,7 @@ std::string zsh_completion(const program& of) {
   std::ostringstream out;
   const auto& name = of.itself.name;
   out << "#compdef " << name << "\n_" << name << "() {\n  if (( CURRENT == 2 )); then\n    local -a commands=(\n";
-  for (const auto& c : of.commands) out << "      " << as_word(c.name + ":" + explained(c.what)) << "\n";
+  for (const auto& c : of.commands) out << "      " << cli::shell_quoted(c.name + ":" + explained(c.what)) << "\n";
   out << "    )\n    _describe command commands\n    return\n  fi\n"
       << "  local chosen=$words[2]\n  shift words\n  (( CURRENT-- ))\n  case $chosen in\n";
   for (const auto& c : of.commands) {
@@ -129,12 +119,13 @@ std::string zsh_completion(const program& of) {
     for (const auto& o : c.options)
       for (const auto& each : o.names)
         out << " \\\n    "
-            << as_word((o.repeated ? "*" : "") + each + "[" + explained(o.what) + "]" +
-                       (o.word.empty() ? "" : ":" + o.word + ":" + action(o)));
+            << cli::shell_quoted((o.repeated ? "*" : "") + each + "[" + explained(o.what) + "]" +
+                                 (o.word.empty() ? "" : ":" + o.word + ":" + action(o)));
     int place = 0;
     for (const auto& o : c.places)
       out << " \\\n    "
-          << as_word((o.repeated ? "*" : std::to_string(++place)) + ":" + explained(o.what) + ":" + action(o));
+          << cli::shell_quoted((o.repeated ? "*" : std::to_string(++place)) + ":" + explained(o.what) + ":" +
+                               action(o));
     out << " ;;\n";
   }
   out << "  esac\n}\n_" << name << " \"$@\"\n";
@@ -170,22 +161,23 @@ std::string fish_completion(const program& of) {
 end
 )";
   auto value = [&](const option& o) {
-    if (o.value == kind::choice) return " -xa " + as_word(joined(o.choices, " "));
-    if (o.value == kind::name) return " -xa " + as_word("(" + asking_for_names(name, o) + ")");
-    if (o.value == kind::folder) return " -xa " + as_word("(__fish_complete_directories)");
+    if (o.value == kind::choice) return " -xa " + cli::shell_quoted(join_names(o.choices, " "));
+    if (o.value == kind::name) return " -xa " + cli::shell_quoted("(" + asking_for_names(name, o) + ")");
+    if (o.value == kind::folder) return " -xa " + cli::shell_quoted("(__fish_complete_directories)");
     return std::string(o.value == kind::file ? " -rF" : " -x");
   };
   for (const auto& c : of.commands) {
-    out << "complete -c " << name << " -n __fish_use_subcommand -a " << c.name << " -d " << as_word(c.what) << "\n";
+    out << "complete -c " << name << " -n __fish_use_subcommand -a " << c.name << " -d " << cli::shell_quoted(c.what)
+        << "\n";
     auto at = [&](const std::string& place) {
       return "complete -c " + name + " -n " +
-             as_word(joined({"__" + name + "_at", c.name, place, names_with_values(c)}, " "));
+             cli::shell_quoted(join_names({"__" + name + "_at", c.name, place, names_with_values(c)}, " "));
     };
     for (const auto& o : c.options) {
       out << at("0");
       for (const auto& each : o.names)
         out << (each.starts_with("--") ? " -l " + each.substr(2) : " -s " + each.substr(1));
-      out << (o.word.empty() ? "" : value(o)) << " -d " << as_word(o.what) << "\n";
+      out << (o.word.empty() ? "" : value(o)) << " -d " << cli::shell_quoted(o.what) << "\n";
     }
     int place = 0;
     for (const auto& o : c.places) {

@@ -1,6 +1,7 @@
 #include "tools/client/screens/judged.hpp"
 
 #include "messages/findings/queries.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -22,12 +23,6 @@ std::string age_text(duration d) {
                        : fmt::format("{} days", duration_cast<hours>(d).count() / 24);
 }
 
-std::string names_of(const std::vector<node_name>& nodes) {
-  std::string out;
-  for (const auto& n : nodes) out += (out.empty() ? "" : ", ") + n.text;
-  return out;
-}
-
 health health_of(const console::device_line& d) {
   return !d.good ? health::busy : *d.good ? health::good : health::bad;
 }
@@ -35,7 +30,7 @@ health health_of(const console::device_line& d) {
 std::vector<device_row> device_rows(const std::vector<console::device_line>& seen) {
   std::map<device_name, device_row> rows;
   for (const auto& d : seen) {
-    auto& row = rows.try_emplace(d.device, device_row{d.device.text, names_of(d.targets), {}}).first->second;
+    auto& row = rows.try_emplace(d.device, device_row{d.device.text, join_names(d.targets), {}}).first->second;
     row.is = std::min(row.is, health_of(d));
     row.rehearsed += (row.rehearsed.empty() ? "" : ", ") + d.node.text +
                      (d.rehearsed ? " " + age_text(*d.rehearsed) + " ago" : " not yet");

@@ -11,7 +11,6 @@
 namespace troupe::screens {
 
 std::string age_text(duration d); // "0.3ms", "3s", "12min"
-std::string names_of(const std::vector<node_name>& nodes);
 
 // Of a node that none can fence.
 inline constexpr const char* no_device_text = "No fence device is configured for this node";

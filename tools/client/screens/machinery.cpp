@@ -1,4 +1,5 @@
 // What the nodes say of themselves: fence devices, actors, links.
+#include "messages/types/text.hpp"
 #include "tools/client/screens/page.hpp"
 
 #include <fmt/format.h>
@@ -20,8 +21,7 @@ const console::node_facts* told_of(const known& k, about what) {
 }
 
 void add_silent(std::vector<row>& out, const console::node_facts& f, std::size_t columns) {
-  std::string names;
-  for (const auto& n : f.silent) names += (names.empty() ? "" : ", ") + n.text;
+  auto names = join_names(f.silent);
   if (!names.empty()) add_text(out, "No answer from " + names, columns, look::bad);
   if (f.left_out > 0) add_text(out, fmt::format("{} entries omitted", f.left_out), columns, look::faint);
 }

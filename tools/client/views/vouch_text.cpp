@@ -1,5 +1,6 @@
 #include "tools/client/views/vouch_text.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -22,8 +23,7 @@ std::string at_stake(const console::cluster_status& c, const node_name& node, lo
   auto found = std::find_if(c.proofs.begin(), c.proofs.end(), [&](auto& p) { return p.node == node && p.boot == boot; });
   auto there = found != c.proofs.end() ? *found : held_by(c, node);
   if (there.held.empty()) return "No resources are known to run on this node.\n";
-  std::string held;
-  for (auto& r : there.held) held += (held.empty() ? "" : ", ") + r.text;
+  auto held = join_names(there.held);
   if (there.more > 0) held += fmt::format(" and {} more", there.more);
   return fmt::format(
       "{1} may still be running {0}.\n"

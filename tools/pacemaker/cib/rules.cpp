@@ -1,6 +1,7 @@
 #include "tools/pacemaker/cib/rules.hpp"
 
 #include "messages/types/calendar.hpp"
+#include "messages/types/text.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 
 #include <algorithm>
@@ -32,11 +33,7 @@ int compare_as(text type, text left, text right) {
   } else if (same_text(type, "version")) {
     return compare_versions(left, right);
   }
-  std::string a{left}, b{right};
-  for (auto* s : {&a, &b})
-    for (char& c : *s)
-      if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return sign(a, b);
+  return sign(lower_case(left), lower_case(right));
 }
 
 bool holds_attribute(const condition& e, const rule_context& context) {

@@ -1,5 +1,7 @@
 #include "tools/pacemaker/cib/values.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <charconv>
 #include <string>
@@ -8,15 +10,7 @@ namespace troupe::pacemaker::cib {
 
 namespace {
 
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-std::string_view trimmed(std::string_view t) {
-  while (!t.empty() && (t.front() == ' ' || t.front() == '\t' || t.front() == '\n')) t.remove_prefix(1);
-  while (!t.empty() && (t.back() == ' ' || t.back() == '\t' || t.back() == '\n')) t.remove_suffix(1);
-  return t;
-}
+constexpr std::string_view value_blanks = " \t\n";
 
 // Takes up to `digits` digits off the front; nothing if there are fewer than `at_least`.
 std::optional<int> take_digits(std::string_view& t, std::size_t digits, std::size_t at_least) {
@@ -127,7 +121,7 @@ std::optional<std::int64_t> iso_duration_ms(std::string_view t) {
 bool same_text(std::string_view a, std::string_view b) {
   if (a.size() != b.size()) return false;
   for (std::size_t i = 0; i < a.size(); ++i)
-    if (lower(a[i]) != lower(b[i])) return false;
+    if (lower_case(a[i]) != lower_case(b[i])) return false;
   return true;
 }
 
@@ -163,7 +157,7 @@ std::optional<std::int64_t> to_number(std::string_view t) {
   for (; digits < std::min(t.size(), max_digits) && t[digits] >= '0' && t[digits] <= '9'; ++digits)
     plain = plain * 10 + (t[digits] - '0');
   if (digits > 0 && digits < max_digits) return plain;
-  t = trimmed(t);
+  t = trimmed(t, value_blanks);
   if (!t.empty() && t.front() == '+') t.remove_prefix(1);
   std::int64_t value = 0;
   auto [end, bad] = std::from_chars(t.data(), t.data() + t.size(), value);
@@ -173,7 +167,7 @@ std::optional<std::int64_t> to_number(std::string_view t) {
 }
 
 std::optional<score> to_score(std::string_view t) {
-  t = trimmed(t);
+  t = trimmed(t, value_blanks);
   if (same_text(t, "INFINITY") || same_text(t, "+INFINITY")) return score::infinity();
   if (same_text(t, "-INFINITY")) return score::minus_infinity();
   auto n = to_number(t);
@@ -182,7 +176,7 @@ std::optional<score> to_score(std::string_view t) {
 }
 
 std::optional<std::int64_t> to_interval_ms(std::string_view t) {
-  t = trimmed(t);
+  t = trimmed(t, value_blanks);
   if (t.empty()) return std::nullopt;
   if (t.front() == 'P') return iso_duration_ms(t);
   if (t.front() == '+') t.remove_prefix(1);
@@ -194,7 +188,7 @@ std::optional<std::int64_t> to_interval_ms(std::string_view t) {
     return std::nullopt;
   std::string_view unit = t.substr(static_cast<std::size_t>(end - t.data()));
   if (take(unit, '.')) take_digits(unit, unit.size(), 0); // a fraction does not count, as with the field's tools
-  unit = trimmed(unit);
+  unit = trimmed(unit, value_blanks);
   value = std::clamp(value, -most_hours, most_hours);
   if (unit.empty() || same_text(unit, "s") || same_text(unit, "sec")) return value * 1000;
   if (same_text(unit, "ms") || same_text(unit, "msec")) return value;
@@ -211,7 +205,7 @@ std::optional<std::int64_t> to_seconds(std::string_view t) {
 }
 
 std::optional<stamp> to_date(std::string_view t) {
-  t = trimmed(t);
+  t = trimmed(t, value_blanks);
   std::string_view rest = t;
   std::chrono::sys_seconds at{};
   if (!rest.empty() && rest.front() == 'T') return std::nullopt;
@@ -224,7 +218,7 @@ std::optional<stamp> to_date(std::string_view t) {
     if (!seconds) return std::nullopt;
     at += std::chrono::seconds{*seconds};
   }
-  auto zone = zone_seconds(trimmed(rest));
+  auto zone = zone_seconds(trimmed(rest, value_blanks));
   if (!zone) return std::nullopt;
   return std::chrono::time_point_cast<std::chrono::milliseconds>(at - std::chrono::seconds{*zone});
 }

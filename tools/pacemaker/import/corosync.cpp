@@ -3,6 +3,7 @@
 #include "conf/saved_text.hpp"
 #include "conf/timers.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/types/text.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 
 #include <fmt/format.h>
@@ -21,11 +22,7 @@ constexpr std::size_t max_section_depth = 16;
 constexpr std::size_t max_quoted = 80;                 // bytes of a line in an error
 constexpr std::int64_t max_milliseconds = 0xFFFF'FFFF; // Corosync has 32 bits
 
-std::string_view trimmed(std::string_view s) {
-  constexpr std::string_view blank = " \t\r";
-  auto from = s.find_first_not_of(blank);
-  return from == std::string_view::npos ? std::string_view{} : s.substr(from, s.find_last_not_of(blank) - from + 1);
-}
+constexpr std::string_view line_blanks = " \t\r";
 
 std::optional<std::int64_t> number(std::string_view s) {
   std::int64_t n = 0;
@@ -166,7 +163,7 @@ result<corosync> read_corosync(std::string_view saved) {
   bool recognized = false;
   while (!text.empty()) {
     auto end = std::min(text.find_first_of("\r\n"), text.size());
-    auto said = trimmed(text.substr(0, end));
+    auto said = trimmed(text.substr(0, end), line_blanks);
     text.remove_prefix(std::min(end + (text.substr(end, 2) == "\r\n" ? 2 : 1), text.size()));
     ++line;
     auto wrong = [&](std::string_view why) {
@@ -177,7 +174,7 @@ result<corosync> read_corosync(std::string_view saved) {
       return wrong("the key contains a non-ASCII character, such as a no-break space");
     if (said.back() == '{') {
       if (open.size() == max_section_depth) return wrong("sections are nested too deeply");
-      open.emplace_back(trimmed(said.substr(0, said.size() - 1)));
+      open.emplace_back(trimmed(said.substr(0, said.size() - 1), line_blanks));
       enter();
       recognized = recognized || path == "totem" || path == "nodelist" || path == "quorum";
       if (path == "nodelist.node") out.nodes.emplace_back();
@@ -189,7 +186,7 @@ result<corosync> read_corosync(std::string_view saved) {
     } else {
       auto colon = said.find(':');
       if (colon == std::string_view::npos) return wrong("expected \"key: value\" or \"section {\"");
-      if (!take(out, path, trimmed(said.substr(0, colon)), trimmed(said.substr(colon + 1))))
+      if (!take(out, path, trimmed(said.substr(0, colon), line_blanks), trimmed(said.substr(colon + 1), line_blanks)))
         return wrong("expected a number of milliseconds");
     }
   }

@@ -1,11 +1,11 @@
 // Devices that shut a node out of a storage. There they free all that the node ran; here only what accepts their proof.
 #include "messages/config/storage_fencing.hpp"
+#include "messages/types/text.hpp"
 #include "tools/pacemaker/import/draft.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
 namespace troupe::pacemaker::import_cib {
 
@@ -13,7 +13,7 @@ namespace storage_detail {
 
 // "0x00A1" is "a1".
 std::string as_compared(std::string key) {
-  for (auto& c : key) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  key = lower_case(key);
   if (key.starts_with("0x")) key.erase(0, 2);
   return key.erase(0, key.find_first_not_of('0'));
 }

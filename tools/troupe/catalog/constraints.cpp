@@ -4,6 +4,7 @@
 #include "conf/toml/nearest.hpp"
 #include "messages/config/condition.hpp"
 #include "messages/types/printable.hpp"
+#include "tools/client/shell_words.hpp"
 #include "tools/troupe/catalog/key_arguments.hpp"
 
 #include <algorithm>
@@ -67,9 +68,7 @@ std::string shell_word(const std::string& text) {
            std::string_view("-_.:,+").find(c) != std::string_view::npos;
   };
   if (std::ranges::all_of(text, is_plain)) return text;
-  std::string out = "'";
-  for (char c : printable(text)) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
+  return cli::shell_quoted(printable(text));
 }
 
 void add_constraints(std::vector<constraint>& out, const conf::section_spec& kind, const config::cluster& c) {

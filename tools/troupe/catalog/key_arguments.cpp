@@ -1,12 +1,12 @@
 #include "tools/troupe/catalog/key_arguments.hpp"
 
 #include "conf/toml/toml_text.hpp"
+#include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 
 namespace troupe::cli::catalog {
@@ -41,7 +41,7 @@ std::optional<conf::value> as_tagged(const conf::value_type& type, const std::st
 // Pacemaker and `troupe attributes` write words such as -INFINITY, +INFINITY and Stopped.
 std::optional<conf::value> as_word(const conf::value_type& type, std::string text) {
   if (text.starts_with('+') && !text.starts_with("+-")) text.erase(0, 1);
-  for (auto& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  text = lower_case(text);
   if (std::ranges::count(type.words, text) == 0) return std::nullopt;
   return conf::value{{}, text};
 }

@@ -1,6 +1,7 @@
 #include "tools/troupe/catalog/section_states.hpp"
 
 #include "actors/console/health/quorum.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/screens/judged.hpp"
 
 #include <fmt/format.h>
@@ -87,7 +88,7 @@ state_map of_devices(const config::cluster& c, const cli::cluster_view& view, co
     for (const auto& f : p.consequences) add_problem(out, f, p.label);
   }
   if (!facts.silent.empty())
-    for (auto& each : out) each.second.details.push_back("no answer from " + screens::names_of(facts.silent));
+    for (auto& each : out) each.second.details.push_back("no answer from " + join_names(facts.silent));
   return out;
 }
 

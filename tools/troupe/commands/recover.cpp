@@ -9,6 +9,7 @@
 #include "conf/keys.hpp"
 #include "conf/membership/local_files.hpp"
 #include "conf/saved_text.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
@@ -136,9 +137,7 @@ std::string held_by(const node::estate& e, const node_name& n) {
   std::set<std::string> all;
   cluster::for_each_holder_on(
       e.state, n, [&](const cluster::holder_key& key, const cluster::holder&) { all.insert(key.resource.text); });
-  std::string out;
-  for (const auto& r : all) out += (out.empty() ? "" : ", ") + r;
-  return out;
+  return join_names(all);
 }
 
 void show(const options& o, const here& us, const node::estate& e, const std::string& why_not) {

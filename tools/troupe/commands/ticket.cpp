@@ -2,6 +2,7 @@
 #include "messages/config/ticket.hpp"
 
 #include "conf/toml/nearest.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/client/views/show.hpp"
@@ -28,12 +29,6 @@ std::vector<config::ticket> tickets_of(const config::cluster& c, const std::stri
   std::vector<config::ticket> out;
   for (const auto& t : c.tickets)
     if (name.empty() || t.name == name) out.push_back(t);
-  return out;
-}
-
-std::vector<std::string> texts_of(const std::vector<node_name>& nodes) {
-  std::vector<std::string> out(nodes.size());
-  std::ranges::transform(nodes, out.begin(), &node_name::text);
   return out;
 }
 

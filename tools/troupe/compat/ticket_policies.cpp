@@ -1,6 +1,7 @@
 #include "tools/troupe/compat/ticket_policies.hpp"
 
 #include "messages/command/released_notes.hpp"
+#include "messages/types/text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/terminal.hpp"
 
@@ -75,8 +76,7 @@ command::directive maintenance(const std::string& what, bool lifted, const std::
 // First what keeps who runs from being stopped, then the word.
 int revoke(const options& o, const std::vector<config::ticket>& needed, const console::cluster_status& c) {
   auto after = of_loss(needed, c);
-  std::string nodes;
-  for (const auto& n : after.fenced) nodes += (nodes.empty() ? "" : ", ") + n.text;
+  auto nodes = join_names(after.fenced);
   if (o.dry_run) {
     if (!nodes.empty()) fail("warning: " + nodes + " would be fenced.");
     return give_order(o, command::ticket_set{o.name, command::ticket_state::revoked}, {});

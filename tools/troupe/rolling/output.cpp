@@ -1,17 +1,12 @@
 #include "tools/troupe/rolling/output.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/client/shell_words.hpp"
 #include "tools/troupe/change_flags.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::cli::rolling {
-
-static std::vector<std::string> texts_of(const node_list& nodes) {
-  std::vector<std::string> out;
-  for (const auto& node : nodes) out.push_back(node.text);
-  return out;
-}
 
 void announce(const options& o, const std::string& line) {
   if (o.json) return;

@@ -1,5 +1,6 @@
 #include "tools/client/views/forecast/danger_text.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -10,12 +11,6 @@
 namespace troupe::cli {
 
 namespace danger_detail {
-
-std::string joined(const std::set<std::string>& names) {
-  std::string out;
-  for (auto& n : names) out += (out.empty() ? "" : ", ") + n;
-  return out;
-}
 
 std::set<std::string> running(const console::cluster_status& c, const node_name* on = nullptr) {
   std::set<std::string> out;
@@ -41,7 +36,7 @@ using namespace danger_detail;
 std::string shot_text(const console::cluster_status& c, const node_name& node) {
   auto m = std::find_if(c.members.begin(), c.members.end(), [&](auto& each) { return each.node == node; });
   if (m == c.members.end() || m->here != console::presence::joined) return {};
-  auto held = joined(running(c, &node));
+  auto held = join_names(running(c, &node));
   return fmt::format("{0} is online. {1}\n"
                      "Fencing powers it off without stopping its resources first.\n"
                      "To move the resources gracefully, run `troupe standby {0}` instead.\n"
@@ -89,9 +84,9 @@ std::string shutdown_text(const console::node_status& s) {
     if (h.now == console::phase::running)
       (is_left_alone(c, h.resource, h.node) ? kept : services).insert(h.resource.text);
   std::string out = fmt::format("This shuts down cluster {}. Resources to stop: {}.\n", c.name,
-                                services.empty() ? "none" : joined(services));
-  if (!kept.empty()) out += "These unmanaged resources keep running without monitoring: " + joined(kept) + ".\n";
-  if (!away.empty()) out += joined(away) + " will not receive the request: not online.\n";
+                                services.empty() ? "none" : join_names(services));
+  if (!kept.empty()) out += "These unmanaged resources keep running without monitoring: " + join_names(kept) + ".\n";
+  if (!away.empty()) out += join_names(away) + " will not receive the request: not online.\n";
   return out;
 }
 

@@ -1,19 +1,13 @@
 #include "tools/client/views/forecast/obstacle_text.hpp"
 
 #include "messages/console/console.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::cli {
 
 namespace obstacle_detail {
-
-template <class Name>
-std::vector<std::string> texts_of(const std::vector<Name>& names) {
-  std::vector<std::string> out;
-  for (const auto& name : names) out.push_back(name.text);
-  return out;
-}
 
 std::vector<std::string> lost_names(const console::failover_obstacle& o) {
   return o.lost_sites.empty() ? texts_of(o.lost) : o.lost_sites;
@@ -99,9 +93,9 @@ nlohmann::ordered_json obstacle_json(const std::optional<console::failover_obsta
   if (!o) return nullptr;
   auto or_null = [](const std::string& text) { return text.empty() ? ordered_json() : ordered_json(text); };
   return {{"kind", name_of(o->kind)},
-          {"lost", obstacle_detail::texts_of(o->lost)},
+          {"lost", texts_of(o->lost)},
           {"lost_sites", o->lost_sites},
-          {"resources", obstacle_detail::texts_of(o->resources)},
+          {"resources", texts_of(o->resources)},
           {"more", o->more},
           {"node", or_null(o->node.text)},
           {"device", or_null(o->device.text)},
