@@ -55,7 +55,6 @@ codec_sources += files(
   'console/request_fields.cpp',
   'console/status_fields.cpp',
   'console/bound_fields.cpp',
-  'console/refusal_cause.cpp',
   'console/failovers.cpp',
   'console/forecast.cpp',
   'console/health.cpp',
@@ -69,6 +68,8 @@ codec_sources += files(
   'events/text.cpp',
 )
 operation_sources += files(
+  'causes/catalog.cpp',
+  'console/refusal_cause.cpp',
   'operations/cause_text.cpp',
   'operations/leave_text.cpp',
   'operations/remove_node_text.cpp',
@@ -89,6 +90,7 @@ subdir('legacy')
 unit_tests += [['base', files(
   'binding/binding.test.cpp',
   'capnp_guard.test.cpp',
+  'causes/catalog.test.cpp',
   'command/command_pieces.test.cpp',
   'config/condition.test.cpp',
   'config/config_codec.test.cpp',

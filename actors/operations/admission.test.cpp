@@ -1,7 +1,7 @@
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/operations/testing.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::admission_test {
 
@@ -14,32 +14,32 @@ TEST_CASE("a voter is not spared if the others cannot be counted on") {
   std::string expected;
   SUBCASE("stalled") {
     c.faults.stalled = {n3};
-    expected = causes::voter_stalled;
+    expected = name_of(cause_kind::voter_stalled);
   }
   SUBCASE("silent") {
     c.faults.silent = {n3};
-    expected = causes::voter_silent;
+    expected = name_of(cause_kind::voter_silent);
   }
   SUBCASE("without a vote for its journal") {
     c.faults.catching_up = {n3};
-    expected = causes::voter_catching_up;
+    expected = name_of(cause_kind::voter_catching_up);
   }
   SUBCASE("connected only through that voter") {
     c.faults.cut_links = {{n3, n1}};
-    expected = causes::needed_as_relay;
+    expected = name_of(cause_kind::needed_as_relay);
   }
   SUBCASE("lost") {
     c.lose("n3");
-    expected = causes::voter_offline;
+    expected = name_of(cause_kind::voter_offline);
   }
   SUBCASE("shutting down, also under an operator's standby") {
     c.operator_says(command::directive{.subject = "n3"});
     c.say(command::directive{.subject = "n3"}, "n3");
-    expected = causes::voter_leaving;
+    expected = name_of(cause_kind::voter_leaving);
   }
   SUBCASE("reserved") {
     REQUIRE(c.refusal_of(remove_node{n3}).empty());
-    expected = causes::voter_reserved;
+    expected = name_of(cause_kind::voter_reserved);
   }
   CHECK(c.refusal_of(leave{n2}) == expected);
   CHECK(c.refusal_of(remove_node{n2}) == expected);
@@ -50,7 +50,7 @@ TEST_CASE("of two voters the first gives up its vote, and the other one stays") 
   stage c;
   c.say(command::voters_elected{{{n1, journal_id{1}}, {n2, journal_id{2}}}});
   CHECK(c.refusal_of(leave{n1}).empty());
-  CHECK(c.refusal_of(leave{n2}) == causes::voter_reserved);
+  CHECK(c.refusal_of(leave{n2}) == cause_kind::voter_reserved);
   CHECK(c.refusal_of(leave{n3}).empty());
 }
 
@@ -69,7 +69,7 @@ TEST_CASE("admission is checked again before the shutdown") {
   REQUIRE(c.say(c.decision_on(id).value()) == refusal::none);
   c.settle();
   c.faults.cut_links = {{n1, n2}};
-  CHECK(c.advance(id).waits_for.value().kind == causes::needed_as_relay);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::needed_as_relay);
   CHECK_FALSE(c.operation(id).shutdown);
   c.faults = {};
   CHECK(c.advance(id).shutdown == shut_down{n3, c.session("n3")});

@@ -1,7 +1,7 @@
 #include "actors/operations/core.hpp"
 
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations {
 
@@ -16,9 +16,9 @@ decision ending_with(final_result r) {
 std::optional<final_result> interruption(const context& c) {
   const auto& r = c.operation;
   if (!r.cancelled_by.empty())
-    return final_result{ending::cancelled, {.kind = causes::cancelled, .name = r.cancelled_by}};
+    return final_result{ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
   if (!r.deadline || c.seen.now < *r.deadline) return std::nullopt;
-  return final_result{ending::timed_out, r.waits_for.value_or(cause{causes::deadline}), r.admitted};
+  return final_result{ending::timed_out, r.waits_for.value_or(cause{name_of(cause_kind::deadline)}), r.admitted};
 }
 
 duration waited_for(const context& c, std::string_view kind) {

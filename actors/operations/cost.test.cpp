@@ -3,7 +3,7 @@
 #include "actors/cluster/testing/plug_script.hpp"
 #include "actors/operations/request_warnings.hpp"
 #include "actors/operations/testing.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::cost_test {
 
@@ -134,24 +134,24 @@ TEST_CASE("cost: a node that is stalled takes nothing over") {
   serving c;
   c.faults.stalled = {n2};
   CHECK(c.warnings(directive{.subject = "n1"}) == texts{"would-stop db n2"});
-  CHECK(c.refusal_of(leave{n1}) == causes::voter_stalled);
+  CHECK(c.refusal_of(leave{n1}) == cause_kind::voter_stalled);
   c.faults = {};
   const auto id = c.request(leave{n1});
   REQUIRE(c.advance(id).admitted);
   c.faults.silent = {n2}; // it may answer again, or be fenced
   CHECK_FALSE(c.advance(id).result);
   c.clock += 1min;
-  CHECK(c.advance(id).result.value().why.kind == causes::last_copy);
+  CHECK(c.advance(id).result.value().why.kind == cause_kind::last_copy);
 }
 
 TEST_CASE("cost: nothing that works is stopped while its start would wait for a fencing") {
   serving c;
   c.lose_n3_unprobed();
   CHECK(c.warnings(directive{.kind = directive_kind::move, .subject = "db", .to = n2}) == texts{"would-stop db n3"});
-  CHECK(c.refusal_of(restart{.subject = "db"}) == restart_causes::would_not_start);
+  CHECK(c.refusal_of(restart{.subject = "db"}) == cause_kind::would_not_start);
   const observations seen{.self = n1, .now = c.clock, .checks = {{{n2, resource_name{"db"}}, {}}}};
   const auto switched = rehearse(c.s, switchover{.subject = "db"}, {n1, "alice"}, seen).judged.refusal.value().what;
-  CHECK(switched.kind == causes::would_stop);
+  CHECK(switched.kind == cause_kind::would_stop);
   CHECK(switched.nodes == std::vector{n3});
 }
 
@@ -162,7 +162,7 @@ TEST_CASE("cost: the last fallback of a start in progress stays") {
   CHECK(c.warnings(directive{.subject = "n3"}).empty());
   CHECK(c.warnings(directive{.kind = directive_kind::maintenance, .subject = "n2"}) == texts{"start-unconfirmed db"});
   const auto id = c.request(leave{n1});
-  CHECK(c.advance(id).waits_for.value().kind == causes::not_ready);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::not_ready);
   CHECK_FALSE(c.in_standby(n1));
   SUBCASE("the start succeeds") {
     c.done("db", "n2");
@@ -171,7 +171,7 @@ TEST_CASE("cost: the last fallback of a start in progress stays") {
   }
   SUBCASE("the start fails") {
     c.done("db", "n2", command::act_end::failed, 1);
-    CHECK(c.advance(id).result.value().why.kind == causes::start_failed);
+    CHECK(c.advance(id).result.value().why.kind == cause_kind::start_failed);
   }
 }
 
@@ -234,7 +234,7 @@ TEST_CASE("a requested fencing that fails moves nothing") {
   c.order(c.fence("n1"));
   REQUIRE(c.attempt("n1") == refusal::none);
   const auto switched = rehearse(c.s, switchover{.subject = "db", .to = n2}, {n1, "alice"}, {n1}).judged;
-  CHECK(switched.refusal.value().what.kind == causes::node_unusable);
+  CHECK(switched.refusal.value().what.kind == cause_kind::node_unusable);
   const auto plan = supervisor::make_plan(c.s, {.fencing_succeeds = false}, n2);
   CHECK(plan.after.find(cluster::assignment_key{resource_name{"db"}})->value.places.at(0).node == n1);
   c.settle();

@@ -2,8 +2,8 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 
@@ -47,13 +47,16 @@ cause cause_of(const std::vector<loss>& lost, const node_name& node) {
   const auto& first = lost.front();
   cause why{.node = node, .resource = first.resource, .nodes = first.nodes, .detail = first.detail};
   switch (first.kind) {
-  case loss_kind::failed: why.kind = first.primary ? causes::promote_failed : causes::start_failed; return why;
-  case loss_kind::stranded: why.kind = causes::cannot_move; return why;
-  case loss_kind::unconfirmed: return {first.primary ? causes::not_promoted : causes::not_ready, {}, first.resource};
+  case loss_kind::failed:
+    why.kind = name_of(first.primary ? cause_kind::promote_failed : cause_kind::start_failed);
+    return why;
+  case loss_kind::stranded: why.kind = name_of(cause_kind::cannot_move); return why;
+  case loss_kind::unconfirmed:
+    return {name_of(first.primary ? cause_kind::not_promoted : cause_kind::not_ready), {}, first.resource};
   case loss_kind::no_node:
   case loss_kind::blocked: break;
   }
-  why.kind = first.primary ? causes::last_primary : causes::last_copy;
+  why.kind = name_of(first.primary ? cause_kind::last_primary : cause_kind::last_copy);
   for (const auto& each : lost)
     if (rank_of(each) == rank_of(first)) why.resources.push_back(each.resource);
   return why;
@@ -76,7 +79,7 @@ std::optional<cause> gated_successor(const context& c, const node_name& node, co
     if (!is_on(now, node)) continue;
     for (const auto& place : after.of(resource).places)
       if (!now.places.contains(place) && c.state.now() < cluster::member_of(c.state, place.first)->acts_from)
-        return cause{.kind = causes::late_fencing, .resource = resource, .nodes = {place.first}};
+        return cause{.kind = name_of(cause_kind::late_fencing), .resource = resource, .nodes = {place.first}};
   }
   return std::nullopt;
 }
@@ -111,17 +114,19 @@ drain_status status_of(const context& c, const std::vector<loss>& lost, const no
   if (first.kind == loss_kind::failed || (first.kind == loss_kind::no_node && !first.primary))
     return {phase::failed, std::move(why)};
   if (first.primary && is_changing(c.state, first.resource))
-    return {phase::moving, {causes::not_promoted, {}, first.resource}};
+    return {phase::moving, {name_of(cause_kind::not_promoted), {}, first.resource}};
   const auto detection = first.kind == loss_kind::blocked ? c.state.config().value.tolerate : duration{};
   const bool lasts = waited_for(c, why.kind) >= patience + detection;
   return {lasts ? phase::failed : phase::moving, std::move(why)};
 }
 
 std::optional<cause> rest_on_node(const cluster::state& s, const node_name& node, const supervisor::plan& plan) {
-  if (!cluster::acting_session(s, node) && cluster::holds_anything(s, node)) return cause{causes::node_offline, node};
-  if (s.find(cluster::inventory_key{node}) != nullptr) return cause{causes::not_probed, node};
+  if (!cluster::acting_session(s, node) && cluster::holds_anything(s, node))
+    return cause{name_of(cause_kind::node_offline), node};
+  if (s.find(cluster::inventory_key{node}) != nullptr) return cause{name_of(cause_kind::not_probed), node};
   for (const auto& [key, found] : s.all<cluster::holder_key>())
-    if (key.node == node && plan.after.find(key) == nullptr) return cause{causes::still_active, node, key.resource};
+    if (key.node == node && plan.after.find(key) == nullptr)
+      return cause{name_of(cause_kind::still_active), node, key.resource};
   return std::nullopt;
 }
 
@@ -129,8 +134,8 @@ std::optional<cause> shortage(const context& c, const drain_progress& p, const c
   const auto present = census::of_present(c.state, unresponsive_nodes(c.seen));
   for (const auto& each : p.awaited) {
     const auto &now = present.of(each.resource), &expected = planned.of(each.resource);
-    if (now.running < expected.running) return cause{causes::not_ready, {}, each.resource};
-    if (now.promoted < expected.promoted) return cause{causes::not_promoted, {}, each.resource};
+    if (now.running < expected.running) return cause{name_of(cause_kind::not_ready), {}, each.resource};
+    if (now.promoted < expected.promoted) return cause{name_of(cause_kind::not_promoted), {}, each.resource};
   }
   return std::nullopt;
 }
@@ -140,7 +145,7 @@ std::optional<cause> stop_in_progress(const cluster::state& s, const node_name& 
   if (std::ranges::any_of(p.awaited, [&](const auto& each) { return has_failures(s, each.resource); }))
     return std::nullopt;
   for (const auto& [key, found] : s.all<cluster::holder_key>())
-    if (key.node == node && found.value.open) return cause{causes::still_active, node, key.resource};
+    if (key.node == node && found.value.open) return cause{name_of(cause_kind::still_active), node, key.resource};
   return std::nullopt;
 }
 
@@ -154,7 +159,7 @@ drain_plan plan_drain(const context& c, const node_name& node, const outage_poli
   using namespace drain_detail;
   if (config::is_witness(c.state.config().value, node)) return {};
   const auto found = cost_of_drain(c, node);
-  if (found.incomplete) return {cause{causes::plan_incomplete, node}};
+  if (found.incomplete) return {cause{name_of(cause_kind::plan_incomplete), node}};
   const auto present = census::of_present(c.state);
   const auto lost = unaccepted(found, accepts);
   std::set<resource_name> stopping;
@@ -180,7 +185,7 @@ drain_status assess_drain(const context& c, const node_name& node, const drain_p
   using namespace drain_detail;
   if (auto stopping = stop_in_progress(c.state, node, p)) return {phase::moving, *stopping};
   const auto found = cost_of({supposing(c, {undo_drain(node)}), c.state, c.seen, node, c.operation.id, p.awaited});
-  if (found.incomplete) return {phase::moving, {causes::plan_incomplete, node}};
+  if (found.incomplete) return {phase::moving, {name_of(cause_kind::plan_incomplete), node}};
   const auto lost = unaccepted(found, [&](const loss& each) {
     const auto was_promised = [&](const awaited_resource& awaited) {
       return awaited.resource == each.resource && (awaited.promoted || !each.primary);

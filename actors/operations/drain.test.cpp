@@ -1,5 +1,5 @@
 #include "actors/operations/testing.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::drain_test {
 
@@ -27,12 +27,12 @@ void fail_start(stage& c, const char* node) {
 TEST_CASE("a drain is complete only when the resources work elsewhere") {
   auto c = with_db_on_n3();
   const auto id = c.request(leave{n3});
-  CHECK(c.advance(id).waits_for.value().kind == causes::still_active);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::still_active);
   for (const auto* resource : {"db", "redis"}) {
     c.stop(resource, "n3");
     c.done(resource, "n3");
   }
-  CHECK(c.advance(id).waits_for.value().kind == causes::not_ready);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::not_ready);
   CHECK_FALSE(c.operation(id).shutdown);
   c.settle();
   CHECK(c.advance(id).shutdown);
@@ -43,11 +43,11 @@ TEST_CASE("a drain waits while the node that would take over may still be powere
     auto c = with_db_on_n3({n1});
     REQUIRE(c.say(command::late_power_off{n2}) == refusal::none);
     const auto id = c.request(what);
-    CHECK(c.advance(id).waits_for.value().kind == causes::late_fencing);
+    CHECK(c.advance(id).waits_for.value().kind == cause_kind::late_fencing);
     CHECK_FALSE(c.in_standby(n3));
     c.clock = cluster::member_of(c.s, n2)->acts_from;
     c.say(command::tick{});
-    CHECK(c.advance(id).waits_for.value().kind == causes::still_active);
+    CHECK(c.advance(id).waits_for.value().kind == cause_kind::still_active);
   }
 }
 
@@ -56,7 +56,7 @@ TEST_CASE("a delayed leave is admitted, and fails if the other node is lost") {
   REQUIRE(c.say(command::late_power_off{n2}) == refusal::none);
   const auto id = c.request(leave{n3});
   CHECK(c.advance(id).admitted);
-  CHECK(c.refusal_of(leave{n1}) == causes::voter_reserved);
+  CHECK(c.refusal_of(leave{n1}) == cause_kind::voter_reserved);
   c.faults.silent.insert(n2);
   const auto ended = c.advance(id).result.value();
   CHECK(ended.how == ending::failed);
@@ -66,7 +66,7 @@ TEST_CASE("a delayed leave is admitted, and fails if the other node is lost") {
 TEST_CASE("a drain does not wait for a late power-off of a node that takes nothing over") {
   auto c = with_db_on_n3({n1});
   REQUIRE(c.say(command::late_power_off{n1}) == refusal::none);
-  CHECK(c.advance(c.request(leave{n3})).waits_for.value().kind == causes::still_active);
+  CHECK(c.advance(c.request(leave{n3})).waits_for.value().kind == cause_kind::still_active);
 }
 
 TEST_CASE("a leave does not succeed if maintenance ends just before the daemon detaches") {
@@ -98,7 +98,7 @@ TEST_CASE("a drain undoes itself when no other node can start a resource") {
   fail_start(c, "n2");
   const auto ended = c.advance(id).result.value();
   CHECK(ended.how == ending::failed);
-  CHECK(ended.why.kind == causes::start_failed);
+  CHECK(ended.why.kind == cause_kind::start_failed);
   CHECK(ended.needs_attention);
   CHECK_FALSE(c.in_standby(n3));
   c.settle();
@@ -112,7 +112,7 @@ TEST_CASE("a removal waits for a start that began before it, if the node is the 
   c.done("db", "n3");
   REQUIRE(c.start("db", "n2") == refusal::none);
   const auto id = c.request(remove_node{n3});
-  CHECK(c.advance(id).waits_for.value().kind == causes::not_ready);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::not_ready);
   CHECK_FALSE(c.in_standby(n3));
   c.done("db", "n2");
   c.advance(id);
@@ -126,7 +126,7 @@ TEST_CASE("the only ready instance is not drained while the others start") {
     c.done("redis", node);
     REQUIRE(c.start("redis", node) == refusal::none);
   }
-  CHECK(c.refusal_of(leave{n3}) == causes::not_ready);
+  CHECK(c.refusal_of(leave{n3}) == cause_kind::not_ready);
   c.done("redis", "n1");
   CHECK(c.refusal_of(leave{n3}).empty());
 }
@@ -138,7 +138,7 @@ TEST_CASE("bans that expire do not tie a resource to the leaving node") {
                                        .subject = "db",
                                        .expires = c.clock + std::chrono::minutes{10},
                                        .node = node});
-  CHECK(c.refusal_of(leave{n3}) == causes::last_copy);
+  CHECK(c.refusal_of(leave{n3}) == cause_kind::last_copy);
 }
 
 TEST_CASE("a resource that an operator stops during a drain is not awaited") {
@@ -158,29 +158,29 @@ TEST_CASE("the only instance that can be promoted is not drained") {
   c.score("n3");
   c.settle();
   REQUIRE(c.held("redis", "n3")->role == config::role::promoted);
-  CHECK(c.refusal_of(remove_node{n3}) == causes::last_primary);
-  CHECK(c.refusal_of(leave{n3}) == causes::last_primary);
+  CHECK(c.refusal_of(remove_node{n3}) == cause_kind::last_primary);
+  CHECK(c.refusal_of(leave{n3}) == cause_kind::last_primary);
   c.score("n2");
   CHECK(c.refusal_of(remove_node{n3}).empty());
 }
 
 TEST_CASE("a resource that only its node may run stops with a leave, but prevents a removal") {
   auto c = with_db_on_n3({n1, n2});
-  CHECK(c.refusal_of(remove_node{n3}) == causes::invalid_configuration);
+  CHECK(c.refusal_of(remove_node{n3}) == cause_kind::invalid_configuration);
   CHECK(c.refusal_of(leave{n3}).empty());
 }
 
 TEST_CASE("a node is not drained while its only substitute is in standby") {
   auto c = with_db_on_n3({n1});
   c.operator_says(command::directive{.subject = "n2"});
-  CHECK(c.refusal_of(leave{n3}) == causes::last_copy);
-  CHECK(c.refusal_of(remove_node{n3}) == causes::last_copy);
+  CHECK(c.refusal_of(leave{n3}) == cause_kind::last_copy);
+  CHECK(c.refusal_of(remove_node{n3}) == cause_kind::last_copy);
 }
 
 TEST_CASE("a resource in maintenance stays with a leave, but prevents a removal") {
   auto c = with_db_on_n3();
   c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "db"});
-  CHECK(c.refusal_of(remove_node{n3}) == causes::cannot_move);
+  CHECK(c.refusal_of(remove_node{n3}) == cause_kind::cannot_move);
   const auto id = c.request(leave{n3});
   c.advance(id);
   c.settle();
@@ -203,8 +203,8 @@ TEST_CASE("a leave warns of the resources that stop with its node, and of their 
     for (const auto& each : judged.warnings) out.push_back(each.what);
     return out;
   };
-  const std::vector<cause> expected{{leave_causes::stops_with_node, n3, resource_name{"db"}},
-                                    {leave_causes::dependent_stops, n3, resource_name{"redis"}}};
+  const std::vector<cause> expected{{name_of(cause_kind::stops_with_node), n3, resource_name{"db"}},
+                                    {name_of(cause_kind::dependent_stops), n3, resource_name{"redis"}}};
   CHECK(warnings_of(n3) == expected);
   CHECK(warnings_of(n2).empty());
 }

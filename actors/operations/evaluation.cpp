@@ -2,8 +2,8 @@
 
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/operations/request_warnings.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/events/text.hpp"
-#include "messages/operations/causes.hpp"
 #include "messages/operations/codec.hpp"
 #include "messages/operations/text.hpp"
 
@@ -25,9 +25,9 @@ command::command in_log(const cluster::state& s, const observations& seen, comma
   return {{.level = s.constitution().level, .at = seen.now, .by = std::move(by)}, std::move(what)};
 }
 
-change failed_with(const record& r, const char* kind, std::string detail) {
+change failed_with(const record& r, cause_kind kind, std::string detail) {
   const auto how = r.admitted ? ending::failed : ending::refused;
-  return {.result = final_result{how, limited({.kind = kind, .detail = std::move(detail)}), r.admitted}};
+  return {.result = final_result{how, limited({.kind = name_of(kind), .detail = std::move(detail)}), r.admitted}};
 }
 
 // Leaves only what differs from the record.
@@ -53,7 +53,7 @@ evaluation run_core(const context& c, command::operation_advanced advance) {
   }
   TROUPE_ASSERT(is_encodable(next), "a step is within the limits of its schema");
   if (const auto bad = cluster::check(c.state, in_log(c.state, c.seen, {c.seen.self}, advance)); bad != refusal::none)
-    advance = {advance.id, advance.version, failed_with(r, causes::rejected, std::string(plain_text(bad)))};
+    advance = {advance.id, advance.version, failed_with(r, cause_kind::rejected, std::string(plain_text(bad)))};
   out.advance = std::move(advance);
   return out;
 }
@@ -70,7 +70,7 @@ evaluation evaluate(const cluster::state& s, log_index id, const observations& s
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const std::exception& e) { // otherwise its claims and reservations would stay for ever
-    advance.next = failed_with(*r, causes::internal_error, e.what());
+    advance.next = failed_with(*r, cause_kind::internal_error, e.what());
     return {std::move(advance)};
   }
 }
@@ -78,13 +78,13 @@ evaluation evaluate(const cluster::state& s, log_index id, const observations& s
 dry_run rehearse(cluster::state s, const request& what, const command::principal& by, const observations& seen) {
   using namespace evaluation_detail;
   const auto refuse = [&](const cause& why) { return dry_run{.judged = {.refusal = explained(what, why)}}; };
-  if (!s.has(feature::operations)) return refuse({causes::level_too_low});
+  if (!s.has(feature::operations)) return refuse({name_of(cause_kind::level_too_low)});
   const auto id = s.index().next();
   const auto asked = in_log(s, seen, by, command::operation_requested{what});
   auto warnings = warnings_for(s, asked, seen);
   const auto applied = cluster::apply(s, id, asked);
   if (applied.answer.refused != refusal::none)
-    return refuse({.kind = causes::rejected, .detail = std::string(plain_text(applied.answer.refused))});
+    return refuse({.kind = name_of(cause_kind::rejected), .detail = std::string(plain_text(applied.answer.refused))});
   const auto r = *cluster::find_operation(s, id);
   dry_run out{.judged = {.warnings = std::move(warnings), .supposed = r}};
   if (r.result) {

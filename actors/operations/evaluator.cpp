@@ -10,8 +10,8 @@
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 #include "conf/timers.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/findings/kinds.hpp"
-#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 namespace troupe::operations::evaluator_detail {
@@ -214,7 +214,7 @@ void preview_operation(caf::event_based_actor* self, const evaluator_parts& part
   using namespace evaluator_detail;
   const auto q = new_inquiry(parts, asked.run, then);
   observe(self, q, [q, self, then, what = asked.what, by = command::principal{parts.self, user}] {
-    if (!q->has_leader) return then(dry_run{.judged = {.refusal = explained(what, {causes::no_quorum})}});
+    if (!q->has_leader) return then(dry_run{.judged = {.refusal = explained(what, {name_of(cause_kind::no_quorum)})}});
     deliberate<dry_run>(
         self, q, [s = q->state, what, by](const observations& seen) { return rehearse(*s, what, by, seen); }, then);
   });

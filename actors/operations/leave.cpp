@@ -1,7 +1,7 @@
 // The core of `troupe leave`: admit, drain, admit again, shut down. The kernel ends the operation (leave_rules.cpp).
 #include "actors/cluster/holdings.hpp"
 #include "actors/operations/drain.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations {
 
@@ -36,7 +36,7 @@ decision stop_daemon(const context& c, const leave& what, const leave_progress& 
 cause outage_of(const cluster::state& s, const resource_name& resource, const node_name& node) {
   const bool is_elsewhere =
       cluster::may_be_active(s, resource).active > 0 && cluster::may_be_active_on(s, resource, node).active == 0;
-  return {is_elsewhere ? leave_causes::dependent_stops : leave_causes::stops_with_node, node, resource};
+  return {name_of(is_elsewhere ? cause_kind::dependent_stops : cause_kind::stops_with_node), node, resource};
 }
 
 std::vector<cause> locked_resources(const cluster::state& s, const node_name& node) {
@@ -44,7 +44,7 @@ std::vector<cause> locked_resources(const cluster::state& s, const node_name& no
   cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder&) {
     const bool stays = cluster::left_alone(s, key.resource, node, cluster::group_of(s, key.resource));
     if (!stays && cluster::may_be_active(s, key.resource).active == 1)
-      out.push_back({leave_causes::stops_with_node, node, key.resource});
+      out.push_back({name_of(cause_kind::stops_with_node), node, key.resource});
   });
   return out;
 }
@@ -97,7 +97,7 @@ decision decide(const context& c, const leave& what, const leave::progress& p) {
   using namespace leave_detail;
   if (p.step == leave_step::shut_down) return {}; // a daemon cannot abort its shutdown
   if (auto ended = interruption(c)) return ending_with(*ended);
-  if (!cluster::acting_session(c.state, what.node)) return waiting({causes::node_offline, what.node});
+  if (!cluster::acting_session(c.state, what.node)) return waiting({name_of(cause_kind::node_offline), what.node});
   const bool goes_anyway = cluster::leaves_alone(c.state, what.node) ||
                            cluster::is_told_to_go(c.state, *cluster::member_of(c.state, what.node));
   if (goes_anyway && c.operation.admitted) return stop_daemon(c, what, p, {});

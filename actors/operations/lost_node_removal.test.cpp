@@ -1,7 +1,7 @@
 // The removal of a failed node from a cluster without fence devices.
 #include "actors/cluster/testing/address_steps.hpp"
 #include "actors/operations/testing.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::lost_node_removal_test {
 
@@ -28,7 +28,7 @@ struct lost_holder : stage {
 
 TEST_CASE("a lost node can be removed without a confirmation once its lease has expired") {
   lost_holder c;
-  CHECK(c.refusal_of(remove_node{n3}) == causes::node_unclean);
+  CHECK(c.refusal_of(remove_node{n3}) == cause_kind::node_unclean);
   CHECK(c.unconfigure() == refusal::still_holds);
   c.expire();
   CHECK(c.refusal_of(remove_node{n3}).empty());

@@ -1,6 +1,6 @@
 #include "actors/cluster/state_codec.hpp"
 #include "actors/operations/testing.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::record_test {
 
@@ -16,7 +16,7 @@ TEST_CASE("a removal goes from its request to the new voters") {
   CHECK(cluster::decode_snapshot(cluster::encode_snapshot(c.s)).value().content() == c.s.content());
   REQUIRE(c.say(command::node_left{n3, c.session("n3")}, "n3") == refusal::none);
   c.faults.silent = {n3};
-  CHECK(c.advance(id).waits_for.value().kind == causes::still_votes);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::still_votes);
   CHECK(cluster::member_of(c.s, n3) == nullptr);
   c.operator_says(command::operation_cancelled{id, "remove-node"});
   CHECK_FALSE(c.advance(id).result); // too late
@@ -47,7 +47,7 @@ TEST_CASE("a removal does not wait for ever for a node that failed during its sh
   c.settle();
   REQUIRE(c.advance(id).shutdown);
   c.lose("n3");
-  CHECK(c.advance(id).waits_for.value().kind == causes::node_unclean);
+  CHECK(c.advance(id).waits_for.value().kind == cause_kind::node_unclean);
   c.clock += 1h;
   CHECK(c.advance(id).result.value().needs_attention);
 }
@@ -101,15 +101,15 @@ TEST_CASE("a leave succeeds only if its node leaves gracefully") {
   auto expected = ending::failed;
   SUBCASE("lost") {
     c.lose("n3");
-    CHECK(c.operation(id).result.value().why.kind == causes::node_lost);
+    CHECK(c.operation(id).result.value().why.kind == cause_kind::node_lost);
   }
   SUBCASE("rebooted") {
     c.join("n3", 2);
-    CHECK(c.operation(id).result.value().why.kind == causes::node_lost);
+    CHECK(c.operation(id).result.value().why.kind == cause_kind::node_lost);
   }
   SUBCASE("restarted") {
     c.join("n3");
-    CHECK(c.operation(id).result.value().why.kind == leave_causes::daemon_restarted);
+    CHECK(c.operation(id).result.value().why.kind == cause_kind::daemon_restarted);
     CHECK(c.operation(id).result.value().needs_attention);
     CHECK_FALSE(c.in_standby(n3));
   }
@@ -123,7 +123,7 @@ TEST_CASE("a leave succeeds only if its node leaves gracefully") {
 TEST_CASE("the number of records is limited") {
   stage c;
   for (std::size_t i = 0; i < max_open; ++i) c.request(leave{n3});
-  CHECK(c.refusal_of(leave{n3}) == causes::too_many_operations);
+  CHECK(c.refusal_of(leave{n3}) == cause_kind::too_many_operations);
   for (std::size_t i = 0; i < 2 * max_finished; ++i) c.request(leave{n3});
   CHECK(c.s.all<cluster::operation_key>().size() == max_open + max_finished);
 }
@@ -131,10 +131,10 @@ TEST_CASE("the number of records is limited") {
 TEST_CASE("a dry run gives the refusal of the real request") {
   stage c;
   const command::principal alice{n1, "alice"};
-  CHECK(rehearse(c.s, remove_node{n1}, alice, {n1}).judged.refusal.value().what.kind == causes::own_node);
+  CHECK(rehearse(c.s, remove_node{n1}, alice, {n1}).judged.refusal.value().what.kind == cause_kind::own_node);
   CHECK_FALSE(rehearse(c.s, remove_node{n2}, alice, {n1}).judged.refusal);
   const observations stalled{.self = n1, .faults = {.stalled = {n3}}};
-  CHECK(rehearse(c.s, remove_node{n2}, alice, stalled).judged.refusal.value().what.kind == causes::voter_stalled);
+  CHECK(rehearse(c.s, remove_node{n2}, alice, stalled).judged.refusal.value().what.kind == cause_kind::voter_stalled);
 }
 
 } // namespace troupe::operations::record_test

@@ -7,9 +7,9 @@
 #include "actors/operations/drain.hpp"
 #include "conf/membership/without_node.hpp"
 #include "conf/validate/known_findings.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/events/text.hpp"
-#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 
@@ -37,8 +37,9 @@ command::config_set configuration_without(const cluster::state& s, const node_na
 std::optional<cause> new_error(const config::cluster& present, const config::cluster& next, const node_name& node) {
   for (const auto& f : conf::new_findings(present, next))
     if (f.level == conf::severity::error)
-      return cause{
-          .kind = causes::invalid_configuration, .node = node, .detail = f.key.text() + ": " + f.what + "; " + f.fix};
+      return cause{.kind = name_of(cause_kind::invalid_configuration),
+                   .node = node,
+                   .detail = f.key.text() + ": " + f.what + "; " + f.fix};
   return std::nullopt;
 }
 
@@ -50,7 +51,7 @@ bool has_successor(const context& c, const node_name& node) {
 }
 
 bool has_only_vote(const cluster::vote_check& votes) {
-  return votes.obstacle && votes.obstacle->kind == causes::only_voter;
+  return votes.obstacle && votes.obstacle->kind == cause_kind::only_voter;
 }
 
 decision unconfigure(const context& c, const node_name& node) {
@@ -60,7 +61,7 @@ decision unconfigure(const context& c, const node_name& node) {
   auto next = configuration_without(c.state, node);
   auto obstacle = new_error(c.state.config().value, next.configuration, node);
   if (const auto bad = cluster::rules::check(c.state, {}, next); !obstacle && bad != refusal::none)
-    obstacle = cause{.kind = causes::rejected, .node = node, .detail = std::string(plain_text(bad))};
+    obstacle = cause{.kind = name_of(cause_kind::rejected), .node = node, .detail = std::string(plain_text(bad))};
   if (obstacle) return c.operation.admitted ? waiting(*obstacle) : ending_with(refused(*obstacle));
   return {
       .next = {.step = removal_progress{removal_step::release_vote}, .reserved = reservation{}, .timeout = duration{}},
@@ -73,7 +74,7 @@ decision begin(const context& c, const node_name& node, std::vector<cause>* warn
   if (auto conflict = cluster::reservation_conflict(s, c.operation.id, {.nodes = {node}}))
     return ending_with(refused(*conflict));
   if (is_off(s, node)) return unconfigure(c, node);
-  if (!cluster::acting_session(s, node)) return ending_with(refused({causes::node_unclean, node}));
+  if (!cluster::acting_session(s, node)) return ending_with(refused({name_of(cause_kind::node_unclean), node}));
   auto votes = admit(c, node);
   if (votes.obstacle && !(has_only_vote(votes) && has_successor(c, node))) return ending_with(refused(*votes.obstacle));
   if (auto invalid = new_error(s.config().value, configuration_without(s, node).configuration, node))
@@ -99,7 +100,7 @@ decision transfer_vote(const context& c, const node_name& node, const removal_pr
 decision take_offline(const context& c, const node_name& node, const removal_progress& p) {
   if (is_off(c.state, node)) return unconfigure(c, node);
   const auto session = cluster::acting_session(c.state, node);
-  if (!session) return waiting({causes::node_unclean, node});
+  if (!session) return waiting({name_of(cause_kind::node_unclean), node});
   auto votes = admit(c, node);
   if (has_only_vote(votes) && config::find_node(c.state.config().value, node)->voter != false && has_successor(c, node))
     return transfer_vote(c, node, p);
@@ -147,7 +148,7 @@ decision decide(const context& c, const remove_node& what, const remove_node::pr
   const auto& node = what.node;
   // Neither the removal from the configuration nor the shutdown of a daemon can be cancelled.
   if (p.step == removal_step::release_vote) {
-    const cause why{causes::still_votes, node};
+    const cause why{name_of(cause_kind::still_votes), node};
     return waited_for(c, why.kind) < election_limit ? waiting(why) : ending_with({ending::failed, why, true});
   }
   if (is_shutting_down(c, node)) return {};

@@ -4,7 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/request_effect.hpp"
 #include "actors/operations/cost.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>
@@ -13,9 +13,9 @@ namespace troupe::operations {
 
 namespace warning_detail {
 
-const char* kind_of(const loss& each) {
-  if (each.kind == loss_kind::unconfirmed) return causes::start_unconfirmed;
-  return each.primary ? causes::would_demote : causes::would_stop;
+cause_kind kind_of(const loss& each) {
+  if (each.kind == loss_kind::unconfirmed) return cause_kind::start_unconfirmed;
+  return each.primary ? cause_kind::would_demote : cause_kind::would_stop;
 }
 
 std::vector<cause> causes_of(const cost& found) {
@@ -24,12 +24,12 @@ std::vector<cause> causes_of(const cost& found) {
   std::set<resource_name> named;
   for (const auto& each : found.losses) {
     if (!each.is_outage() || !named.insert(each.resource).second) continue;
-    auto same = std::ranges::find(out, kind_of(each), &cause::kind);
-    if (same == out.end()) same = out.insert(same, {.kind = kind_of(each), .resource = each.resource});
+    auto same = std::ranges::find(out, name_of(kind_of(each)), &cause::kind);
+    if (same == out.end()) same = out.insert(same, {.kind = name_of(kind_of(each)), .resource = each.resource});
     same->resources.push_back(each.resource);
     if (each.kind == loss_kind::blocked && same->nodes.empty()) same->nodes = each.nodes;
   }
-  if (!found.fenced.empty()) out.push_back({.kind = causes::would_fence, .nodes = found.fenced});
+  if (!found.fenced.empty()) out.push_back({.kind = name_of(cause_kind::would_fence), .nodes = found.fenced});
   return out;
 }
 
@@ -50,7 +50,7 @@ std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& t
   const auto found = cost_of({s, gone, seen, target});
   auto out = causes_of(found);
   auto quorum = found.votes.obstacle;
-  if (quorum && cluster::can_give_up_vote(s, target)) quorum->kind = causes::gives_up_vote;
+  if (quorum && cluster::can_give_up_vote(s, target)) quorum->kind = name_of(cause_kind::gives_up_vote);
   if (quorum) out.insert(out.begin(), std::move(*quorum));
   return out;
 }
@@ -98,7 +98,8 @@ std::vector<explained_cause> warnings_since(const cluster::state& weighed, const
 }
 
 explained_cause unknown_cost() {
-  return {{causes::plan_incomplete}, "the effect of this request could not be checked. Run `troupe status`"};
+  return {{name_of(cause_kind::plan_incomplete)},
+          "the effect of this request could not be checked. Run `troupe status`"};
 }
 
 } // namespace troupe::operations

@@ -6,7 +6,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/operations/cost.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -14,7 +14,6 @@ namespace troupe::operations {
 
 namespace restart_core {
 
-namespace own = restart_causes;
 using command::restart_instance, command::restart_progress, command::restart_state;
 
 // A step that resumed days later would surprise the operator.
@@ -28,9 +27,9 @@ decision waiting_at_most(const context& c, const cause& why, duration limit) {
 
 cause cause_of_abort(const cluster::state& s, const restart_progress& p) {
   cause why{.node = p.node, .resource = p.resource, .count = static_cast<std::uint32_t>(p.remaining.size())};
-  why.kind = p.state == restart_state::node_lost   ? causes::node_lost
-             : p.state == restart_state::unmanaged ? own::unmanaged
-                                                   : own::resource_failed;
+  why.kind = p.state == restart_state::node_lost   ? name_of(cause_kind::node_lost)
+             : p.state == restart_state::unmanaged ? name_of(cause_kind::unmanaged)
+                                                   : name_of(cause_kind::resource_failed);
   const auto* failed = s.find(cluster::failure_key{p.resource, p.node});
   if (failed != nullptr && p.state == restart_state::resource_failed)
     why.detail = cluster::failure_detail(failed->value);
@@ -46,7 +45,7 @@ std::optional<cause> failing_instance(const cluster::state& s, const restart& wh
     for (const auto& place : assigned->value.places)
       if (const auto* f = s.find(cluster::failure_key{resource, place.node});
           f != nullptr && f->value.failed_starts > 0)
-        return cause{own::instance_failing, place.node, resource};
+        return cause{name_of(cause_kind::instance_failing), place.node, resource};
   }
   return std::nullopt;
 }
@@ -64,12 +63,16 @@ cluster::state at_step(const context& c, const restart_progress& p) {
 
 std::optional<cause> would_not_start(const context& c, const restart_progress& p, const restart_progress& next) {
   const auto found = cost_of({at_step(c, p), at_step(c, next), c.seen});
-  if (found.incomplete) return cause{.kind = causes::plan_incomplete};
+  if (found.incomplete) return cause{.kind = name_of(cause_kind::plan_incomplete)};
   if (found.losses.empty()) return std::nullopt;
   const auto blocked = std::ranges::find_if(
       found.losses, [](const loss& each) { return each.kind == loss_kind::blocked && !each.nodes.empty(); });
-  if (blocked == found.losses.end()) return cause{own::would_not_start, next.node, found.losses.front().resource};
-  return cause{.kind = own::would_not_start, .node = next.node, .resource = blocked->resource, .nodes = blocked->nodes};
+  if (blocked == found.losses.end())
+    return cause{name_of(cause_kind::would_not_start), next.node, found.losses.front().resource};
+  return cause{.kind = name_of(cause_kind::would_not_start),
+               .node = next.node,
+               .resource = blocked->resource,
+               .nodes = blocked->nodes};
 }
 
 bool can_be_promoted(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {
@@ -93,7 +96,7 @@ std::optional<cause> no_promotable_replica(const cluster::state& s, const restar
       }
     });
     if (stops_primary && has_replica && !has_successor)
-      return cause{own::no_promotable_replica, next.node, each.resource};
+      return cause{name_of(cause_kind::no_promotable_replica), next.node, each.resource};
   }
   return std::nullopt;
 }
@@ -114,27 +117,29 @@ std::optional<cause> refusal_of(const context& c, const restart& what, const res
   if (auto why = failing_instance(c.state, what)) return why;
   auto why = obstacle(c, what, p, with_next_step(c.state, p));
   // A replica that is still starting may have a score soon.
-  const bool passes = why && why->kind == own::no_promotable_replica && cluster::first_not_back(c.state, p) != nullptr;
+  const bool passes =
+      why && why->kind == cause_kind::no_promotable_replica && cluster::first_not_back(c.state, p) != nullptr;
   return passes ? std::nullopt : why;
 }
 
 // What the cluster is still doing, after the last step or for another reason.
 std::optional<cause> unfinished_work(const cluster::state& s, const restart_progress& p) {
   if (const auto due = std::ranges::find(p.remaining, true, &restart_instance::due); due != p.remaining.end())
-    return cause{causes::still_active, due->node, due->resource};
+    return cause{name_of(cause_kind::still_active), due->node, due->resource};
   if (const auto* missing = cluster::first_not_back(s, p)) {
     const bool runs = cluster::healthy_instances(s, missing->resource).running >= missing->running;
-    return cause{.kind = runs ? causes::not_promoted : causes::not_ready, .resource = missing->resource};
+    return cause{.kind = name_of(runs ? cause_kind::not_promoted : cause_kind::not_ready),
+                 .resource = missing->resource};
   }
   if (p.remaining.empty()) return std::nullopt;
   for (const auto& [key, found] : s.all<cluster::holder_key>()) // a drain may be stopping the other instance
     if (found.value.open && found.value.open->action == config::action::stop &&
         std::ranges::count(p.awaited, key.resource, &command::restart_baseline::resource) > 0)
-      return cause{causes::still_active, key.node, key.resource};
+      return cause{name_of(cause_kind::still_active), key.node, key.resource};
   for (const auto& [key, found] : s.all<cluster::inventory_key>()) // a plan also assumes that probes succeed
     for (const auto& each : p.awaited)
       if (cluster::acting_session(s, key.node) && cluster::not_inventoried(s, each.resource, key.node))
-        return cause{causes::not_probed, key.node, each.resource};
+        return cause{name_of(cause_kind::not_probed), key.node, each.resource};
   return std::nullopt;
 }
 
@@ -142,7 +147,7 @@ std::optional<cause> unfinished_work(const cluster::state& s, const restart_prog
 final_result completion(const cluster::state& s, const restart& what) {
   for (const auto& resource : cluster::restarted_resources(s, what.subject))
     if (cluster::healthy_instances(s, resource).running > 0) return {ending::succeeded};
-  return {ending::failed, {.kind = own::not_running, .resource = resource_name{what.subject}}};
+  return {ending::failed, {.kind = name_of(cause_kind::not_running), .resource = resource_name{what.subject}}};
 }
 
 } // namespace restart_core

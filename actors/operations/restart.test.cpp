@@ -1,7 +1,7 @@
 #include "actors/cluster/restarts.hpp"
 #include "actors/operations/testing.hpp"
 #include "actors/scheduler/native/random_cluster.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::restart_test {
 
@@ -49,7 +49,7 @@ struct serving : stage {
 TEST_CASE("restart: the primary stops only when a replica can be promoted") {
   serving c;
   const auto id = c.request(restart{"redis"});
-  CHECK(c.run_to_rest(id).waits_for.value().kind == restart_causes::no_promotable_replica);
+  CHECK(c.run_to_rest(id).waits_for.value().kind == cause_kind::no_promotable_replica);
   CHECK(std::get<restart::progress>(c.operation(id).step).remaining.size() == 1);
   CHECK_FALSE(cluster::restart_due(c.s, redis, n1));
   SUBCASE("it catches up") {
@@ -67,7 +67,7 @@ TEST_CASE("restart: the primary stops only when a replica can be promoted") {
 
 TEST_CASE("restart: of the primary alone is refused without a successor, unless an outage is allowed") {
   serving c;
-  CHECK(c.refusal_of(restart{"redis", n1}) == restart_causes::no_promotable_replica);
+  CHECK(c.refusal_of(restart{"redis", n1}) == cause_kind::no_promotable_replica);
   CHECK_FALSE(c.shown("redis"));
   CHECK(c.refusal_of(restart{"redis", n1, true}) == "");
   CHECK(cluster::restart_due(c.s, redis, n1));
@@ -77,7 +77,7 @@ TEST_CASE("restart: nothing stops that could start again only after a fencing") 
   serving c;
   c.hide_db_on_n3();
   SUBCASE("an operation") {
-    CHECK(c.refusal_of(restart{"db"}) == restart_causes::would_not_start);
+    CHECK(c.refusal_of(restart{"db"}) == cause_kind::would_not_start);
     CHECK_FALSE(c.shown("db"));
   }
   SUBCASE("the directive of an older client, which takes its absence for success") {
@@ -93,7 +93,7 @@ TEST_CASE("restart: an interruption is stored, and is no success") {
   const auto id = c.request(restart{"redis"});
   c.advance(id);
   REQUIRE(cluster::restart_due(c.s, redis, n2));
-  CHECK(c.refusal_of(restart{"redis"}) == restart_causes::in_progress);
+  CHECK(c.refusal_of(restart{"redis"}) == cause_kind::restart_in_progress);
   CHECK(c.shown("redis") == restart_state::running);
   SUBCASE("cancelled") {
     c.operator_says(command::directive{directive_kind::restart, "redis", true});
@@ -103,19 +103,19 @@ TEST_CASE("restart: an interruption is stored, and is no success") {
   SUBCASE("an instance fails") {
     c.report("n3", {command::monitored{redis, 0, false, 7, "gone"}});
     CHECK_FALSE(cluster::restart_due(c.s, redis, n2)); // before the leader has looked
-    CHECK(c.advance(id).result.value().why.kind == restart_causes::resource_failed);
+    CHECK(c.advance(id).result.value().why.kind == cause_kind::resource_failed);
     CHECK(c.shown("redis") == restart_state::resource_failed);
     c.operator_says(command::cleanup{redis});
     CHECK_FALSE(c.shown("redis"));
   }
   SUBCASE("a node is lost") {
     c.lose("n3");
-    CHECK(c.advance(id).result.value().why.kind == causes::node_lost);
+    CHECK(c.advance(id).result.value().why.kind == cause_kind::node_lost);
     CHECK(c.shown("redis") == restart_state::node_lost);
   }
   SUBCASE("an operator stops the resource") {
     c.operator_says(command::directive{directive_kind::target_role, "redis", false, config::role::stopped});
-    CHECK(c.run_to_rest(id).result.value().why.kind == restart_causes::not_running);
+    CHECK(c.run_to_rest(id).result.value().why.kind == cause_kind::not_running);
   }
   CHECK_FALSE(cluster::restart_due(c.s, redis, n2));
 }
@@ -174,7 +174,7 @@ TEST_CASE("restart: it waits while a drain stops another instance") {
   REQUIRE(c.say(command::assigned{{rest}}) == refusal::none);
   REQUIRE(c.stop("redis", "n3") == refusal::none);
   const auto id = c.request(restart{"redis", n2});
-  CHECK(c.advance(id).waits_for == cause{causes::still_active, n3, redis});
+  CHECK(c.advance(id).waits_for == cause{name_of(cause_kind::still_active), n3, redis});
   CHECK_FALSE(cluster::restart_due(c.s, redis, n2));
   c.done("redis", "n3");
   CHECK(c.run_to_rest(id).result.value().how == ending::succeeded);

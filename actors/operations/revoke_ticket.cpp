@@ -3,7 +3,7 @@
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/operations/core.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -21,19 +21,20 @@ decision decide(const context& c, const revoke_ticket& what, const revoke_ticket
     const cluster::directive_key key{command::directive_kind::fence, node.text};
     if (cluster::find_claim(c.state, key, {command::origin_kind::ticket, what.ticket}) != nullptr) {
       if (auto ended = interruption(c)) return ending_with(std::move(*ended));
-      return waiting({.kind = causes::holder_not_fenced, .node = node});
+      return waiting({.kind = name_of(cause_kind::holder_not_fenced), .node = node});
     }
     const bool is_fenced = m == nullptr || (m->dead_up_to && *m->dead_up_to >= p.boots[i]);
     if (!is_fenced && std::ranges::count(p.stopped, node) == 0) spared.push_back(node);
   }
   for (const auto& node : spared) {
     if (!cluster::is_being_fenced(c.state, node)) continue;
-    const cause why{.kind = causes::holder_being_fenced, .node = node};
+    const cause why{.kind = name_of(cause_kind::holder_being_fenced), .node = node};
     const bool overdue = (c.operation.deadline && c.seen.now >= *c.operation.deadline) ||
                          waited_for(c, why.kind) >= max_wait_for_attempt;
     return overdue ? ending_with({ending::timed_out, why, true}) : waiting(why);
   }
-  if (!spared.empty()) return ending_with({ending::cancelled, {.kind = causes::holder_fencing_ended, .nodes = spared}});
+  if (!spared.empty())
+    return ending_with({ending::cancelled, {.kind = name_of(cause_kind::holder_fencing_ended), .nodes = spared}});
   if (auto unfenced = unfenced_holders(p)) return ending_with({ending::failed, std::move(*unfenced)});
   return ending_with({});
 }

@@ -1,6 +1,6 @@
 #include "actors/cluster/testing/plug_script.hpp"
 #include "actors/operations/testing.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <doctest/doctest.h>
 
@@ -17,7 +17,7 @@ TEST_CASE("revoke_ticket: it succeeds only when the holder is fenced") {
     const auto& r = *cluster::find_operation(c.s, id);
     return decide({c.s, r, observations{}}, what, std::get<revocation_progress>(r.step)).next;
   };
-  CHECK(next().waits_for.value().kind == causes::holder_not_fenced);
+  CHECK(next().waits_for.value().kind == cause_kind::holder_not_fenced);
   SUBCASE("fenced") {
     REQUIRE(c.attempt("n1") == refusal::none);
     REQUIRE(c.prove("n1") == refusal::none);
@@ -25,7 +25,7 @@ TEST_CASE("revoke_ticket: it succeeds only when the holder is fenced") {
   }
   SUBCASE("an operator cancels the fencing") {
     c.operator_says(command::directive{.kind = command::directive_kind::fence, .subject = "n1", .lifted = true});
-    CHECK(next().result.value().why.kind == causes::holder_fencing_ended);
+    CHECK(next().result.value().why.kind == cause_kind::holder_fencing_ended);
   }
 }
 
@@ -73,7 +73,7 @@ TEST_CASE("revoke_ticket: the fence request ends with its policy") {
   next.tickets[0].on_loss = config::ticket_loss::stop;
   REQUIRE(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), next}) == refusal::none);
   CHECK_FALSE(c.requests_fencing());
-  CHECK(c.advance(c.id).result.value().why.kind == causes::holder_fencing_ended);
+  CHECK(c.advance(c.id).result.value().why.kind == cause_kind::holder_fencing_ended);
 }
 
 TEST_CASE("revoke_ticket: it is not cancelled while an attempt may still power the node off") {
@@ -86,7 +86,7 @@ TEST_CASE("revoke_ticket: it is not cancelled while an attempt may still power t
       else
         c.operator_says(command::operation_cancelled{c.id, std::string(revoke_ticket::kind)});
       CHECK_FALSE(c.requests_fencing());
-      CHECK(c.advance(c.id).waits_for.value().kind == causes::holder_being_fenced);
+      CHECK(c.advance(c.id).waits_for.value().kind == cause_kind::holder_being_fenced);
       if (arrives) c.join("n1", 2);
       c.clock = c.node("n1").acts_from;
       c.say(command::tick{});
@@ -98,9 +98,9 @@ TEST_CASE("revoke_ticket: other operations leave room for revocations, up to 32 
   revoking c;
   const revoke_ticket what{.ticket = "a", .may_fence_any = true};
   while (cluster::open_operations(c.s).size() < max_open) REQUIRE_FALSE(c.operation(c.request(leave{test::n3})).result);
-  CHECK(c.operation(c.request(leave{test::n3})).result.value().why.kind == causes::too_many_operations);
+  CHECK(c.operation(c.request(leave{test::n3})).result.value().why.kind == cause_kind::too_many_operations);
   for (auto open = max_open; open < 32; ++open) REQUIRE_FALSE(c.operation(c.request(what)).result);
-  CHECK(c.operation(c.request(what)).result.value().why.kind == causes::too_many_operations);
+  CHECK(c.operation(c.request(what)).result.value().why.kind == cause_kind::too_many_operations);
   CHECK(cluster::open_operations(c.s).size() == 32);
 }
 

@@ -3,7 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/cluster/record_text.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -75,14 +75,14 @@ std::optional<cause> failure_on_patched_node(const context& c, const rolling_upd
     if (patched == since.end() || found.value.last <= patched->second) continue;
     // A probe that has always failed there fails again after the reboot, which is later than `began`.
     if (!p.history && found.value.operation == cluster::failed_operation::probe) continue;
-    return cause{.kind = rolling_causes::failed_after_command,
+    return cause{.kind = name_of(cause_kind::failed_after_command),
                  .node = key.node,
                  .resource = key.resource,
                  .detail = cluster::failure_detail(found.value)};
   }
   for (const auto& lost : c.state.constitution().recent_losses)
     if (const auto patched = since.find(lost.node); p.history && patched != since.end() && lost.at > patched->second)
-      return cause{causes::node_lost, lost.node};
+      return cause{name_of(cause_kind::node_lost), lost.node};
   return std::nullopt;
 }
 
@@ -105,7 +105,7 @@ std::optional<cause> lagging_successor(const cluster::state& s, const rolling_up
     if (std::ranges::count(promotions, std::pair{expected.resource, expected.node}) == 0) continue;
     const auto now = cluster::effective_score(s, expected.resource, expected.node).value_or(0);
     if (std::int64_t{now} * cluster::max_primary_score_ratio < expected.score)
-      return cause{.kind = causes::replica_behind,
+      return cause{.kind = name_of(cause_kind::replica_behind),
                    .node = expected.node,
                    .resource = expected.resource,
                    .detail = fmt::format("its promotion score is {} instead of {}", now, expected.score)};

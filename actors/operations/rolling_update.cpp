@@ -4,7 +4,7 @@
 #include "actors/cluster/record_text.hpp"
 #include "actors/operations/admission.hpp"
 #include "actors/operations/rolling_history.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -12,7 +12,6 @@ namespace troupe::operations {
 
 namespace rolling_core {
 
-namespace own = rolling_causes;
 using command::rolling_step;
 
 constexpr duration brief_patience = std::chrono::seconds{2};
@@ -24,10 +23,10 @@ std::optional<cause> unfinished_work(const context& c) {
   for (const auto& [key, found] : c.state.all<cluster::holder_key>())
     if ((!cluster::is_ready(found.value) || found.value.open) &&
         !cluster::left_alone(c.state, key.resource, key.node, cluster::group_of(c.state, key.resource)))
-      return cause{causes::not_ready, key.node, key.resource};
+      return cause{name_of(cause_kind::not_ready), key.node, key.resource};
   for (const auto& step : plan_of(c, c.state).steps) {
-    if (step.kind == supervisor::step_kind::look) return cause{causes::not_probed, step.node};
-    if (!step.resource.empty()) return cause{causes::not_ready, step.node, step.resource};
+    if (step.kind == supervisor::step_kind::look) return cause{name_of(cause_kind::not_probed), step.node};
+    if (!step.resource.empty()) return cause{name_of(cause_kind::not_ready), step.node, step.resource};
   }
   return std::nullopt;
 }
@@ -41,9 +40,9 @@ bool has_primary(const cluster::state& s, const resource_name& resource) {
 }
 
 cluster::vote_check votes_without(const context& c, const rolling_update& what, const node_name& node) {
-  if (!cluster::acting_session(c.state, node)) return {cause{causes::node_offline, node}};
+  if (!cluster::acting_session(c.state, node)) return {cause{name_of(cause_kind::node_offline), node}};
   auto votes = admit(c, node);
-  if (what.allow_outage && !(votes.obstacle && votes.obstacle->kind == causes::reserved)) return {};
+  if (what.allow_outage && !(votes.obstacle && votes.obstacle->kind == cause_kind::reserved)) return {};
   return votes;
 }
 
@@ -58,10 +57,10 @@ public:
 
   [[nodiscard]] decision next() const {
     if (auto result = early_result()) return wind_down(*result);
-    if (p_.fenced) return fail(own::node_fenced);
+    if (p_.fenced) return fail(cause_kind::node_fenced);
     if (auto end = interruption(c_)) return ending_with(*end);
     const auto* m = cluster::member_of(s_, node_);
-    if (m == nullptr || !m->configured) return p_.touched ? fail(causes::unknown_node) : to_next_node(false);
+    if (m == nullptr || !m->configured) return p_.touched ? fail(cause_kind::unknown_node) : to_next_node(false);
     switch (p_.step) {
     case rolling_step::check: return check();
     case rolling_step::drain: return drain();
@@ -76,8 +75,10 @@ private:
   [[nodiscard]] std::optional<final_result> early_result() const {
     if (!c_.operation.cancelled_by.empty()) return interruption(c_);
     if (p_.client == command_state::failed)
-      return final_result{ending::failed, {.kind = own::command_failed, .node = node_, .detail = p_.failure}, true};
-    if (p_.client == command_state::unknown) return final_result{ending::failed, {own::result_unknown, node_}, true};
+      return final_result{
+          ending::failed, {.kind = name_of(cause_kind::command_failed), .node = node_, .detail = p_.failure}, true};
+    if (p_.client == command_state::unknown)
+      return final_result{ending::failed, {name_of(cause_kind::result_unknown), node_}, true};
     return std::nullopt;
   }
 
@@ -89,10 +90,12 @@ private:
     if (is_online() && has_rebooted()) return ending_with(result);
     const bool may_run = p_.client == command_state::running || p_.client == command_state::unknown;
     const bool will_reboot = p_.client == command_state::succeeded && what_.expect_reboot;
-    if (may_run || will_reboot || !is_online()) return waiting({own::reserved_for_command, node_});
+    if (may_run || will_reboot || !is_online()) return waiting({name_of(cause_kind::reserved_for_command), node_});
     if (p_.stays_up) return ending_with(result);
     const auto pause = p_.client == command_state::disconnected ? pause_after_disconnection() : what_.pause;
-    return waiting({has_been_online_for(pause) ? own::reserved_for_check : own::reserved_for_command, node_});
+    return waiting(
+        {name_of(has_been_online_for(pause) ? cause_kind::reserved_for_check : cause_kind::reserved_for_command),
+         node_});
   }
 
   [[nodiscard]] decision check() const {
@@ -151,14 +154,15 @@ private:
       if (auto d = unfinished_drain()) return *d;
       return await_client();
     }
-    if (!is_online()) return waiting({causes::node_offline, node_});
+    if (!is_online()) return waiting({name_of(cause_kind::node_offline), node_});
     if (has_rebooted()) {
       // A client on another node may still report a failure.
       const bool may_report = p_.client == command_state::running && node_ != c_.operation.origin;
-      if (may_report && waited_for(c_, own::client) < rolling_client_patience) return waiting({own::client, node_});
-      return p_.shut_down ? advance(at(rolling_step::restore)) : fail(own::unclean_reboot);
+      if (may_report && waited_for(c_, name_of(cause_kind::client)) < rolling_client_patience)
+        return waiting({name_of(cause_kind::client), node_});
+      return p_.shut_down ? advance(at(rolling_step::restore)) : fail(cause_kind::unclean_reboot);
     }
-    if (p_.client == command_state::running) return waiting({own::command_running, node_});
+    if (p_.client == command_state::running) return waiting({name_of(cause_kind::command_running), node_});
     if (p_.client == command_state::interrupted) {
       auto p = for_nodes(p_.remaining);
       p.touched = true;
@@ -169,20 +173,20 @@ private:
 
   // `reboot` returns before the node goes down, so an online node is not necessarily back.
   [[nodiscard]] decision await_rejoin() const {
-    if (!is_online()) return waiting({causes::node_offline, node_});
+    if (!is_online()) return waiting({name_of(cause_kind::node_offline), node_});
     if (has_rebooted() || p_.stays_up) return advance(at(rolling_step::restore));
-    return what_.expect_reboot ? waiting({own::not_rebooted, node_}) : watch_for_shutdown(what_.pause);
+    return what_.expect_reboot ? waiting({name_of(cause_kind::not_rebooted), node_}) : watch_for_shutdown(what_.pause);
   }
 
   [[nodiscard]] decision watch_for_shutdown(duration pause) const {
-    return waiting({has_been_online_for(pause) ? own::shutdown_check : own::pausing, node_});
+    return waiting({name_of(has_been_online_for(pause) ? cause_kind::shutdown_check : cause_kind::pausing), node_});
   }
 
   [[nodiscard]] decision restore() const {
-    if (!is_online()) return waiting({causes::node_offline, node_});
+    if (!is_online()) return waiting({name_of(cause_kind::node_offline), node_});
     if (auto why = new_failure()) return fail(*why);
     // Probes find a missing agent before any resource returns.
-    if (s_.find(cluster::inventory_key{node_}) != nullptr) return waiting({causes::not_probed, node_});
+    if (s_.find(cluster::inventory_key{node_}) != nullptr) return waiting({name_of(cause_kind::not_probed), node_});
     if (!p_.restored) {
       auto p = p_;
       p.restored = true;
@@ -204,7 +208,7 @@ private:
       if (key.node != node_ || f.last <= p_.failures_since) continue;
       if (f.operation == cluster::failed_operation::probe && std::ranges::count(p_.failed_probes, key.resource) > 0)
         continue;
-      return cause{.kind = own::failed_after_command,
+      return cause{.kind = name_of(cause_kind::failed_after_command),
                    .node = node_,
                    .resource = key.resource,
                    .detail = cluster::failure_detail(f)};
@@ -220,7 +224,7 @@ private:
       if (configured == nullptr || has_primary(s_, resource)) continue;
       const auto& defined = *cluster::definition_of(s_, resource, configured->defined_at);
       if (cluster::wanted_role(s_, defined, cluster::group_of(s_, resource)) == config::role::promoted)
-        return cause{.kind = causes::not_promoted, .resource = resource};
+        return cause{.kind = name_of(cause_kind::not_promoted), .resource = resource};
     }
     return std::nullopt;
   }
@@ -237,13 +241,14 @@ private:
   }
 
   [[nodiscard]] decision await_client() const {
-    return waited_for(c_, own::client) < rolling_client_patience ? waiting({own::client, node_})
-                                                                 : fail(own::client_gone);
+    return waited_for(c_, name_of(cause_kind::client)) < rolling_client_patience
+               ? waiting({name_of(cause_kind::client), node_})
+               : fail(cause_kind::client_gone);
   }
 
   [[nodiscard]] decision held_up_by(const cause& why) const {
-    const bool may_pass = c_.operation.admitted && why.kind != causes::voter_offline &&
-                          why.kind != causes::node_offline && why.kind != causes::only_voter;
+    const bool may_pass = c_.operation.admitted && why.kind != cause_kind::voter_offline &&
+                          why.kind != cause_kind::node_offline && why.kind != cause_kind::only_voter;
     if (waited_for(c_, why.kind) < (may_pass ? recovery_patience : brief_patience)) return waiting(why);
     return c_.operation.admitted ? fail(why) : ending_with(refused(why));
   }
@@ -252,7 +257,7 @@ private:
     return {{.step = std::move(p), .timeout = step_timeout_of(what_)}};
   }
   [[nodiscard]] static decision fail(const cause& why) { return ending_with({ending::failed, why, true}); }
-  [[nodiscard]] decision fail(const char* kind) const { return fail(cause{kind, node_}); }
+  [[nodiscard]] decision fail(cause_kind kind) const { return fail(cause{name_of(kind), node_}); }
 
   [[nodiscard]] rolling_update_progress at(rolling_step step) const {
     auto p = p_;
@@ -304,7 +309,8 @@ forecast preview(const context& c, const rolling_update& what, const rolling_upd
     out.refusal = planned.obstacle;
     if (out.refusal) break;
     if (!planned.stopping.empty())
-      out.warnings.push_back({.kind = own::outage, .node = node, .resources = std::move(planned.stopping)});
+      out.warnings.push_back(
+          {.kind = name_of(cause_kind::outage), .node = node, .resources = std::move(planned.stopping)});
   }
   return out;
 }

@@ -2,12 +2,11 @@
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/operations/testing.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::operations::rolling_test {
 
 using namespace test;
-namespace own = rolling_causes;
 using command::directive_kind, command::rolling_step;
 using event = rolling_event;
 
@@ -64,7 +63,7 @@ struct updating : stage {
   // n2 is online, so only its reservation keeps n3 from leaving.
   [[nodiscard]] bool reserves_n2() const {
     const auto obstacle = cluster::can_spare(s, n3).obstacle;
-    return obstacle && obstacle->kind == causes::voter_reserved && obstacle->operation == id;
+    return obstacle && obstacle->kind == cause_kind::voter_reserved && obstacle->operation == id;
   }
   void shut_down(const char* name) {
     REQUIRE(say(command::node_left{node_name{name}, session(name)}, name) == refusal::none);
@@ -82,7 +81,7 @@ TEST_CASE("rolling update: each node is drained, reserved, patched and restored"
   CHECK_FALSE(c.in_standby(n2)); // not before the client has logged in
   c.start_command();
   CHECK(c.held("db", "n2") == nullptr);
-  CHECK(cluster::can_spare(c.s, n3).obstacle.value().kind == causes::voter_reserved);
+  CHECK(cluster::can_spare(c.s, n3).obstacle.value().kind == cause_kind::voter_reserved);
   CHECK(c.shown()->step == rolling_step::command);
   CHECK(cluster::decode_snapshot(cluster::encode_snapshot(c.s)).value().content() == c.s.content());
   CHECK(c.tell(event::starting) == refusal::stale_if);
@@ -120,13 +119,13 @@ TEST_CASE("rolling update: after a closed connection only a graceful reboot coun
     c.shut_down("n2");
     c.join("n2");
     c.join("n2", 2);
-    expected = own::unclean_reboot;
+    expected = name_of(cause_kind::unclean_reboot);
   }
   SUBCASE("no reboot") {
     c.confirm_no_shutdown();
     CHECK(c.reserves_n2());
     c.clock += 31min;
-    expected = own::result_unknown;
+    expected = name_of(cause_kind::result_unknown);
   }
   c.work();
   if (expected.empty()) {
@@ -147,7 +146,7 @@ TEST_CASE("rolling update: a fenced node is not done, even if it has rejoined be
       if (!proof_is_late) REQUIRE(c.prove("n2", "n1") == refusal::none);
       c.join("n2", 2);
       c.work();
-      CHECK(c.failure() == own::node_fenced);
+      CHECK(c.failure() == cause_kind::node_fenced);
       CHECK(c.operation(c.id).result->needs_attention);
       CHECK(c.in_standby(n2));
       c.resume();
@@ -163,10 +162,10 @@ TEST_CASE("rolling update: a failure leaves the node in standby until it is resu
   CHECK(c.reserves_n2());
   c.confirm_no_shutdown();
   const auto first = c.id;
-  CHECK(c.failure() == own::command_failed);
+  CHECK(c.failure() == cause_kind::command_failed);
   CHECK(c.shown()->runner.empty());
   CHECK(cluster::find_claim(c.s, {directive_kind::standby, "n2"}, {}) != nullptr);
-  CHECK(c.refusal_of(rolling_update{}) == own::unfinished);
+  CHECK(c.refusal_of(rolling_update{}) == cause_kind::update_unfinished);
   CHECK(c.operation(first).result->needs_attention);
   bool stays = true;
   SUBCASE("repeated") {
@@ -199,10 +198,10 @@ TEST_CASE("rolling update: only one of two clients takes a running update over")
   c.start_command();
   const auto first = c.id;
   const rolling_update again{.resumes = rolling_resumption{first.value, false, true}};
-  CHECK(c.refusal_of(rolling_update{.resumes = rolling_resumption{first.value}}) == own::unfinished);
+  CHECK(c.refusal_of(rolling_update{.resumes = rolling_resumption{first.value}}) == cause_kind::update_unfinished);
   CHECK(c.refusal_of(again) == "");
-  CHECK(c.refusal_of(again) == own::unfinished);
-  CHECK(c.failure() == own::taken_over);
+  CHECK(c.refusal_of(again) == cause_kind::update_unfinished);
+  CHECK(c.failure() == cause_kind::taken_over);
   CHECK(c.tell(event::succeeded) == refusal::no_directive);
   CHECK(c.in_standby(n2));
   CHECK(cluster::reserver_of(c.s, n2) != nullptr);
@@ -215,7 +214,7 @@ TEST_CASE("rolling update: without its client it stops, and returns an unpatched
   REQUIRE(c.in_standby(n2));
   c.clock += 3min;
   c.work();
-  CHECK(c.failure() == own::client_gone);
+  CHECK(c.failure() == cause_kind::client_gone);
   CHECK_FALSE(c.in_standby(n2));
   CHECK(c.shown()->step == rolling_step::check);
 }
@@ -242,7 +241,7 @@ TEST_CASE("rolling update: a resource that fails on the patched node stops it") 
   c.join("n2", 2);
   c.probe("n2", "db", command::finding::failed);
   c.advance(c.id);
-  CHECK(c.failure() == own::failed_after_command);
+  CHECK(c.failure() == cause_kind::failed_after_command);
   CHECK(c.in_standby(n2));
 }
 
@@ -256,14 +255,14 @@ TEST_CASE("rolling update: after a cancellation the node stays reserved while th
       c.cancel();
     c.work();
     CHECK(c.reserves_n2());
-    CHECK(c.operation(c.id).waits_for == cause{own::reserved_for_command, n2});
+    CHECK(c.operation(c.id).waits_for == cause{name_of(cause_kind::reserved_for_command), n2});
     CHECK(c.shown() == nullptr);
-    CHECK(c.refusal_of(leave{n3}) == causes::voter_reserved);
+    CHECK(c.refusal_of(leave{n3}) == cause_kind::voter_reserved);
     REQUIRE(c.tell(event::succeeded) == refusal::none);
     c.work();
     CHECK(c.reserves_n2());
     c.confirm_no_shutdown();
-    CHECK(c.failure() == causes::cancelled);
+    CHECK(c.failure() == cause_kind::cancelled);
     CHECK_FALSE(cluster::can_spare(c.s, n3).obstacle);
     CHECK(c.in_standby(n2));
     CHECK(c.progress().done.empty());
@@ -304,7 +303,7 @@ TEST_CASE("rolling update: a cancellation before the command ends it at once") {
   c.tell(event::logged_in);
   c.work();
   c.cancel();
-  CHECK(c.failure() == causes::cancelled);
+  CHECK(c.failure() == cause_kind::cancelled);
   CHECK(c.s.all<cluster::directive_key>().empty());
 }
 
@@ -315,7 +314,7 @@ TEST_CASE("rolling update: another update does not end the reservation of a canc
   const auto second = c.request(rolling_update{.nodes = {n3}});
   c.advance(second);
   c.clock += 3s;
-  CHECK(c.advance(second).result.value().why.kind == causes::voter_reserved);
+  CHECK(c.advance(second).result.value().why.kind == cause_kind::voter_reserved);
   CHECK(c.reserves_n2());
 }
 
@@ -363,7 +362,7 @@ TEST_CASE("rolling update: a later failure on a patched node stops it, although 
   drain_second_node(c);
   fail_start_on_n2(c);
   c.work();
-  CHECK(c.failure() == own::failed_after_command);
+  CHECK(c.failure() == cause_kind::failed_after_command);
   CHECK(c.operation(c.id).result->why.node == n2);
   CHECK_FALSE(c.in_standby(n3));
   c.resume(); // the operator has seen that failure
@@ -377,7 +376,7 @@ TEST_CASE("rolling update: the loss of a patched node stops it") {
   c.lose("n2");
   c.join("n2");
   c.work();
-  CHECK(c.failure() == causes::node_lost);
+  CHECK(c.failure() == cause_kind::node_lost);
 }
 
 TEST_CASE("rolling update: an outage is allowed only for what had no other node at first, also after a resumption") {
@@ -389,11 +388,11 @@ TEST_CASE("rolling update: an outage is allowed only for what had no other node 
   drain_second_node(c);
   fail_start_on_n2(c);
   c.work();
-  CHECK(c.failure() == causes::start_failed);
+  CHECK(c.failure() == cause_kind::start_failed);
   c.resume();
   REQUIRE(c.tell(event::logged_in) == refusal::none);
   c.work();
-  CHECK(c.operation(c.id).waits_for.value().kind == causes::start_failed);
+  CHECK(c.operation(c.id).waits_for.value().kind == cause_kind::start_failed);
   CHECK(c.held("db", "n3") != nullptr);
 }
 
@@ -428,7 +427,7 @@ TEST_CASE("rolling update: a replica is promoted only when its score is near its
     c.advance(c.id);
     CHECK(c.in_standby(n3) == (later != 5));
     if (later != 5) continue;
-    CHECK(c.operation(c.id).waits_for.value().kind == causes::replica_behind);
+    CHECK(c.operation(c.id).waits_for.value().kind == cause_kind::replica_behind);
     set_score(c, n2, earlier);
     c.advance(c.id);
     CHECK(c.in_standby(n3));
@@ -437,7 +436,7 @@ TEST_CASE("rolling update: a replica is promoted only when its score is near its
     REQUIRE(c.say(command::assigned{{{resource_name{"redis"}, {{n2, 0, config::role::promoted}}}}}) == refusal::none);
     set_score(c, n2, later);
     c.advance(c.id);
-    CHECK(c.failure() == causes::replica_behind);
+    CHECK(c.failure() == cause_kind::replica_behind);
   }
 }
 

@@ -5,7 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/operations/switchover_plan.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>
@@ -43,10 +43,10 @@ std::optional<cause> awaited(const cluster::state& s, const switchover_progress&
                              const node_name& other) {
   const auto& route = p.route;
   const auto not_ready = [](const resource_name& r, bool promoted) {
-    return cause{.kind = promoted ? causes::not_promoted : causes::not_ready, .resource = r};
+    return cause{.kind = name_of(promoted ? cause_kind::not_promoted : cause_kind::not_ready), .resource = r};
   };
   if (is_active_on(s, route, other))
-    return cause{.kind = causes::still_active, .node = other, .resource = route.resource};
+    return cause{.kind = name_of(cause_kind::still_active), .node = other, .resource = route.resource};
   if (!ready_nodes(s, route.resource, route.promoted).contains(node)) return not_ready(route.resource, route.promoted);
   for (const auto& r : p.resources) {
     const auto assigned = assigned_nodes(s, r.resource, r.promoted);
@@ -64,9 +64,9 @@ std::optional<cause> new_failure(const cluster::state& s, const switchover_progr
       const auto* found = s.find(cluster::failure_key{r.resource, node});
       if (found == nullptr || found->value.count == 0 || found->value.last < p.since) continue;
       const auto& f = found->value;
-      cause why{.kind = causes::instance_failed, .node = node, .resource = r.resource, .detail = f.note};
-      if (f.operation == cluster::failed_operation::start) why.kind = causes::start_failed;
-      if (f.operation == cluster::failed_operation::promote) why.kind = causes::promote_failed;
+      cause why{.kind = name_of(cause_kind::instance_failed), .node = node, .resource = r.resource, .detail = f.note};
+      if (f.operation == cluster::failed_operation::start) why.kind = name_of(cause_kind::start_failed);
+      if (f.operation == cluster::failed_operation::promote) why.kind = name_of(cause_kind::promote_failed);
       why.nodes = {node};
       return why;
     }
@@ -76,7 +76,8 @@ std::optional<cause> new_failure(const cluster::state& s, const switchover_progr
 // An operator has stopped or removed a resource, or has put it in maintenance.
 std::optional<cause> intervention(const cluster::state& s, const switchover_progress& p) {
   for (const auto& r : p.resources)
-    if (!is_managed_and_wanted(s, r.resource)) return cause{.kind = causes::not_managed, .resource = r.resource};
+    if (!is_managed_and_wanted(s, r.resource))
+      return cause{.kind = name_of(cause_kind::not_managed), .resource = r.resource};
   return std::nullopt;
 }
 
@@ -88,9 +89,9 @@ std::optional<cause> unclean_departure(const cluster::state& s, const switchover
     cluster::for_each_holder_of(s, r.resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
       if (key.node != node || (r.promoted && h.role != config::role::promoted)) return;
       if (std::holds_alternative<cluster::stop_failed>(h.now))
-        why = cause{.kind = causes::source_not_stopped, .node = node, .resource = r.resource};
+        why = cause{.kind = name_of(cause_kind::source_not_stopped), .node = node, .resource = r.resource};
       else if (m == nullptr || !cluster::is_trusted(*m))
-        why = cause{.kind = causes::node_lost, .node = node};
+        why = cause{.kind = name_of(cause_kind::node_lost), .node = node};
     });
   return why;
 }
@@ -103,7 +104,7 @@ std::optional<cause> target_obstacle(const cluster::state& s, const switchover_p
     if (auto why = promoted ? std::nullopt : cluster::score_obstacle(s, primary)) return why;
   }
   if (goes_to(s, p.route, p.route.to)) return std::nullopt;
-  return cause{.kind = causes::not_allowed, .node = p.route.to, .name = p.route.subject};
+  return cause{.kind = name_of(cause_kind::not_allowed), .node = p.route.to, .name = p.route.subject};
 }
 
 void note_downtime(const cluster::state& s, switchover_progress& p) {
@@ -125,7 +126,7 @@ decision check_target(const context& c, const switchover& what) {
   auto found = examine(c, what);
   const auto& p = found.progress;
   if (found.checks_pending) {
-    const cause running{.kind = causes::checks_running, .node = p.route.to};
+    const cause running{.kind = name_of(cause_kind::checks_running), .node = p.route.to};
     if (c.seen.now - c.operation.began >= max_checking_time) return ending_with(refused(running));
     auto out = waiting(running);
     out.checks = std::move(found.checks);
@@ -148,7 +149,7 @@ decision check_target(const context& c, const switchover& what) {
 decision turn_back(const context& c, switchover_progress p, final_result why) {
   why.needs_attention = true;
   if (p.promotion_begun || node_obstacle(c.state, p.route.from)) return ending_with(std::move(why));
-  if (auto lost = loss_by(c, return_claims(p.route), p.route.from); lost && lost->kind == causes::would_stop)
+  if (auto lost = loss_by(c, return_claims(p.route), p.route.from); lost && lost->kind == cause_kind::would_stop)
     return ending_with(std::move(why));
   const duration allowed = c.operation.deadline ? duration{*c.operation.deadline - p.since} : move_margin;
   p.phase = switchover_phase::returning;
@@ -186,7 +187,7 @@ decision confirm(const context& c, const switchover_progress& p) {
   if (auto why = awaited(s, p, p.route.to, p.route.from)) return ending_with(failed_with(*why));
   const bool scores_may_change = !p.primaries.empty() && c.seen.now - p.since < score_wait(s, p);
   if (scores_may_change && p.scores != score_exchange::none) return {};
-  const auto moves = next_move(c, p, causes::moves_back);
+  const auto moves = next_move(c, p, cause_kind::moves_back);
   if (!moves) return ending_with({ending::succeeded});
   return scores_may_change ? decision{} : ending_with(failed_with(*moves));
 }

@@ -2,6 +2,7 @@
 #include "actors/cluster/testing/script.hpp"
 #include "actors/operations/evaluation.hpp"
 #include "actors/operations/switchover_route.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/operations/text.hpp"
 
@@ -461,7 +462,7 @@ TEST_CASE("switchover: it warns if the old primary will need a base backup") {
   const auto judged =
       rehearse(c.s, switchover{.subject = "redis", .to = node_name{"n2"}}, {seen.self, "alice"}, seen).judged;
   REQUIRE(judged.warnings.size() == 1);
-  CHECK(judged.warnings.front().what.kind == causes::source_needs_repair);
+  CHECK(judged.warnings.front().what.kind == cause_kind::source_needs_repair);
   CHECK(judged.warnings.front().what.node.text == "n1");
 }
 

@@ -5,8 +5,8 @@
 #include "actors/operations/cost.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "agents/services/advice.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>
@@ -51,7 +51,7 @@ public:
     if (object(endpoint_obstacle(route_.to))) return;
     const context settled{baseline_.after, c_.operation, c_.seen};
     plan_ = plan_of(c_, supposing(settled, outward_claims(c_.state, route_)));
-    if (plan_.cut) return void(object(cause{causes::plan_incomplete}));
+    if (plan_.cut) return void(object(cause{name_of(cause_kind::plan_incomplete)}));
     if (object(size_obstacle())) return;
     read_plan();
     const bool arrives = has_arrived();
@@ -61,9 +61,10 @@ public:
     warn_of_demotions();
     object(endpoint_obstacle(route_.from));
     object(busy_instance());
-    if (!arrives) return void(object(cause{.kind = causes::not_allowed, .node = route_.to, .name = route_.subject}));
+    if (!arrives)
+      return void(object(cause{.kind = name_of(cause_kind::not_allowed), .node = route_.to, .name = route_.subject}));
     if (!goes_to(supposing(c_, outward_claims(c_.state, route_)), route_, route_.to)) // the plan has waited for it
-      object(cause{.kind = causes::node_unusable, .node = route_.to});
+      object(cause{.kind = name_of(cause_kind::node_unusable), .node = route_.to});
     if (auto why = earlier_failure()) target_was_named ? warn(*why) : void(object(why));
     object(loss_by(c_, outward_claims(c_.state, route_), route_.to));
     object(move_back());
@@ -87,19 +88,19 @@ private:
 
   [[nodiscard]] std::optional<cause> endpoint_obstacle(const node_name& node) const {
     if (auto conflict = cluster::reservation_conflict(c_.state, c_.operation.id, {.nodes = {node}})) return conflict;
-    if (!cluster::acting_session(c_.state, node)) return cause{.kind = causes::node_offline, .node = node};
+    if (!cluster::acting_session(c_.state, node)) return cause{.kind = name_of(cause_kind::node_offline), .node = node};
     if (auto why = node_obstacle(c_.state, node)) return why;
     if (config::is_witness(c_.state.config().value, node) || will_be_fenced(node))
-      return cause{.kind = causes::node_unusable, .node = node};
+      return cause{.kind = name_of(cause_kind::node_unusable), .node = node};
     if (c_.seen.faults.stalled.contains(node) || c_.seen.faults.silent.contains(node))
-      return cause{.kind = causes::node_unresponsive, .node = node};
+      return cause{.kind = name_of(cause_kind::node_unresponsive), .node = node};
     return std::nullopt;
   }
 
   [[nodiscard]] std::optional<cause> size_obstacle() const {
     const auto count = static_cast<std::uint32_t>(std::ranges::count_if(plan_.steps, is_arrival));
     if (count <= max_switchover_instances) return std::nullopt;
-    return cause{.kind = causes::too_many_instances, .count = count, .total = max_switchover_instances};
+    return cause{.kind = name_of(cause_kind::too_many_instances), .count = count, .total = max_switchover_instances};
   }
 
   [[nodiscard]] bool has_arrived() const {
@@ -139,7 +140,7 @@ private:
   [[nodiscard]] std::optional<cause> promotion_obstacle(const switched_primary& primary) const {
     if (ready_nodes(c_.state, primary.resource, false).contains(primary.to))
       return cluster::score_obstacle(c_.state, primary);
-    return cause{.kind = causes::no_replica, .node = primary.to, .resource = primary.resource};
+    return cause{.kind = name_of(cause_kind::no_replica), .node = primary.to, .resource = primary.resource};
   }
 
   void warn_of_demotions() {
@@ -147,7 +148,7 @@ private:
       const auto defined_at = cluster::standing_of(c_.state, primary.resource)->defined_at;
       auto advice = agents::services::demotion_warning(*cluster::definition_of(c_.state, primary.resource, defined_at));
       if (!advice.empty() && !primary.from.empty())
-        warn({.kind = causes::source_needs_repair,
+        warn({.kind = name_of(cause_kind::source_needs_repair),
               .node = primary.from,
               .resource = primary.resource,
               .detail = std::move(advice)});
@@ -181,13 +182,14 @@ private:
 
   void judge(const check_request& request, const console::check_line& line) {
     if (line.result < check_result::inconclusive) return;
-    cause why{.kind = line.result == check_result::unchecked ? causes::check_incomplete : causes::check_failed,
+    cause why{.kind = name_of(line.result == check_result::unchecked ? cause_kind::check_incomplete
+                                                                     : cause_kind::check_failed),
               .node = request.node,
               .resource = request.resource,
               .name = console::check_name(line.kind),
               .detail = line.detail};
     if (line.result != check_result::inconclusive || passes_elsewhere(request, line)) return void(object(why));
-    why.kind = causes::check_inconclusive;
+    why.kind = name_of(cause_kind::check_inconclusive);
     why.resources = {line.missing_dependency};
     warn(why);
   }
@@ -196,7 +198,7 @@ private:
     for (const auto& request : arrivals_) {
       const auto* answer = ask(request);
       if (answer == nullptr) continue;
-      if (!answer->answered) object(cause{.kind = causes::node_unresponsive, .node = request.node});
+      if (!answer->answered) object(cause{.kind = name_of(cause_kind::node_unresponsive), .node = request.node});
       for (const auto& line : answer->lines) judge(request, line);
     }
   }
@@ -220,10 +222,10 @@ private:
       const bool is_down =
           step.node == route_.from && !holding_nodes(c_.state, step.resource, false).contains(step.node);
       if (touched.contains({step.node, step.resource}) && !retries_on_source(step) && !(retries && is_down))
-        return cause{.kind = causes::action_pending, .node = step.node, .resource = step.resource};
+        return cause{.kind = name_of(cause_kind::action_pending), .node = step.node, .resource = step.resource};
     }
     if (ready_nodes(c_.state, route_.resource, route_.promoted).contains(route_.from)) return std::nullopt;
-    return cause{.kind = causes::action_pending, .node = route_.from, .resource = route_.resource};
+    return cause{.kind = name_of(cause_kind::action_pending), .node = route_.from, .resource = route_.resource};
   }
 
   // The last start or promotion there has failed. An operator who names the node may have fixed the cause.
@@ -231,7 +233,8 @@ private:
     for (const auto& [node, resource] : arrivals_) {
       const auto* found = c_.state.find(cluster::failure_key{resource, node});
       if (found == nullptr || found->value.failed_starts + found->value.failed_promotes == 0) continue;
-      return cause{.kind = found->value.failed_starts > 0 ? causes::start_failed : causes::promote_failed,
+      return cause{.kind =
+                       name_of(found->value.failed_starts > 0 ? cause_kind::start_failed : cause_kind::promote_failed),
                    .node = node,
                    .resource = resource,
                    .nodes = {node},
@@ -247,11 +250,11 @@ private:
     for (const auto& primary : out_.progress.primaries)
       if (cluster::has_unchanged_scores(after, primary)) cluster::exchange_scores(t, primary);
     t.commit();
-    auto why = next_move({after, c_.operation, c_.seen}, out_.progress, causes::would_move_back);
+    auto why = next_move({after, c_.operation, c_.seen}, out_.progress, cause_kind::would_move_back);
     if (!why) return why;
     for (const auto& subject : {why->resource.text, route_.subject})
       if (const auto* request = c_.state.find(cluster::directive_key{command::directive_kind::move, subject}))
-        return cause{.kind = causes::pinned, .node = request->value.to, .name = subject};
+        return cause{.kind = name_of(cause_kind::pinned), .node = request->value.to, .name = subject};
     return why;
   }
 
@@ -295,15 +298,15 @@ static void choose_target(const context& c, const supervisor::plan& baseline, sw
     if (rejected.empty()) first_obstacles = out.obstacles;
     rejected.insert(route.to);
   }
-  out.obstacles =
-      rejected.empty() ? std::vector{cause{.kind = causes::no_target, .name = route.subject}} : first_obstacles;
+  out.obstacles = rejected.empty() ? std::vector{cause{.kind = name_of(cause_kind::no_target), .name = route.subject}}
+                                   : first_obstacles;
 }
 
 examination examine(const context& c, const switchover& what) {
   const auto route = route_of(c.state, what);
   if (!route) return {.obstacles = {route.error()}};
   const auto baseline = plan_of(c, c.state);
-  if (baseline.cut) return {.obstacles = {cause{causes::plan_incomplete}}};
+  if (baseline.cut) return {.obstacles = {cause{name_of(cause_kind::plan_incomplete)}}};
   examination out;
   if (route->to.empty())
     choose_target(c, baseline, *route, out);
@@ -316,23 +319,24 @@ examination examine(const context& c, const switchover& what) {
 // After a failed start the resource returns, so earlier failures are no loss.
 std::optional<cause> loss_by(const context& c, const std::vector<effect>& claims, const node_name& to) {
   const auto found = cost_of({c.state, supposing(c, claims), c.seen});
-  if (found.incomplete) return cause{causes::plan_incomplete};
+  if (found.incomplete) return cause{name_of(cause_kind::plan_incomplete)};
   for (const auto& each : found.losses) {
     if (each.kind == loss_kind::failed && std::ranges::count(each.nodes, to) > 0) continue;
-    if (each.kind == loss_kind::unconfirmed) return cause{causes::not_ready, {}, each.resource};
+    if (each.kind == loss_kind::unconfirmed) return cause{name_of(cause_kind::not_ready), {}, each.resource};
     const auto awaited = each.kind == loss_kind::blocked ? each.nodes : std::vector<node_name>{};
-    return cause{.kind = causes::would_stop, .node = to, .resource = each.resource, .nodes = awaited};
+    return cause{.kind = name_of(cause_kind::would_stop), .node = to, .resource = each.resource, .nodes = awaited};
   }
   return std::nullopt;
 }
 
-std::optional<cause> next_move(const context& c, const switchover_progress& p, const char* kind) {
+std::optional<cause> next_move(const context& c, const switchover_progress& p, cause_kind kind) {
   const auto items = placement_without_claims(c, p.route);
   for (const auto& r : p.resources) {
     const auto next = placed_nodes(items, r.resource, r.promoted);
     for (const auto& node : assigned_nodes(c.state, r.resource, r.promoted))
       if (std::ranges::count(r.nodes, node) > 0 && !next.contains(node))
-        return limited({.kind = kind, .node = node, .resource = r.resource, .nodes = {next.begin(), next.end()}});
+        return limited(
+            {.kind = name_of(kind), .node = node, .resource = r.resource, .nodes = {next.begin(), next.end()}});
   }
   return std::nullopt;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/operations/switchover_route.hpp"
+#include "messages/causes/catalog.hpp"
 
 namespace troupe::operations::switching {
 
@@ -22,6 +23,6 @@ examination examine(const context& c, const switchover& what);
 std::optional<cause> loss_by(const context& c, const std::vector<effect>& claims, const node_name& to);
 
 // The first of the switched resources that would not stay where it is assigned.
-std::optional<cause> next_move(const context& c, const switchover_progress& p, const char* kind);
+std::optional<cause> next_move(const context& c, const switchover_progress& p, cause_kind kind);
 
 } // namespace troupe::operations::switching

@@ -3,7 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>
@@ -54,10 +54,10 @@ bool is_managed_and_wanted(const cluster::state& s, const resource_name& r) {
 std::optional<cause> node_obstacle(const cluster::state& s, const node_name& node) {
   const auto* m = cluster::member_of(s, node);
   if (m == nullptr || !m->configured || !cluster::is_trusted(*m))
-    return cause{.kind = causes::node_offline, .node = node};
+    return cause{.kind = name_of(cause_kind::node_offline), .node = node};
   for (const auto kind : {command::directive_kind::standby, command::directive_kind::maintenance})
     if (s.find(cluster::directive_key{kind, node.text}) != nullptr)
-      return cause{.kind = causes::node_unusable, .node = node};
+      return cause{.kind = name_of(cause_kind::node_unusable), .node = node};
   return std::nullopt;
 }
 
@@ -76,8 +76,9 @@ static switchover_route subject_of(const cluster::state& s, const switchover& wh
   return route;
 }
 
-static cause located(const char* kind, const switchover& what, const node_set& nodes) {
-  return limited({.kind = kind, .node = what.from, .name = what.subject, .nodes = {nodes.begin(), nodes.end()}});
+static cause located(cause_kind kind, const switchover& what, const node_set& nodes) {
+  return limited(
+      {.kind = name_of(kind), .node = what.from, .name = what.subject, .nodes = {nodes.begin(), nodes.end()}});
 }
 
 static or_cause<resource_name> numbered_instance(const cluster::state& s, const switchover& what,
@@ -90,7 +91,8 @@ static or_cause<resource_name> numbered_instance(const cluster::state& s, const 
     all.merge(nodes);
   }
   if (matching.size() == 1) return matching.front();
-  return tl::unexpected(located(matching.empty() ? causes::not_on_source : causes::source_ambiguous, what, all));
+  return tl::unexpected(
+      located(matching.empty() ? cause_kind::not_on_source : cause_kind::source_ambiguous, what, all));
 }
 
 or_cause<switchover_route> route_of(const cluster::state& s, const switchover& what) {
@@ -108,13 +110,13 @@ or_cause<switchover_route> route_of(const cluster::state& s, const switchover& w
   route.promoted = primary != members.end();
   route.resource = route.promoted ? *primary : members.front();
   if (!is_managed_and_wanted(s, route.resource))
-    return tl::unexpected(cause{.kind = causes::not_managed, .resource = route.resource});
+    return tl::unexpected(cause{.kind = name_of(cause_kind::not_managed), .resource = route.resource});
   const auto nodes = holding_nodes(s, route.resource, route.promoted);
   if (what.from.empty() ? nodes.empty() : !nodes.contains(what.from))
-    return tl::unexpected(located(causes::not_on_source, what, nodes));
+    return tl::unexpected(located(cause_kind::not_on_source, what, nodes));
   if (nodes.contains(what.to))
-    return tl::unexpected(cause{.kind = causes::already_on_target, .node = what.to, .name = what.subject});
-  if (what.from.empty() && nodes.size() > 1) return tl::unexpected(located(causes::source_ambiguous, what, nodes));
+    return tl::unexpected(cause{.kind = name_of(cause_kind::already_on_target), .node = what.to, .name = what.subject});
+  if (what.from.empty() && nodes.size() > 1) return tl::unexpected(located(cause_kind::source_ambiguous, what, nodes));
   route.from = what.from.empty() ? *nodes.begin() : what.from;
   route.several = nodes.size() > 1;
   return route;

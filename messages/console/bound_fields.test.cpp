@@ -1,8 +1,7 @@
+#include "messages/causes/kinds.hpp"
 #include "messages/console/console_codec.hpp"
 
 #include <doctest/doctest.h>
-
-#include <set>
 
 namespace troupe::console::bound_fields_test {
 
@@ -30,12 +29,6 @@ TEST_CASE("console: goals, sites, terms and causes arrive as they were sent") {
            failed{"no", because(refusal_kind::unknown_node, {{"node", "nx"}})},
            ordered{{log_index{7}, refusal::stale_config}, {"node.n1"}, log_index{2}}, node_status{.settling = judged}})
     CHECK(decode_answer(encode(given)).value() == given);
-}
-
-TEST_CASE("console: each kind of refusal has its own name") {
-  std::set<std::string_view> names;
-  for (unsigned i = 0; i <= static_cast<unsigned>(last_refusal_kind); ++i)
-    CHECK(names.insert(name_of(static_cast<refusal_kind>(i))).second);
 }
 
 } // namespace troupe::console::bound_fields_test

@@ -1,54 +1,9 @@
 #include "messages/console/refusal_cause.hpp"
 
+#include "messages/causes/kinds.hpp"
 #include "messages/console/console.hpp"
 
 namespace troupe::console {
-
-std::string_view name_of(refusal_kind kind) {
-  switch (kind) {
-  case refusal_kind::usage: return "usage";
-  case refusal_kind::unreachable: return "unreachable";
-  case refusal_kind::no_answer: return "no-answer";
-  case refusal_kind::version_mismatch: return "version-mismatch";
-  case refusal_kind::permission_denied: return "permission-denied";
-  case refusal_kind::no_cluster: return "no-cluster";
-  case refusal_kind::no_quorum: return "no-quorum";
-  case refusal_kind::expired: return "expired";
-  case refusal_kind::not_confirmed: return "not-confirmed";
-  case refusal_kind::unknown_node: return "unknown-node";
-  case refusal_kind::unknown_resource: return "unknown-resource";
-  case refusal_kind::unknown_device: return "unknown-device";
-  case refusal_kind::unknown_name: return "unknown-name";
-  case refusal_kind::unknown_agent: return "unknown-agent";
-  case refusal_kind::unknown_version: return "unknown-version";
-  case refusal_kind::unknown_token: return "unknown-token";
-  case refusal_kind::already_exists: return "already-exists";
-  case refusal_kind::invalid_argument: return "invalid-argument";
-  case refusal_kind::invalid_configuration: return "invalid-configuration";
-  case refusal_kind::invalid_backup: return "invalid-backup";
-  case refusal_kind::conflict: return "conflict";
-  case refusal_kind::level_too_low: return "level-too-low";
-  case refusal_kind::in_use: return "in-use";
-  case refusal_kind::node_online: return "node-online";
-  case refusal_kind::cannot_fence: return "cannot-fence";
-  case refusal_kind::cannot_start: return "cannot-start";
-  case refusal_kind::cannot_move: return "cannot-move";
-  case refusal_kind::join_refused: return "join-refused";
-  case refusal_kind::not_settled: return "not-settled";
-  case refusal_kind::nothing_changes: return "nothing-changes";
-  case refusal_kind::no_directive: return "no-directive";
-  case refusal_kind::not_promotable: return "not-promotable";
-  case refusal_kind::not_running: return "not-running";
-  case refusal_kind::node_offline: return "node-offline";
-  case refusal_kind::node_rebooted: return "node-rebooted";
-  case refusal_kind::in_progress: return "in-progress";
-  case refusal_kind::wrong_state: return "wrong-state";
-  case refusal_kind::quorum_at_risk: return "quorum-at-risk";
-  case refusal_kind::too_large: return "too-large";
-  case refusal_kind::failed: break;
-  }
-  return "failed";
-}
 
 // The kernel's other refusals are not caused by an operator's request.
 refusal_kind kind_of(refusal r) {
@@ -95,7 +50,7 @@ std::string conflict_text(const std::string& changed) {
 refusal_cause because(refusal_kind kind, refusal_subjects subjects) {
   std::erase_if(subjects, [](const auto& each) { return each.second.empty(); });
   for (auto& [role, name] : subjects) name = cut(std::move(name), max_shown);
-  return {std::string(name_of(kind)), std::move(subjects)};
+  return {name_of(kind), std::move(subjects)};
 }
 
 } // namespace troupe::console

@@ -1,6 +1,7 @@
 // Why a request was not carried out, for programs: the `kind` and `subjects` of --json (docs/reference/json.md).
 #pragma once
 
+#include "messages/causes/catalog.hpp"
 #include "messages/command/outcome.hpp"
 
 #include <map>
@@ -8,50 +9,7 @@
 
 namespace troupe::console {
 
-enum class refusal_kind : std::uint8_t {
-  failed, // no other kind applies
-  usage,
-  unreachable,
-  no_answer,
-  version_mismatch,
-  permission_denied,
-  no_cluster,
-  no_quorum,
-  expired,
-  not_confirmed,
-  unknown_node,
-  unknown_resource,
-  unknown_device,
-  unknown_name,
-  unknown_agent,
-  unknown_version,
-  unknown_token,
-  already_exists,
-  invalid_argument,
-  invalid_configuration,
-  invalid_backup,
-  conflict,
-  level_too_low,
-  in_use,
-  node_online,
-  cannot_fence,
-  cannot_start,
-  cannot_move,
-  join_refused,
-  not_settled,
-  nothing_changes,
-  no_directive,
-  not_promotable,
-  not_running,
-  node_offline,
-  node_rebooted,
-  in_progress,
-  wrong_state,
-  quorum_at_risk,
-  too_large,
-};
-inline constexpr refusal_kind last_refusal_kind = refusal_kind::too_large;
-std::string_view name_of(refusal_kind kind); // "unknown-node"
+using refusal_kind = cause_kind;
 refusal_kind kind_of(refusal r);
 
 using refusal_subjects = std::map<std::string, std::string>; // "node" -> "n1"
@@ -60,7 +18,7 @@ using refusal_subjects = std::map<std::string, std::string>; // "node" -> "n1"
 struct refusal_cause {
   std::string kind{}; // empty: a daemon up to level 9 has not named one
   refusal_subjects subjects{};
-  [[nodiscard]] bool is(refusal_kind k) const { return kind == name_of(k); }
+  [[nodiscard]] bool is(refusal_kind k) const { return kind == k; }
   bool operator==(const refusal_cause&) const = default;
 };
 

@@ -1,8 +1,8 @@
 #include "messages/operations/codec.hpp"
 
+#include "messages/causes/kinds.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/console/console_codec.hpp"
-#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 
 #include <doctest/doctest.h>
@@ -12,8 +12,16 @@ namespace troupe::operations::codec_test {
 const node_name n3{"n3"};
 
 record full_record() {
-  const cause why{causes::last_copy, n3, resource_name{"db"}, "x", {n3}, {resource_name{"ip"}}, 1, 3,
-                  log_index{4},      "y"};
+  const cause why{name_of(cause_kind::last_copy),
+                  n3,
+                  resource_name{"db"},
+                  "x",
+                  {n3},
+                  {resource_name{"ip"}},
+                  1,
+                  3,
+                  log_index{4},
+                  "y"};
   return {.id = log_index{~std::uint64_t{0}},
           .what = remove_node{n3},
           .step = removal_progress{removal_step::drain, {{{resource_name{"db"}, true}}}},

@@ -15,7 +15,7 @@ inline constexpr std::size_t max_cause_name = 255;    // bytes
 inline constexpr std::size_t max_cause_detail = 1024; // bytes
 
 // Why an operation was refused, has failed, or waits. Members that do not apply to the kind are empty.
-// The kind is a stable word, which JSON shows too: one of causes.hpp.
+// The kind is a stable word, which JSON shows too: see messages/causes.
 struct cause {
   std::string kind{};
   node_name node{};

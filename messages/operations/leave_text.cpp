@@ -1,4 +1,4 @@
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 namespace troupe::operations {
@@ -18,17 +18,17 @@ description describe(const leave& what, const leave_progress& p) {
 
 std::string explain(const leave&, const cause& c) {
   const auto &node = c.node.text, &resource = c.resource.text;
-  if (c.kind == leave_causes::daemon_restarted)
+  if (c.kind == cause_kind::daemon_restarted)
     return "trouped on " + node + " has restarted, and the node stays online. Run `troupe leave` there again";
-  if (c.kind == leave_causes::stops_with_node)
+  if (c.kind == cause_kind::stops_with_node)
     return resource + " will be unavailable until " + node + " rejoins, because no other node may take it over";
-  if (c.kind == leave_causes::dependent_stops)
+  if (c.kind == cause_kind::dependent_stops)
     return resource + " will be unavailable until " + node + " rejoins, because it depends on a resource there";
-  const bool can_be_forced = c.total > 0 || c.kind == causes::last_copy || c.kind == causes::last_primary ||
-                             c.kind == causes::plan_incomplete || c.kind == causes::start_failed ||
-                             c.kind == causes::promote_failed;
+  const bool can_be_forced = c.total > 0 || c.kind == cause_kind::last_copy || c.kind == cause_kind::last_primary ||
+                             c.kind == cause_kind::plan_incomplete || c.kind == cause_kind::start_failed ||
+                             c.kind == cause_kind::promote_failed;
   if (can_be_forced) return cause_text(c) + ". To stop this node anyway, add --force";
-  if (c.kind == causes::no_quorum)
+  if (c.kind == cause_kind::no_quorum)
     return "no quorum, so resources cannot be moved and the other nodes would treat this node as failed. Add --force "
            "to stop it anyway";
   return {};

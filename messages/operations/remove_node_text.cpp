@@ -1,4 +1,4 @@
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 #include <fmt/format.h>
@@ -22,19 +22,20 @@ description describe(const remove_node& what, const removal_progress& p) {
 
 std::string explain(const remove_node& what, const cause& c) {
   const auto& node = what.node.text;
-  if (c.kind == causes::only_node)
+  if (c.kind == cause_kind::only_node)
     return node + " is the only node. To discard the cluster, stop trouped and empty its data directory";
-  if (c.kind == causes::own_node) return "a node cannot remove itself. Run this command on another node";
-  if (c.kind == causes::node_unclean)
+  if (c.kind == cause_kind::own_node) return "a node cannot remove itself. Run this command on another node";
+  if (c.kind == cause_kind::node_unclean)
     return fmt::format("{0} is offline, but not known to be stopped. Start trouped there, or power the machine off and "
                        "run `troupe fence {0} --confirmed-off --reason TEXT`",
                        node);
-  if (c.kind == causes::invalid_configuration) return "the configuration is invalid without " + node + ": " + c.detail;
-  if (c.kind == causes::still_votes)
+  if (c.kind == cause_kind::invalid_configuration)
+    return "the configuration is invalid without " + node + ": " + c.detail;
+  if (c.kind == cause_kind::still_votes)
     return node + " is no longer configured, but still counts as a voter. Bring the other voters online";
-  if (c.kind == causes::only_voter)
+  if (c.kind == cause_kind::only_voter)
     return node + " has the only vote, and no online node can take it over. Bring another voter online first";
-  if (c.kind == causes::voter_offline)
+  if (c.kind == cause_kind::voter_offline)
     return fmt::format("without {} only {} of {} votes are online, which is no quorum. Bring the offline voters online "
                        "first",
                        node, c.count, c.total);

@@ -1,4 +1,4 @@
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 #include <fmt/format.h>
@@ -19,42 +19,41 @@ description describe(const restart& what, const restart::progress& p) {
 }
 
 std::string explain(const restart& what, const cause& c) {
-  namespace own = restart_causes;
   const auto &resource = c.resource.text, &node = c.node.text;
   const auto rest = c.count > 0 ? fmt::format(" Instances not restarted: {}.", c.count) : "";
-  if (c.kind == own::not_running)
+  if (c.kind == cause_kind::not_running)
     return node.empty() ? fmt::format("{0} is not running. Run `troupe why {0}`", resource)
                         : fmt::format("{} is not running on {}. Check `troupe status`", resource, node);
-  if (c.kind == own::in_progress)
+  if (c.kind == cause_kind::restart_in_progress)
     return fmt::format("a restart of {} or of a related resource is in progress. Run `troupe wait`, then try again",
                        resource);
-  if (c.kind == own::unmanaged)
+  if (c.kind == cause_kind::unmanaged)
     return fmt::format("{0} is in maintenance or unmanaged.{1} Run `troupe why {0}`", resource, rest);
-  if (c.kind == own::too_many_instances)
+  if (c.kind == cause_kind::too_many_instances)
     return fmt::format("{} and its dependents have too many instances. Restart one node at a time with --node",
                        resource);
-  if (c.kind == own::instance_failing)
+  if (c.kind == cause_kind::instance_failing)
     return fmt::format("{} cannot start on {}. Fix that first, or restart one instance with --node", resource, node);
-  if (c.kind == own::would_not_start)
+  if (c.kind == cause_kind::would_not_start)
     return c.nodes.empty()
                ? fmt::format("{0} could not start again after the stop on {1}. Run `troupe why {0}`", resource, node)
                : fmt::format("{0} could not start again after the stop on {1}, because it would wait for {2}. Run "
                              "`troupe why {2}`",
                              resource, node, c.nodes.front().text);
-  if (c.kind == own::no_promotable_replica)
+  if (c.kind == cause_kind::no_promotable_replica)
     return fmt::format("no replica of {} can be promoted, so its primary on {} has the only current data. Wait until a "
                        "replica has caught up, or restart with --allow-outage",
                        resource, node);
-  if (c.kind == own::resource_failed)
+  if (c.kind == cause_kind::resource_failed)
     return fmt::format("{0} failed on {1}{2}.{3} Run `troupe why {0}`", resource, node,
                        c.detail.empty() ? "" : " (" + c.detail + ")", rest);
-  if (c.kind == causes::node_lost) return fmt::format("{} went offline.{} Check `troupe status`", node, rest);
-  if (c.kind == causes::node_offline)
+  if (c.kind == cause_kind::node_lost) return fmt::format("{} went offline.{} Check `troupe status`", node, rest);
+  if (c.kind == cause_kind::node_offline)
     return fmt::format("{} or a dependent may be active on {}, which is offline. Check `troupe status`", what.subject,
                        node);
-  if (c.kind == causes::still_active) return fmt::format("{} has not stopped on {} yet", resource, node);
-  if (c.kind == causes::not_ready) return resource + " is not running again yet";
-  if (c.kind == causes::not_promoted) return resource + " is not promoted again yet";
+  if (c.kind == cause_kind::still_active) return fmt::format("{} has not stopped on {} yet", resource, node);
+  if (c.kind == cause_kind::not_ready) return resource + " is not running again yet";
+  if (c.kind == cause_kind::not_promoted) return resource + " is not promoted again yet";
   return {};
 }
 

@@ -1,4 +1,4 @@
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "messages/types/text.hpp"
 
@@ -24,17 +24,17 @@ std::string explain(const revoke_ticket& what, const cause& c) {
                        "fencing. {}",
                        what.ticket, join_names(c.nodes), why, next);
   };
-  if (c.kind == causes::unknown_ticket)
+  if (c.kind == cause_kind::unknown_ticket)
     return "there is no ticket '" + what.ticket + "'. Run `troupe ticket` to list the tickets";
-  if (c.kind == causes::holder_not_fenced) return c.node.text + " is not yet fenced";
-  if (c.kind == causes::holder_being_fenced)
+  if (c.kind == cause_kind::holder_not_fenced) return c.node.text + " is not yet fenced";
+  if (c.kind == cause_kind::holder_being_fenced)
     return "the fence request has ended, but an attempt that has begun may still power off " + c.node.text;
-  if (c.kind == causes::holder_fencing_ended)
+  if (c.kind == cause_kind::holder_fencing_ended)
     return fmt::format("the fencing of {} was cancelled. Check `troupe history`", join_names(c.nodes));
-  if (c.kind == causes::holder_not_confirmed)
+  if (c.kind == cause_kind::holder_not_confirmed)
     return not_fenced("you have not confirmed fencing there",
                       "Run `troupe ticket revoke " + what.ticket + "` again to fence the nodes that still run them");
-  if (c.kind == causes::holder_unfenceable)
+  if (c.kind == cause_kind::holder_unfenceable)
     return not_fenced("no fence device or no other node can power that off",
                       "Check `troupe status` before you grant the ticket elsewhere");
   return {};

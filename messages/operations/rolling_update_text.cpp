@@ -1,5 +1,5 @@
+#include "messages/causes/kinds.hpp"
 #include "messages/console/procedure_text.hpp"
-#include "messages/operations/causes.hpp"
 #include "messages/operations/text.hpp"
 #include "messages/types/text.hpp"
 
@@ -9,7 +9,6 @@ namespace troupe::operations {
 
 namespace rolling_text_detail {
 
-namespace own = rolling_causes;
 using command::rolling_step;
 
 std::string step_text(rolling_step step, const std::string& node) {
@@ -24,34 +23,38 @@ std::string step_text(rolling_step step, const std::string& node) {
 }
 
 // {0} is the node, {1} the resource, {2} the detail, and {3} the detail in parentheses.
-constexpr std::pair<std::string_view, std::string_view> texts[] = {
-    {own::unfinished, "an earlier rolling update is not complete, and stands at {0}. Add --resume, or run "
-                      "`troupe rolling --cancel`"},
-    {own::nothing_to_resume, "there is no unfinished rolling update"},
-    {own::no_node_left, "no node is left to update. Check --node and --exclude"},
-    {own::not_begun, "the update of {0} has not begun. Use --exclude {0} to leave it out"},
-    {own::taken_over, "another `troupe rolling` has resumed the update. Check `troupe status`"},
-    {own::client, "`troupe rolling` has not reported on {0} yet"},
-    {own::client_gone, "`troupe rolling` has ended before it updated {0}. Run it again with --resume"},
-    {own::login_failed, "the ssh login to {0} failed. Fix ssh, then run `troupe rolling` with --resume"},
-    {own::command_running, "the command has not ended on {0}"},
-    {own::command_failed, "the command failed on {0}: {2}. Fix the cause, then run `troupe rolling` with --resume"},
-    {own::node_fenced,
+constexpr std::pair<cause_kind, std::string_view> texts[] = {
+    {cause_kind::update_unfinished,
+     "an earlier rolling update is not complete, and stands at {0}. Add --resume, or run "
+     "`troupe rolling --cancel`"},
+    {cause_kind::nothing_to_resume, "there is no unfinished rolling update"},
+    {cause_kind::no_node_left, "no node is left to update. Check --node and --exclude"},
+    {cause_kind::not_begun, "the update of {0} has not begun. Use --exclude {0} to leave it out"},
+    {cause_kind::taken_over, "another `troupe rolling` has resumed the update. Check `troupe status`"},
+    {cause_kind::client, "`troupe rolling` has not reported on {0} yet"},
+    {cause_kind::client_gone, "`troupe rolling` has ended before it updated {0}. Run it again with --resume"},
+    {cause_kind::login_failed, "the ssh login to {0} failed. Fix ssh, then run `troupe rolling` with --resume"},
+    {cause_kind::command_running, "the command has not ended on {0}"},
+    {cause_kind::command_failed,
+     "the command failed on {0}: {2}. Fix the cause, then run `troupe rolling` with --resume"},
+    {cause_kind::node_fenced,
      "{0} was fenced during its update, which may be incomplete. Check {0}, then run `troupe rolling` with --resume"},
-    {own::unclean_reboot, "{0} has rebooted without a graceful shutdown, so the result of the command is unknown. "
-                          "Check {0}, then run `troupe rolling` with --resume"},
-    {own::not_rebooted, "{0} has not rebooted"},
-    {own::pausing, "checking that {0} stays online"},
-    {own::shutdown_check, "checking over ssh that {0} is not about to shut down"},
-    {own::result_unknown, "{0} has not rebooted after the connection was closed, so the result of the command is "
-                          "unknown. Check {0}, then run `troupe rolling` with --resume"},
-    {own::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
-    {causes::node_lost, "{0} was lost during the update. Check {0}, then run `troupe rolling` with --resume"},
-    {causes::replica_behind, "the replica of {1} on {0} is behind{3}. Wait until it has caught up"},
-    {own::reserved_for_command,
+    {cause_kind::unclean_reboot,
+     "{0} has rebooted without a graceful shutdown, so the result of the command is unknown. "
+     "Check {0}, then run `troupe rolling` with --resume"},
+    {cause_kind::not_rebooted, "{0} has not rebooted"},
+    {cause_kind::pausing, "checking that {0} stays online"},
+    {cause_kind::shutdown_check, "checking over ssh that {0} is not about to shut down"},
+    {cause_kind::result_unknown,
+     "{0} has not rebooted after the connection was closed, so the result of the command is "
+     "unknown. Check {0}, then run `troupe rolling` with --resume"},
+    {cause_kind::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
+    {cause_kind::node_lost, "{0} was lost during the update. Check {0}, then run `troupe rolling` with --resume"},
+    {cause_kind::replica_behind, "the replica of {1} on {0} is behind{3}. Wait until it has caught up"},
+    {cause_kind::reserved_for_command,
      "the update has stopped, but {0} stays reserved, because the command may still run there or reboot it. Wait, or "
      "check {0} and run `troupe rolling --cancel --force`"},
-    {own::reserved_for_check,
+    {cause_kind::reserved_for_check,
      "the update has stopped, but {0} stays reserved until `troupe rolling` finds no shutdown scheduled there. Wait, "
      "or check {0} and run `troupe rolling --cancel --force`"},
 };
@@ -77,15 +80,15 @@ std::string explain(const rolling_update& what, const cause& c) {
   const auto aside = c.detail.empty() ? "" : " (" + c.detail + ")";
   for (const auto& [kind, text] : texts)
     if (kind == c.kind) return fmt::format(fmt::runtime(text), c.node.text, c.resource.text, c.detail, aside);
-  if (c.kind == causes::only_voter)
+  if (c.kind == cause_kind::only_voter)
     return quorum_loss_text(c) + ". Add a witness or a fence device for each node, or add --allow-outage";
-  if (c.kind == causes::voter_offline)
+  if (c.kind == cause_kind::voter_offline)
     return quorum_loss_text(c) + ". Bring the other voters online, or add --allow-outage";
-  if (c.kind == causes::last_copy || c.kind == causes::last_primary)
+  if (c.kind == cause_kind::last_copy || c.kind == cause_kind::last_primary)
     return cause_text(c) + (what.allow_outage ? ". --allow-outage covers only resources that had no other node when "
                                                 "the update began"
                                               : ". To accept the outage, begin the update with --allow-outage");
-  if (c.kind != own::outage || c.resources.empty()) return {};
+  if (c.kind != cause_kind::outage || c.resources.empty()) return {};
   auto names = join_names(c.resources);
   return fmt::format("{} will be unavailable while {} is drained", names.substr(0, max_cause_detail), c.node.text);
 }

@@ -1,4 +1,4 @@
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "messages/types/text.hpp"
 
@@ -11,37 +11,41 @@ namespace troupe::operations {
 namespace switchover_text {
 
 // {name}, {resource}, {node}, {nodes}, {dependency}, {count} and {total} are the subjects. {detail} has its colon.
-constexpr std::pair<const char*, const char*> sentences[] = {
-    {causes::source_ambiguous, "{name} is active on {nodes}. Choose the source with --from, or name one instance"},
-    {causes::already_on_target, "{name} is already on {node}"},
-    {causes::not_managed, "{resource} is stopped, in maintenance or not managed. Run `troupe why {resource}`"},
-    {causes::action_pending, "{resource} has a pending action on {node}. Run `troupe wait`, and try again"},
-    {causes::no_target, "no other node can take over {name}. Run `troupe why {name}`"},
-    {causes::node_unusable, "{node} is in standby or maintenance, is being fenced or was just fenced, or is a witness"},
-    {causes::node_unresponsive, "{node} is stalled or does not respond"},
-    {causes::not_allowed,
+constexpr std::pair<cause_kind, const char*> sentences[] = {
+    {cause_kind::source_ambiguous, "{name} is active on {nodes}. Choose the source with --from, or name one instance"},
+    {cause_kind::already_on_target, "{name} is already on {node}"},
+    {cause_kind::not_managed, "{resource} is stopped, in maintenance or not managed. Run `troupe why {resource}`"},
+    {cause_kind::action_pending, "{resource} has a pending action on {node}. Run `troupe wait`, and try again"},
+    {cause_kind::no_target, "no other node can take over {name}. Run `troupe why {name}`"},
+    {cause_kind::node_unusable,
+     "{node} is in standby or maintenance, is being fenced or was just fenced, or is a witness"},
+    {cause_kind::node_unresponsive, "{node} is stalled or does not respond"},
+    {cause_kind::not_allowed,
      "constraints, directives or failures keep {name} from moving to {node}. Run `troupe why {name}`"},
-    {causes::would_stop, "the move to {node} would stop or demote {resource}, with no node to take it over{blocked}"},
-    {causes::would_move_back, "{resource} would not stay on {node}: its scores prefer {nodes}. Raise its stickiness, "
-                              "change its constraints, or use `troupe move`"},
-    {causes::pinned, "a move request keeps {name} on {node}. Run `troupe unmove {name}` first"},
-    {causes::too_many_instances, "{count} instances would move, and the limit is {total}. Use `troupe move`"},
-    {causes::no_replica, "{resource} has no healthy replica on {node}"},
-    {causes::no_score, "{resource} has no promotion score on {node}, so the replica may lack data"},
-    {causes::replica_behind, "the replica of {resource} on {node} is behind{detail}. Wait until it has caught up, or "
-                             "choose another node"},
-    {causes::checks_running, "the checks on {node} have not finished"},
-    {causes::check_failed,
+    {cause_kind::would_stop,
+     "the move to {node} would stop or demote {resource}, with no node to take it over{blocked}"},
+    {cause_kind::would_move_back,
+     "{resource} would not stay on {node}: its scores prefer {nodes}. Raise its stickiness, "
+     "change its constraints, or use `troupe move`"},
+    {cause_kind::pinned, "a move request keeps {name} on {node}. Run `troupe unmove {name}` first"},
+    {cause_kind::too_many_instances, "{count} instances would move, and the limit is {total}. Use `troupe move`"},
+    {cause_kind::no_replica, "{resource} has no healthy replica on {node}"},
+    {cause_kind::no_score, "{resource} has no promotion score on {node}, so the replica may lack data"},
+    {cause_kind::replica_behind,
+     "the replica of {resource} on {node} is behind{detail}. Wait until it has caught up, or "
+     "choose another node"},
+    {cause_kind::checks_running, "the checks on {node} have not finished"},
+    {cause_kind::check_failed,
      "{resource} fails the {name} check on {node}{detail}. See `troupe drill {resource} --node {node}`"},
-    {causes::check_incomplete, "{resource} could not be checked on {node}{detail}"},
-    {causes::check_inconclusive,
+    {cause_kind::check_incomplete, "{resource} could not be checked on {node}{detail}"},
+    {cause_kind::check_inconclusive,
      "the {name} check of {resource} on {node} is inconclusive without {dependency}{detail}"},
-    {causes::instance_failed,
+    {cause_kind::instance_failed,
      "{resource} failed on {node}{detail}. Fix the cause, then run `troupe cleanup {resource}`"},
-    {causes::source_not_stopped, "{resource} failed to stop on {node}. See `troupe status`"},
-    {causes::source_needs_repair, "{resource} will not come back as a replica on {node}{detail}"},
-    {causes::moves_back, "{resource} reached {node}, but its scores now prefer {nodes}, so it moves again. Use "
-                         "`troupe move` to keep it on {node}"},
+    {cause_kind::source_not_stopped, "{resource} failed to stop on {node}. See `troupe status`"},
+    {cause_kind::source_needs_repair, "{resource} will not come back as a replica on {node}{detail}"},
+    {cause_kind::moves_back, "{resource} reached {node}, but its scores now prefer {nodes}, so it moves again. Use "
+                             "`troupe move` to keep it on {node}"},
 };
 
 std::string source_text(const cause& c) {
@@ -72,7 +76,7 @@ description describe(const switchover& what, const switchover_progress& p) {
 
 std::string explain(const switchover&, const cause& c) {
   using switchover_text::sentences;
-  if (c.kind == causes::not_on_source) return switchover_text::source_text(c);
+  if (c.kind == cause_kind::not_on_source) return switchover_text::source_text(c);
   const auto* found = std::ranges::find_if(sentences, [&](const auto& each) { return c.kind == each.first; });
   if (found == std::end(sentences)) return {};
   const auto nodes = c.nodes.empty() ? std::string("no node") : join_names(c.nodes);

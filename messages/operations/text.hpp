@@ -12,7 +12,7 @@ description describe(const request& what);
 std::string_view name_of(ending how);
 
 // State, cause and next step, without a final period.
-std::string cause_text(const cause& c);       // of causes.hpp
+std::string cause_text(const cause& c);       // from the catalog
 std::string blocked_text(const cause& c);     // " until n3 is fenced or rejoins" if it has nodes
 std::string quorum_loss_text(const cause& c); // of the causes of admission, without the reason
 explained_cause explained(const request& what, const cause& c);

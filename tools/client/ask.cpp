@@ -1,5 +1,6 @@
 #include "tools/client/ask.hpp"
 
+#include "messages/causes/kinds.hpp"
 #include "messages/console/console_codec.hpp"
 #include "messages/types/assert.hpp"
 

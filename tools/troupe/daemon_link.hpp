@@ -3,6 +3,7 @@
 // is void then. Meanwhile he is told why nothing happens.
 #pragma once
 
+#include "messages/causes/kinds.hpp"
 #include "tools/client/ask.hpp"
 #include "tools/client/views/refusal_json.hpp"
 #include "tools/troupe/command.hpp"

@@ -1,6 +1,6 @@
 #include "actors/cluster/operations/records.hpp"
 
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 #include <set>
@@ -30,12 +30,12 @@ std::optional<operations::cause> reservation_conflict(const state& s, log_index 
   using operations::cause;
   for (const auto& node : wanted.nodes)
     if (const auto* other = reserver_of(s, node, id))
-      return cause{.kind = operations::causes::reserved, .node = node, .operation = other->id};
+      return cause{.kind = name_of(cause_kind::reserved), .node = node, .operation = other->id};
   const std::set<resource_name> resources(wanted.resources.begin(), wanted.resources.end());
   for (const auto* other : open_operations(s))
     for (const auto& resource : other->reserved.resources)
       if (other->id != id && resources.contains(resource))
-        return cause{.kind = operations::causes::reserved, .resource = resource, .operation = other->id};
+        return cause{.kind = name_of(cause_kind::reserved), .resource = resource, .operation = other->id};
   return std::nullopt;
 }
 

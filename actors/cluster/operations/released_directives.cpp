@@ -3,7 +3,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::cluster {
 
@@ -20,7 +20,7 @@ bool stands_for(const directive_key& key, const operations::record& r) {
 }
 
 bool leaves_no_directive(const operations::final_result& result) {
-  if (result.why.kind == operations::restart_causes::not_running) return true;
+  if (result.why.kind == cause_kind::not_running) return true;
   return result.how == ending::succeeded || result.how == ending::cancelled;
 }
 
@@ -104,7 +104,7 @@ void update_rolling(transaction& t, const operations::record& next) {
   const auto shown = has_client(next) ? running_progress(t.now(), next) : stopped_progress(t.now(), next);
   if ((next.result || is_cancelled_update(next)) && p.touched) leave_in_standby(t, next, p.remaining.front());
   if (is_cancelled_update(next)) return t.erase(key);
-  const bool continued = next.result && next.result->why.kind == operations::rolling_causes::taken_over;
+  const bool continued = next.result && next.result->why.kind == cause_kind::taken_over;
   if (next.result && leaves_no_directive(*next.result) && !continued) return t.erase(key);
   t.put(key, {.owner = next.owner, .note = next.note, .rolling = shown});
 }
@@ -147,7 +147,7 @@ void rules::supersede_update(transaction& t, log_index successor) {
   const directive_key key{command::directive_kind::rolling};
   if (const auto* open = open_operation_behind(t.now(), key); open != nullptr && open->id != successor) {
     auto earlier = *open;
-    earlier.result = {operations::ending::cancelled, {.kind = operations::rolling_causes::taken_over}};
+    earlier.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::taken_over)}};
     store_operation(t, std::move(earlier));
   }
   released_directives_detail::dismiss_results(t, key);

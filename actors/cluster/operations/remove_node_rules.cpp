@@ -1,6 +1,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -8,9 +8,9 @@ namespace troupe::cluster::rules {
 
 objection prepare(const state& s, const operations::remove_node& what, operations::record& r) {
   using operations::cause;
-  if (member_of(s, what.node) == nullptr) return cause{operations::causes::unknown_node, what.node};
-  if (s.config().value.nodes.size() == 1) return cause{operations::causes::only_node, what.node};
-  if (what.node == r.origin) return cause{operations::causes::own_node, what.node}; // its client would get no result
+  if (member_of(s, what.node) == nullptr) return cause{name_of(cause_kind::unknown_node), what.node};
+  if (s.config().value.nodes.size() == 1) return cause{name_of(cause_kind::only_node), what.node};
+  if (what.node == r.origin) return cause{name_of(cause_kind::own_node), what.node}; // its client would get no result
   return std::nullopt;
 }
 

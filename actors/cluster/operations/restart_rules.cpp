@@ -2,32 +2,30 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/restarts.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::cluster::rules {
 
 namespace restart_rules_detail {
 
-namespace own = operations::restart_causes;
-
 objection objection_to(const state& s, const command::directive& request) {
   const resource_name subject{request.subject};
   if (restarted_resources(s, request.subject).empty())
-    return operations::cause{.kind = operations::causes::unknown_resource, .resource = subject};
+    return operations::cause{.kind = name_of(cause_kind::unknown_resource), .resource = subject};
   if (!request.node.empty() && member_of(s, request.node) == nullptr)
-    return operations::cause{.kind = operations::causes::unknown_node, .node = request.node};
-  const auto because_of = [&](const char* kind) { return operations::cause{kind, request.node, subject}; };
+    return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = request.node};
+  const auto because_of = [&](cause_kind kind) { return operations::cause{name_of(kind), request.node, subject}; };
   switch (check_restart(s, request)) {
   case refusal::none: return std::nullopt;
-  case refusal::too_large: return because_of(own::too_many_instances);
-  case refusal::act_open: return because_of(own::in_progress);
-  case refusal::not_held: return because_of(own::not_running);
-  case refusal::wrong_phase: return because_of(own::unmanaged);
+  case refusal::too_large: return because_of(cause_kind::too_many_instances);
+  case refusal::act_open: return because_of(cause_kind::restart_in_progress);
+  case refusal::not_held: return because_of(cause_kind::not_running);
+  case refusal::wrong_phase: return because_of(cause_kind::unmanaged);
   default: break;
   }
   auto p = begin_restart(s, request);
   note_restart_progress(s, p);
-  return operations::cause{.kind = operations::causes::node_offline, .node = p.node, .resource = subject};
+  return operations::cause{.kind = name_of(cause_kind::node_offline), .node = p.node, .resource = subject};
 }
 
 } // namespace restart_rules_detail
@@ -46,7 +44,7 @@ void follow(transaction& t, const command::command&, const operations::restart&,
   auto& p = std::get<command::restart_progress>(r.step);
   if (p.state != command::restart_state::running) return;
   if (r.cancelled_by.empty()) return note_restart_progress(t.now(), p);
-  r.result = {operations::ending::cancelled, {.kind = operations::causes::cancelled, .name = r.cancelled_by}};
+  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
 }
 
 } // namespace troupe::cluster::rules

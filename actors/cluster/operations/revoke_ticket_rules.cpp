@@ -6,7 +6,7 @@
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/tickets.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>
@@ -47,7 +47,7 @@ void cancel_fencing(transaction& t, const operations::revoke_ticket& what, opera
   const auto& p = std::get<operations::revocation_progress>(r.step);
   for (const auto& node : p.fenced) drop_claim(t, fence_key(node), origin_of(what));
   if (std::ranges::any_of(p.fenced, [&](const auto& node) { return is_being_fenced(t.now(), node); })) return;
-  r.result = {operations::ending::cancelled, {.kind = operations::causes::cancelled, .name = r.cancelled_by}};
+  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
 }
 
 // A resource that was removed while it was active may be one that needed the ticket.
@@ -75,9 +75,9 @@ void note_stopped(transaction& t, const std::string& ticket, const node_name& no
 // It reserves nothing, because a revocation must not wait for another operation.
 objection prepare(const state& s, const operations::revoke_ticket& what, operations::record& r) {
   if (!configured_tickets(s.config().value).contains(what.ticket))
-    return operations::cause{.kind = operations::causes::unknown_ticket, .name = what.ticket};
+    return operations::cause{.kind = name_of(cause_kind::unknown_ticket), .name = what.ticket};
   if (const auto bad = check(s, provenance{}, command::ticket_set{what.ticket}); bad != refusal::none)
-    return operations::cause{.kind = operations::causes::rejected, .detail = std::string(name_of(bad))};
+    return operations::cause{.kind = name_of(cause_kind::rejected), .detail = std::string(name_of(bad))};
   const auto due = consequences_of_revoking(s, what.ticket);
   operations::revocation_progress p{.frozen = {due.frozen.begin(), due.frozen.end()}};
   for (const auto& node : due.fenced) {

@@ -5,8 +5,8 @@
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/console/console.hpp"
-#include "messages/operations/causes.hpp"
 
 #include <algorithm>
 
@@ -14,7 +14,6 @@ namespace troupe::cluster::rules {
 
 namespace rolling_rules_detail {
 
-namespace own = operations::rolling_causes;
 using command::rolling_step;
 using operations::command_state, operations::rolling_event, operations::rolling_task, operations::rolling_update;
 using update_progress = operations::rolling_update_progress;
@@ -25,11 +24,12 @@ bool is_configured(const state& s, const node_name& node) {
 }
 
 objection conflict_with(const rolling_update& what, const std::optional<command::rolling_progress>& earlier) {
-  if (!earlier) return what.resumes ? objection{operations::cause{.kind = own::nothing_to_resume}} : std::nullopt;
+  if (!earlier)
+    return what.resumes ? objection{operations::cause{.kind = name_of(cause_kind::nothing_to_resume)}} : std::nullopt;
   const bool resumes = what.resumes && what.resumes->sequence == earlier->sequence &&
                        (earlier->runner.empty() || what.resumes->take_over);
   if (resumes) return std::nullopt;
-  return operations::cause{.kind = own::unfinished, .node = earlier->remaining.at(0)};
+  return operations::cause{.kind = name_of(cause_kind::update_unfinished), .node = earlier->remaining.at(0)};
 }
 
 // Replicas are updated before primaries. The client's node comes last, because its reboot ends the client.
@@ -153,7 +153,7 @@ std::string user_of(const command::provenance& from) {
 }
 
 void end_as_cancelled(operations::record& r) {
-  r.result = {operations::ending::cancelled, {.kind = operations::causes::cancelled, .name = r.cancelled_by}};
+  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
 }
 
 } // namespace rolling_rules_detail
@@ -162,16 +162,17 @@ objection prepare(const state& s, const operations::rolling_update& what, operat
   using namespace rolling_rules_detail;
   for (const auto* names : {&what.nodes, &what.excluded})
     for (const auto& node : *names)
-      if (!is_configured(s, node)) return operations::cause{.kind = operations::causes::unknown_node, .node = node};
+      if (!is_configured(s, node)) return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = node};
   const auto earlier = resume_point_before(s, r.id);
   if (auto why = conflict_with(what, earlier)) return why;
   update_progress p{.remaining = choose_nodes(s, what, r.origin, earlier)};
-  if (p.remaining.empty()) return operations::cause{.kind = own::no_node_left};
+  if (p.remaining.empty()) return operations::cause{.kind = name_of(cause_kind::no_node_left)};
   if (const auto* client = member_of(s, r.origin)) p.client_boot = client->boot;
   if (what.resumes) p.history = inherited_history(s, r.id);
   const auto node = p.remaining.front();
   const bool begun = earlier && earlier->step != rolling_step::check && node == earlier->remaining.front();
-  if (!begun && what.resumes && what.resumes->skip) return operations::cause{.kind = own::not_begun, .node = node};
+  if (!begun && what.resumes && what.resumes->skip)
+    return operations::cause{.kind = name_of(cause_kind::not_begun), .node = node};
   if (begun) {
     const auto* open = open_operation_behind(s, {command::directive_kind::rolling});
     if (auto why = reservation_conflict(s, open != nullptr ? open->id : r.id, {.nodes = {node}})) return why;
@@ -207,7 +208,7 @@ refusal check_report(const state& s, const command::provenance& from, const oper
   if (!r.admitted || report.node != p.remaining.at(0) || task_for(report.event) != task_of(p, r.waits_for))
     return refusal::stale_if;
   if (report.event != rolling_event::starting) return refusal::none;
-  if (r.waits_for && r.waits_for->kind != own::client) return refusal::few_voters; // the leader has seen a fault
+  if (r.waits_for && r.waits_for->kind != cause_kind::client) return refusal::few_voters; // the leader has seen a fault
   // The client may have been suspended since the leader's check.
   if (!acting_session(s, report.node)) return refusal::not_joined;
   if (holds_anything(s, report.node)) return refusal::still_holds;
@@ -223,8 +224,9 @@ void apply_report(transaction& t, const command::provenance& from, operations::r
   switch (report.event) {
   case rolling_event::logged_in: p.client = command_state::logged_in; break;
   case rolling_event::login_failed:
-    r.result = {
-        operations::ending::failed, {.kind = own::login_failed, .node = report.node, .detail = report.detail}, true};
+    r.result = {operations::ending::failed,
+                {.kind = name_of(cause_kind::login_failed), .node = report.node, .detail = report.detail},
+                true};
     return;
   case rolling_event::starting:
     p.client = command_state::running;

@@ -7,8 +7,8 @@
 #include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/console/console.hpp"
-#include "messages/operations/causes.hpp"
 #include "messages/operations/codec.hpp"
 #include "messages/operations/text.hpp"
 
@@ -52,11 +52,11 @@ std::optional<stamp> deadline_after(const state& s, duration timeout) {
 objection first_objection(const state& s, record& r) {
   // Other operations must not keep a ticket from being revoked.
   const auto limit = operations::max_open * (std::holds_alternative<operations::revoke_ticket>(r.what) ? 2 : 1);
-  if (open_operations(s).size() >= limit) return cause{operations::causes::too_many_operations};
+  if (open_operations(s).size() >= limit) return cause{name_of(cause_kind::too_many_operations)};
   if (auto why = std::visit([&](const auto& what) { return prepare(s, what, r); }, r.what)) return why;
   if (operations::is_encodable(r)) return reservation_conflict(s, r.id, r.reserved);
   r.step = operations::first_step(r.what);
-  return cause{.kind = operations::causes::rejected, .detail = "the request concerns too many resources"};
+  return cause{.kind = name_of(cause_kind::rejected), .detail = "the request concerns too many resources"};
 }
 
 template <class Settled>

@@ -3,7 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -56,8 +56,8 @@ std::optional<std::int32_t> effective_score(const state& s, const resource_name&
 
 std::optional<operations::cause> score_obstacle(const state& s, const operations::switched_primary& p) {
   const auto own = effective_score(s, p.resource, p.to);
-  if (!own) return operations::cause{.kind = operations::causes::no_score, .node = p.to, .resource = p.resource};
-  operations::cause behind{.kind = operations::causes::replica_behind,
+  if (!own) return operations::cause{.kind = name_of(cause_kind::no_score), .node = p.to, .resource = p.resource};
+  operations::cause behind{.kind = name_of(cause_kind::replica_behind),
                            .node = p.to,
                            .resource = p.resource,
                            .detail = "its promotion score is " + std::to_string(*own)};
@@ -122,10 +122,10 @@ objection prepare(const state& s, const operations::switchover& what, operations
   else if (standing_of(s, resource_name{what.subject}) != nullptr)
     r.reserved.resources = {resource_name{what.subject}};
   else
-    return operations::cause{.kind = operations::causes::unknown_resource, .resource = resource_name{what.subject}};
+    return operations::cause{.kind = name_of(cause_kind::unknown_resource), .resource = resource_name{what.subject}};
   for (const auto& node : {what.from, what.to})
     if (!node.empty() && std::ranges::count(c.nodes, node, &config::node::name) == 0)
-      return operations::cause{.kind = operations::causes::unknown_node, .node = node};
+      return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = node};
   return std::nullopt;
 }
 

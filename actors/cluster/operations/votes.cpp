@@ -2,7 +2,7 @@
 
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -11,7 +11,6 @@ namespace troupe::cluster {
 namespace vote_detail {
 
 using operations::cause;
-namespace causes = operations::causes;
 
 // A rolling update that was begun below level 10, or by an older client.
 bool is_updated_by_client(const state& s, const node_name& node) {
@@ -30,16 +29,17 @@ bool is_told_to_shut_down(const state& s, const node_name& node) {
 // Why the vote of this node cannot be counted on.
 std::optional<cause> fault_of_voter(const state& s, const node_name& node, const node_faults& faults,
                                     log_index asking) {
-  if (!acting_session(s, node)) return cause{causes::voter_offline};
-  if (is_being_fenced(s, node) || fencing_ordered(s, node) != nullptr) return cause{causes::voter_being_fenced};
-  if (faults.stalled.contains(node)) return cause{causes::voter_stalled};
+  if (!acting_session(s, node)) return cause{name_of(cause_kind::voter_offline)};
+  if (is_being_fenced(s, node) || fencing_ordered(s, node) != nullptr)
+    return cause{name_of(cause_kind::voter_being_fenced)};
+  if (faults.stalled.contains(node)) return cause{name_of(cause_kind::voter_stalled)};
   if (const auto* other = reserver_of(s, node, asking))
-    return cause{.kind = causes::voter_reserved, .operation = other->id};
+    return cause{.kind = name_of(cause_kind::voter_reserved), .operation = other->id};
   if (leaves_alone(s, node) || is_told_to_shut_down(s, node) || is_updated_by_client(s, node) ||
       faults.leaving.contains(node))
-    return cause{causes::voter_leaving};
-  if (faults.silent.contains(node)) return cause{causes::voter_silent};
-  if (faults.catching_up.contains(node)) return cause{causes::voter_catching_up};
+    return cause{name_of(cause_kind::voter_leaving)};
+  if (faults.silent.contains(node)) return cause{name_of(cause_kind::voter_silent)};
+  if (faults.catching_up.contains(node)) return cause{name_of(cause_kind::voter_catching_up)};
   return std::nullopt;
 }
 
@@ -49,7 +49,7 @@ bool is_cut(const node_faults& faults, const node_name& a, const node_name& b) {
 
 // Unset: one of the voters reaches `needed` of them directly, including itself.
 std::optional<cause> broken_link(const std::vector<node_name>& voters, const node_faults& faults, std::size_t needed) {
-  cause found{causes::needed_as_relay};
+  cause found{name_of(cause_kind::needed_as_relay)};
   for (const auto& leader : voters) {
     std::size_t reached = 0;
     for (const auto& other : voters) {
@@ -84,14 +84,14 @@ vote_check can_spare(const state& s, const node_name& going, const node_faults& 
     const auto fault = fault_of_voter(s, v.node, faults, asking);
     if (!fault) staying.push_back(v.node);
     // An offline voter is in plain view, so any other fault is the more useful one to name.
-    if (fault && (!obstacle || (obstacle->kind == causes::voter_offline && fault->kind != obstacle->kind)))
+    if (fault && (!obstacle || (obstacle->kind == cause_kind::voter_offline && fault->kind != obstacle->kind)))
       obstacle = fault;
     if (fault && fault->kind == obstacle->kind) obstacle->nodes.push_back(v.node);
   }
   if (staying.size() >= needed)
     obstacle = broken_link(staying, faults, needed);
   else if (!obstacle)
-    obstacle = cause{causes::only_voter};
+    obstacle = cause{name_of(cause_kind::only_voter)};
   if (!obstacle) return {std::nullopt, std::move(staying)};
   obstacle->node = going;
   obstacle->count = static_cast<std::uint32_t>(staying.size());

@@ -2,8 +2,8 @@
 #include "actors/cluster/operations/records.hpp"
 #include "actors/cluster/testing/claim_script.hpp"
 #include "actors/cluster/testing/plug_script.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/command/released_notes.hpp"
-#include "messages/operations/causes.hpp"
 
 #include <doctest/doctest.h>
 
@@ -83,7 +83,7 @@ TEST_CASE("tickets: a revocation fences the holder only if the operator has conf
   CHECK(!is_granted(c.s, "a"));
   CHECK(c.s.all<directive_key>().empty());
   REQUIRE(stale.result);
-  CHECK(stale.result->why == operations::cause{.kind = operations::causes::holder_not_confirmed, .nodes = {n1}});
+  CHECK(stale.result->why == operations::cause{.kind = name_of(cause_kind::holder_not_confirmed), .nodes = {n1}});
 
   CHECK(!c.revoke({"a", {n1, n2}}).result);
   CHECK(c.claims(kind::fence, "n1") == origins{origin::ticket});
@@ -106,10 +106,9 @@ TEST_CASE("tickets: a grant or a cancellation ends the ticket's fence request, b
 
 TEST_CASE("tickets: a revocation without a fence device fails, and one of an unknown ticket is refused") {
   ticket_script c(ticket_loss::fence, test::three_nodes());
-  CHECK(c.revoke({.ticket = "a", .may_fence_any = true}).result.value().why.kind ==
-        operations::causes::holder_unfenceable);
+  CHECK(c.revoke({.ticket = "a", .may_fence_any = true}).result.value().why.kind == cause_kind::holder_unfenceable);
   CHECK(c.s.all<directive_key>().empty());
-  CHECK(c.revoke({"c"}).result.value().why.kind == operations::causes::unknown_ticket);
+  CHECK(c.revoke({"c"}).result.value().why.kind == cause_kind::unknown_ticket);
   CHECK(c.s.find(ticket_key{"c"}) == nullptr);
 }
 

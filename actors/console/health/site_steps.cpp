@@ -2,6 +2,7 @@
 
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/health/quorum.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>

@@ -1,5 +1,7 @@
 #include "actors/console/health/site_steps.hpp"
 
+#include "messages/causes/kinds.hpp"
+
 #include <doctest/doctest.h>
 
 namespace troupe::console::site_steps_test {

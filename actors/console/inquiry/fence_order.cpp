@@ -5,6 +5,7 @@
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 

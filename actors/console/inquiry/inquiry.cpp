@@ -9,6 +9,7 @@
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/versions.hpp"
 #include "actors/console/inquiry/why.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::console {
 

@@ -1,8 +1,8 @@
 #include "actors/console/inquiry/operation_view.hpp"
 
 #include "actors/cluster/testing/script.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/findings/kinds.hpp"
-#include "messages/operations/causes.hpp"
 
 #include <doctest/doctest.h>
 
@@ -23,7 +23,7 @@ TEST_CASE("status shows an operation while it runs, and its failure until that i
   const auto id = c.s.index();
   CHECK(kinds_in_status(c.s) == std::vector{finding_kind::operation_running});
 
-  const operations::final_result timed_out{operations::ending::timed_out, {operations::causes::deadline}, true};
+  const operations::final_result timed_out{operations::ending::timed_out, {name_of(cause_kind::deadline)}, true};
   REQUIRE(c.say(command::operation_advanced{id, id, {.result = timed_out}}) == refusal::none);
   CHECK(kinds_in_status(c.s) == std::vector{finding_kind::operation_failed});
 

@@ -3,6 +3,7 @@
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/veil.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/events/text.hpp"
 
 namespace troupe::console::serving {

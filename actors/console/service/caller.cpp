@@ -7,6 +7,7 @@
 #include "actors/console/service/permission.hpp"
 #include "actors/console/service/veil.hpp"
 #include "actors/threads/offload.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <fmt/format.h>
 

@@ -5,6 +5,7 @@
 #include "actors/console/service/dry_run.hpp"
 #include "actors/console/service/operation_requests.hpp"
 #include "actors/node/node_main.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <fmt/format.h>
 

@@ -3,6 +3,7 @@
 #include "actors/console/checks/change_preparation.hpp"
 #include "actors/console/service/change_queue.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <fmt/format.h>
 

@@ -6,6 +6,7 @@
 #include "actors/cluster/trust/restrictions.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/threads/offload.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/trust.hpp"
 
 namespace troupe::console::serving {

@@ -6,6 +6,7 @@
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/site_requests.hpp"
 #include "actors/fencing/messages.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::console::serving {
 

@@ -13,6 +13,7 @@
 #include "actors/links/messages.hpp"
 #include "actors/node/node_main.hpp"
 #include "actors/resource/messages.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/findings/kinds.hpp"
 #include "transport/endpoint.hpp"
 

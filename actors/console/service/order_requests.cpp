@@ -6,6 +6,7 @@
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/changes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/command/command_pieces.hpp"
 #include "messages/config/config_codec.hpp"
 

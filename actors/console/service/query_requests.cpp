@@ -9,6 +9,7 @@
 #include "actors/console/service/changes.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/history/messages.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::console::serving {
 

@@ -1,5 +1,7 @@
 #include "tools/client/views/refusal_json.hpp"
 
+#include "messages/causes/kinds.hpp"
+
 #include <fmt/format.h>
 
 namespace troupe::cli {
@@ -42,7 +44,7 @@ refusal_subjects request(const console::order& o) {
 } // namespace refusal_subjects_of
 
 nlohmann::ordered_json with_cause(nlohmann::ordered_json object, const console::refusal_cause& cause) {
-  object["kind"] = cause.kind.empty() ? std::string(name_of(console::refusal_kind::failed)) : cause.kind;
+  object["kind"] = cause.kind.empty() ? name_of(console::refusal_kind::failed) : cause.kind;
   auto& subjects = object["subjects"] = nlohmann::ordered_json::object();
   for (const auto& [role, name] : cause.subjects) subjects[role] = name;
   return object;

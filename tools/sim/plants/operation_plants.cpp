@@ -2,7 +2,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/env/plant.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "tools/sim/plants/kernel_plants.hpp"
 
 #include <algorithm>
@@ -31,8 +31,7 @@ void fence_another_node(transaction& t, const record& r) {
 void count_as_patched(record& r) {
   auto* p = std::get_if<operations::rolling_update_progress>(&r.step);
   const auto& kind = r.result->why.kind;
-  if (p != nullptr &&
-      (kind == operations::rolling_causes::node_fenced || kind == operations::rolling_causes::unclean_reboot))
+  if (p != nullptr && (kind == cause_kind::node_fenced || kind == cause_kind::unclean_reboot))
     p->done.push_back(p->remaining.at(0));
 }
 

@@ -33,7 +33,7 @@ struct layout {
 };
 
 const layout& layout_of(const std::string& kind) {
-  using enum refusal_kind;
+  using enum cause_kind;
   static const std::map<std::string, layout> all{
       {"resource",
        {"resource", "resources", "resource add", unknown_resource, "resource", true, true, {"agent", "params"}}},

@@ -65,7 +65,7 @@ verdict await_step(const options& o, log_index id, operations::leave_step step, 
 int request_operation(const options& o, const console::node_status& s, std::optional<log_index>& begun) {
   const operations::leave what{s.node};
   if (s.unled && *s.unled > election_time) {
-    auto why = operations::explained(what, {operations::causes::no_quorum});
+    auto why = operations::explained(what, {name_of(cause_kind::no_quorum)});
     return fail_request(o, {{why.what, "refused: " + why.text}});
   }
   if (o.dry_run) {
@@ -81,7 +81,7 @@ int request_operation(const options& o, const console::node_status& s, std::opti
   const auto admitted = await_step(o, *id, operations::leave_step::check, std::chrono::seconds{o.wait}, seen);
   if (has_failed(seen)) return fail_operation(o, seen->line);
   if (!admitted.reached())
-    return fail_request(o, error_of({.kind = operations::causes::still_running, .operation = *id}));
+    return fail_request(o, error_of({.kind = name_of(cause_kind::still_running), .operation = *id}));
   begun = *id;
   return announce(o, s.node, *id, warnings);
 }

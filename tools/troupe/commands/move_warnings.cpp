@@ -13,9 +13,8 @@ constexpr duration max_check_wait = std::chrono::seconds{5};
 constexpr unsigned max_answer_wait = 3; // seconds
 
 bool is_danger(const operations::cause& c) {
-  namespace causes = operations::causes;
-  constexpr std::array kinds{causes::check_failed, causes::replica_behind, causes::no_score};
-  return std::ranges::any_of(kinds, [&](const char* kind) { return c.kind == kind; });
+  constexpr std::array kinds{cause_kind::check_failed, cause_kind::replica_behind, cause_kind::no_score};
+  return std::ranges::any_of(kinds, [&](cause_kind kind) { return c.kind == kind; });
 }
 
 // The latest answer, even if some checks are pending.

@@ -46,7 +46,7 @@ int wait(const options& o) {
 }
 
 int not_cancelled(const options& o, const operations::summary& line, const request_error& why) {
-  if (!o.if_needed || why.why.what.kind != operations::causes::already_ended) return fail_request(o, why);
+  if (!o.if_needed || why.why.what.kind != cause_kind::already_ended) return fail_request(o, why);
   return unchanged(o, fmt::format("operation {} has already ended", line.id.value), {{"operation", line.id.value}});
 }
 
@@ -54,7 +54,7 @@ int try_cancel(const options& o, const operations::summary& line) {
   const console::order request{command::operation_cancelled{line.id, line.kind}};
   const auto trial = try_changes(o, {request}, false);
   if (trial && trial->tried.front().what.refused == refusal::no_directive)
-    return not_cancelled(o, line, error_of({.kind = operations::causes::already_ended}));
+    return not_cancelled(o, line, error_of({.kind = name_of(cause_kind::already_ended)}));
   return give_request(o, request, {});
 }
 
@@ -75,7 +75,7 @@ int cancel_record(const options& o, const operations::summary& line) {
   if (!ended) return fail_request(o, ended.error());
   if (ended->line.ended == ending::cancelled) return succeed(o, ended->line, "was cancelled");
   if (!has_succeeded(ended->line)) return fail_operation(o, ended->line);
-  return fail_request(o, error_of({.kind = operations::causes::too_late, .operation = line.id}),
+  return fail_request(o, error_of({.kind = name_of(cause_kind::too_late), .operation = line.id}),
                       {{"operation", line.id.value}, {"result", state_name(ended->line)}});
 }
 
@@ -93,14 +93,14 @@ int cancel(const options& o, const operations::summary& line, const std::vector<
 
 int run(const options& o, const console::node_status& status) {
   if (!has_operations(status))
-    return o.action == "list" ? list(o, {}) : fail_request(o, error_of({operations::causes::level_too_low}));
+    return o.action == "list" ? list(o, {}) : fail_request(o, error_of({name_of(cause_kind::level_too_low)}));
   // The id may come from a command on another node.
   const auto lines = list_operations(o, o.action != "list" && !status.unled);
   if (!lines) return fail_request(o, lines.error());
   if (o.action == "list") return list(o, *lines);
   const auto line = std::ranges::find(*lines, log_index{o.id}, &operations::summary::id);
   if (line == lines->end())
-    return fail_request(o, error_of({.kind = operations::causes::unknown_operation, .operation = log_index{o.id}}));
+    return fail_request(o, error_of({.kind = name_of(cause_kind::unknown_operation), .operation = log_index{o.id}}));
   return o.action == "wait" ? wait(o) : cancel(o, *line, *lines);
 }
 

@@ -49,7 +49,7 @@ int await_result(const options& o, log_index id, const console::node_status& bef
   const auto v = settle::wait_for(rest, {.names = {o.what.subject}, .before = before.cluster}, progress_printer(o));
   if (!v.reached())
     return fail_request(o,
-                        {{{.kind = operations::causes::not_ready, .resource = resource_name{o.what.subject}},
+                        {{{.kind = name_of(cause_kind::not_ready), .resource = resource_name{o.what.subject}},
                           "restarted, but not settled: " + v.reason},
                          v.kind == result_kind::unreachable ? unreachable : bad},
                         fields(v.kind));

@@ -60,7 +60,7 @@ or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
                                     "ticket's name to confirm: ",
                                     fmt::join(texts_of(request.may_fence), ", "));
   if (request.may_fence.empty() || typed(question, o.name)) return request;
-  return tl::unexpected(error_of({.kind = operations::causes::not_confirmed}));
+  return tl::unexpected(error_of({.kind = name_of(cause_kind::not_confirmed)}));
 }
 
 bool is_revoked(const options& o) {

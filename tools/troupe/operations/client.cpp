@@ -14,7 +14,6 @@ namespace operation_client {
 
 using operations::cause;
 using settle::result_kind, settle::verdict;
-namespace causes = operations::causes;
 
 constexpr duration longest_checks = std::chrono::minutes{30};
 
@@ -25,7 +24,7 @@ tl::unexpected<request_error> failing(const cause& c) {
 request_error error_from(const no_answer& none) {
   cause c{.kind = none.cause.kind, .detail = none.why};
   const auto by_status = none.status == unreachable ? refusal_kind::unreachable : refusal_kind::failed;
-  if (c.kind.empty()) c.kind = console::name_of(by_status);
+  if (c.kind.empty()) c.kind = name_of(by_status);
   if (const auto node = none.cause.subjects.find("node"); node != none.cause.subjects.end())
     c.node = node_name{node->second};
   return {{c, none.why}, none.status};
@@ -70,13 +69,13 @@ or_error<console::operation_preview> preview_operation(const talk_options& o, co
     answer = request<console::operation_preview>(o, question);
     // An election is no reason to refuse, so wait as the real request would.
     const bool lacks_quorum =
-        answer && answer->judged.refusal && answer->judged.refusal->what.kind == causes::no_quorum;
+        answer && answer->judged.refusal && answer->judged.refusal->what.kind == cause_kind::no_quorum;
     if (lacks_quorum && settle::clock_now() < quorum_deadline) return {result_kind::pending, "no quorum"};
     if (answer && answer->judged.checks_pending) return {result_kind::pending, "checks on the target nodes"};
     return {};
   };
   const auto v = settle::poll_until(longest_checks, complete, progress_printer(o));
-  return v.reached() ? answer : failing({.kind = causes::no_answer, .detail = v.reason});
+  return v.reached() ? answer : failing({.kind = name_of(cause_kind::no_answer), .detail = v.reason});
 }
 
 or_error<console::operation_preview> accepted_preview(const talk_options& o, const operations::request& what) {
@@ -96,7 +95,7 @@ int show_preview(const talk_options& o, const console::operation_preview& previe
 or_error<log_index> begin_operation(const talk_options& o, const command::operation_requested& asked) {
   using namespace operation_client;
   if (asked.note.size() > operations::max_note)
-    return failing({.kind = causes::rejected, .detail = "the reason is too long"});
+    return failing({.kind = name_of(cause_kind::rejected), .detail = "the reason is too long"});
   return submit(o, asked).and_then(index_if_applied);
 }
 
@@ -104,7 +103,7 @@ or_error<log_index> cancel_operation(const talk_options& o, log_index id, std::s
   using namespace operation_client;
   return submit(o, command::operation_cancelled{id, std::string(kind)}).and_then([](const outcome& became) {
     if (became.refused != refusal::no_directive) return index_if_applied(became);
-    return or_error<log_index>(failing({.kind = causes::already_ended}));
+    return or_error<log_index>(failing({.kind = name_of(cause_kind::already_ended)}));
   });
 }
 
@@ -126,7 +125,7 @@ or_error<operation_view> read_operation(const talk_options& o, log_index id) {
   using namespace operation_client;
   auto found = request<console::operation_list>(o, console::ask_operations{id});
   if (!found) return tl::unexpected(found.error());
-  if (found->lines.empty()) return failing({.kind = causes::unknown_operation, .operation = id});
+  if (found->lines.empty()) return failing({.kind = name_of(cause_kind::unknown_operation), .operation = id});
   return operation_view{found->lines.front(), found->full.value_or(operations::record{})};
 }
 
@@ -137,7 +136,7 @@ or_error<operation_view> await_operation(const talk_options& o, log_index id, du
   const auto check = [&]() -> verdict {
     latest = read_operation(o, id);
     // A daemon that has restarted does not know the operation until it has read its log again.
-    if (!latest && latest.error().why.what.kind == causes::unknown_operation)
+    if (!latest && latest.error().why.what.kind == cause_kind::unknown_operation)
       return settle::quorate_status(o) ? verdict{result_kind::blocked, latest.error().why.text, result_margin}
                                        : verdict{result_kind::pending, "no quorum"};
     if (!latest) return {result_kind::pending, latest.error().why.text};
@@ -146,7 +145,7 @@ or_error<operation_view> await_operation(const talk_options& o, log_index id, du
   };
   if (settle::poll_until(timeout, check, progress_printer(o)).reached() || !latest) return latest;
   const bool has_quorum = settle::quorate_status(o).has_value();
-  return failing({.kind = causes::still_running,
+  return failing({.kind = name_of(cause_kind::still_running),
                   .operation = id,
                   .detail = has_quorum ? progress_line(latest->line) : "no quorum"});
 }

@@ -1,7 +1,7 @@
 // What a command needs to request an operation, follow it, and show its result. The cluster decides everything.
 #pragma once
 
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "tools/client/settle/wait.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -20,7 +20,7 @@ struct request_error {
 };
 template <class Value>
 using or_error = tl::expected<Value, request_error>;
-request_error error_of(const operations::cause& c); // of causes.hpp
+request_error error_of(const operations::cause& c); // with the catalog's text
 
 // A dry run. It waits for the checks on other nodes. A refusal is part of the answer.
 or_error<console::operation_preview> preview_operation(const talk_options& o, const operations::request& what);

@@ -38,7 +38,7 @@ static int start_update(const options& o) {
   const command::directive lift{.kind = command::directive_kind::rolling, .lifted = true, .note = "cancelled"};
   if (o.cancel) return cancel_update(o, lift, stored->remaining.front());
   if (auto why = stored ? conflict(o, *s, *stored) : ""; !why.empty())
-    return fail_request(o, {{{operations::rolling_causes::unfinished, stored->remaining.front()}, why}},
+    return fail_request(o, {{{name_of(cause_kind::update_unfinished), stored->remaining.front()}, why}},
                         result_json(o, result_kind::blocked, {}, stored->remaining));
   return has_operations(*s) ? run_update(o, s->node, stored) : run_update_in_client(o, *s, stored);
 }

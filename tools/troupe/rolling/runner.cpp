@@ -34,9 +34,9 @@ operations::rolling_update request_of(const options& o, const std::optional<comm
 }
 
 int fail_with(const options& o, const request_error& e, const node_list& done, const node_list& remaining) {
-  const auto kind = e.status == unreachable                                ? result_kind::unreachable
-                    : e.why.what.kind == operations::causes::still_running ? result_kind::timeout
-                                                                           : result_kind::blocked;
+  const auto kind = e.status == unreachable                        ? result_kind::unreachable
+                    : e.why.what.kind == cause_kind::still_running ? result_kind::timeout
+                                                                   : result_kind::blocked;
   return fail_request(o, e, result_json(o, kind, done, remaining));
 }
 
@@ -82,8 +82,7 @@ private:
     case rolling_task::none: break;
     case rolling_task::log_in: report(log_in() ? rolling_event::logged_in : rolling_event::login_failed); break;
     case rolling_task::start_command:
-      if (!v.full.waits_for || v.full.waits_for->kind == operations::rolling_causes::client)
-        report(rolling_event::starting);
+      if (!v.full.waits_for || v.full.waits_for->kind == cause_kind::client) report(rolling_event::starting);
       break;
     case rolling_task::run_command: return run_command() || advanced;
     case rolling_task::check_shutdown:
@@ -157,7 +156,7 @@ private:
 
   // No report can follow. The cluster keeps the node reserved without this process.
   int give_up(const operation_view& v) const {
-    const operations::cause why{.kind = operations::rolling_causes::result_unknown, .node = node(), .operation = id_};
+    const operations::cause why{.kind = name_of(cause_kind::result_unknown), .node = node(), .operation = id_};
     const int status = fail_with(o_, {operations::explained(v.full.what, why)}, seen_.done, seen_.remaining);
     fail(node().text + " stays reserved, because the command may still run there.");
     return v.line.cancelling ? status : stopped(status);
@@ -201,13 +200,13 @@ int run_update(const options& o, const node_name& self, const std::optional<comm
     for (const auto& warning : preview->judged.warnings) announce(o, warning.text + ".");
     for (const auto& node : nodes)
       if (auto shell = remote_shell::connect(o, node, node == self); !shell)
-        return fail_with(o, {{{operations::rolling_causes::login_failed, node}, shell.error().text}}, {}, nodes);
+        return fail_with(o, {{{name_of(cause_kind::login_failed), node}, shell.error().text}}, {}, nodes);
   }
   if (o.dry_run) {
     announce(o, "Dry run: nothing was changed.");
     return conclude(o, {}, {}, nodes);
   }
-  if (!is_confirmed(o)) return fail_request(o, error_of({operations::causes::not_confirmed}));
+  if (!is_confirmed(o)) return fail_request(o, error_of({name_of(cause_kind::not_confirmed)}));
   auto confirmed = what; // neither a new node nor a failover changes the list that the operator has seen
   if (!earlier) confirmed.nodes = nodes;
   const auto id = begin_operation(o, {confirmed, o.reason});

@@ -18,14 +18,13 @@ namespace troupe::cli {
 namespace setup::node_command {
 
 using options = removal_options;
-namespace causes = operations::causes;
 
 request_error rejection(const options& o, const error& e) {
-  return error_of({.kind = causes::rejected, .node = o.node, .detail = e.text});
+  return error_of({.kind = name_of(cause_kind::rejected), .node = o.node, .detail = e.text});
 }
 
 request_error unknown_node(const options& o, const config::cluster& c) {
-  return {{{causes::unknown_node, o.node}, unknown_node_text(c, o.node)}};
+  return {{{name_of(cause_kind::unknown_node), o.node}, unknown_node_text(c, o.node)}};
 }
 
 or_error<console::plan_answer> preview(const options& o, const console::node_status& status) {
@@ -48,8 +47,9 @@ or_error<std::string> consequences(const options& o, const config::cluster& pres
   for (const auto& f : conf::new_findings(present, next.configuration)) {
     const auto line = f.key.text() + ": " + f.what + "; " + f.fix;
     if (f.level == conf::severity::error)
-      return tl::unexpected(request_error{operations::explained(
-          operations::remove_node{o.node}, {.kind = causes::invalid_configuration, .node = o.node, .detail = line})});
+      return tl::unexpected(request_error{
+          operations::explained(operations::remove_node{o.node},
+                                {.kind = name_of(cause_kind::invalid_configuration), .node = o.node, .detail = line})});
     text += "Warning: " + line + "\n";
   }
   return plan.steps.empty() ? text : text + "\n" + plan_text(plan) + "\n";
@@ -94,7 +94,7 @@ int remove_configured(const options& o, const console::node_status& status, cons
   if (!text) return fail_request(o, text.error());
   fmt::print(o.json ? stderr : stdout, "{}", *text);
   if (o.dry_run) return end_dry_run(o, true, fields);
-  if (!confirmed(o)) return fail_request(o, error_of({causes::not_confirmed}));
+  if (!confirmed(o)) return fail_request(o, error_of({name_of(cause_kind::not_confirmed)}));
   if (!has_operations(status)) {
     const auto done = client_removal::remove(o);
     return done ? conclude(o, before, next) : fail_request(o, rejection(o, done.error()));

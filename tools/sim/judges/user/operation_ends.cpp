@@ -2,7 +2,7 @@
 // A cancellation does not free a node on which the command of a rolling update is running.
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/records.hpp"
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "tools/sim/judges/user/delays.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -69,7 +69,7 @@ private:
   static bool frees_node_early(const command::command& what, const operations::record& r, const cluster::state& s) {
     const auto* p = std::get_if<operations::rolling_update_progress>(&r.step);
     if (p == nullptr || p->client != operations::command_state::running) return false;
-    if (!r.result || r.result->why.kind != operations::causes::cancelled) return false;
+    if (!r.result || r.result->why.kind != cause_kind::cancelled) return false;
     const bool confirmed = std::holds_alternative<command::operation_reported>(what.what);
     const auto* m = s.find(cluster::member_key{p->remaining.at(0)});
     const bool same_boot = m != nullptr && m->value.configured && m->value.boot_mark == p->boot_mark && !p->fenced;

@@ -1,6 +1,6 @@
 // I17: an accepted standby, ban, move, start, stop or fence request costs neither quorum nor a service, unless it stops
 // that service itself or its answer warns of the loss.
-#include "messages/operations/causes.hpp"
+#include "messages/causes/kinds.hpp"
 #include "tools/sim/judges/user/assurance_judge.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
@@ -16,7 +16,7 @@ bool is_judged(const command::body& what) {
 }
 
 bool ends_quorum(const operations::cause& warning) {
-  return warning.kind.starts_with("voter-") || warning.kind == operations::causes::only_voter;
+  return warning.kind.starts_with("voter-") || warning.kind == cause_kind::only_voter;
 }
 
 bool announces_loss(const operations::cause& warning, const service& s) {
@@ -36,7 +36,7 @@ public:
     const auto* answer = std::get_if<console::ordered>(&done.answer);
     if (answer == nullptr || answer->what.index != judged_) return;
     for (const auto& warning : answer->warnings) {
-      if (ends_quorum(warning.what) || warning.what.kind == operations::causes::plan_incomplete) return end(at);
+      if (ends_quorum(warning.what) || warning.what.kind == cause_kind::plan_incomplete) return end(at);
       exempt([&](const service& s) { return announces_loss(warning.what, s); });
     }
   }
