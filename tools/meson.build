@@ -11,4 +11,4 @@ subdir('fence_sbd')
 subdir('sim')
 subdir('trouped')
 
-unit_tests += [['tools', files('troupe/compat/leave_check.test.cpp', 'troupe/compat/removal_steps.test.cpp')]]
+unit_tests += [['tools', files('troupe/compat/level_9/leave_check.test.cpp', 'troupe/compat/level_9/removal_steps.test.cpp')]]

@@ -1,8 +1,8 @@
 #include "actors/alerts/news.hpp"
 
+#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
-#include "actors/cluster/trouble_attributes.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/storage_fencing.hpp"

@@ -1,8 +1,8 @@
 #include "actors/attributes/finding_publisher.hpp"
 
+#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/node_findings.hpp"
-#include "actors/cluster/trouble_attributes.hpp"
 #include "messages/findings/catalog.hpp"
 #include "messages/findings/published.hpp"
 

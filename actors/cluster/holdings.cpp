@@ -1,8 +1,8 @@
 #include "actors/cluster/holdings.hpp"
 
+#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/guests.hpp"
-#include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/stop_retries.hpp"
 #include "agents/ocf/exit_codes.hpp"

@@ -1,6 +1,6 @@
 #include "actors/cluster/node_findings.hpp"
 
-#include "actors/cluster/trouble_attributes.hpp"
+#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"
 

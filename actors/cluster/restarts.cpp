@@ -1,8 +1,8 @@
 #include "actors/cluster/restarts.hpp"
 
+#include "actors/cluster/compat/level_9/released_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/readiness.hpp"
 
 #include <algorithm>
@@ -110,21 +110,6 @@ bool is_numbered(const state& s, const resource_name& resource) {
   return configured != nullptr && definition_of(s, resource, configured->defined_at)->numbered;
 }
 
-// Of a restart that began below level 10. Returns false when it is complete.
-bool advance_one(const state& s, restart_progress& p) {
-  note_restart_progress(s, p);
-  if (p.state != restart_state::running || std::ranges::any_of(p.remaining, &restart_instance::due)) return true;
-  if (first_not_back(s, p) != nullptr) return true;
-  if (p.remaining.empty()) return false;
-  take_restart_step(s, p);
-  return true;
-}
-
-// Its directive only shows the progress of an operation.
-bool has_operation(const state& s, const directive_key& key) {
-  return open_operation_behind(s, key) != nullptr;
-}
-
 } // namespace restart_detail
 
 std::vector<resource_name> restarted_resources(const state& s, const std::string& subject) {
@@ -223,18 +208,6 @@ refusal rules::check_restart(const state& s, const command::directive& c) {
   abort_if_disturbed(s, p);
   if (p.state == restart_state::running) return refusal::none;
   return p.state == restart_state::node_lost ? refusal::not_joined : refusal::wrong_phase;
-}
-
-void rules::advance_restarts(transaction& t) {
-  using namespace restart_detail;
-  for (const auto& key : all_restarts(t.now())) {
-    if (progress_of(t.now(), key).state != restart_state::running || has_operation(t.now(), key)) continue;
-    auto record = t.now().find(key)->value;
-    if (advance_one(t.now(), *record.restart))
-      t.put(key, std::move(record));
-    else
-      t.erase(key);
-  }
 }
 
 void rules::abort_restarts(transaction& t, const resource_name& failing, const node_name& node) {

@@ -5,7 +5,7 @@
 // restart cannot leave a resource stopped. Rejected: a client that sends `stop`, waits, and sends `start`.
 //
 // From level 10 on, every new restart is an operation, and the leader checks each step (actors/operations/restart.cpp).
-// The kernel takes the steps only of a restart that began below level 10.
+// The kernel takes the steps only of a restart that began below level 10 (compat/level_9/restart_steps.hpp).
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -23,11 +23,17 @@ const command::restart_baseline* first_not_back(const state& s, const command::r
 void note_restart_progress(const state& s, command::restart_progress& p);
 void take_restart_step(const state& s, command::restart_progress& p); // some instances remain
 
+namespace restart_detail {
+
+std::vector<directive_key> all_restarts(const state& s);
+const command::restart_progress& progress_of(const state& s, const directive_key& key);
+
+} // namespace restart_detail
+
 namespace rules {
 
 refusal check_restart(const state& s, const command::directive& c);
 command::restart_progress begin_restart(const state& s, const command::directive& c);
-void advance_restarts(transaction& t); // after every command
 void abort_restarts(transaction& t, const resource_name& failing, const node_name& node);
 void forget_aborted_restarts(transaction& t, const resource_name& cleaned); // empty: of all resources
 

@@ -15,8 +15,8 @@
 // Where the voters are an even number the node's vote goes first (supervisor/election): the others must not need it.
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
+#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/plant.hpp"

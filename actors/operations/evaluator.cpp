@@ -1,7 +1,7 @@
 #include "actors/operations/evaluator.hpp"
 
+#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/cluster/node_findings.hpp"
 #include "actors/consensus/messages.hpp"

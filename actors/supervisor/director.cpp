@@ -1,9 +1,9 @@
 #include "actors/supervisor/director.hpp"
 
+#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/large.hpp"
-#include "actors/cluster/leaving_mark.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"

@@ -4,8 +4,8 @@
 manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 client_sources += files(
-  '../troupe/compat/leave_check.cpp',
-  '../troupe/compat/removal_steps.cpp',
+  '../troupe/compat/level_9/leave_check.cpp',
+  '../troupe/compat/level_9/removal_steps.cpp',
   'views/actors_text.cpp',
   'views/forecast/agent_times.cpp',
   'views/claim_text.cpp',

@@ -6,7 +6,7 @@
 #include "messages/events/text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
-#include "tools/troupe/compat/reloadable.hpp"
+#include "tools/troupe/compat/level_9/reloadable.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/unset_secrets.hpp"

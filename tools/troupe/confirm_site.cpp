@@ -2,7 +2,7 @@
 
 #include "tools/client/settle/poll.hpp"
 #include "tools/troupe/change_flags.hpp"
-#include "tools/troupe/compat/site_step.hpp"
+#include "tools/troupe/compat/level_9/site_step.hpp"
 
 #include <fmt/format.h>
 

@@ -1,10 +1,10 @@
 // The kernel's rules for the records of operations. The rules of each kind are in KIND_rules.cpp.
 #include "actors/cluster/rules/rules.hpp"
 
+#include "actors/cluster/compat/level_9/released_directives.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "messages/causes/kinds.hpp"

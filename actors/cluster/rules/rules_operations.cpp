@@ -1,7 +1,8 @@
-// The directives of level 9: bans, restarts and rolling updates. See also operations/released_directives.hpp.
+// The directives of level 9: bans, restarts and rolling updates. See also compat/level_9/released_directives.hpp.
+#include "actors/cluster/compat/level_9/released_directives.hpp"
+#include "actors/cluster/compat/level_9/restart_steps.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/operations/released_directives.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 

@@ -2,8 +2,8 @@
 // same ones. Pure.
 #pragma once
 
+#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/device_reach.hpp"
-#include "actors/cluster/trouble_attributes.hpp"
 #include "messages/console/console.hpp"
 
 namespace troupe::console {

@@ -1,8 +1,7 @@
 #include "actors/console/service/operation_requests.hpp"
 
-#include "actors/attributes/attributes.hpp"
-#include "actors/cluster/leaving_mark.hpp"
 #include "actors/cluster/ledger/messages.hpp"
+#include "actors/console/compat/level_9/leave_by_mark.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
 #include "actors/console/service/gathering.hpp"
@@ -26,7 +25,7 @@ using operations::cause;
 
 constexpr duration admission_patience = std::chrono::hours{1};
 
-auto fail(const request_channel& to) {
+std::function<void(const caf::error&)> fail(const request_channel& to) {
   return [to](const caf::error& e) { to.reply(failed{cut(text_of(to.self, e), max_shown)}); };
 }
 
@@ -76,32 +75,12 @@ void leave_now(const request_channel& to) {
   to.reply(noted{});
 }
 
-// Calls then() when the log says whether this node is about to leave, or after a second without a leader.
-void mark_leaving(const request_channel& to, std::optional<session_id> session, const std::function<void()>& then) {
-  const attributes::note_attribute mark{cluster::leaving_mark(to.evaluator.self, session)};
-  to.self->request(to.parts.attributes, caf::infinite, mark)
-      .then([then](const attributes::attribute_noted&) { then(); }, fail(to));
-}
-
 void if_spare(const request_channel& to, const operations::request& what, const node_name& going,
               const std::function<void()>& then, const std::function<void(answer)>& refuse) {
   operations::check_departure(to.self, to.evaluator, going, [=](const result<std::optional<cause>>& obstacle) {
     if (!obstacle) return refuse(failed{obstacle.error().text});
     *obstacle ? refuse(refusal_of(what, **obstacle)) : then();
   });
-}
-
-// Below level 10. Two nodes that leave at the same time each find that the cluster can spare them. So each marks itself
-// in the log, which puts them in an order, and then counts the earlier ones as gone.
-void leave_by_mark(const request_channel& to) {
-  const operations::leave what{to.evaluator.self};
-  const auto withdraw = [to](const answer& why) { mark_leaving(to, {}, [to, why] { to.reply(why); }); };
-  const auto check_again = [=] {
-    if_spare(
-        to, what, what.node, [to] { leave_now(to); }, withdraw);
-  };
-  if_spare(
-      to, what, what.node, [=] { mark_leaving(to, to.parts.session, check_again); }, to.reply);
 }
 
 void add_plan(const request_channel& to, const operations::verdict& judged, const cluster::state_ptr& supposed) {

@@ -29,4 +29,14 @@ void leave_unless_needed(const request_channel& to);
 // The step of `troupe node remove` that stops the daemon, from a client that takes the steps itself.
 void remove_unless_needed(const request_channel& to, const command::node_removal& asked);
 
+// The steps that compat/level_9/leave_by_mark.cpp shares.
+namespace operation_request_detail {
+
+std::function<void(const caf::error&)> fail(const request_channel& to);
+void leave_now(const request_channel& to);
+void if_spare(const request_channel& to, const operations::request& what, const node_name& going,
+              const std::function<void()>& then, const std::function<void(answer)>& refuse);
+
+} // namespace operation_request_detail
+
 } // namespace troupe::console

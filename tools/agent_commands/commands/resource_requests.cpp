@@ -5,7 +5,7 @@
 #include "tools/agent_commands/commands/crm_resource.hpp"
 #include "tools/agent_commands/resource_text.hpp"
 #include "tools/agent_commands/views/cib.hpp"
-#include "tools/troupe/compat/crm_restart.hpp"
+#include "tools/troupe/compat/level_9/crm_restart.hpp"
 
 #include <fmt/format.h>
 

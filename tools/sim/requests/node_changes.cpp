@@ -5,8 +5,8 @@
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 #include "tools/sim/requests/catalog.hpp"
-#include "tools/troupe/compat/leave_check.hpp"
-#include "tools/troupe/compat/removal_steps.hpp"
+#include "tools/troupe/compat/level_9/leave_check.hpp"
+#include "tools/troupe/compat/level_9/removal_steps.hpp"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/commands/move_warnings.hpp"
-#include "tools/troupe/compat/group_start.hpp"
+#include "tools/troupe/compat/level_10/group_start.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/request_warnings.hpp"
 

@@ -1,5 +1,5 @@
 // troupe restart: the cluster carries the restart out (actors/operations/restart.cpp), and this command follows it.
-#include "tools/troupe/compat/restart.hpp"
+#include "tools/troupe/compat/level_9/restart.hpp"
 
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"

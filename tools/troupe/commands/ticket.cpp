@@ -8,7 +8,7 @@
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/ticket_policies.hpp"
+#include "tools/troupe/compat/level_9/ticket_policies.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"

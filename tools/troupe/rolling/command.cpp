@@ -3,7 +3,7 @@
 #include "tools/client/shell_words.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/rolling.hpp"
+#include "tools/troupe/compat/level_9/rolling.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/operations/remains.hpp"

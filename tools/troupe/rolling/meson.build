@@ -5,8 +5,8 @@ operation_command_sources += files(
   'output.cpp',
   'remote.cpp',
   'runner.cpp',
-  '../compat/rolling.cpp',
-  '../compat/rolling_node_update.cpp',
-  '../compat/rolling_record.cpp',
-  '../compat/rolling_spare.cpp',
+  '../compat/level_9/rolling.cpp',
+  '../compat/level_9/rolling_node_update.cpp',
+  '../compat/level_9/rolling_record.cpp',
+  '../compat/level_9/rolling_spare.cpp',
 )

@@ -6,7 +6,7 @@ operation_command_sources += files(
   'network.cpp',
   'new_token.cpp',
   'node.cpp',
-  '../compat/node_removal.cpp',
+  '../compat/level_9/node_removal.cpp',
   'node_files.cpp',
   'options.cpp',
   'replacement.cpp',

@@ -6,7 +6,7 @@
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/node_removal.hpp"
+#include "tools/troupe/compat/level_9/node_removal.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/replacement.hpp"

@@ -1,8 +1,8 @@
-#include "tools/troupe/compat/node_removal.hpp"
+#include "tools/troupe/compat/level_9/node_removal.hpp"
 
 #include "conf/membership/without_node.hpp"
 #include "conf/toml/units.hpp"
-#include "tools/troupe/compat/removal_steps.hpp"
+#include "tools/troupe/compat/level_9/removal_steps.hpp"
 #include "tools/troupe/setup/queries.hpp"
 
 #include <fmt/format.h>

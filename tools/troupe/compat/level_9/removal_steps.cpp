@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/removal_steps.hpp"
+#include "tools/troupe/compat/level_9/removal_steps.hpp"
 
 #include <fmt/format.h>
 

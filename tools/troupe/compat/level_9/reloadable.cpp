@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/reloadable.hpp"
+#include "tools/troupe/compat/level_9/reloadable.hpp"
 
 #include "agents/traits.hpp"
 #include "conf/cluster/reloads.hpp"

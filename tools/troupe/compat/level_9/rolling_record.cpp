@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/rolling_record.hpp"
+#include "tools/troupe/compat/level_9/rolling_record.hpp"
 
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/views/refusal_text.hpp"

@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/restart.hpp"
+#include "tools/troupe/compat/level_9/restart.hpp"
 
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/status_rows.hpp"

@@ -1,7 +1,7 @@
-#include "tools/troupe/compat/rolling.hpp"
+#include "tools/troupe/compat/level_9/rolling.hpp"
 
-#include "tools/troupe/compat/rolling_node_update.hpp"
-#include "tools/troupe/compat/rolling_spare.hpp"
+#include "tools/troupe/compat/level_9/rolling_node_update.hpp"
+#include "tools/troupe/compat/level_9/rolling_spare.hpp"
 #include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>

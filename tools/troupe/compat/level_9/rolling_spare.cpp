@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/rolling_spare.hpp"
+#include "tools/troupe/compat/level_9/rolling_spare.hpp"
 
 #include "actors/console/health/quorum.hpp"
 #include "actors/console/health/status_rows.hpp"

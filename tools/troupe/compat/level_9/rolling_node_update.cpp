@@ -1,8 +1,8 @@
-#include "tools/troupe/compat/rolling_node_update.hpp"
+#include "tools/troupe/compat/level_9/rolling_node_update.hpp"
 
 #include "actors/console/health/request_results.hpp"
 #include "actors/console/health/status_rows.hpp"
-#include "tools/troupe/compat/rolling_spare.hpp"
+#include "tools/troupe/compat/level_9/rolling_spare.hpp"
 #include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/group_start.hpp"
+#include "tools/troupe/compat/level_10/group_start.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/ticket_policies.hpp"
+#include "tools/troupe/compat/level_9/ticket_policies.hpp"
 
 #include "messages/command/released_notes.hpp"
 #include "messages/types/text.hpp"

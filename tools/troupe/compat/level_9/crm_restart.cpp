@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/crm_restart.hpp"
+#include "tools/troupe/compat/level_9/crm_restart.hpp"
 
 namespace troupe::agent_commands {
 

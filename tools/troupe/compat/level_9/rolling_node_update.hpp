@@ -1,7 +1,7 @@
 // The steps for one node. Each is recorded before it begins, and can be repeated after an interruption.
 #pragma once
 
-#include "tools/troupe/compat/rolling_record.hpp"
+#include "tools/troupe/compat/level_9/rolling_record.hpp"
 #include "tools/troupe/rolling/output.hpp"
 #include "tools/troupe/rolling/remote.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/cluster/operations/released_directives.hpp"
+#include "actors/cluster/compat/level_9/released_directives.hpp"
 
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
