@@ -221,45 +221,10 @@ void fill(wire_command::Builder b, const Body& c) {
   fill(b, compat::stored_form(c));
 }
 
-void fill(wire_command::Builder, const secret_copies&) {
-  TROUPE_ASSERT(false, "copying a secret needs feature::secret_copies");
-}
-
-void fill(wire_command::Builder, const token_created&) {
-  TROUPE_ASSERT(false, "the command needs feature::enrollment");
-}
-void fill(wire_command::Builder, const token_revoked&) {
-  TROUPE_ASSERT(false, "the command needs feature::enrollment");
-}
-void fill(wire_command::Builder, const plug_report&) {
-  TROUPE_ASSERT(false, "the command needs feature::plug_records");
-}
-void fill(wire_command::Builder, const address_report&) {
-  TROUPE_ASSERT(false, "the command needs feature::addresses");
-}
-void fill(wire_command::Builder, const operation_requested&) {
-  TROUPE_ASSERT(false, "the command needs feature::operations");
-}
-void fill(wire_command::Builder, const operation_cancelled&) {
-  TROUPE_ASSERT(false, "the command needs feature::operations");
-}
-void fill(wire_command::Builder, const operation_reported&) {
-  TROUPE_ASSERT(false, "the command needs feature::operations");
-}
-void fill(wire_command::Builder, const operation_advanced&) {
-  TROUPE_ASSERT(false, "the command needs feature::operations");
-}
-void fill(wire_command::Builder, const node_removal&) {
-  TROUPE_ASSERT(false, "the command needs feature::enrollment");
-}
-void fill(wire_command::Builder, const findings_changed&) {
-  TROUPE_ASSERT(false, "the command needs feature::node_findings");
-}
-void fill(wire_command::Builder, const attribute_delayed&) {
-  TROUPE_ASSERT(false, "the command needs feature::attribute_dampening");
-}
-void fill(wire_command::Builder, const evacuation&) {
-  TROUPE_ASSERT(false, "an evacuation needs feature::evacuation");
+// All commands that are newer than this encoding. Their features keep them out of a log below level 9.
+template <class Body>
+void fill(wire_command::Builder, const Body&) {
+  TROUPE_ASSERT(false, "the command has no encoding below level 9");
 }
 
 // Of a Provenance, or of what begins like one.
