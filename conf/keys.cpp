@@ -18,7 +18,6 @@ namespace keys_detail {
 constexpr std::string_view public_prefix = "troupe-ed25519:";
 constexpr std::string_view secret_prefix = "troupe-ed25519-secret:";
 constexpr std::size_t key_text = 44; // 32 bytes in base64
-constexpr std::size_t machine_text = 32;
 
 unsigned char* raw(std::byte* bytes) {
   return reinterpret_cast<unsigned char*>(bytes);
@@ -121,20 +120,6 @@ result<identity> read_identity(const std::string& path) {
   auto who = parse_identity(file->text);
   sodium_memzero(file->text.data(), file->text.size());
   return who.map_error([&](const error& e) { return error{path + ": " + e.text}; });
-}
-
-result<machine_id> parse_machine_id(std::string_view text) {
-  if (!text.empty() && text.back() == '\n') text.remove_suffix(1);
-  machine_id out;
-  std::size_t size = 0;
-  const char* end = nullptr;
-  bool good =
-      text.size() == keys_detail::machine_text &&
-      sodium_hex2bin(raw(out.bytes.data()), out.bytes.size(), text.data(), text.size(), nullptr, &size, &end) == 0 &&
-      size == out.bytes.size() && end == text.data() + text.size();
-  if (!good) return failure("is not a machine ID; expected 32 hexadecimal digits on one line, as in /etc/machine-id");
-  if (out.none()) return failure("is all zeros, which is not a valid machine ID; run systemd-machine-id-setup");
-  return out;
 }
 
 } // namespace troupe::conf

@@ -50,7 +50,4 @@ std::string identity_file_text(const identity& who);
 result<identity> parse_identity(std::string_view text); // errors do not repeat what the file holds
 result<identity> read_identity(const std::string& path);
 
-// The machine: 32 hexadecimal digits and a newline, as in /etc/machine-id (machine-id(5)); not all zero.
-result<machine_id> parse_machine_id(std::string_view text);
-
 } // namespace troupe::conf

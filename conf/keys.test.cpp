@@ -103,16 +103,4 @@ TEST_CASE("key files: a folder, an absent file, a long one, a pipe, a dangling l
   CHECK(why(make_private_file(s.path("no/key"), "x")).ends_with("cannot be created: No such file or directory"));
 }
 
-TEST_CASE("machine ids: 32 hexadecimal digits and at most one newline") {
-  auto id = parse_machine_id("000102030405060708090a0b0c0d0e0F\n").value();
-  CHECK(to_hex(id.bytes) == "000102030405060708090a0b0c0d0e0f");
-  CHECK(parse_machine_id("000102030405060708090a0b0c0d0e0f").value() == id);
-  for (const char* bad :
-       {"", "\n", "uninitialized\n", "000102030405060708090a0b0c0d0e0", "000102030405060708090a0b0c0d0e0f0",
-        "00010203-0405-0607-0809-0a0b0c0d", "000102030405060708090a0b0c0d0e0g", "000102030405060708090a0b0c0d0e0f\n\n"})
-    CHECK_MESSAGE(!parse_machine_id(bad), bad);
-  CHECK(why(parse_machine_id(std::string(32, '0'))) == "is all zeros, which is not a valid machine ID; run "
-                                                       "systemd-machine-id-setup");
-}
-
 } // namespace troupe::conf::keys_test
