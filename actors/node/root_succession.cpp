@@ -1,13 +1,14 @@
-// The root of a member whose cluster an operator had go on from another node's log (`troupe recover`): the voters of
-// old are lost for good, and one that was given up by name may come back all the same. It can only follow.
+// A node returns after `troupe recover` has continued the cluster from another node's log, under a new lineage.
 //
-// Who hears no leader, holds nothing, and has a member at the door that is of another lineage, stops taking part in its
-// own, and asks the members what they belong to. Has that lineage taken the place of ours, it joins it like a new node:
-// what its journal holds is nobody's any more. Else it goes on as before, and asks ever more seldom. Meanwhile it says
-// nothing else, because a word of the old lineage must not be taken for one of the new.
+// A node checks for this when it has no leader, holds no resource, and rejects a handshake from a member with another
+// lineage. It stops its cluster actors and asks the members for their lineage. If that lineage has replaced its own, it
+// discards its journal and joins like a new node. Otherwise it resumes, and repeats the check with backoff. It sends
+// nothing else during the check, because a message of the old lineage must not count in the new one.
 //
-// Who still holds something stays: the new lineage has declared its boot dead, and knows of nothing here. Nobody would
-// stop it any more.
+// A node that holds a resource does not join. The new lineage counts its boot as fenced and has no record of the
+// resource, so nothing would stop the resource.
+//
+// A failed request ends the check. A later rejected handshake starts it again.
 #include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
 #include "actors/resource/messages.hpp"

@@ -287,7 +287,8 @@ void look_for_voters(director_actor* self) {
   if (now < (grows ? state.grow_at : state.elect_at) || !election_due(self)) return;
   state.elect_at = state.grow_at = now + elect_again;
   self->request(state.set.replica, contact_patience, consensus::ask_contacts{})
-      .then([self](const consensus::contact_list& c) { elect(self, c); }, [](const caf::error&) {});
+      .then([self](const consensus::contact_list& c) { elect(self, c); },
+            [](const caf::error&) {}); // repeated at elect_at
 }
 
 // --- the whole ---

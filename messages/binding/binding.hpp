@@ -1,11 +1,17 @@
 // Converts between a C++ struct and a Cap'n Proto struct without code for each field. The nth member is the nth field.
 //
-//   bool, enum, integer        the same               std::optional<struct>    the struct, or null
-//   duration                   Int64 (nanoseconds)    any other std::optional  union { unset :Void; value :T }
-//   score                      Int32                  std::vector, std::set    List of structs, texts, enums or
-//   ordinals std::string, label         Text                   std::map                 List of structs (key, value)
-//   struct with `bytes`        Data                   std::variant of structs  a struct that is one unnamed union
-//   ordinal                    UInt64                 stamp, milliseconds      Int64 (milliseconds)
+//   bool, enum, integer       the same
+//   ordinal                   UInt64
+//   score                     Int32
+//   duration                  Int64 (nanoseconds)
+//   stamp, milliseconds       Int64 (milliseconds)
+//   std::string, label        Text
+//   struct with `bytes`       Data
+//   std::optional<struct>     the struct, or null
+//   any other std::optional   union { unset :Void; value :T }
+//   std::vector, std::set     List of structs, texts, enums or ordinals
+//   std::map                  List of structs (key, value)
+//   std::variant of structs   a struct that is one unnamed union
 //
 // Empty texts, empty lists and default structs stay null, so an unused field never changes the canonical form.
 #pragma once

@@ -1,17 +1,15 @@
-// What the daemon needs to stay awake while the machine is short of memory or processor time: a node that does not
-// answer for `tolerate` is fenced, however healthy its services are. Only for the daemon itself: its children, and so
-// all services, get what any other program has.
+// Keeps the daemon responsive when memory or CPU time is short. A node that does not answer for `tolerate` is fenced,
+// even if its resources are healthy. Child processes, and so all resources, inherit none of these settings.
 //
-// - Its memory is locked, so that nobody waits for the swap or for its program to be read again. Pages are locked when
-//   they are first used: stacks and reserves that are never touched cost nothing. The price: what of the program has
-//   never run yet is read from the disk once. To lock all of it would triple what the daemon takes.
-// - The kernel kills anybody else first when memory runs out.
-// - The loop's thread and the journal's run before all usual threads (SCHED_RR; sched(7)). The kernel keeps a twentieth
-//   of each second for the others, whatever we do. The threads that think do not: a plan may be late, an answer not.
-// - It may have a stream to each of a thousand nodes, which the usual limit of open files does not allow.
+// - Memory is locked, so the daemon never waits for swap. Pages are locked on first use, so unused stacks cost nothing,
+//   but code that has never run is still read from disk once. Locking everything would triple the memory use.
+// - The OOM killer chooses any other process first.
+// - The event loop and the journal have real-time priority (SCHED_RR; sched(7)). Linux reserves 5% of each second for
+//   other threads. Worker threads have normal priority, because a plan may be late but an answer may not.
+// - The limit of open files is raised, to allow a stream to each of a thousand nodes.
 //
-// Without root all but the last is left out. Rejected: the same by keys of the systemd unit. Services would inherit
-// them, and a daemon that is started by other means would go without.
+// All but the last need root. Rejected: the same settings in the systemd unit. Resources would inherit them, and a
+// daemon that is started without systemd would lack them.
 #pragma once
 
 #include <cstdint>
@@ -23,18 +21,18 @@ namespace troupe::daemon {
 
 class precedence {
 public:
-  precedence(); // memory: before there are threads
+  precedence(); // locks the memory; call it before any thread starts
 
-  // Threads that are made meanwhile have priority; what they make as well.
+  // Threads that `make` starts have real-time priority, and pass it on to their own threads.
   void over_others(const std::function<void()>& make);
-  // This thread alone has it, and nothing that it makes.
+  // New threads and child processes do not inherit this priority.
   void raise_this_thread();
 
-  // What children are to write into their oom_score_adj.
+  // The oom_score_adj for child processes.
   [[nodiscard]] const std::string& usual_score() const { return usual_score_; }
-  // How many files they may have open; 0: as many as we.
+  // The limit of open files for child processes. 0: the same as the daemon's.
   [[nodiscard]] std::uint64_t usual_files() const { return usual_files_; }
-  // For the log: what could not be had, and why. Empty: all of it is there.
+  // For the log: the settings that failed, with their causes. Empty: none failed.
   [[nodiscard]] std::string missing() const;
 
 private:

@@ -73,7 +73,7 @@ std::optional<instant> watch_calendars(ledger_actor* self) {
     dates.compare_at = now + compare_every;
     self->request(state.set.replica, compare_every, consensus::ask_calendars{})
         .then([self](const consensus::calendar_list& told) { compare(self, told), go_on(self); },
-              [](const caf::error&) {});
+              [](const caf::error&) {}); // repeated at compare_at
   }
   return dates.leads_then ? std::min(dates.compare_at, dates.leads_at) : dates.compare_at;
 }

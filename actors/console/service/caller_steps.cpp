@@ -28,7 +28,7 @@ void look_for_leader(caller_actor* self) {
   auto& state = self->state;
   if (!state.order_waits || state.unled_told || !state.until) return;
   state.alarm.set(self, env::now_of(self) + look_for_leader_again);
-  auto ignore = [](const caf::error&) {};
+  auto ignore = [](const caf::error&) {}; // the alarm repeats the check
   self->request(state.set.root, part_patience, node::ask_parts{})
       .then(
           [self, ignore](const node::node_parts& parts) {

@@ -306,7 +306,7 @@ void on_time(peers_actor* self) {
   if (!state.reads_links) { // nobody reads yet what others ask: the node has only begun
     state.alarm.set(self, now + measure_every);
     return with_parts(
-        self, [] {}, [](const caf::error&) {});
+        self, [] {}, [](const caf::error&) {}); // the alarm repeats the request
   }
   if (now > state.measures_until) return state.trips.clear(); // what is old says nothing the next time
   self->request(state.parts.links, part_patience, links::ask_links{})

@@ -192,7 +192,7 @@ caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& dire
     if (look_due) state.next_look = now + look_at_troubles;
     self->request(state.root, patience_with_parts, node::ask_parts{})
         .then([self, look_due](const node::node_parts& parts) { check_host(self, parts, look_due); },
-              [](const caf::error&) {});
+              [](const caf::error&) {}); // the alarm repeats the check
   }};
 }
 
