@@ -5,13 +5,13 @@
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/level.hpp"
+#include "transport/refusal.hpp"
 
 namespace troupe::console {
 
 namespace local_finder {
 
 constexpr duration rejection_is_current = std::chrono::minutes{1}; // a rejected node retries within seconds
-constexpr std::string_view wrong_lineage = "wrong lineage";        // a value of refused_line::why
 
 finding lost_quorum(const node_status& s, const quorum_view& q) {
   const auto& c = *s.cluster;
@@ -117,10 +117,11 @@ void add_rejections(const node_status& s, finding_list& out) {
                                    (f.nodes.empty() ? !who.empty() : std::ranges::count(f.nodes, who) > 0);
                           });
     if (member ? m->here == presence::joined : !given_up) continue;
-    out.push_back(
-        {.kind = given_up || r.why == wrong_lineage ? finding_kind::second_cluster : finding_kind::connection_rejected,
-         .node = who,
-         .cause = r.why + ", from " + r.last_from});
+    out.push_back({.kind = given_up || r.why == to_text(transport::refusal::wrong_lineage)
+                               ? finding_kind::second_cluster
+                               : finding_kind::connection_rejected,
+                   .node = who,
+                   .cause = r.why + ", from " + r.last_from});
   }
 }
 
@@ -146,7 +147,8 @@ void add_unpublished(const node_status& s, finding_list& out) {
 
 bool is_routine(const refused_line& r) {
   constexpr std::uint64_t many = 100;
-  return (r.why == "unexpected" || r.why == "truncated") && r.count < many;
+  return (r.why == to_text(transport::refusal::unexpected) || r.why == to_text(transport::refusal::truncated)) &&
+         r.count < many;
 }
 
 void add_local_findings(const node_status& s, finding_list& out) {
