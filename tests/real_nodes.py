@@ -10,8 +10,7 @@ import signal
 import subprocess
 import tempfile
 
-from lab.cluster import Answer
-from lab.findings import select
+from lab.cluster import Answer, NodeQueries
 from lab.network import free_ports
 from lab.waiting import wait_for
 from polling import with_backoff
@@ -40,7 +39,7 @@ def clear_cgroup(top):
         folder.rmdir()
 
 
-class Node:
+class Node(NodeQueries):
     def __init__(self, cluster, name, port):
         self.cluster, self.name, self.port = cluster, name, port
         self.folder = cluster.folder / name
@@ -97,14 +96,6 @@ class Node:
 
     def troupe(self, command, *args):
         return cluster_run(self.cluster.troupe, command, *args, "--socket", self.control)
-
-    def status(self):
-        """None: it cannot say."""
-        answer = self.troupe("status", "--json")
-        return answer.json if answer.status in (0, 1) and answer.out else None
-
-    def findings(self, kind, **subjects):
-        return select(self.status(), kind, **subjects)
 
     def version(self):
         s = self.status()

@@ -34,7 +34,22 @@ class Answer:
         return f"status {self.status}\n{self.out}{self.err}"
 
 
-class Node:
+class NodeQueries:
+    """The status of a daemon, on a lab machine or on loopback."""
+
+    def troupe(self, command, *args):
+        raise NotImplementedError
+
+    def status(self):
+        """None: it cannot say."""
+        answer = self.troupe("status", "--json")
+        return answer.json if answer.status in (0, 1) and answer.out else None
+
+    def findings(self, kind, **subjects):
+        return select(self.status(), kind, **subjects)
+
+
+class Node(NodeQueries):
     """A machine, and what is asked of the daemon on it."""
 
     def __init__(self, cluster, name, cable):
@@ -83,14 +98,6 @@ class Node:
         answer = self.troupe(command, *args)
         assert answer.status == 0, f"troupe {command} {args}: {answer}"
         return answer
-
-    def status(self):
-        """None: it cannot say."""
-        answer = self.troupe("status", "--json")
-        return answer.json if answer.status in (0, 1) and answer.out else None
-
-    def findings(self, kind, **subjects):
-        return select(self.status(), kind, **subjects)
 
     def says(self):
         """The status of a daemon that is there. It may be too busy to answer at once."""
