@@ -1,9 +1,9 @@
 #include "actors/supervisor/director.hpp"
 
+#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/large.hpp"
-#include "actors/cluster/leaving_mark.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"
@@ -287,7 +287,8 @@ void look_for_voters(director_actor* self) {
   if (now < (grows ? state.grow_at : state.elect_at) || !election_due(self)) return;
   state.elect_at = state.grow_at = now + elect_again;
   self->request(state.set.replica, contact_patience, consensus::ask_contacts{})
-      .then([self](const consensus::contact_list& c) { elect(self, c); }, [](const caf::error&) {});
+      .then([self](const consensus::contact_list& c) { elect(self, c); },
+            [](const caf::error&) {}); // repeated at elect_at
 }
 
 // --- the whole ---

@@ -2,12 +2,13 @@
 #include "messages/config/ticket.hpp"
 
 #include "conf/toml/nearest.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/ticket_policies.hpp"
+#include "tools/troupe/compat/level_9/ticket_policies.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"
@@ -28,12 +29,6 @@ std::vector<config::ticket> tickets_of(const config::cluster& c, const std::stri
   std::vector<config::ticket> out;
   for (const auto& t : c.tickets)
     if (name.empty() || t.name == name) out.push_back(t);
-  return out;
-}
-
-std::vector<std::string> texts_of(const std::vector<node_name>& nodes) {
-  std::vector<std::string> out(nodes.size());
-  std::ranges::transform(nodes, out.begin(), &node_name::text);
   return out;
 }
 
@@ -65,7 +60,7 @@ or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
                                     "ticket's name to confirm: ",
                                     fmt::join(texts_of(request.may_fence), ", "));
   if (request.may_fence.empty() || typed(question, o.name)) return request;
-  return tl::unexpected(error_of({.kind = operations::causes::not_confirmed}));
+  return tl::unexpected(error_of({.kind = name_of(cause_kind::not_confirmed)}));
 }
 
 bool is_revoked(const options& o) {
