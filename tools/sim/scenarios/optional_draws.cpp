@@ -127,6 +127,7 @@ const std::vector<row>& rows() {
       // Aimed during the run
       aimed("aimed-faults", 6, aim_at_operations),
       aimed("failing-calls", 2, fail_calls),
+      aimed("failing-restarts", 3, fail_restarts),
       aimed("slow-devices", 0, fence_slowly),
       aimed("leader-changes", 16, aim_at_leaders, 3),
       aimed("leader-links", 16, aim_at_leader_links, 3),

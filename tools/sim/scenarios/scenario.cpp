@@ -1,6 +1,6 @@
 #include "tools/sim/scenarios/scenario.hpp"
 
-#include "messages/types/random.hpp"
+#include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/everyday.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 
@@ -79,9 +79,7 @@ private:
   static constexpr std::size_t kind_count = default_fault_kinds;
 
   duration between(duration least, duration most) {
-    auto span = static_cast<std::uint64_t>((most - least) / 1ms);
-    return std::chrono::floor<std::chrono::milliseconds>(least) +
-           std::chrono::milliseconds{static_cast<std::int64_t>(random_.below(span + 1))};
+    return std::chrono::floor<std::chrono::milliseconds>(time_between(random_, least, most));
   }
 
   // What is done about a single fault, and how soon, shows where everybody has found his place before.

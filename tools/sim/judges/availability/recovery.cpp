@@ -130,19 +130,15 @@ private:
     for (auto& r : c.resources) {
       auto& on = runs_[r.name.text];
       if (r.target == config::role::stopped && !on.empty()) report(end, "I7", r.name.text + " has not stopped");
-      std::string parameters;
-      for (auto& [name, value] : r.params)
-        parameters += fmt::format("{}{}={}", parameters.empty() ? "" : " ", name, value);
+      const auto parameters = parameter_text(r.params);
       for (auto& [m, with] : on)
         if (with && *with != parameters)
           report(end, "I7",
                  fmt::format("{} runs on n{} with {} instead of {}", r.name.text, m.value + 1, *with, parameters));
     }
-    for (auto& [slice, on] : runs_) {
-      auto same = [&slice = slice](auto& r) { return r.name.text == slice; };
-      if (!on.empty() && !released_.contains(slice) && std::none_of(c.resources.begin(), c.resources.end(), same))
+    for (auto& [slice, on] : runs_)
+      if (!on.empty() && !released_.contains(slice) && !configured_resource(c, slice))
         report(end, "I7", fmt::format("{} was removed from the configuration and runs on", slice));
-    }
   }
 
   instant end_{};

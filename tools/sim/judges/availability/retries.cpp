@@ -2,7 +2,7 @@
 // I9: a monitor that fails less often in a row than is tolerated costs no service.
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
-#include "tools/sim/judges/log_observer.hpp"
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/user/health.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
@@ -99,13 +99,10 @@ private:
            health_.had<faults::launch_fails>(since, hits);
   }
   [[nodiscard]] std::uint32_t borne_by(const resource_name& name, bool timed_out) const {
-    std::uint32_t least = 0;
-    for (auto& r : configuration()->resources)
-      if (r.name == name && r.monitors.size() == 1) {
-        least = r.monitors.front().tolerate_failures;
-        if (timed_out) least = std::min(least, r.monitors.front().tolerate_timeouts.value_or(least));
-      }
-    return least;
+    const auto* r = configured_resource(*configuration(), name.text);
+    if (!r || r->monitors.size() != 1) return 0;
+    const auto usual = r->monitors.front().tolerate_failures;
+    return timed_out ? std::min(usual, r->monitors.front().tolerate_timeouts.value_or(usual)) : usual;
   }
 
   world_health health_;

@@ -34,6 +34,7 @@ struct with_situation final : observer {
 inline config::cluster fenced_cluster() {
   auto c = cluster::test::three_nodes();
   c.boot_grace = 10s;
+  c.resources[0].failure_threshold = 3;
   c.resources[1].promotable->score = 1;
   c.devices.push_back({device_name{"power"}, "fence_sim", machine_names(3), {}, {}, true, 1, 2, 5s, 10s});
   c.orders.push_back({.first = "redis", .then = "db", .kind = config::order_kind::optional});

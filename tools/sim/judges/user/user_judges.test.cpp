@@ -128,6 +128,15 @@ TEST_CASE("an accepted request must take effect on the machine") {
     }
 }
 
+TEST_CASE("a resource must leave its node at the failure threshold") {
+  running c(requests_take_effect);
+  for (int failures : {1, 2, 3}) {
+    c.log.report("n1", {command::monitored{resource_name{"db"}, 0, false, 1}});
+    c.stop("db", n1), c.start("db", n1);
+    CHECK(c.objects_after(12s) == (failures == 3));
+  }
+}
+
 TEST_CASE("answers and accepted commands must agree with the log") {
   running c(requests_are_recorded);
   auto answer = [&](console::request r, console::answer a, std::uint32_t user = root_user) {

@@ -17,6 +17,7 @@ void crash_at_start(stage& s);      // the start of a new resource crashes its m
 void aim_at_promises(stage& s);     // the node or site is lost whose loss `status` promises to survive
 
 // failing_calls.cpp
+void fail_restarts(stage& s);
 void fail_calls(stage& s);
 void fence_slowly(stage& s);
 

@@ -27,11 +27,8 @@ static void cause_calls(stage& s) {
     s.request(command::directive{command::directive_kind::maintenance, r.name.text});
     return s.after(3s, [&s, name = r.name.text] { s.on(s.host_of(name)).kill_service(name, truth_cause::by_hand); });
   }
-  if (!one_in(s.random(), 3) || r.numbered || config::is_address(r)) {
-    const auto host = s.host_of(r.name.text);
-    if (one_in(s.random(), 2)) s.inject(s.between(40s, 70s), faults::agent_fails{{host}, r.name.text, "start"});
-    return s.inject(1ms, faults::service_dies{host, r.name.text});
-  }
+  if (!one_in(s.random(), 3) || r.numbered || config::is_address(r))
+    return s.inject(1ms, faults::service_dies{s.host_of(r.name.text), r.name.text});
   change_parameter(r, s.random().below(1000));
   s.request(command::config_set{s.log().config_version(), next, {}, {r.name}});
 }
@@ -48,6 +45,16 @@ void fail_calls(stage& s) {
     s.inject(lasts, failure_of(s, call));
   });
   s.after(10s, [&s] { s.repeat(8s, 20s, [&s] { cause_calls(s); }); });
+}
+
+// No other call fails, so nothing hides a resource that stays on its node.
+void fail_restarts(stage& s) {
+  s.repeat(10s, 20s, [&s] {
+    const auto resource = pick(s.random(), s.log().config().resources).name.text;
+    const auto host = s.host_of(resource);
+    s.inject(s.between(40s, 70s), faults::agent_fails{{host}, resource, "start"});
+    s.inject(1ms, faults::service_dies{host, resource});
+  });
 }
 
 // The cluster must be told of a device that is slower than 10 s (docs/guide/quorum.md).
