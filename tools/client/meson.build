@@ -45,7 +45,7 @@ client_sources += files(
   'ssh.cpp',
   'conversation.cpp',
 )
-core_sources += files('ask.cpp')
+operation_sources += files('ask.cpp')
 subdir('settle')
 
 unit_tests += [['tools', files('child_process.test.cpp', 'ssh.test.cpp')]]
