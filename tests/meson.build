@@ -70,8 +70,7 @@ foreach name, needed : test_programs
     headers += library in needed ? libraries[library].get(1, []) : []
   endforeach
   cases = static_library('test_' + name, sources, dependencies: headers, include_directories: root_inc,
-    cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0'])
-      + (name == 'requests' ? ['-include', 'messages/causes/kinds.hpp'] : []),
+    cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0']),
     override_options: ['optimization=g'])
   linked += declare_dependency(link_whole: [cases, test_main_lib]) # last, so that the libraries keep their inline functions
   test(name, executable('test-' + name, dependencies: linked, link_args: with_lines ? [] : ['-Wl,--strip-debug']),

@@ -1,5 +1,7 @@
 #include "tests/simulated/requests/judges.hpp"
 
+#include "messages/causes/kinds.hpp"
+
 #include <fmt/format.h>
 
 namespace troupe::sim::request_matrix {

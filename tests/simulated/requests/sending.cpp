@@ -1,5 +1,6 @@
 #include "tests/simulated/requests/sending.hpp"
 
+#include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 
 namespace troupe::sim::request_matrix {

@@ -1,5 +1,6 @@
 #include "tests/simulated/requests/test_cluster.hpp"
 
+#include "messages/causes/kinds.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/client/views/show.hpp"
