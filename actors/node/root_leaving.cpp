@@ -407,8 +407,9 @@ void on_leaving_time(root_actor* self) {
   check_quorum(self);
 }
 
+// No timeouts, because only the next join repeats this.
 void lift_own_standby(root_actor* self) {
-  self->request(self->state.ledger, std::chrono::seconds{10}, cluster::ask_state{})
+  self->request(self->state.ledger, caf::infinite, cluster::ask_state{})
       .then(
           [self](const cluster::state_is& s) {
             if (!cluster::has_own_standby(*s.whole, self->state.options.name)) return;
