@@ -9,6 +9,9 @@ TROUPE, TROUPED, SIM = (str(BIN / name) for name in ("troupe", "trouped", "troup
 TEST_AGENTS = SOURCE / "tests/resource.d"
 PACKAGES = SOURCE / os.environ.get("TROUPE_PACKAGES", "build-package")
 SCHEDULER_CASES = SOURCE / os.environ.get("TROUPE_SCHEDULER_CASES", "../shared/scheduler-cases")
-RELEASED_BIN = SOURCE / os.environ.get("TROUPE_RELEASED_BIN", "build-release/084a5d7/build/bin")
-LEVEL_9_BIN = SOURCE / os.environ.get("TROUPE_LEVEL_9_BIN", "build-release/43a0489/build/bin")
-LEVEL_9_PACKAGES = SOURCE / os.environ.get("TROUPE_LEVEL_9_PACKAGES", "build-release/43a0489/build-package")
+
+RELEASES = {"084a5d7": 8, "43a0489": 9, "1ec0c2d": 10}  # commit: level
+# The upgrade tests start from this release. `tools/build-release COMMIT` builds it.
+UPGRADE_FROM = os.environ.get("TROUPE_UPGRADE_FROM", list(RELEASES)[-1])
+RELEASED_BIN = SOURCE / os.environ.get("TROUPE_RELEASED_BIN", f"build-release/{UPGRADE_FROM}/build/bin")
+RELEASED_PACKAGES = SOURCE / os.environ.get("TROUPE_RELEASED_PACKAGES", f"build-release/{UPGRADE_FROM}/build-package")

@@ -11,7 +11,7 @@ import pytest
 from lab.waiting import wait_for
 from migration.stories import ALL as MIGRATION_STORIES
 from openstack_lab.scenarios import FULL_FAULTS
-from project import SOURCE
+from project import RELEASES, SOURCE
 from release_check import parts, process
 from release_check.check import Check, summary
 from release_check.step import Result, State, Step
@@ -237,3 +237,11 @@ def test_the_default_steps_exist_and_cover_every_part(steps):
     names = [each.name for each in steps if parts.is_default(each)]
     assert [pattern for pattern in parts.DEFAULT if not fnmatch.filter(names, pattern)] == []
     assert {name.partition("/")[0] for name in names} == set(parts.PARTS)
+
+
+@in_checkout
+def test_upgrades_start_from_every_release_and_by_default_from_the_last(steps):
+    def releases(selected):
+        return {word.partition("=")[2] for each in selected for word in each.command if "TROUPE_UPGRADE_FROM=" in word}
+    assert releases(steps) == set(RELEASES)
+    assert releases(filter(parts.is_default, steps)) == {max(RELEASES, key=RELEASES.get)}

@@ -1,17 +1,18 @@
-"""`apt upgrade` from the last release under a writing client. Needs root and the results of tools/package."""
+"""`apt upgrade` from a release under a writing client. Needs root and the results of tools/package."""
 import json
 
 import pytest
 
 from lab.waiting import wait_for
+from mixed_versions import NEW_LEVEL, OLD_LEVEL
 from package_machines import APT, machines
 from package_repository import Server, signer
-from project import LEVEL_9_PACKAGES, PACKAGES
+from project import PACKAGES, RELEASED_PACKAGES, UPGRADE_FROM
 
 pytestmark = [
     pytest.mark.manual,
     pytest.mark.timeout(3600),
-    pytest.mark.skipif(not LEVEL_9_PACKAGES.is_dir(), reason="run tools/build-release --packages 43a0489 first"),
+    pytest.mark.skipif(not RELEASED_PACKAGES.is_dir(), reason=f"run tools/build-release --packages {UPGRADE_FROM}"),
 ]
 
 TROUPE = "TROUPE_SOCKET=/run/troupe/control.sock troupe"
@@ -87,13 +88,13 @@ def version_in(directory):
 def test_a_client_keeps_its_connection_and_its_writes(folder):
     with signer(folder) as keys, machines(folder, 4) as (*nodes, outside):
         server = Server(outside, keys)
-        server.publish(LEVEL_9_PACKAGES)
+        server.publish(RELEASED_PACKAGES)
         outside.must(f"{APT} install redis-tools")
         for node in nodes:
             server.prepare(node)
             node.path("/etc/systemd/system/store.service").write_text(STORE)
             node.must(f"systemctl mask redis-server; {APT} install redis-server\n{server.instructions('apt')}")
-        assert versions(nodes) == {version_in(LEVEL_9_PACKAGES)}
+        assert versions(nodes) == {version_in(RELEASED_PACKAGES)}
         form(nodes)
         client = Client(outside)
         client.keeps_writing()
@@ -103,9 +104,9 @@ def test_a_client_keeps_its_connection_and_its_writes(folder):
             upgrade(node)
             client.keeps_writing()
         assert versions(nodes) == {version_in(PACKAGES)}
-        assert status(nodes[0])["cluster"]["level"] == 9
+        assert status(nodes[0])["cluster"]["level"] == OLD_LEVEL
         nodes[0].must(f"{TROUPE} raise-level; {TROUPE} wait --timeout 2m")
         client.keeps_writing()
         cluster = status(nodes[0])["cluster"]
-        assert cluster["level"] > 9 and cluster["failures"] == []
+        assert cluster["level"] == NEW_LEVEL and cluster["failures"] == []
         assert "total_connections_received:3\n" in outside.must(f"redis-cli -h {VIP} info stats")  # with ping and info

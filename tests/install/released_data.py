@@ -12,10 +12,10 @@ import pytest
 
 from lab import cluster, network
 from lab.events import events
+from project import RELEASES
 from release_lab import (CLONES, DATA, SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in,
                          passphrase_option, reopen, wait_for_resources)
 
-RELEASES = {"084a5d7": 8, "43a0489": 9, "1ec0c2d": 10}  # commit: level
 FIRST_LEVEL_WITH_BACKUPS = 9
 STANDBY_LASTS = datetime.timedelta(hours=100)
 MIGRATE_IN_SECONDS = """

@@ -1,26 +1,19 @@
-"""Rolling upgrades from the programs of commit 084a5d7 (level 8).
-
-`tools/build-release` builds them from git. TROUPE_RELEASED_BIN selects another directory that contains them.
-"""
+"""Rolling upgrades from a release: failovers, migrations, alerts and clients with mixed versions, and `raise-level`."""
 import concurrent.futures
-import re
-import signal
-import subprocess
 
 import pytest
 
-from lab.cluster import DEADLINE, Answer, toml
+from lab.cluster import toml
 from lab.events import events
-from project import BIN, RELEASED_BIN, SOURCE
+from mixed_versions import (MARKS, NEW, NEW_LEVEL, OLD, OLD_LEVEL, elect, form_old_cluster, programs_of_leader,
+                            replace_daemon, troupe, wait_level)
 
-OLD_LEVEL = 8
-NEW_LEVEL = int(re.search(r"known_level = (\d+)", (SOURCE / "messages/level.hpp").read_text())[1])
+pytestmark = MARKS
+
 RESOURCES = ["app", "db", "spare", "vm"]
-
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.skipif(not (RELEASED_BIN / "trouped").exists(), reason="run tools/build-release first"),
-]
+# By level, a setting that needs the next one.
+NEWER_SETTING = {8: ("resource.vm.migrate.timeout", "90s"), 9: ("cluster.max-operations", "8"),
+                 10: ("resource.spare.monitored", "false")}[OLD_LEVEL]
 
 # Level 8 stores each of these settings in a field that was meant for something else.
 CONFIGURATION = """
@@ -54,14 +47,6 @@ standby = ["nobody"]
 """
 
 
-def troupe(programs, node, *args):
-    """Runs the `troupe` of this directory against the node's daemon. It must succeed."""
-    answer = Answer(subprocess.run([programs / "troupe", *args, "--socket", node.control], capture_output=True,
-                                   text=True, timeout=2 * DEADLINE))
-    assert answer.status == 0, f"{programs}/troupe {args} on {node.name}: {answer}"
-    return answer
-
-
 class Upgrade:
     """A cluster that the released programs have formed."""
 
@@ -74,17 +59,12 @@ class Upgrade:
                            f'>> {self.alerts}\n')
         program.chmod(0o755)
         for node in c:
-            node.machine.program[0] = str(node.folder / "trouped")
             node.machine.on_death = self.on_death
-            self.install(node, RELEASED_BIN)
         service = f'agent = "ocf:troupe:service"\nparams = {{ log = {toml(c.run_log.path)}, run = "/run" }}'
-        c.boot()
         text = CONFIGURATION.format(service=service, folder=c.folder)
-        troupe(RELEASED_BIN, c["n1"], "init", c.config(text, late_margin="1s", tolerate="3s"))
-        c.settled()
-        troupe(RELEASED_BIN, c["n1"], "ticket", "grant", "site")
+        form_old_cluster(c, c.config(text, late_margin="1s", tolerate="3s"))
+        troupe(OLD, c["n1"], "ticket", "grant", "site")
         self.wait_healthy()
-        self.wait_level(OLD_LEVEL)
         self.configuration = self.read_configuration(c["n1"])
 
     def on_death(self, name):
@@ -94,15 +74,10 @@ class Upgrade:
             vm.unlink()
 
     @staticmethod
-    def install(node, programs):
-        (node.folder / "trouped").unlink(missing_ok=True)
-        (node.folder / "trouped").symlink_to(programs / "trouped")
-
-    @staticmethod
     def read_configuration(node):
         """As both versions print it. Comments are left out: they name the state of the cluster."""
         return [[line for line in troupe(programs, node, "config").out.splitlines() if not line.startswith("#")]
-                for programs in (RELEASED_BIN, BIN)]
+                for programs in (OLD, NEW)]
 
     def actions(self):
         return self.c.run_log.path.read_text(), (self.c.folder / "vm.log").read_text()
@@ -113,24 +88,14 @@ class Upgrade:
         c.wait("all resources run and status reports no problem",
                lambda: sorted(c.holders() or ()) == RESOURCES and all(n.troupe("status").status == 0 for n in c))
 
-    def wait_level(self, level, nodes=None):
-        self.c.wait(f"the level is {level}",
-                    lambda: all(n.says()["cluster"]["level"] == level for n in nodes or self.c))
-
     def wait_alert(self, line, action):
         seen = len(self.alerts.read_text())
         action()
         self.c.wait(f"the alert '{line}'", lambda: line in self.alerts.read_text()[seen:].splitlines())
 
     def upgrade(self, node):
-        """The procedure of docs/guide/upgrade.md."""
         before = self.actions()
-        self.install(node, BIN)
-        node.order("maintenance", "on", node.name)
-        assert node.machine.signal_daemon(signal.SIGTERM) == 0
-        node.machine.start_daemon()
-        self.c.settled()
-        node.order("maintenance", "off", node.name)
+        replace_daemon(node)
         self.wait_healthy()
         assert self.actions() == before
 
@@ -148,7 +113,7 @@ class Upgrade:
             f"migrate_to on {source.name}", f"stop on {source.name}", f"migrate_from on {target.name}"]
 
     def fail_over_from(self, node):
-        self.move(BIN, "db", node)
+        self.move(NEW, "db", node)
         starts = len(self.c.run_log.starts("db"))
         self.wait_alert(f"node {node.name}", node.machine.crash)
         self.c.wait("db starts again", lambda: self.c.run_log.starts("db")[starts:])
@@ -157,7 +122,7 @@ class Upgrade:
     def check_clients(self, node):
         """Each version reads what the other has written. A grant ends the freeze of the other's revoke."""
         before = self.actions()
-        for writer, reader in ((RELEASED_BIN, BIN), (BIN, RELEASED_BIN)):
+        for writer, reader in ((OLD, NEW), (NEW, OLD)):
             self.wait_alert("attribute revoked", lambda: troupe(writer, node, "ticket", "revoke", "site"))
             assert troupe(reader, node, "ticket", "--json").json["tickets"][0]["is"] == "revoked"
             assert [d["subject"] for d in node.says()["cluster"]["directives"]] == ["spare"]
@@ -172,14 +137,14 @@ class Upgrade:
     def check_raised(self):
         """The settings are unchanged and still take effect."""
         c = self.c
-        self.wait_level(NEW_LEVEL)
+        wait_level(c, NEW_LEVEL)
         self.wait_healthy()
         for node in c:
             assert self.read_configuration(node) == self.configuration
         [host] = c.wait("app runs", c.holders)["app"]
         self.wait_alert(f"attribute {host}cold", lambda: c["n1"].order("attribute", "set", host, "rack", "cold"))
         c.wait(f"app leaves {host}", lambda: (c.holders() or {}).get("app", [host]) != [host])
-        c["n1"].order("set", "resource.vm.migrate.timeout", "90s", "--no-agents")
+        c["n1"].order("set", *NEWER_SETTING, "--no-agents")
 
 
 @pytest.mark.parametrize("names", [("n1", "n2"), ("n1", "n2", "n3")], ids=len)
@@ -188,23 +153,40 @@ def test_mixed_versions_fail_over_and_raise_the_level(make_lab, names):
     cluster = Upgrade(c)
     new, old = c["n1"], c["n2"]
     cluster.upgrade(new)
-    for node, other, programs in ((new, old, BIN), (old, new, RELEASED_BIN)):
+    for node, other, programs in ((new, old, NEW), (old, new, OLD)):
         cluster.check_clients(node)
         cluster.migrate(programs, node, other)
         cluster.fail_over_from(node)
         assert node.troupe("raise-level").status == 1
-        assert node.troupe("set", "resource.vm.migrate.timeout", "90s", "--no-agents").status != 0
+        assert node.troupe("set", *NEWER_SETTING, "--no-agents").status != 0
     for name in names[1:]:
         cluster.upgrade(c[name])
 
     before = cluster.actions()
     new.order("raise-level")
-    cluster.wait_level(NEW_LEVEL)
+    wait_level(c, NEW_LEVEL)
     cluster.check_clients(new)
     assert cluster.actions() == before
-    cluster.migrate(RELEASED_BIN, new, old)
+    cluster.migrate(OLD, new, old)
     cluster.fail_over_from(new)
     cluster.check_raised()
+
+
+@pytest.mark.parametrize("leader, upgraded", [(OLD, ["n3"]), (NEW, ["n1", "n2"])], ids=["old-leader", "new-leader"])
+def test_a_leader_fences_a_node_of_the_other_version(make_lab, leader, upgraded):
+    c = make_lab()
+    cluster = Upgrade(c)
+    for name in upgraded:
+        cluster.upgrade(c[name])
+    elect(c, leader)
+    cluster.fail_over_from(c["n3"])
+    for programs in (OLD, NEW):
+        boots = c["n3"].machine.boots
+        troupe(programs, c["n1"], "fence", "n3", "--yes")
+        c.wait("n3 boots again", lambda: c["n3"].machine.boots > boots)
+        cluster.wait_healthy()
+    assert [node.machine.boots for node in c] == [1, 1, 4]
+    assert programs_of_leader(c) == leader
 
 
 @pytest.mark.parametrize("cut_off", [2, 1, 0], ids=["before-commit", "one-node-behind", "after-commit"])
@@ -229,7 +211,7 @@ def test_power_cut_during_raise_level(make_lab, cut_off):
             assert request.result().status == 0
         else:
             c.wait("the leader writes to its journal", lambda: last_write() > written or request.done())
-        cluster.wait_level(NEW_LEVEL if commits else OLD_LEVEL, [leader])
+        wait_level(c, NEW_LEVEL if commits else OLD_LEVEL, [leader])
         assert all(node.says()["cluster"]["level"] == OLD_LEVEL for node in behind)
         for node in c:
             node.machine.crash()
@@ -237,18 +219,18 @@ def test_power_cut_during_raise_level(make_lab, cut_off):
     cluster.wait_healthy()
     if not commits:
         assert request.result().status != 0
-        cluster.wait_level(OLD_LEVEL)
+        wait_level(c, OLD_LEVEL)
         leader.order("raise-level")
     cluster.check_raised()
 
 
 def test_history_across_an_upgrade_and_a_downgrade(loopback):
-    loopback.trouped = RELEASED_BIN / "trouped"
+    loopback.trouped = OLD / "trouped"
     loopback.form()
     node = loopback["n1"]
-    for step, programs in enumerate((BIN, RELEASED_BIN, BIN)):
-        troupe(BIN, node, "maintenance", "on", "n3", "--reason", f"step {step}")
-        troupe(BIN, node, "maintenance", "off", "n3")
+    for step, programs in enumerate((NEW, OLD, NEW)):
+        troupe(NEW, node, "maintenance", "on", "n3", "--reason", f"step {step}")
+        troupe(NEW, node, "maintenance", "off", "n3")
         node.kill()
         loopback.trouped = programs / "trouped"
         node.start()
@@ -257,4 +239,4 @@ def test_history_across_an_upgrade_and_a_downgrade(loopback):
         loopback.wait("the history has each entry once", lambda: expected == [
             e["subjects"]["cause"] for e in events(node, "maintenance_on", name="n3")])
         assert not events(node, "other", applied=None)
-        assert expected[-1] in troupe(RELEASED_BIN, node, "history", "--last", "100").out
+        assert expected[-1] in troupe(OLD, node, "history", "--last", "100").out

@@ -1,4 +1,4 @@
-"""Two departures at once must keep quorum with the `troupe` of commit 43a0489, and with new daemons at level 9."""
+"""Two departures at once must keep quorum with the `troupe` of a release, and with new daemons at its level."""
 import concurrent.futures
 import subprocess
 
@@ -6,7 +6,7 @@ import pytest
 
 import upgrade_operations
 from gated_agent import GatedAgent
-from upgrade_operations import NEW, OLD
+from mixed_versions import NEW, OLD
 
 pytestmark = upgrade_operations.pytestmark
 
@@ -28,9 +28,10 @@ def exit_codes(c, programs, *calls):
         return sorted(pool.map(run, calls))
 
 
-@pytest.mark.parametrize("programs, level", [(NEW, 9), (OLD, 9), (OLD, 10)], ids=["new-9", "old-9", "old-10"])
-def test_only_one_of_two_voters_leaves(upgraded, programs, level):
-    if level == 10:
+@pytest.mark.parametrize("programs, raised", [(NEW, False), (OLD, False), (OLD, True)],
+                         ids=["new-client", "old-client", "old-client-new-level"])
+def test_only_one_of_two_voters_leaves(upgraded, programs, raised):
+    if raised:
         upgraded.run(NEW, "n1", "raise-level")
     assert exit_codes(upgraded.c, programs, ("n2", "leave", "--settle"), ("n3", "leave", "--settle")) == [0, 1]
     upgraded.run(NEW, "n1", "standby", "n1")  # needs quorum
@@ -43,7 +44,7 @@ def test_two_removals_by_an_old_client_keep_quorum(upgraded):
     upgraded.run(NEW, "n1", "standby", "n1")
 
 
-def test_a_new_client_removes_a_node_at_level_9(upgraded):
+def test_a_new_client_removes_a_node_at_the_old_level(upgraded):
     upgraded.run(NEW, "n1", "node", "remove", "n2")
     assert [m["node"] for m in upgraded.c["n1"].says()["cluster"]["members"]] == ["n1", "n3"]
     assert len(upgraded.agent.nodes("db")) == 1

@@ -1,24 +1,12 @@
-"""The released commands in each phase of a rolling upgrade from 43a0489 (level 9), with both versions of `troupe`.
-
-`tools/build-release 43a0489` builds the old programs. TROUPE_LEVEL_9_BIN selects another directory that contains them.
-"""
-import signal
-import subprocess
-
+"""The released commands in each phase of a rolling upgrade, with both versions of `troupe` and of the leader."""
 import pytest
 
 from gated_agent import GatedAgent, resource
-from lab.cluster import DEADLINE, Answer
-from project import BIN, LEVEL_9_BIN
+from mixed_versions import MARKS, NEW, OLD, OLD_LEVEL, elect, form_old_cluster, replace_daemon, troupe
 
-OLD, NEW = LEVEL_9_BIN, BIN
+pytestmark = [*MARKS, pytest.mark.skipif(OLD_LEVEL < 9, reason="this release lacks the commands")]
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.skipif(not (OLD / "trouped").exists(), reason="run tools/build-release 43a0489 first"),
-]
-
-SERVICES = (resource("db", prefers="n2") + resource("web", "clone = {}")
+SERVICES = (resource("db", "stickiness = 100", prefers="n2") + resource("web", "clone = {}")
             + '[[ticket]]\nname = "site"\nresource = "db"\non-loss = "stop"\n')
 # Stands in for ssh, and connects nowhere. The command fails while the file `broken` exists.
 SSH = """cd "${0%/*}" || exit 255
@@ -33,35 +21,21 @@ class Upgrade:
     def __init__(self, c, agent):
         self.c, self.agent = c, agent
         (c.folder / "ssh").write_text(SSH)
-        for node in c:
-            node.machine.program[0] = str(node.folder / "trouped")
-            (node.folder / "trouped").symlink_to(OLD / "trouped")
-        c.boot()
-        self.run(OLD, "n1", "init", c.config(SERVICES, late_margin="1s", tolerate="4s"))
-        c.settled()
+        form_old_cluster(c, c.config(SERVICES, late_margin="1s", tolerate="4s"))
         self.run(OLD, "n1", "ticket", "grant", "site")
         self.wait_idle()
-        assert c["n1"].says()["cluster"]["level"] == 9
 
     def run(self, programs, name, command, *args, status=0):
-        answer = Answer(subprocess.run([programs / "troupe", command, "--socket", self.c[name].control, *args],
-                                       stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=4 * DEADLINE))
-        assert answer.status == status, f"{programs}/troupe {command} {args} on {name}: {answer}"
-        return answer
+        return troupe(programs, self.c[name], command, *args, status=status)
 
     def wait_idle(self):
         self.run(NEW, "n1", "wait")
         self.agent.new_calls()
 
-    def upgrade(self, name):
-        node = self.c[name]
-        (node.folder / "trouped").unlink()
-        (node.folder / "trouped").symlink_to(NEW / "trouped")
-        node.order("maintenance", "on", name)
-        assert node.machine.signal_daemon(signal.SIGTERM) == 0
-        node.machine.start_daemon()
-        self.c.settled()
-        node.order("maintenance", "off", name)
+    def upgrade(self, name, leader=None):
+        replace_daemon(self.c[name])
+        if leader:
+            elect(self.c, leader)
         self.wait_idle()
 
     def rolling(self, programs, name, *options, status=0):
@@ -87,6 +61,11 @@ class Upgrade:
         """`other` resumes the rolling update that `programs` has begun."""
         self.run(programs, name, "restart", "web")
         assert self.agent.new_calls() == [f"{verb} web {n}" for n in self.c.nodes for verb in ("stop", "start")]
+        if OLD_LEVEL >= 10:
+            [source] = self.agent.nodes("db")
+            target = "n2" if source == "n1" else "n1"
+            self.run(programs, name, "switchover", "db", "--to", target)
+            assert self.agent.new_calls() == [f"stop db {source}", f"start db {target}"]
         self.stop_an_update(programs, name)
         self.resume_the_update(other, name)
         self.run(programs, name, "ticket", "revoke", "site", "--settle")
@@ -110,9 +89,9 @@ def cluster(make_lab, folder):
 
 @pytest.mark.parametrize("programs, other", [(NEW, OLD), (OLD, NEW)], ids=["new-client", "old-client"])
 def test_commands_work_in_each_phase(cluster, programs, other):
-    cluster.upgrade("n1")
+    cluster.upgrade("n1", leader=OLD)
     cluster.check_commands(programs, other, "n2")
-    cluster.upgrade("n3")
+    cluster.upgrade("n3", leader=NEW)
     cluster.check_commands(programs, other, "n1")
     cluster.upgrade("n2")
     cluster.run(NEW, "n1", "raise-level")

@@ -9,6 +9,14 @@ from pathlib import PurePath
 from .step import HOUR, MINUTE, Step
 from .tree import Tree
 
+LAST_RELEASE = "1ec0c2d"
+# The files in tests/install that upgrade from each release.
+UPGRADES = {
+    LAST_RELEASE: ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
+    "43a0489": ("upgrade_operations", "upgrade_departures", "apt_upgrade"),
+    "084a5d7": ("rolling_upgrade",),
+}
+
 # The steps that run without --all. They must cover every part, in about three hours on two cores with their builds.
 DEFAULT = (
     "sanitizers/unit/agents", "sanitizers/unit/conf", "sanitizers/unit/messages", "sanitizers/unit/transport",
@@ -18,7 +26,7 @@ DEFAULT = (
     "model/even_split",
     "debian13/demo",
     "packages/portable_contents/*", "packages/first_cluster/*",
-    "upgrade/upgrade_operations/*",
+    *(f"upgrade/{LAST_RELEASE}/{file}/*" for file in ("rolling_upgrade", "upgrade_addresses", "upgrade_operations")),
     "takeover/round_trip/test_takeover_failover_and_handback",
     "services/postgresql", "services/migration/move",
     "openstack/power",
@@ -60,9 +68,7 @@ TESTS = build("tests", "tools/build", TOOLS, shares="build")
 SANITIZED = build("sanitized", "tools/build --sanitized --programs", TOOLS, shares="sanitized")
 SANITIZED_TESTS = build("sanitized-tests", "tools/build --sanitized", TOOLS, shares="sanitized")
 PACKAGES = build("packages", "tools/package --built build", BUILD, shares="packages")
-LEVEL_8 = build("084a5d7", "tools/build-release")
-LEVEL_9 = build("43a0489", "tools/build-release 43a0489")
-LEVEL_9_PACKAGES = build("43a0489-packages", "tools/build-release --packages 43a0489", LEVEL_9, shares="packages")
+RELEASED = {commit: build(commit, f"tools/build-release {commit}") for commit in UPGRADES}
 TRIXIE = build("trixie", "tools/other-release trixie tools/build --programs", shares="trixie")
 TRIXIE_TESTS = build("trixie-tests", "tools/other-release trixie tools/build", shares="trixie")
 TRIXIE_PACKAGES = build("trixie-packages", "tools/package --release trixie --built build", TRIXIE, shares="trixie")
@@ -77,9 +83,10 @@ def test_names(tree: Tree, file: str) -> list[str]:
     return re.findall(r"^(?:def|class) ([Tt]est\w+)", tree.text(file), re.MULTILINE)
 
 
-def each_test(tree: Tree, part: str, pattern: str, *needs: Step) -> list[Step]:
+def each_test(tree: Tree, part: str, pattern: str, *needs: Step, variables: tuple[str, ...] = ()) -> list[Step]:
     """One step for each test function in the matching files."""
-    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}"), 90 * MINUTE, needs)
+    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}", variables=variables),
+                 90 * MINUTE, needs)
             for file in sorted(tree.matching(pattern)) for name in test_names(tree, file)]
 
 
@@ -96,7 +103,7 @@ def sanitizers(tree: Tree) -> list[Step]:
              for top in sorted({file.partition("/")[0] for file in tree.matching("*.test.cpp")})]
     for file in sorted(tree.matching("tests/*.py") - tree.matching("tests/unit.py", *NOT_SANITIZED)):
         if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
-            needs = (LEVEL_8, LEVEL_9) if "upgrade" in file else ()
+            needs = (RELEASED[LAST_RELEASE],) if "upgrade" in file else ()
             selection = (file, *FEW_SEEDS) if file in tree.matching(SEED_FILES) else (file,)
             steps.append(step(file.removeprefix("tests/").removesuffix(".py"), selection, needs))
     return steps
@@ -142,10 +149,18 @@ def packages(tree: Tree) -> list[Step]:
 
 
 def upgrade(tree: Tree) -> list[Step]:
-    with_apt = each_test(tree, "upgrade", "tests/install/apt_upgrade.py", PACKAGES, LEVEL_9_PACKAGES)
-    return [*each_test(tree, "upgrade", "tests/install/rolling_upgrade.py", BUILD, LEVEL_8),
-            *each_test(tree, "upgrade", "tests/install/upgrade_*.py", BUILD, LEVEL_9),
-            *in_turn("packages", with_apt)]
+    def steps(commit: str, file: str) -> list[Step]:
+        def tests(*needs: Step) -> list[Step]:
+            return each_test(tree, f"upgrade/{commit}", f"tests/install/{file}.py", *needs,
+                             variables=(f"TROUPE_UPGRADE_FROM={commit}",))
+
+        if file != "apt_upgrade":
+            return tests(BUILD, RELEASED[commit])
+        old = build(f"{commit}-packages", f"tools/build-release --packages {commit}", RELEASED[commit],
+                    shares="packages")
+        return in_turn("packages", tests(PACKAGES, old))
+
+    return [step for commit, files in UPGRADES.items() for file in files for step in steps(commit, file)]
 
 
 def takeover(tree: Tree) -> list[Step]:
