@@ -188,7 +188,7 @@ private:
     if (!moves_in_health(at, h)) return std::nullopt;
     for (auto& p : sees_.places(r_)) {
       if (sees_.holder(r_, p.node)) continue;
-      if (auto w = sees_.node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
+      if (auto w = sees_.target_node_waits({r_, p.ordinal, p.node})) return wait{at, w->why, {}, p.node, w->until};
       if (sees_.lease_waits({r_, p.ordinal, p.node})) return wait{at, hold::lease_expired, {}, p.node};
       if (cluster::waits_for_storage(s_, r_, p.node)) return wait{at, hold::not_let_in, {}, p.node};
     }

@@ -69,10 +69,11 @@ std::uint32_t situation::failures(const resource_name& r, const node_name& n) co
 
 // --- what an act waits for ---
 
-// The node may have rebooted. Its join would then count a start or promotion as one that crashed the machine.
-static std::optional<wait> late_node_waits(const planning_context& context, const cell& at) {
-  if (!context.late.contains(at.node)) return std::nullopt;
-  return wait{at, hold::not_joined, {}, at.node};
+// A late node may have rebooted. Its join would then count a start or promotion as one that crashed the machine.
+std::optional<wait> situation::target_node_waits(const cell& at) const {
+  if (auto w = node_waits(at)) return w;
+  if (context_.late.contains(at.node)) return wait{at, hold::not_joined, {}, at.node};
+  return std::nullopt;
 }
 
 std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
@@ -210,8 +211,7 @@ std::optional<wait> situation::start_waits(const resource_name& r, const node_na
 
 std::optional<wait> situation::arrival_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
-  if (auto w = node_waits(at)) return w;
-  if (auto w = late_node_waits(context_, at)) return w;
+  if (auto w = target_node_waits(at)) return w;
   if (auto w = lease_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
@@ -286,7 +286,7 @@ bool situation::passes_soon(const wait& first) {
 
 template <class Ask>
 std::optional<situation::delay> situation::begin_starting(const cell& at, Ask ask) {
-  if (auto w = node_waits(at)) return w;
+  if (auto w = target_node_waits(at)) return w;
   if (auto w = lease_waits(at)) return w;
   if (auto w = room_waits(at, false)) return w;
   if (auto w = lost_start_waits(at, action::start)) return w;
@@ -310,8 +310,7 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
 
 std::optional<wait> situation::promote_waits(const resource_name& r, const node_name& n) {
   cell at{r, 0, n};
-  if (auto w = node_waits(at)) return w;
-  if (auto w = late_node_waits(context_, at)) return w;
+  if (auto w = target_node_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
   if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};

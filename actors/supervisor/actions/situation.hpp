@@ -56,6 +56,7 @@ public:
   // Why nothing can be done on the node just now [K4, K7]; nullopt: something can. A stray instance is ended there
   // although a late shot may still land.
   [[nodiscard]] std::optional<wait> node_waits(const command::cell& at, bool stray = false) const;
+  [[nodiscard]] std::optional<wait> target_node_waits(const command::cell& at) const; // for a start or promotion
   // Why an instance that is assigned to the node and not there cannot start yet; nullopt: it can.
   [[nodiscard]] std::optional<wait> start_waits(const resource_name& r, const node_name& n);
   // Why an address cannot start on the node, although other resources can; nullopt: it can.

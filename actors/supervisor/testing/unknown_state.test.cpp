@@ -215,6 +215,16 @@ TEST_CASE("unknown state: nothing starts on a late node") {
   CHECK(c.go() == lines{"start db n3"});
 }
 
+TEST_CASE("unknown state: a resource keeps running while its next node is late") {
+  changing c(of({plain("db")}));
+  c.runs("db", "n1");
+  c.ready.set_late_nodes({n3});
+  c.assign("db", {"n3"});
+  CHECK(c.go().empty());
+  c.ready.set_late_nodes({});
+  CHECK(c.go() == lines{"stop db n1"});
+}
+
 TEST_CASE("unknown state: a node is late until it rejoins or has been heard for `tolerate`") {
   script c;
   c.assemble();
