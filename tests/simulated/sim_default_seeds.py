@@ -22,7 +22,7 @@ CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
           for seed in (12, 16, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
-                       1015, 1026, 1033, 1044, 1072, 1086, 1119, 1133, 1150, 1184)]
+                       1015, 1026, 1033, 1044, 1072, 1086, 1119, 1133, 1150, 1184, 2097, 2137, 2163)]
 
 
 def run(*arguments):
@@ -39,7 +39,7 @@ def test_seed(seed):
 @pytest.mark.slow
 @pytest.mark.timeout(3600)
 def test_every_gap_has_a_reason():
-    code, out = run("sweep", "--seeds", "1001..1150", "--require-coverage")
+    code, out = run("sweep", "--seeds", "2001..2200", "--require-coverage")
     assert code == 0, out
 
 

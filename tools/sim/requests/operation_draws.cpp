@@ -1,8 +1,7 @@
-#include "tools/sim/requests/operation_draws.hpp"
-
 #include "tools/sim/alternatives.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/requests/console_users.hpp"
+#include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/aimed/stage.hpp"
 
 namespace troupe::sim {

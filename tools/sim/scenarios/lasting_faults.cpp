@@ -1,5 +1,5 @@
-#include "tools/sim/scenarios/lasting_faults.hpp"
-
+// The unattended phase, after TigerBeetle's liveness mode. The faults of one quorum end. Those of the other machines
+// stay, and the operators stop repairing. A cluster that recovers only because every fault ends soon fails here.
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
 

@@ -2,12 +2,10 @@
 
 #include "messages/types/assert.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
-#include "tools/sim/requests/operation_draws.hpp"
 #include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
-#include "tools/sim/scenarios/lasting_faults.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
 #include "tools/sim/scenarios/seed_deck.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"

@@ -128,6 +128,14 @@ bool pauses_after_losses(const situation& w, const std::string& resource) {
   return w.now() < last + doubled(lost_nodes > 1 && is_risky ? 2min : 30s, losses - 2, 30min);
 }
 
+// Such resources start one at a time on a node (docs/internals/safety-fencing.md).
+bool has_repeated_losses(const situation& w, const std::string& resource) {
+  std::uint32_t losses = 0;
+  for (const auto& [key, f] : w.log().all<cluster::failure_key>())
+    if (key.resource.text == resource) losses += f.value.lost_starts;
+  return losses >= 2;
+}
+
 // Another resource still runs with the parameters that this one has now, so they may be the same service.
 bool waits_for_replaced_instance(const situation& w, const config::resource& r) {
   if (!w.instances(r.name.text).empty()) return false;
@@ -140,7 +148,7 @@ bool waits_for_replaced_instance(const situation& w, const config::resource& r) 
 }
 
 // A new resource waits for a removed one that it may replace (docs/reference/changes.md), while an action of that one
-// runs or its stop awaits a retry.
+// runs, its stop awaits a retry, or its node is in maintenance.
 bool waits_for_removed_instance(const situation& w, const config::resource& r) {
   if (!w.instances(r.name.text).empty()) return false;
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
@@ -149,7 +157,8 @@ bool waits_for_removed_instance(const situation& w, const config::resource& r) {
       return c->kind == situation::call_kind::action && c->subject == removed.text && c->node == h.first.node;
     };
     return w.may_be_renamed(removed, r) &&
-           (std::ranges::any_of(w.calls(w.now() - 1s), is_its_action) || waits_for_stop_retry(w, removed.text));
+           (std::ranges::any_of(w.calls(w.now() - 1s), is_its_action) || waits_for_stop_retry(w, removed.text) ||
+            w.log().directive(directive_kind::maintenance, h.first.node.text) != nullptr);
   });
 }
 
@@ -286,6 +295,10 @@ bool is_in_progress(const situation& w, const std::string& resource) {
     const auto owes_probe = [&](const auto& r) { return possible_holders(w, r).contains(c->node); };
     if (c->is_self_stop && w.log().is<cluster::joined>(c->node) && std::ranges::any_of(related, owes_probe))
       return true;
+    const auto is_next = [&](const auto& r) {
+      return has_repeated_losses(w, r) && std::ranges::count(assigned_nodes(w, r), c->node) > 0;
+    };
+    if (c->is_start && has_repeated_losses(w, c->subject) && std::ranges::any_of(related, is_next)) return true;
     if (c->kind == action && awaits_drain) return true;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&
            !is_unrelated_start(w, resource, *c);

@@ -46,6 +46,7 @@ private:
     assurance_judge::fact(at, what, after);
     if (!what.from.by.user || is_harmless_request(what.what)) return;
     const bool is_alone = at >= disturbed_at_ + node_reports_within &&
+                          world_.log().directive(command::directive_kind::shutdown, "") == nullptr &&
                           std::ranges::all_of(after.all<cluster::operation_key>(),
                                               [](const auto& r) { return r.second.value.result.has_value(); });
     if (!is_alone || !is_judged(what.what) || judged_ != log_index{}) return disturbed(at);

@@ -16,6 +16,12 @@ void aim_power_cut(stage& s);       // the node that others depend on boots last
 void crash_at_start(stage& s);      // the start of a new resource crashes its machine, up to three times
 void aim_at_promises(stage& s);     // the node or site is lost whose loss `status` promises to survive
 
+// requests/operation_draws.cpp
+void request_operations(stage& s); // each kind except a removal comes first in one of five consecutive seeds
+void request_operations_in_faults(stage& s);
+void request_rolling_updates(stage& s);
+void request_debug_starts(stage& s);
+
 // failing_calls.cpp
 void fail_restarts(stage& s);
 void fail_calls(stage& s);

@@ -10,8 +10,11 @@ using namespace std::chrono_literals;
 
 static fault_kind failure_of(stage& s, const operation_event& call) {
   const nodes caller{s.outside().inside().hardware(call.machine).name}, target{node_name{call.target}};
-  const bool hangs = one_in(s.random(), 4);
+  const auto manner = s.random().below(4);
+  const bool hangs = manner == 0;
   if (call.action == "on") return faults::fence_on_fails{target};
+  if (call.action == "off" && manner == 1) return faults::fence_lies{target};
+  if (call.action == "off" && manner == 2) return faults::fence_late{target, s.log().config().late_margin / 2};
   if (call.action == "off") return faults::fence_fails{.target = target, .asked_by = caller, .silent = hangs};
   if (hangs) return faults::agent_hangs{caller, call.slice, call.action};
   return faults::agent_fails{caller, call.slice, call.action};
