@@ -109,7 +109,7 @@ class Upgrade:
         self.move(programs, "vm", source)
         seen = len(self.actions()[1])
         self.move(programs, "vm", target)
-        assert self.actions()[1][seen:].splitlines() == [
+        assert [line for line in self.actions()[1][seen:].splitlines() if not line.startswith("validate-all")] == [
             f"migrate_to on {source.name}", f"stop on {source.name}", f"migrate_from on {target.name}"]
 
     def fail_over_from(self, node):

@@ -59,6 +59,7 @@ def test_three_nodes_keep_one_holder(start):
     with without_a_gap(c, wire):
         replace_daemon(c["n2"])
         raise_level(c)
+    c["n1"].order("cleanup", "--node", "n1")  # a third loss would count as flapping
     fail_over(c, wire, frozen)
     assert wire.expected[first:] == ["n2", "n1", "n2", "n1", "n2"]
 
@@ -109,13 +110,14 @@ def test_a_holder_outlasts_the_only_voter_of_a_pair_after_the_upgrade(start):
     assert c.leader() == voter.name
     with without_a_gap(c, wire):
         voter.machine.crash()
-        c.wait("the holder has no quorum", lambda: holder.findings("no-quorum"))
+        c.wait("the holder has no quorum", lambda: holder.findings("quorum-needs-peer"))
 
 
 @pytest.mark.skipif(OLD_LEVEL >= 11, reason="this release has the keys")
 def test_the_keys_of_level_11_need_raise_level(start):
     track = '[[resource.vip.track]]\ncommand = ["/usr/bin/false"]\n'
-    c, wire = start(resources=BOTH + track + '[resource.job]\nagent = "ocf:troupe:service"\nparams.run = "/run"\n')
+    job = '[resource.job]\nagent = "ocf:troupe:service"\nparams = { run = "/run", log = "/run/job.log" }\n'
+    c, wire = start(resources=BOTH + track + job)
     node = c["n1"]
     required, nodes, monitored = keys = [
         ("resource.vip.track[0].required", "true"), ("resource.vip.track[0].nodes", '["n1", "n2"]'),
