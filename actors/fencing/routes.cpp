@@ -21,7 +21,8 @@ std::optional<route> next_route(std::span<const route_option> options, const std
   const auto rank = [&](const route_option& o) {
     // The device may have refused a second session. Its present caller can make the calls one after another.
     const bool has_session = o.busy && failures[o.way.level] > 0;
-    return std::tuple(o.doubtful_executor, o.known_to_fail, !has_session, failures[o.way.level], o.way.level, o.busy);
+    return std::tuple(o.doubtful_executor, !o.has_proof, o.known_to_fail, !has_session, failures[o.way.level],
+                      o.way.level, o.busy);
   };
   const route_option* best = nullptr;
   for (const auto& option : options)

@@ -20,15 +20,16 @@ struct route_option {
   route way{};
   bool doubtful_executor = false; // it is silent, needs fencing itself, or was lost during the last attempt
   bool known_to_fail = false;
-  bool busy = false; // the executor is calling a device of the level for another target
+  bool busy = false;      // the executor is calling a device of the level for another target
+  bool has_proof = false; // the executor has fenced the target in an even split, and only has to record that
 };
 
 // The executor has reported a fault of a device of the level, or a plug of the level is distrusted.
 bool is_known_to_fail(const cluster::state& s, const route& way, const node_name& target);
 
 // The best route that is not among `tried`, or nothing if a round is complete. In order of importance: a sound
-// executor, no known fault, the present caller of a level that has failed, a level that has failed less often in this
-// round, a lower level, an idle executor. Ties go to the earlier option.
+// executor, one that has a proof, no known fault, the present caller of a level that has failed, a level that has
+// failed less often in this round, a lower level, an idle executor. Ties go to the earlier option.
 std::optional<route> next_route(std::span<const route_option> options, const std::set<route>& tried);
 
 } // namespace troupe::fencing

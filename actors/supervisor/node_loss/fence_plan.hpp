@@ -141,6 +141,7 @@ private:
     std::optional<instant> vote_missing_since;
     std::optional<instant> due_since; // nothing but a last retry of its failed stops has delayed fencing since
     bool site_offline = false; // at the last look
+    bool proved_by_leader = false; // in an even split
   };
   struct view { // one target in this look
     const cluster::state& s;

@@ -106,6 +106,10 @@ std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const 
   std::vector<command::fence_attempt> proposed;
   for (const auto& [target, p] : paces_)
     if (p.pending && target != v.target) proposed.push_back(*p.pending);
+  // Only the winner of an even split reports a loss as a result, and its proofs make it the leader. Any other node
+  // would power the target off again. A failed attempt can rewrite the record, so this is remembered.
+  auto& proved = paces_[v.target].proved_by_leader;
+  proved = v.lost && (proved || v.s.find(member_key{v.target})->origin.why == reason::result);
   auto time = cluster_time(now);
   std::vector<fencing::route_option> able;
   std::optional<fence_obstacle> shortest;
@@ -121,7 +125,7 @@ std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const 
         const fencing::route way{level, node};
         // An operator's test of a distrusted plug must not go to another level.
         const bool fails = fencing::is_known_to_fail(v.s, way, v.target) && !would_test_plugs(v.s, v.target, level);
-        able.push_back({way, doubtful, fails, is_busy(v.s, way, v.target, proposed)});
+        able.push_back({way, doubtful, fails, is_busy(v.s, way, v.target, proposed), proved && node == v.self});
       } else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max())) {
         shortest = obstacle;
       }

@@ -49,6 +49,21 @@ TEST_CASE("a node that is powering one target on does not fence another with the
   CHECK(c.look() == "n2 by n4 level 1; ");
 }
 
+TEST_CASE("the winner of an even split records its proofs itself, even if it is busy or its device has failed") {
+  scene c({device("bmc"), device("pdu", 2)});
+  report_failing(c, "n3", "bmc");
+  report_failing(c, "n3", "pdu");
+  for (const auto* name : {"n1", "n2"}) {
+    command::command report;
+    report.from = {.at = c.s.s.now(), .why = reason::result, .by = {node_name{"n3"}}};
+    report.what = command::node_lost{node_name{name}, c.s.session(name), "it was powered off"};
+    REQUIRE(cluster::apply(c.s.s, c.s.s.index().next(), report).answer.refused == refusal::none);
+  }
+  CHECK(c.look_and_commit() == "n1 by n3 level 1; n2 by n3 level 1; ");
+  c.fail("n2");
+  CHECK(c.look() == "n2 by n3 level 2; ");
+}
+
 TEST_CASE("after a shared device has refused a second caller, its first caller takes the target") {
   scene c({device("pdu"), device("host", 2)});
   c.s.lose("n1");
