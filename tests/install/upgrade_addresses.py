@@ -123,14 +123,15 @@ def test_the_keys_of_level_11_need_raise_level(start):
         ("resource.vip.track[0].required", "true"), ("resource.vip.track[0].nodes", '["n1", "n2"]'),
         ("resource.job.monitored", "false")]
 
-    def check_refused():
+    def check_refused(knows_keys=True):
         before = node.says()["cluster"]["version"]
         for key, value in keys:
             refusal = troupe(NEW, node, "set", key, value, "--no-agents", status=1).err
-            assert key.rpartition(".")[2] in refusal and "raise-level" in refusal
+            expected = (key.rpartition(".")[2], "raise-level") if knows_keys else ("needs a newer version",)
+            assert all(text in refusal for text in expected), refusal
         assert node.says()["cluster"]["version"] == before
 
-    check_refused()  # by an old daemon
+    check_refused(knows_keys=False)
     for each in c:
         troupe(NEW, node, "raise-level", status=1)
         replace_daemon(each)

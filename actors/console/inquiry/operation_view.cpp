@@ -12,12 +12,6 @@ operations::summary line_of(const cluster::state& s, const operations::record& r
   return operations::summary_of(r, now, cluster::date_of(s, r.began));
 }
 
-// Only the leader needs the history of a rolling update, and the client of level 10 refuses unknown fields.
-operations::record for_clients(operations::record r) {
-  if (auto* update = std::get_if<operations::rolling_update_progress>(&r.step)) update->history.reset();
-  return r;
-}
-
 finding finding_of(const operations::summary& line) {
   const auto state = line.why ? line.why->text : line.step_text;
   return {.kind = line.ended ? finding_kind::operation_failed : finding_kind::operation_running,
@@ -29,12 +23,17 @@ finding finding_of(const operations::summary& line) {
 
 } // namespace operation_view_detail
 
+operations::record for_clients(operations::record r) {
+  if (auto* update = std::get_if<operations::rolling_update_progress>(&r.step)) update->history.reset();
+  return r;
+}
+
 operation_list list_operations(const cluster::state& s, log_index only, stamp now) {
   operation_list out;
   for (const auto& [key, found] : s.all<cluster::operation_key>()) {
     if (only != log_index{} && key.id != only) continue;
     out.lines.push_back(operation_view_detail::line_of(s, found.value, now));
-    if (key.id == only) out.full = operation_view_detail::for_clients(found.value);
+    if (key.id == only) out.full = for_clients(found.value);
   }
   return out;
 }

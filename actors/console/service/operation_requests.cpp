@@ -106,6 +106,7 @@ void answer_operations(const request_channel& to, const ask_operations& asked) {
 void answer_preview(const request_channel& to, const ask_preview& asked) {
   operations::preview_operation(to.self, to.evaluator, asked, to.user, [to](result<operations::dry_run> run) {
     if (!run) return to.reply(failed{run.error().text});
+    if (auto& shown = run->judged.supposed) shown = for_clients(*shown);
     if (!run->supposed) return to.reply(operation_preview{std::move(run->judged)});
     operation_request_detail::add_plan(to, run->judged,
                                        std::make_shared<const cluster::state>(std::move(*run->supposed)));
