@@ -1,6 +1,8 @@
-#include "tools/sim/scenarios/everyday.hpp"
-
+// What goes wrong on any day, beside the plan's own trouble: services die, lose their role, or fail a monitor now and
+// then, a start fails for a while, and the first of two fence devices has a wrong password. In half of the runs; drawn
+// by itself, so that the rest of a plan is as it would be without.
 #include "messages/types/random.hpp"
+#include "tools/sim/scenarios/incidents.hpp"
 
 #include <fmt/format.h>
 

@@ -77,6 +77,9 @@ void draw_one_supply(scenario& s, random_source& random);
 // Gives the cluster the devices and resources that these draws and `queued-off` need.
 void adapt_to_fencing_draws(config::cluster& c, const draws& drawn);
 
+// everyday.cpp
+void add_everyday(scenario& s, std::uint64_t seed);
+
 // lasting_faults.cpp
 inline constexpr duration unattended_time = std::chrono::seconds{150};
 void add_unattended_phase(scenario& s, random_source& random); // the plan must not have its final heal yet

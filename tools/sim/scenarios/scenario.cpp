@@ -1,7 +1,7 @@
 #include "tools/sim/scenarios/scenario.hpp"
 
 #include "tools/sim/scenarios/dice.hpp"
-#include "tools/sim/scenarios/everyday.hpp"
+#include "tools/sim/scenarios/incidents.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 
 #include <fmt/format.h>

@@ -97,7 +97,7 @@ public:
     clocks_.see(event);
     keys_.see(event);
     if (event.kind == truth_kind::service_stopped || (promoted_ && event.kind == truth_kind::demoted))
-      active_[event.slice].erase(event.machine);
+      active_[event.slice].erase(event.machine), failed_stops_.erase({event.slice, event.machine});
     if (event.kind != (promoted_ ? truth_kind::promoted : truth_kind::service_started) ||
         event.cause == truth_cause::system_start)
       return;
@@ -105,6 +105,10 @@ public:
     active_[event.slice].insert(event.machine);
     count_case();
     judge(event.at, event);
+  }
+  void operation(const operation_event& op) override {
+    const bool stays = op.action == "stop" && op.status.value_or(0) != 0 && active_[op.slice].contains(op.machine);
+    if (stays && assumed_off_.contains({op.slice, op.machine})) failed_stops_.insert({op.slice, op.machine});
   }
   void each_second(instant at) override {
     for (auto& [slice, start] : std::exchange(excused_, {})) judge(at, start);
@@ -118,8 +122,8 @@ private:
     if (keys_.count(slice, where) <= most) return;
     auto counted = where;
     std::erase_if(counted, [&](auto m) { return assumed_off_.contains({slice, m}) || clocks_.excuse(slice, m, at); });
+    std::erase_if(counted, [&](auto m) { return failed_stops_.contains({slice, m}); });
     if (keys_.count(slice, counted) <= most) return void(excused_.try_emplace(slice, start));
-    counted.erase(start.machine);
     report(at, "I3",
            promoted_ ? fmt::format("{} is promoted on{} and may be on {}", slice, list_of(where), most)
                      : fmt::format("{} runs on{} and may run on {}", slice, list_of(where), most));
@@ -145,8 +149,8 @@ private:
   bool promoted_;
   stopped_clocks clocks_;
   keyless keys_;
-  // With fencing = "off", until the node is back, has stopped the resource and has probed it.
-  std::set<std::pair<std::string, machine_index>> assumed_off_;
+  // With fencing = "off", until the node is back, has stopped the resource and has probed it. That stop can fail.
+  std::set<std::pair<std::string, machine_index>> assumed_off_, failed_stops_;
   limits limits_;
   std::map<std::string, std::size_t> most_promoted_; // in any configuration so far
   std::map<std::string, machines> active_;

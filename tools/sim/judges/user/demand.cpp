@@ -38,8 +38,11 @@ bool has_failed_out(const situation& w, const config::resource& r, const node_na
 // After a failure on every node, the cluster may take long to leave a node on which the agent still fails.
 bool can_start_on(const situation& w, const std::string& resource, const node_name& node) {
   const auto works_on = [&](const config::node& n) { return w.health().agent_ok(resource, n.name, w.now()); };
-  const bool has_failed = w.log().find(cluster::failure_key{resource_name{resource}, node}) != nullptr;
-  return has_failed ? std::ranges::all_of(w.config().nodes, works_on) : w.health().agent_ok(resource, node, w.now());
+  const auto* f = w.log().find(cluster::failure_key{resource_name{resource}, node});
+  if (f == nullptr) return w.health().agent_ok(resource, node, w.now());
+  const bool is_recent = f->failed_starts > 0 && w.now() < w.log().time_of(f->last) + std::chrono::minutes{5};
+  if (is_recent && serving_count(w, {resource}) >= most_instances(w.config(), resource)) return false; // a move
+  return std::ranges::all_of(w.config().nodes, works_on);
 }
 
 bool is_allowed_on(const situation& w, const std::string& resource, const config::node& n) {
