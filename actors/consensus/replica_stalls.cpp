@@ -156,6 +156,8 @@ bool replica::quorum_blocked(instant now) const {
   if (withdrawn_at_ || planted_.has(plant::stop_during_stall)) return false;
   // The others are fenced, and the election only waits for the disks of this half.
   if (const auto* c = std::get_if<campaigning>(&state_); c != nullptr && c->round != 0) return true;
+  // The reports from before its election are still recent.
+  if (std::holds_alternative<leading_state>(state_) && !is_blocked(now)) return false;
   return peers_.quorum_blocked(is_blocked(now) ? me() : nullptr, now);
 }
 

@@ -83,6 +83,16 @@ def test_a_group_fails_over_during_a_long_cut(folder):
     assert "VIOLATED I8:" in run(*arguments, "--plant", "groups-wait-for-fenced")[1]
 
 
+def test_silence_counts_right_after_an_election(folder):
+    plan, trace = folder / "plan.toml", folder / "trace"
+    plan.write_text('machines = 3\nfaults-for = "30s"\nquiet-for = "60s"\n'
+                    'fault = [{ at = "2s", kind = "power-loss", node = "n3", stays-off = true }]\n')
+    code, out = run("run", "--basic", "--seed", 2, "--scenario", plan, "--trace", trace)
+    assert code == 0, out
+    silence = float(re.search(r"n3 is lost: no answer for ([\d.]+)s", trace.read_text())[1])
+    assert 2 < silence < 3  # this seed keeps the default tolerate
+
+
 def test_the_only_voter_does_not_blame_others_for_its_own_disk(folder):
     cluster, plan, trace = folder / "cluster.toml", folder / "plan.toml", folder / "trace"
     cluster.write_text("""
