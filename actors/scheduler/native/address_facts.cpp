@@ -71,7 +71,10 @@ private:
   // The mildest drawback: it prevents a failback, but no escape from an unfit holder.
   [[nodiscard]] std::optional<std::pair<address_facts::subject, drawback>> doubt_on(std::size_t n) const {
     const auto is = reach_on(n);
-    if (is != cluster::reach::silent && (is != cluster::reach::pending || how_ == outlook::all_goes_well)) return {};
+    // A node's result can become pending when a peer leaves. That must not redirect a move from that peer.
+    const bool is_assigned = std::ranges::any_of(now_.present(resource_), [&](const auto& p) { return p.node == n; });
+    const bool awaits_answer = is == cluster::reach::pending && how_ != outlook::all_goes_well && !is_assigned;
+    if (is != cluster::reach::silent && !awaits_answer) return {};
     return std::pair{address_facts::subject{resource_, n, "it reaches no other node on the network of the address"},
                      drawback::track_undecided};
   }
