@@ -30,7 +30,8 @@ def test_crowd():
     few, many = (float(re.search(r"([\d.]+) on a light node", out)[1]) for _, out, _ in told.values())
     assert 0 < many < 1.1 * few, ("what a light node does at rest does not grow with the cluster", few, many)
     losses = [float(s) for s in re.findall(r"started elsewhere: ([\d.]+) s", told[40][1])]
-    assert len(losses) == 3 and all(1.5 < s < 2.3 for s in losses), ("each loss costs tolerate and a moment", losses)
+    # lost-if-suspected, and one call of the device that the fencing may have to wait for
+    assert len(losses) == 3 and all(1.5 < s < 2.225 + 0.3 for s in losses), ("each loss costs tolerate and a moment", losses)
     assert run("crowd", "--light", "1022")[0] == 2, "a crowd beyond the limit of nodes is refused"
 
 
