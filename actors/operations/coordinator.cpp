@@ -32,6 +32,8 @@ void evaluate_next(coordinator_actor* self, log_index id) {
     self->state.evaluating = false;
     // The plan of a large cluster is expensive, so operator queries get as much time on the worker threads.
     self->state.earliest_round = now + std::min(now - began, outcome_patience);
+    // A round follows each commit, before the last voter has answered. With regular commits, every round would.
+    if (decided && decided->is_provisional) self->state.round_interval = provisional_interval;
     if (decided) propose(self, *decided);
     go_on(self);
   });
@@ -44,10 +46,11 @@ void go_on(coordinator_actor* self) {
   if (state.awaits_outcome && now < *state.awaits_outcome) return state.alarm.set(self, state.awaits_outcome);
   state.awaits_outcome.reset();
   if (const auto next = state.open.upper_bound(state.last); next != state.open.end()) return evaluate_next(self, *next);
-  const auto due = std::max(state.earliest_round, state.changed ? now : state.round_began + evaluation_interval);
+  const auto due = std::max(state.earliest_round, state.changed ? now : state.round_began + state.round_interval);
   if (now < due) return state.alarm.set(self, due);
   state.changed = false;
   state.round_began = now;
+  state.round_interval = evaluation_interval;
   evaluate_next(self, *state.open.begin());
 }
 

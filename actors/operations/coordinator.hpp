@@ -12,6 +12,7 @@
 namespace troupe::operations {
 
 inline constexpr duration evaluation_interval = std::chrono::milliseconds{500}; // while the state does not change
+inline constexpr duration provisional_interval = std::chrono::milliseconds{50}; // see evaluation::is_provisional
 inline constexpr duration outcome_patience = std::chrono::seconds{5};
 inline constexpr duration minor_update_interval = std::chrono::seconds{2};
 
@@ -25,6 +26,7 @@ struct coordinator_state {
   bool changed = false;                  // since this round began
   std::optional<instant> awaits_outcome; // of `sequence`, until then
   instant round_began{}, earliest_round{}, next_minor_update{};
+  duration round_interval = evaluation_interval;
   env::alarm alarm;
 };
 using coordinator_actor = caf::stateful_actor<coordinator_state, watching::observed<caf::event_based_actor>>;

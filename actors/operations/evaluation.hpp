@@ -10,6 +10,7 @@ struct evaluation {
   std::optional<command::operation_advanced> advance{}; // unset: nothing changes
   bool is_minor = false;                                // it still waits for the same kind of cause
   std::vector<check_request> missing_checks{};
+  bool is_provisional = false; // the answer of a node may be on its way
 };
 // The operation is open. A core that throws, or a step that the kernel would refuse, ends it as failed.
 evaluation evaluate(const cluster::state& s, log_index id, const observations& seen);

@@ -198,6 +198,7 @@ void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& par
   const reply_to<evaluation> decided = [q, then](result<evaluation> e) {
     const auto* ends = e && e->advance && e->advance->next.result ? &*e->advance->next.result : nullptr;
     if (ends != nullptr && ends->how != ending::succeeded && !q->briefly_silent.empty()) e->advance.reset();
+    if (e) e->is_provisional = !q->briefly_silent.empty();
     then(std::move(e));
   };
   observe(self, q, [=] {
