@@ -1,10 +1,11 @@
 """Default runs of the simulator: they are clean, exercise everything, and find the planted bugs."""
 import re
+import shlex
 import subprocess
 
 import pytest
 
-from project import SIM
+from project import SIM, SOURCE
 
 # The plants without hints. Any 40 consecutive seeds should find each.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
@@ -13,8 +14,9 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "skip-repair": "I8", "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
           "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
+FAILING_ON = SOURCE / "tests/simulated/failing-on.toml"
 # These need rarer faults: (invariant, seed, options).
-RARE_PLANTS = {"forget-power-on": ("I7", 9, "--nodes 3 --seconds 120 --quiet 60 --also failing-on"),
+RARE_PLANTS = {"forget-power-on": ("I7", 7, f"--basic --scenario {shlex.quote(str(FAILING_ON))}"),
                "omit-warnings": ("I17", 36, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
@@ -69,7 +71,7 @@ def test_plant(name):
 @pytest.mark.parametrize("name", RARE_PLANTS)
 def test_rare_plant(name):
     invariant, seed, options = RARE_PLANTS[name]
-    arguments = ("run", "--seed", seed, *options.split())
+    arguments = ("run", "--seed", seed, *shlex.split(options))
     assert run(*arguments)[0] == 0
     assert f"VIOLATED {invariant}:" in run(*arguments, "--plant", name)[1], "Find a new seed with a sweep."
 
