@@ -56,8 +56,11 @@ private:
     for (std::size_t r = 0; r < serving.size(); ++r)
       if (serving[r].exceeds(served_before[r]) || placed[r].exceeds(placed_before[r])) out.gained.push_back(r);
     if (out.gained.empty() || disturbs_healthy_instance(out.placement)) out = {legal_, base};
+    const auto with_moves = out.placement;
     if (!out.gained.empty() || out.serving != out.placement || any_down(out.serving))
       undo_needless_moves(problem_, rules, index_, search_, domain, present, out);
+    // A retry may fit only beside the resources that have stayed.
+    if (out.placement != with_moves && out.placement == out.serving) out.placement = with_retries(rules, out.serving);
     out.undecided.assign(seeker.undecided().begin(), seeker.undecided().end());
     return out;
   }
