@@ -59,7 +59,9 @@ std::optional<finding> locked_primary(const replica_set& set, const replica& r) 
 }
 
 std::optional<finding> disconnected_replica(const replica_set& set, const replica& r) {
-  if (is_paf(set) ? r.promotion_score != disconnected_score : !has_data_status(set, r, "DISCONNECT")) return {};
+  // A replica that cannot follow the primary may stay connected without ever streaming.
+  const bool is_idle = has_data_status(set, r, "DISCONNECT") || has_data_status(set, r, "STARTUP|ASYNC");
+  if (is_paf(set) ? r.promotion_score != disconnected_score : !is_idle) return {};
   return advise(finding_kind::replica_disconnected, set, r,
                 "If this persists, read the server's log on {node}. If it reports \"forked off\" or missing WAL, run "
                 "`troupe standby {node}`, take a new base backup, and run `troupe unstandby {node}`.");

@@ -60,6 +60,8 @@ TEST_CASE("a replica that its agent calls disconnected is named, once there is a
   CHECK(c.told().empty());
   c.promote("n1");
   CHECK(c.told() == "replica-disconnected n2 others=0");
+  c.note("n2", "redis-data-status", "STARTUP|ASYNC");
+  CHECK(c.told() == "replica-disconnected n2 others=0");
   c.note("n2", "redis-data-status", "STREAMING|ASYNC");
   c.note("n2", "master-redis", "-INFINITY");
   CHECK(c.told().empty());
