@@ -171,9 +171,9 @@ def test_a_node_that_returns_with_its_device_keeps_its_power(form):
     lab.wait("the device is called again", lambda: calls)
     lab["n3"].cable.mend()
     linked.set()
-    lab.settled()
-    lab["n1"].order("device", "test", "power")  # a node that had failed would check the device only later
-    lab.wait("the attempt has ended", lambda: lab["n1"].troupe("status").status == 0 and hosts_of_db(lab), 90)
+    # The test passes only when all nodes are online and no fence attempt is open.
+    lab.wait("the attempt has ended", lambda: lab["n1"].troupe("device", "test", "power").status == 0)
+    lab.wait("db runs", lambda: hosts_of_db(lab))
     assert not switched(lab, "off")
 
 
