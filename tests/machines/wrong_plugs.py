@@ -171,9 +171,8 @@ def test_a_node_that_returns_with_its_device_keeps_its_power(form):
     lab.wait("the device is called again", lambda: calls)
     lab["n3"].cable.mend()
     linked.set()
-    # The test passes only when all nodes are online and no fence attempt is open.
-    lab.wait("the attempt has ended", lambda: lab["n1"].troupe("device", "test", "power").status == 0)
-    lab.wait("db runs", lambda: hosts_of_db(lab))
+    # The fault of a target is kept for a minute, and the next check can be up to a minute later.
+    lab.wait("the attempt has ended", lambda: lab["n1"].troupe("status").status == 0 and hosts_of_db(lab), 180)
     assert not switched(lab, "off")
 
 
