@@ -59,6 +59,7 @@ codec_sources += files(
   'console/forecast.cpp',
   'console/health.cpp',
   'console/wait_reason.cpp',
+  'events/catalog.cpp',
   'events/event.cpp',
   'events/event_fields.cpp',
   'events/filter.cpp',

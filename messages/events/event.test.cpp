@@ -19,7 +19,7 @@ words documented(const std::string& heading) {
   words out;
   bool within = false;
   for (std::string line; std::getline(page, line);) {
-    if (line.starts_with("#")) within = line == "## " + heading;
+    if (line.starts_with("## ")) within = line == "## " + heading;
     if (!within || !line.starts_with("| `")) continue;
     line.resize(line.find('|', 1));
     for (auto from = line.find('`'); from != std::string::npos;) {

@@ -1,19 +1,13 @@
 #include "messages/events/text.hpp"
 
 #include "messages/console/console.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::console {
 
 namespace event_text {
-
-template <class Name>
-std::string listed(const std::vector<Name>& names) {
-  std::string out;
-  for (const auto& name : names) out += (out.empty() ? "" : ", ") + name.text;
-  return out;
-}
 
 std::string instance_of(const event_data& d) {
   return d.instance == 0 ? d.resource.text : fmt::format("{}:{}", d.resource.text, d.instance);
@@ -29,14 +23,14 @@ std::string offset_of(const event_data& d) {
 
 std::string placed(const event_data& d) {
   if (d.nodes.empty()) return d.resource.text + " not assigned to any node";
-  auto text = d.resource.text + " assigned to " + listed(d.nodes);
-  return d.promoted.empty() ? text : text + " (to be promoted on " + listed(d.promoted) + ")";
+  auto text = d.resource.text + " assigned to " + join_names(d.nodes);
+  return d.promoted.empty() ? text : text + " (to be promoted on " + join_names(d.promoted) + ")";
 }
 
 // "start of site on n2"
 std::string action_noun(const event_data& d) {
   if (d.action == event_action::migrate)
-    return fmt::format("live migration of {} from {} to {}", instance_of(d), d.node.text, listed(d.nodes));
+    return fmt::format("live migration of {} from {} to {}", instance_of(d), d.node.text, join_names(d.nodes));
   auto action =
       d.action == event_action::none ? fmt::format("action {}", d.request.value) : std::string(value_name(d.action));
   return fmt::format("{} of {} on {}", action, instance_of(d), d.node.text);
@@ -84,8 +78,8 @@ std::string probed(const event_data& d) {
 }
 
 std::string fencing_started(const event_data& d) {
-  auto text = fmt::format("fencing of {} started by {}", d.node.text, listed(d.nodes));
-  if (!d.devices.empty()) text += " using " + listed(d.devices);
+  auto text = fmt::format("fencing of {} started by {}", d.node.text, join_names(d.nodes));
+  if (!d.devices.empty()) text += " using " + join_names(d.devices);
   constexpr std::uint32_t first_fencing_level = 1;
   return d.level > first_fencing_level ? fmt::format("{} (fencing level {})", text, d.level) : text;
 }
@@ -186,7 +180,7 @@ std::string without_cause(const event_data& d) {
   case kind::storage_access_granted: return node + " has access to shared storage (unfenced)";
   case kind::storage_access_failed: return "unfencing of " + node + " failed";
   case kind::watchdog_renewed: return fmt::format("watchdog lease of {} renewed for {} s", node, d.time.count() / 1000);
-  case kind::voters_changed: return "voters are now " + listed(d.nodes);
+  case kind::voters_changed: return "voters are now " + join_names(d.nodes);
   case kind::clocks_measured: return "system clocks are " + offset_of(d) + " cluster time";
   case kind::clock_skew: return "clock of " + node + " is " + offset_of(d) + " the other nodes";
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
@@ -209,8 +203,8 @@ std::string without_cause(const event_data& d) {
   case kind::operation_step: return operation_named(d);
   case kind::operation_cancel_requested: return "cancellation of " + operation_named(d) + " requested";
   case kind::operation_ended: return operation_named(d) + " ended, " + d.value;
-  case kind::address_lease_lapsed: return "address lease of " + node + " lapsed at " + listed(d.nodes);
-  case kind::address_lease_resumed: return listed(d.nodes) + " grants the address lease of " + node + " again";
+  case kind::address_lease_lapsed: return "address lease of " + node + " lapsed at " + join_names(d.nodes);
+  case kind::address_lease_resumed: return join_names(d.nodes) + " grants the address lease of " + node + " again";
   case kind::address_lease_expired: return "address lease of " + node + " expired";
   case kind::address_released: return resource + " released from " + node;
   case kind::address_lease_confirmed: return node + " confirmed its address lease";

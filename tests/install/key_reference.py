@@ -86,4 +86,7 @@ def test_a_missing_entry_is_found_in_each_page(tmp_path):
         return {name for name in entries if name in done.stderr}
 
     assert stale("--check") == set(entries)
-    assert stale() == stale("--check") == {"node-toml.md", "events.md"}  # their descriptions are not in the code
+    assert stale() == stale("--check") == {"node-toml.md"}  # its descriptions are not in the code
+    events = pages / "events.md"
+    events.write_text(events.read_text().replace("| `stuck` |", ""))
+    assert "events.md" in stale()
