@@ -245,7 +245,7 @@ std::string out_of_range(std::string_view key, duration value, duration least, d
 
 std::string padded(std::string_view text, std::size_t width) {
   std::string out(text);
-  if (out.size() < width) out.append(width - out.size(), ' ');
+  out.resize(std::max(width, out.size() + 2), ' ');
   return out;
 }
 
@@ -371,7 +371,7 @@ std::string timers_text(const timers& t) {
   using timer_table::padded;
   std::string out;
   for (const auto& e : entries(t))
-    out += padded(e.name, 21) + padded(to_text(e.value), 9) + padded(e.formula, 30) + std::string(e.reason) + "\n";
+    out += padded(e.name, 21) + padded(to_text(e.value), 9) + padded(e.formula, 33) + std::string(e.reason) + "\n";
   out += "\n";
   for (const auto& c : checks(t))
     out += std::string(c.holds() ? "holds  " : "BROKEN ") + padded(c.name, 58) + to_text(c.earlier) + " + " +

@@ -442,6 +442,8 @@ def test_timers(folder):
     answer = json.loads(out)
     assert {"tolerate": 500.0}.items() <= {t["name"]: t["ms"] for t in answer["timers"]}.items(), answer["timers"][0]
     assert all(c["holds"] for c in answer["checks"])
+    table = run("timers", "--tolerate", "500ms")[1]
+    assert [t["name"] for t in answer["timers"] if f"  {t['reason']}\n" not in table] == []
     assert run("timers", "--tolerate", "1ms")[0] == 1
     assert run("timers", "--tolerate", "soon")[0] == 2
     assert run("timers", EXAMPLES / "cluster.toml")[0] == 0
