@@ -78,6 +78,8 @@ def test_first_release_opens(needs_lab):
         assert refused.status != 0 and "raise-level" in refused.err, refused
         assert ".migrate.timeout" in refused.err, refused
         c["n1"].order("raise-level")
+        again = c["n1"].troupe("raise-level")
+        assert again.status == 1 and "is already" in again.err and "upgrade" not in again.err.lower(), again
         c["n1"].order("apply", "--yes", in_seconds)
         c.wait("n2 has the timeout", lambda: '"90s"' in c["n2"].troupe("config").out)
         c["n2"].order("standby", "n1", "--expires", "1h")

@@ -159,6 +159,8 @@ def test_mixed_versions_fail_over_and_raise_the_level(make_lab, names):
         cluster.fail_over_from(node)
         assert node.troupe("raise-level").status == 1
         assert node.troupe("set", *NEWER_SETTING, "--no-agents").status != 0
+    refused = new.troupe("raise-level")
+    assert "not every node" in refused.err and "already" not in refused.err, refused
     for name in names[1:]:
         cluster.upgrade(c[name])
 

@@ -40,6 +40,20 @@ refusal failure_of(const talk_options& o, const console::request& r, refusal ref
   return s && s->cluster ? unknown_subject(*s->cluster, *d) : refused;
 }
 
+// The kernel has one refusal for a level that is active already and for one that a node does not support.
+std::string outcome_text(const talk_options& o, const console::request& r, refusal refused) {
+  const auto* order = std::get_if<console::order>(&r);
+  const auto* raise = order != nullptr ? std::get_if<command::level_set>(&order->what) : nullptr;
+  if (raise == nullptr || refused != refusal::bad_level) return refusal_text(r, refused);
+  const auto s = answer_to<console::node_status>(o, console::ask_status{});
+  if (!s || !s->cluster) return refusal_text(r, refused);
+  if (s->cluster->level >= raise->level) return fmt::format("the feature level is already {}", s->cluster->level);
+  return fmt::format(
+      "not every node has joined with a version that supports feature level {}. Check the builds with `troupe "
+      "status --verbose`, and upgrade and start trouped on every node.",
+      raise->level);
+}
+
 bool has_changed(const console::ordered& outcome) {
   return outcome.what.refused == refusal::none && !outcome.unchanged;
 }
@@ -61,7 +75,7 @@ accepted_trial(const talk_options& o, const std::vector<console::change_request>
   for (std::size_t i = 0; plan && i < changes.size(); ++i) {
     const auto request = as_request(changes[i]);
     if (const auto why = failure_of(o, request, plan->tried[i].what.refused); why != refusal::none)
-      return tl::unexpected(no_answer{bad, "refused: " + refusal_text(request, why), cause_of(request, why)});
+      return tl::unexpected(no_answer{bad, "refused: " + outcome_text(o, request, why), cause_of(request, why)});
   }
   return plan;
 }
@@ -94,7 +108,7 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
   const auto index = told_of.what.index.value;
   const bool applied = told_of.what.refused == refusal::none;
   const auto failure = order_outcomes::failure_of(o, r, told_of.what.refused);
-  const auto outcome = refusal_text(r, failure != refusal::none ? failure : told_of.what.refused);
+  const auto outcome = order_outcomes::outcome_text(o, r, failure != refusal::none ? failure : told_of.what.refused);
   const auto report = with_changed(o, {{"applied", applied}, {"outcome", outcome}, {"index", index}},
                                    order_outcomes::has_changed(told_of));
   if (o.json)
