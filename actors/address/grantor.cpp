@@ -2,6 +2,7 @@
 
 #include "actors/address/timing.hpp"
 #include "conf/timers.hpp"
+#include "messages/types/assert.hpp"
 
 #include <utility>
 
@@ -10,6 +11,7 @@ namespace troupe::address {
 static constexpr duration vote_retry_pause = std::chrono::seconds{1};
 
 static duration longest_length(const lease_record& lease) {
+  TROUPE_ASSERT(!lease.terms.empty(), "every lease has terms");
   return std::ranges::max(lease.terms, {}, &lease_terms::length).length;
 }
 
@@ -77,6 +79,7 @@ std::optional<lease_lapsed> grantor::next_vote(const node_name& holder, account&
     a.postponed_to = now + 2 * interval;
     return {};
   }
+  TROUPE_ASSERT(now >= a.granted_until || bugs_.lapses_early, "a lease lapses only after its last grant has ended");
   a.asked_again = false;
   return lease_lapsed{holder, a.lease->id, false};
 }
@@ -95,7 +98,9 @@ std::vector<lease_lapsed> grantor::due(instant now) {
 }
 
 void grantor::decided(const lease_lapsed& vote, log_index at) {
-  accounts_.at(vote.holder).vote.value().decided_at = at;
+  auto& open = accounts_.at(vote.holder).vote;
+  TROUPE_ASSERT(open && open->what == vote, "a vote stays open, and blocks grants, until it is decided");
+  open->decided_at = at;
   advance(applied_);
 }
 

@@ -9,6 +9,7 @@
 namespace troupe::address {
 
 void renewal::follow(const lease_record* lease, instant now) {
+  TROUPE_ASSERT(lease == nullptr || lease->revoked || !lease->terms.empty(), "every lease has terms");
   std::optional<goal> next;
   if (lease != nullptr && !lease->revoked) next = goal{lease->id, lease->terms.back(), lease->expired};
   if (next == goal_) return;
@@ -36,6 +37,7 @@ void renewal::end_overdue_round(instant now) {
 std::optional<duration> renewal::begin(instant now) {
   end_overdue_round(now);
   if (!goal_ || round_ || tests_ || goal_->expired || now < next_round_) return {};
+  TROUPE_ASSERT(!swapping_, "a timer is not restarted while it becomes the active one");
   round_ = round{++last_round_, now, std::nullopt};
   next_round_ = now + renewal_interval(length());
   return length();
@@ -76,12 +78,14 @@ bool renewal::is_granted() const {
 
 void renewal::swap_begun() {
   TROUPE_ASSERT(is_granted(), "timers are swapped only after enough grants");
+  TROUPE_ASSERT(!goal_->expired, "an expired lease is never renewed");
   swapping_ = timer{goal_->lease, goal_->terms, round_->began};
   last_success_ = round_->began;
   round_.reset();
 }
 
 void renewal::swapped() {
+  TROUPE_ASSERT(swapping_, "a swap ends only after it has begun");
   active_ = std::exchange(swapping_, std::nullopt);
 }
 

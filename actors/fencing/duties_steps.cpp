@@ -2,6 +2,7 @@
 #include "actors/fencing/duties.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/console/console.hpp"
+#include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
 
@@ -48,6 +49,7 @@ job duties::off_job(log_index id, const duty& d, const part& p) const {
 }
 
 void duties::power_off(log_index id, duty& d, outputs& out) {
+  TROUPE_ASSERT(!d.closed, "a power-off begins only for an open attempt");
   d.at = phase::off;
   out.push_back(remark{false, fmt::format("powering off {} (attempt {}, level {}) using {}", d.target.text, id.value,
                                           d.of.level, names_of(d))});
@@ -57,6 +59,7 @@ void duties::power_off(log_index id, duty& d, outputs& out) {
 void duties::order_all(log_index id, duty& d, aim what, outputs& out) {
   for (auto& [name, p] : d.parts) {
     if (!p.proves || (what == aim::on && !(p.reboot && p.tried))) continue;
+    TROUPE_ASSERT(!p.outstanding, "an attempt gives a device one job at a time");
     p.outstanding = true;
     p.reached = false;
     // No failover waits for the reading after a withdrawn `off` either.
@@ -99,6 +102,7 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
 }
 
 void duties::listen(log_index id, duty& d, outputs& out) {
+  TROUPE_ASSERT(!busy(d), "the check for silence begins after all devices have answered");
   d.at = phase::listening;
   duration longest{};
   for (const auto& [name, p] : d.parts) longest = std::max(longest, p.off_took);
@@ -152,6 +156,7 @@ void duties::report_wrong_plugs(log_index id, duty& d, outputs& out) {
 }
 
 void duties::prove(log_index id, duty& d, outputs& out) {
+  TROUPE_ASSERT(distrusted_plugs(d).empty(), "a wrong plug never confirms fencing");
   auto by = names_of(d);
   out.push_back(
       say{spoken(id, command::fence_proof{d.target, d.of.boot, config::proof_kind::power, id,

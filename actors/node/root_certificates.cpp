@@ -95,7 +95,7 @@ void with_current_state(root_actor* self, Use use) {
           [self, use, session = self->state.session](const cluster::state_is& s) {
             if (self->state.session == session && self->state.configuration) use(*s.whole);
           },
-          [](const caf::error&) {});
+          [](const caf::error&) {}); // the other node repeats its request, or shows its certificate again
 }
 
 } // namespace certificates

@@ -310,7 +310,8 @@ void on_time(peers_actor* self) {
   }
   if (now > state.measures_until) return state.trips.clear(); // what is old says nothing the next time
   self->request(state.parts.links, part_patience, links::ask_links{})
-      .then([self](const links::links_status& s) { measure(self, s); }, [](const caf::error&) {});
+      .then([self](const links::links_status& s) { measure(self, s); },
+            [](const caf::error&) {}); // the next query about links resumes the measurement
 }
 
 } // namespace peer_talk
