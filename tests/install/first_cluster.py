@@ -52,7 +52,7 @@ def fill_base():
     shutil.copy("/etc/resolv.conf", BASE / "etc")
     subprocess.run(["chroot", BASE, "sh", "-ec", "rm -f /etc/apt/apt.conf.d/docker-clean; apt-get -qq update; "
                     "apt-get -qq install e2fsprogs >/dev/null; "
-                    "apt-get -qq --download-only install /root/*.deb nginx ipmitool psmisc tmux >/dev/null"],
+                    "apt-get -qq --download-only install /root/*.deb nginx ipmitool psmisc kmod tmux >/dev/null"],
                    check=True)
     (BASE / "etc/dpkg/dpkg.cfg.d/unsafe-io").write_text("force-unsafe-io\n")
 
