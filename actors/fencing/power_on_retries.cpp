@@ -32,6 +32,12 @@ bool is_needed(const state& s, const plug_key& plug, const pending_power_on& pen
                                                                   : device->reboot;
 }
 
+// After an interrupted attempt, the next attempt decides about the power of a node that does not answer.
+bool awaits_fencing(const state& s, const plug_key& plug, const pending_power_on& pending) {
+  const auto* target = cluster::member_of(s, plug.target);
+  return pending.failures == 0 && target != nullptr && !cluster::is_trusted(*target) && !cluster::is_away(*target);
+}
+
 std::vector<node_name> able_nodes(const state& s, const plug_key& plug) {
   const auto* device = cluster::power_device_of(s.config().value, plug);
   std::vector<node_name> able;
@@ -112,7 +118,7 @@ orders::outputs power_on_retries::look(instant now, const cluster::state& s, ses
     const auto* attempt = s.find(cluster::attempt_key{plug.target});
     const bool is_being_fenced =
         attempt != nullptr && attempt->value.ended == cluster::attempt::end::open && attempt->value.id != p.attempt;
-    if ((!p.unrecorded && !our_turn) || is_being_fenced) continue;
+    if ((!p.unrecorded && !our_turn) || is_being_fenced || power_on_detail::awaits_fencing(s, plug, *pending)) continue;
     if (power_on_detail::is_needed(s, plug, *pending)) {
       call(plug, cluster::acting_session(s, plug.target) ? aim::confirm_on : aim::on, out);
     } else {

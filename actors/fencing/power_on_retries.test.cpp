@@ -19,6 +19,17 @@ struct scene : plug_script {
     cores.at("n2").started(plug);
     publish();
   }
+  // n2 has begun to fence n1, which has two supplies. Only `plug` is followed.
+  scene(const config::cluster& two_supplies, bool seen_on)
+    : plug_script(two_supplies) {
+    if (seen_on) REQUIRE(plug_is(command::plug_event::supply_on, {}) == refusal::none);
+    lose("n1");
+    REQUIRE(attempt("n1") == refusal::none);
+  }
+  void restart_executor() {
+    REQUIRE(join("n2") == refusal::none);
+    publish();
+  }
   void publish() {
     const auto* record = s.find(plug);
     for (auto& [name, core] : cores) core.record_changed(now, plug, record != nullptr ? &record->value : nullptr);
@@ -119,6 +130,55 @@ TEST_CASE("maintenance of the node ends the retries") {
   c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "n1"});
   CHECK(c.wait() == "");
   CHECK(c.s.find(c.plug) == nullptr);
+}
+
+TEST_CASE("a supply that an interrupted attempt may have switched off") {
+  auto configured = on_two_pdus();
+  configured.devices.push_back(configured.devices.back());
+  auto& fallback = configured.devices.back();
+  fallback.name = device_name{"rack"};
+  fallback.params["ip"] = "192.0.2.3";
+  fallback.level = 2;
+  const auto fence_with_fallback = [](scene& c) {
+    const command::fence_attempt next{c.plug.target, c.node("n1").boot, node_name{"n2"}, c.session("n2"), 2};
+    REQUIRE(c.say(next) == refusal::none);
+    REQUIRE(c.prove("n1") == refusal::none);
+  };
+
+  SUBCASE("is read and powered on when its node has rejoined") {
+    scene c(configured, true);
+    c.restart_executor();
+    CHECK(c.wait() == "");
+    REQUIRE(c.join("n1") == refusal::none);
+    CHECK(c.wait().starts_with("n2:confirm on"));
+    CHECK(c.answer("n2", false, aim::confirm_on, true) == "n2:on");
+  }
+  SUBCASE("is left alone if it may be an unused outlet") {
+    scene c(configured, false);
+    c.restart_executor();
+    c.join("n1");
+    CHECK(c.wait() == "");
+  }
+  SUBCASE("stays off after an operator's confirmation") {
+    scene c(configured, true);
+    c.restart_executor();
+    REQUIRE(c.operator_says(command::fence_proof{c.plug.target, c.node("n1").boot, config::proof_kind::operator_word,
+                                                 log_index{}, "unplugged"}) == refusal::none);
+    CHECK(c.wait() == "");
+  }
+  SUBCASE("is powered on after a reboot by another level") {
+    scene c(configured, true);
+    c.restart_executor();
+    fence_with_fallback(c);
+    CHECK(c.wait() == "n2:on");
+  }
+  SUBCASE("stays off if the other level keeps the node off") {
+    fallback.reboot = false;
+    scene c(configured, true);
+    c.restart_executor();
+    fence_with_fallback(c);
+    CHECK(c.wait() == "");
+  }
 }
 
 } // namespace troupe::power_on_retries_test

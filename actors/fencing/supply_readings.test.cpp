@@ -11,13 +11,7 @@ using namespace std::chrono_literals;
 static const node_name n1{"n1"};
 constexpr bool on = false, off = true;
 
-static config::cluster on_two_pdus() {
-  auto c = cluster::test::on_one_pdu();
-  c.devices.push_back(c.devices.front());
-  c.devices.back().name = device_name{"pdu2"};
-  c.devices.back().params["ip"] = "192.0.2.2";
-  return c;
-}
+using cluster::test::on_two_pdus;
 
 struct site : cluster::test::plug_script {
   explicit site(std::uint32_t level = known_level)

@@ -76,6 +76,12 @@ def test_rare_plant(name):
     assert f"VIOLATED {invariant}:" in run(*arguments, "--plant", name)[1], "Find a new seed with a sweep."
 
 
+def test_a_supply_is_restored_after_an_interrupted_attempt():
+    arguments = ("run", "--seed", 61)
+    assert run(*arguments)[0] == 0
+    assert "VIOLATED I7: the plug of" in run(*arguments, "--plant", "forget-power-on")[1]
+
+
 def test_a_group_fails_over_during_a_long_cut(folder):
     plan = folder / "cut.toml"
     plan.write_text('machines = 3\nfaults-for = "200s"\nquiet-for = "40s"\n'

@@ -90,6 +90,7 @@ invariant_registry standard_invariants() {
   all.add("I7", "after the faults everything runs that has a place, and the cluster is at rest", recovery);
   all.add("I7", "who has lost his journal votes with the new one", new_votes);
   all.add("I7", "who was switched off to prove him dead is switched on again", switched_on_again);
+  all.add("I7", "fencing leaves no supply of a running node off", supplies_are_restored);
   all.add("I8", "a stop for a dead node keeps its watchdog proof valid", stop_keeps_watchdog_proof);
   all.add("I8", "in a calm world nothing goes away", calm_stays_calm);
   all.add("I8", "every resource and primary runs that can run on a healthy quorum", it_serves);

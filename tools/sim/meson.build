@@ -169,6 +169,7 @@ sim_judges_sources += files(
   'judges/user/operation_limit.cpp',
   'judges/user/operation_results.cpp',
   'judges/user/plug_alarms.cpp',
+  'judges/user/restored_supplies.cpp',
   'judges/user/postconditions.cpp',
   'judges/user/readiness.cpp',
   'judges/user/request_effects.cpp',

@@ -183,6 +183,8 @@ void clear_victim(transaction& t, const node_name& node, log_index boot); // thi
 void share_distrust(transaction& t); // with each device that has the same plug, such as a renamed one
 bool plugs_can_prove(const state& s, const node_name& target, const attempt& a);
 void note_power_off(transaction& t, const node_name& target, const attempt& a); // with its proof
+void note_interrupted_off(transaction& t, const node_name& target, const attempt& a); // its executor has not reported
+void note_staying_off(transaction& t, const node_name& target); // its proof asks for no power-on
 
 // rules_fencing.cpp
 refusal check(const state& s, const provenance& from, const command::late_power_off& c);

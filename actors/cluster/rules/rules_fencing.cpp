@@ -10,6 +10,7 @@
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
@@ -64,6 +65,8 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   auto gate = c.late_margin;
   if (follows_calls && its == device_call::may_go_on) gate += longest_call(c, target, open->level);
   if (machine_is_to_be_shot(t.now(), target)) gate = {}; // what stops it is an act, which everybody sees
+  if (how != attempt::end::proved && (how == attempt::end::executor_lost || its == device_call::may_go_on))
+    note_interrupted_off(t, target, *open);
   t.update(attempt_key{target}, [&](attempt& a) {
     a.ended = how;
     a.note = note;
@@ -262,8 +265,13 @@ refusal check(const state& s, const provenance& from, const command::fence_proof
 void effect(transaction& t, const provenance&, const command::fence_proof& c) {
   if (c.kind == config::proof_kind::watchdog) return free_leased(t, c.target);
   if (c.kind == config::proof_kind::storage) return shut_out(t, c.target);
-  if (auto* a = t.now().find(attempt_key{c.target}); a && c.kind == config::proof_kind::power && a->value.id == c.attempt)
-    note_power_off(t, c.target, a->value);
+  const auto* a = t.now().find(attempt_key{c.target});
+  const bool by_devices = a && c.kind == config::proof_kind::power && a->value.id == c.attempt;
+  const auto keeps_off = [&](const config::fence_device& d) {
+    return d.level == a->value.level && !d.reboot && config::switches_power_of(d, c.target);
+  };
+  if (!by_devices || std::ranges::any_of(t.now().config().value.devices, keeps_off)) note_staying_off(t, c.target);
+  if (by_devices) note_power_off(t, c.target, a->value);
   prove_dead(t, c.target, c.boot, c.kind);
 }
 

@@ -175,4 +175,23 @@ void note_power_off(transaction& t, const node_name& target, const attempt& a) {
   plug_detail::forget_removed_plugs(t);
 }
 
+// A node keeps running with one of its supplies off, so no further attempt would power that supply on.
+void note_interrupted_off(transaction& t, const node_name& target, const attempt& a) {
+  for (const auto& d : t.now().config().value.devices) {
+    if (d.level != a.level || !d.reboot || !was_seen_on(t.now(), d, target)) continue;
+    plug_detail::change_plug(t, {target, d.name}, [&](plug_record& plug) {
+      if (!plug.power_on) plug.power_on = pending_power_on{t.at(), a.executor};
+    });
+  }
+}
+
+void note_staying_off(transaction& t, const node_name& target) {
+  for (const auto& d : t.now().config().value.devices) {
+    if (!was_seen_on(t.now(), d, target)) continue;
+    plug_detail::change_plug(t, {target, d.name}, [](plug_record& plug) {
+      if (plug.power_on && plug.power_on->failures == 0) plug.power_on.reset();
+    });
+  }
+}
+
 } // namespace troupe::cluster::rules

@@ -18,6 +18,14 @@ inline config::cluster on_one_pdu() {
   return c;
 }
 
+inline config::cluster on_two_pdus() {
+  auto c = on_one_pdu();
+  c.devices.push_back(c.devices.front());
+  c.devices.back().name = device_name{"pdu2"};
+  c.devices.back().params["ip"] = "192.0.2.2";
+  return c;
+}
+
 struct plug_script : script {
   explicit plug_script(config::cluster c = on_one_pdu(), std::uint32_t level = known_level)
     : script(std::move(c), level) {

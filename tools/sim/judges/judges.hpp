@@ -84,6 +84,7 @@ std::unique_ptr<observer> addresses_follow_tracks(const situation& w);
 std::unique_ptr<observer> it_serves(const situation& w);
 std::unique_ptr<observer> ok_is_true(const situation& w);
 std::unique_ptr<observer> plug_alarms_are_true(const situation& w);
+std::unique_ptr<observer> supplies_are_restored(const situation& w);
 std::unique_ptr<observer> assurances_hold(const situation& w);
 std::unique_ptr<observer> requests_are_recorded(const situation& w);
 std::unique_ptr<observer> requests_take_effect(const situation& w);

@@ -113,7 +113,7 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
     {plant::blame_every_off_plug, "blame-every-off-plug", "I16", "the plug of a node without power counts as wrong", 0},
     {plant::distrust_idle_supply, "distrust-idle-supply", "I16", "a redundant supply that is off counts as a wrong plug",
      3, {}, "one-supply"},
-    {plant::forget_power_on, "forget-power-on", "I7", "a power-on that has failed is not retried", 0},
+    {plant::forget_power_on, "forget-power-on", "I7", "a pending power-on is forgotten", 0},
     {plant::forget_lost_starts, "forget-lost-starts", "I14", "the loss of a node during a start is not counted", 3, {},
      "crashing-start"},
 

@@ -155,8 +155,11 @@ void spoil_state(state& s, const command::command& c, applied& done, const plant
   if (auto* report = std::get_if<command::plug_report>(&c.what)) {
     plug_key key{report->target, report->device};
     auto* plug = s.find(key);
-    if (plug && (plug->value.distrust ? has(plant::trust_wrong_plug) : has(plant::forget_power_on))) t.erase(key);
+    if (plug && plug->value.distrust && has(plant::trust_wrong_plug)) t.erase(key);
   }
+  if (has(plant::forget_power_on))
+    for (auto& key : keys_of<plug_key>(s))
+      if (s.find(key)->value.power_on) t.update(key, [](plug_record& plug) { plug.power_on.reset(); });
   if (has(plant::trust_swapped_plug))
     for (auto& key : keys_of<plug_key>(s))
       if (auto& distrust = s.find(key)->value.distrust; distrust && !distrust->went_down_with.empty()) t.erase(key);

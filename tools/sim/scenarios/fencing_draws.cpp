@@ -7,7 +7,8 @@ namespace troupe::sim {
 namespace fencing_draw_detail {
 
 constexpr std::chrono::milliseconds slow_switch{6000};
-constexpr std::chrono::seconds silence_of_agents{20}; // fence_ipmilan waits so long for a dead BMC
+constexpr std::chrono::milliseconds slow_supply{9000}; // switches half way, after the executor has restarted
+constexpr std::chrono::seconds silence_of_agents{20};  // fence_ipmilan waits so long for a dead BMC
 
 duration seconds_between(random_source& random, std::uint64_t least, std::uint64_t most) {
   return std::chrono::milliseconds{static_cast<std::int64_t>(1000 * least + random.below(1000 * (most - least)))};
@@ -61,15 +62,18 @@ void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
               (drawn.has("restart-during-cut") && c.nodes.size() == 2);
   for (auto& d : c.devices) {
     if (slow || drawn.has("queued-off")) d.params["queues"] = "1";
-    if (drawn.has("power-only")) d.reboot = true;
+    if (drawn.has("power-only") || drawn.has("interrupted-fencing")) d.reboot = true;
     if (drawn.has("one-supply")) d.reboot = d.name.text == "strip-1";
     if (drawn.has("promises")) d.params["monitor_logs_in"] = "1";
     if (drawn.has("silent-devices")) {
       d.timeout += fencing_draw_detail::silence_of_agents;
       d.budget += fencing_draw_detail::silence_of_agents;
     }
-    if (!slow && !drawn.has("slow-devices")) continue;
-    const auto takes = drawn.has("slow-devices") ? std::chrono::seconds{15} : fencing_draw_detail::slow_switch;
+    const bool is_slow_supply = drawn.has("interrupted-fencing") && d.name.text == "strip-2";
+    if (!slow && !is_slow_supply && !drawn.has("slow-devices")) continue;
+    const auto takes = drawn.has("slow-devices") ? std::chrono::seconds{15}
+                       : is_slow_supply          ? fencing_draw_detail::slow_supply
+                                                 : fencing_draw_detail::slow_switch;
     d.params["takes"] = std::to_string(takes.count());
     d.timeout += takes;
     d.budget += takes;

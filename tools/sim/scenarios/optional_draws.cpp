@@ -147,6 +147,7 @@ const std::vector<row>& rows() {
       aimed("claims", 0, overlap_claims),
       aimed("group-requests", 8, request_for_group),
       aimed("slow-dependent", 0, extend_clone),
+      aimed("interrupted-fencing", 0, interrupt_fencing, 3),
       aimed("watchdog-close", 0, kill_guarding_daemon),
       aimed("watchdog-no-magic-close", 0, kill_guarding_daemon),
       aimed("watchdog-nowayout", 0, move_guarded),

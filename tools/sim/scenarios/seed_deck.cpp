@@ -58,7 +58,7 @@ const seed_card& card_of_seed(std::uint64_t seed) {
       {"restored-snapshot", {3, {}, {"early-snapshot"}}}, {"forked-snapshot", {2, {}, {"kept-fork"}}},
       {"recover", {3, {}, {"second-founding"}}},          {"one-way-links", {3, {"late-units"}}},
       {"brief-cuts", {3, {"witness-down"}, {"witness"}}}, {"only-addresses", {3, {}, {"sbd-missing"}}},
-      {"shutdown-lock", {2, {}, {"only-addresses"}}}};
+      {"shutdown-lock", {2, {}, {"only-addresses"}}},     {"isolation", {3, {"interrupted-fencing"}}}};
   const auto& card = seed_deck()[seed % seed_deck().size()];
   const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
   return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;

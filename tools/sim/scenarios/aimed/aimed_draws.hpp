@@ -26,6 +26,7 @@ void request_debug_starts(stage& s);
 void fail_restarts(stage& s);
 void fail_calls(stage& s);
 void fence_slowly(stage& s);
+void interrupt_fencing(stage& s); // the executor restarts when only one of two supplies is off
 
 // reconfigurations.cpp
 void rename_volumes(stage& s);        // or exchange their disks

@@ -71,4 +71,23 @@ void fence_slowly(stage& s) {
   });
 }
 
+// The request is cancelled too, or the next attempt would power both supplies on.
+void interrupt_fencing(stage& s) {
+  s.after(s.between(20s, 25s), [&s] {
+    const auto node = s.any_host(s.leader());
+    const auto* member = s.log().find(cluster::member_key{node});
+    if (member == nullptr) return;
+    command::directive request{.kind = command::directive_kind::fence, .subject = node.text, .boot = member->boot};
+    s.request(request);
+    s.after(s.between(2s, 3s), [&s, node, request]() mutable {
+      const auto* attempt = s.log().find(cluster::attempt_key{node});
+      if (attempt == nullptr) return;
+      request.lifted = true;
+      s.request(request);
+      s.after(s.between(50ms, 200ms),
+              [&s, executor = attempt->executor] { s.inject(100ms, faults::daemon_restart{executor}); });
+    });
+  });
+}
+
 } // namespace troupe::sim
