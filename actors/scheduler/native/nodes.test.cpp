@@ -127,6 +127,37 @@ TEST_CASE("a node that was fenced gets nothing new while the fencing may still l
   CHECK(w.why("only").nodes[0].use == node_use::candidate);
 }
 
+TEST_CASE("behind a closed gate, a resource is where it runs and not where it was assigned") {
+  world w(cluster_of(2, {plain("db")}));
+  w.commit();
+  w.log.run("db", "n1");
+  const auto fencing_fails = [&] {
+    REQUIRE(w.log.say(command::fence_failed{node_name{"n1"}, w.log.attempt_id("n1"), "no answer"}, "n2") ==
+            refusal::none);
+  };
+  SUBCASE("the failover is given up when the node returns unfenced") {
+    w.log.lose("n1");
+    w.log.attempt("n1", "n2");
+    w.commit();
+    REQUIRE(w.at("db") == "n2");
+    w.log.join("n1"); // in the same boot
+    w.log.probe("n1", "db", command::finding::started);
+    fencing_fails();
+    w.commit();
+    w.log.clock += 11s; // late-margin
+    w.log.say(command::tick{});
+    CHECK(w.at("db") == "n1");
+  }
+  SUBCASE("a node that reboots before it is missed keeps nothing waiting") {
+    w.log.operator_says(
+        command::fence_attempt{node_name{"n1"}, w.log.node("n1").boot, node_name{"n2"}, w.log.session("n2"), 1});
+    fencing_fails();
+    w.log.join("n1", 2);
+    w.log.probe("n1", "db");
+    CHECK(w.at("db") == "n2");
+  }
+}
+
 TEST_CASE("standby empties a node; lifted, what has moved stays away") {
   world w(cluster_of(2, {plain("db")}));
   w.commit();

@@ -147,13 +147,25 @@ config::role situation::target(std::size_t r) const {
   return resource.target;
 }
 
+static bool has_several_instances(const situation& now, std::size_t r) {
+  const auto& resource = now.config().resources[r];
+  const auto* group = now.group_of(r);
+  return resource.clone || resource.promotable || (group && group->clone);
+}
+
+// No action runs on a gated node, so a move away from it has not begun.
+static bool runs_behind_gate(const cluster::state& s, const situation& now, std::size_t r,
+                             const std::vector<present_place>& held) {
+  if (held.size() != 1 || now.use_of(held.front().node) != node_use::gated || has_several_instances(now, r)) return false;
+  const auto& node = now.config().nodes[held.front().node].name;
+  const auto* h = s.find(cluster::holder_key{now.config().resources[r].name, 0, node, cluster::member_of(s, node)->boot});
+  return h != nullptr && !h->value.open && std::holds_alternative<cluster::running>(h->value.now);
+}
+
 // Of a plain resource that may be active twice: one place, where it is wanted, else on a node that is up.
 std::vector<present_place> situation::held(std::size_t r) const {
   auto places = held_[r];
-  auto& resource = config_.resources[r];
-  auto* group = group_of(r);
-  bool many = resource.clone || resource.promotable || (group && group->clone);
-  if (many || places.size() < 2) return places;
+  if (has_several_instances(*this, r) || places.size() < 2) return places;
   auto rank = [&](const present_place& p) {
     auto* wanted = assigned_[r];
     bool here = wanted && std::any_of(wanted->begin(), wanted->end(),
@@ -166,15 +178,17 @@ std::vector<present_place> situation::held(std::size_t r) const {
 std::vector<present_place> situation::present(std::size_t r) const {
   if (unmanaged(r)) return held(r);
   if (target(r) == config::role::stopped) return {};
-  if (!assigned_[r]) return held(r);
+  if (!assigned_[r] || runs_behind_gate(state_, *this, r, held_[r])) return held(r);
   std::vector<present_place> places;
   if (assigned_[r]->empty()) { // a stop request has ended, and could not stop what is on a node in maintenance
     places = held(r);
     std::erase_if(places, [&](auto& p) { return uses_[p.node] != node_use::maintenance; });
   }
-  // A suspected node keeps what it holds, but not what was only on its way there.
+  // A suspected or gated node keeps what it holds, but not what was only on its way there.
   auto never_arrived = [&](std::size_t n) {
-    if (uses_[n] != node_use::keeps_only || std::ranges::count(held_[r], n, &present_place::node) > 0) return false;
+    if (uses_[n] != node_use::keeps_only && uses_[n] != node_use::gated) return false;
+    if (std::ranges::count(held_[r], n, &present_place::node) > 0) return false;
+    if (uses_[n] == node_use::gated) return true;
     return std::holds_alternative<cluster::under_suspicion>(cluster::member_of(state_, config_.nodes[n].name)->here);
   };
   for (auto& p : *assigned_[r]) {
