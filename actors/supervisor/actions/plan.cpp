@@ -17,6 +17,7 @@
 #include "actors/supervisor/actions/undone.hpp"
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/site_loss.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "messages/events/text.hpp"
 
 #include <fmt/format.h>
@@ -142,6 +143,16 @@ private:
 
   // --- what is supposed ---
 
+  // A file or a version from before a join removes the node, usually by mistake.
+  [[nodiscard]] std::string rejection_of(const config::cluster& next, refusal why) const {
+    if (why == refusal::still_holds)
+      for (const auto& n : s_.config().value.nodes)
+        if (!config::find_node(next, n.name) && !cluster::is_away(*cluster::member_of(s_, n.name)))
+          return fmt::format("it removes node {0}, which may still run resources. Keep the section [node.{0}], or run "
+                             "`troupe node remove {0}` first", n.name.text);
+    return std::string(plain_text(why));
+  }
+
   std::string suppose(const plan_question& asked) {
     const std::string by = "plan";
     if (asked.configuration) {
@@ -152,7 +163,7 @@ private:
       for (auto& d : c.restored.directives) d.expires.reset(); // these are dates, not cluster time
       auto before = s_.config().value.nodes;
       if (auto bad = say(c, self_, by); bad != refusal::none)
-        return "the configuration would be rejected: " + std::string(plain_text(bad));
+        return "the configuration would be rejected: " + rejection_of(*asked.configuration, bad);
       if (asked.settled) welcome_all_but(before);
       name_awaited_nodes();
     }
@@ -231,6 +242,10 @@ private:
     if (was == before.end())
       out_.others.push_back(
           fmt::format("{} is new: it gets resources after it has joined", n.name.text));
+    else if (was->addresses != n.addresses &&
+             std::ranges::all_of(was->addresses, [&](auto& a) { return std::ranges::count(n.addresses, a) > 0; }))
+      out_.others.push_back(
+          fmt::format("{} keeps its addresses. It uses a new one only if `listen` in its node.toml has it", n.name.text));
     else if (was->addresses != n.addresses)
       out_.others.push_back(
           fmt::format("{0} gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
@@ -465,6 +480,7 @@ private:
     if (storage)
       for (auto* d : shutters) add(*d);
     auto what = storage ? fmt::format("revoke the storage access of {}", target.text) : "fence " + target.text;
+    if (by.empty()) by = "a removed device";
     note(step_kind::fence, {}, target, fmt::format("{} with {}, executed by {}", what, by, a.executor.text),
          why.empty() ? "in progress" : std::string(why));
     auto kind = storage ? config::proof_kind::storage : config::proof_kind::power;

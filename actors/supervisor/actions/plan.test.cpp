@@ -208,6 +208,10 @@ TEST_CASE("what a daemon has to do is named") {
   CHECK(p.others ==
         lines{"n2 gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
               "n9 is new: it gets resources after it has joined"});
+  next = shop();
+  next.nodes[1].addresses.push_back({"10.9.9.9", 1});
+  CHECK(plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}}).others ==
+        lines{"n2 keeps its addresses. It uses a new one only if `listen` in its node.toml has it"});
 }
 
 TEST_CASE("who is away while what it holds is left alone: what comes of managing it again") {
@@ -271,7 +275,7 @@ TEST_CASE("a question that the kernel refuses is no plan") {
   CHECK(plan_of(w.log.s, {{}, {node_name{"n9"}}, {}}).refused == "cannot simulate the loss of n9: unknown node");
   auto bad = shop();
   bad.nodes.pop_back();
-  CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be rejected: "));
+  CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be rejected: it removes node n3"));
 }
 
 TEST_CASE("an operator sees what no node may run, and is not told of what he has stopped himself") {
