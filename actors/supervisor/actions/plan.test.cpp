@@ -275,6 +275,8 @@ TEST_CASE("a question that the kernel refuses is no plan") {
   CHECK(plan_of(w.log.s, {{}, {node_name{"n9"}}, {}}).refused == "cannot simulate the loss of n9: unknown node");
   auto bad = shop();
   bad.nodes.pop_back();
+  CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be rejected: "));
+  bad.devices.pop_back();
   CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be rejected: it removes node n3"));
 }
 
