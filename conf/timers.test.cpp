@@ -172,9 +172,9 @@ TEST_CASE("durations as text are exact") {
 
 TEST_CASE("the table has a line for every timer and every check") {
   auto text = conf::timers_text(of(2s));
-  CHECK(text.find("probe-interval       100ms    tolerate / 20                 ping interval for nodes") !=
+  CHECK(text.find("probe-interval       100ms    tolerate / 20                    ping interval for nodes") !=
         std::string::npos);
-  CHECK(text.find("cluster.toml, or the default  how long a node") != std::string::npos);
+  CHECK(text.find("cluster.toml, or the default     how long a node") != std::string::npos);
   CHECK(text.find("holds  seven nodes detect within tolerate") != std::string::npos);
   CHECK(text.find("1.7s + 200ms <= 2s") != std::string::npos);
   CHECK(text.find("BROKEN") == std::string::npos);
