@@ -57,7 +57,8 @@ public:
 
   [[nodiscard]] bool settled(instant end) const override {
     bool at_work = std::ranges::any_of(acts_, [&](auto& a) { return a.second + long_act <= end; });
-    return down_.empty() && last_up_ + settling <= end && !at_work && long_ended_ + 2 * still_for <= end;
+    return down_.empty() && last_up_ + settling <= end && !at_work && long_ended_ + 2 * still_for <= end &&
+           !shutdown_may_wait(end);
   }
 
   void at_end(instant end) override {
@@ -75,6 +76,16 @@ public:
   }
 
 private:
+  // A shutdown waits five minutes for the stop of an instance that only fencing can release (docs/reference/requests.md).
+  [[nodiscard]] bool shutdown_may_wait(instant end) const {
+    if (!last_ || !last_->find(cluster::directive_key{command::directive_kind::shutdown})) return false;
+    const auto is_blocked = [&](const auto& held) {
+      return held.first.boot != last_->find(cluster::member_key{held.first.node})->value.boot;
+    };
+    return std::ranges::any_of(last_->all<cluster::holder_key>(), is_blocked) &&
+           end < std::max(long_ended_, last_up_) + std::chrono::minutes{5} + settling;
+  }
+
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (configured_since() == at && configuration()->on_removal == config::removal_policy::release)
       for (auto& [slice, on] : runs_) {
