@@ -2,7 +2,7 @@
 //
 // Replicas that run different versions must compute the same state, byte for byte. Any change to the effect or the
 // encoding of a command is therefore a feature of a new level. A cluster starts at the level of its founder, and
-// command::level_set raises it once every member supports the new level. Levels up to 10 are released.
+// command::level_set raises it once every member supports the new level. Levels up to 11 are released.
 #pragma once
 
 #include <cstdint>
