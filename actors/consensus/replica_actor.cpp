@@ -280,9 +280,20 @@ void receive(replica_actor* self, const links::delivered& d) {
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
     state.calendars.heard(d.from, *a->calendar, env::now_of(self));
   state.quorum.heard(*state.core, d.from, read->sender, env::now_of(self));
-  state.core->receive(d.from, *read, env::now_of(self), state.effects);
+  if (state.set.serves_anybody || state.readers.admit(d.from, *read, state.core->log().chosen()))
+    state.core->receive(d.from, *read, env::now_of(self), state.effects);
   if (std::holds_alternative<tick>(read->body)) log_new_stalls(self);
   carry_out(self);
+}
+
+void serve_readers(replica_actor* self, const applied_up_to& progress) {
+  auto& state = self->state;
+  state.readers.applied(progress.slot);
+  if (progress.history && progress.history->configuration)
+    state.readers.set_members(progress.history->configuration->nodes);
+  const auto ready = state.readers.take_ready(state.core->log().chosen());
+  for (const auto& [from, question] : ready) state.core->receive(from, question, env::now_of(self), state.effects);
+  if (!ready.empty()) carry_out(self);
 }
 
 void after_applying(replica_actor* self) {
@@ -345,6 +356,7 @@ caf::behavior running(replica_actor* self) {
         self->state.level = std::max(self->state.level, a.level);
         self->state.core->applied(a.slot);
         self->state.guard->applied(a);
+        serve_readers(self, a);
         after_applying(self);
       },
       [=](replay_halted) { self->state.guard->halted(), after_applying(self); },

@@ -12,6 +12,7 @@
 #include "actors/consensus/calendars.hpp"
 #include "actors/consensus/compact_ticks.hpp"
 #include "actors/consensus/forks/fork_guard.hpp"
+#include "actors/consensus/log_readers.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/consensus/quorum_messages.hpp"
 #include "actors/consensus/store.hpp"
@@ -32,6 +33,7 @@ struct replica_settings {
   bool ignores_failed_sync = false; // a plant
   bool skips_boot_wait = false;     // a plant
   bool merges_forks = false;        // a plant
+  bool serves_anybody = false;      // a plant
   std::string consumes;             // a file that must be gone before the first word; empty: none
   caf::actor links;
   caf::actor root; // told: disk_failed
@@ -76,6 +78,7 @@ struct replica_actor_state {
   bool disk_lost = false;
   bool keeps_no_log = false; // see members_are
   restricted_nodes restricted;
+  log_readers readers;
   tick_roster roster;
   std::uint32_t level = 0; // of the cluster, as far as the log is applied
   std::optional<instant> settle_at; // the journal's last batch is not told from a torn one yet

@@ -69,6 +69,7 @@ enum class plant : std::uint8_t {
   merge_forks,
   ignore_certificates,
   found_without_asking,
+  trust_seeds,
   ignore_recovery,
   ignore_replacements,
   unprobed_is_stopped,

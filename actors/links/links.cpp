@@ -171,14 +171,13 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
                                                          transport::secret_bytes<32>(cookie_key));
   state.join_gate.emplace(state.board->me().key(), transport::secret_bytes<32>(join_cookie_key));
   state.board->set_plants({.redial_blocked_address = env->planted(env::plant::redial_blocked_address)});
-  if (!env->planted(env::plant::ignore_seed_addresses)) state.board->set_seeds(s.keys.nodes);
+  if (!env->planted(env::plant::ignore_seed_addresses)) state.board->set_seeds(std::move(s.seeds));
   state.paths = std::make_unique<transport::path_monitor>(*state.board, env->network);
   if (auto wrong = open(self, s.listen); !wrong.empty()) {
     env->log.write(env::log_level::error, "links", wrong);
     self->quit(caf::exit_reason::user_shutdown);
     return {};
   }
-  set_directory(self, std::move(s.keys));
 
   return {
       [=](post& p) {
@@ -196,6 +195,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
       },
       [=](network_said& n) {
         auto* datagram = std::get_if<transport::datagram_received>(&n.event);
+        if (datagram && !self->state.has_keys) return; // a rejection would be reported, although it may be a member
         if (datagram && transport::enrollment::is_request(datagram->data)) return on_join_request(self, *datagram);
         if (datagram && is_certificate(datagram->data)) return on_certificate_datagram(self, *datagram);
         if (self->state.paths->consume(n.event)) return;
@@ -220,6 +220,7 @@ caf::behavior links(links_actor* self, env::environment* env, const watching::di
       [=](const join_answer& a) { self->state.env->network.send(a.to, encode(a.what, a.id, self->state.board->me())); },
       [=](watch_streams& w) { self->state.stream_watchers.push_back(std::move(w.to)); },
       [=](keys_changed& k) {
+        self->state.has_keys = true;
         self->state.restricted = std::move(k.restricted);
         self->state.paths->set_own_networks(k.own_networks);
         set_directory(self, std::move(k.keys));

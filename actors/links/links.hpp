@@ -14,7 +14,7 @@ struct settings {
   node_name name;
   std::array<std::byte, 32> identity_seed{};
   std::vector<transport::endpoint> listen;
-  transport::directory_of_keys keys; // at first: the seeds
+  std::map<node_name, transport::pinned_node> seeds; // for their addresses; keys_changed says who is a peer
   transport::terms ours;
 };
 
@@ -24,6 +24,7 @@ struct links_state {
   std::unique_ptr<transport::path_monitor> paths;
   std::set<node_name> known; // to whom there are links
   std::set<node_name> restricted;
+  bool has_keys = false; // keys_changed has arrived
   transport::fill_random random;
   std::map<transport::message_kind, caf::actor> readers;
   std::vector<caf::actor> watchers;

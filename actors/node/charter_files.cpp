@@ -1,5 +1,6 @@
 #include "actors/node/charter_files.hpp"
 
+#include "messages/config/config_codec.hpp"
 #include "messages/types/digest.hpp"
 
 #include <algorithm>
@@ -28,9 +29,25 @@ std::optional<byte_buffer> checked(const byte_buffer& whole) {
   return sum == digest_of({content}) ? std::optional(std::move(content)) : std::nullopt;
 }
 
+// The lineage, the index, and the encoded configuration.
+std::optional<saved_members> parse_members(const byte_buffer& whole) {
+  saved_members out;
+  const auto lineage_size = out.lineage.bytes.size(), header_size = lineage_size + sizeof out.since.value;
+  const auto content = checked(whole);
+  if (!content || content->size() < header_size) return std::nullopt;
+  std::copy_n(content->begin(), lineage_size, out.lineage.bytes.begin());
+  out.since = log_index{get_le<std::uint64_t>(*content, lineage_size)};
+  auto nodes = config::decode_cluster(byte_view(*content).subspan(header_size));
+  if (!nodes) return std::nullopt;
+  out.nodes = std::move(*nodes);
+  return out;
+}
+
 } // namespace
 
-env::disk_request read_charter() { return {env::read_all{genesis_file}, env::read_all{reservation_file}}; }
+env::disk_request read_charter() {
+  return {env::read_all{genesis_file}, env::read_all{reservation_file}, env::read_all{members_file}};
+}
 
 charter_on_disk parse_charter(const env::disk_answer& answer) {
   charter_on_disk out;
@@ -45,6 +62,11 @@ charter_on_disk parse_charter(const env::disk_answer& answer) {
     if (content && content->size() == 8) out.reserved = journal_id{get_le<std::uint64_t>(*content, 0)};
     else out.damage += out.damage.empty() ? "the file reservation is damaged" : "; so is the file reservation";
   }
+  if (out.formed && answer.found.at(2)) {
+    out.members = parse_members(answer.results.at(2));
+    if (!out.members) out.damage += out.damage.empty() ? "the file members is damaged" : "; so is the file members";
+    else if (out.members->lineage != out.formed->lineage) out.members.reset(); // from before `troupe recover`
+  }
   return out;
 }
 
@@ -56,6 +78,14 @@ env::disk_request write_reservation(journal_id journal) {
   byte_buffer content;
   put_le(content, journal.value);
   return replace_whole(reservation_file, content);
+}
+
+env::disk_request write_members(const saved_members& members) {
+  byte_buffer content(members.lineage.bytes.begin(), members.lineage.bytes.end());
+  put_le(content, members.since.value);
+  const auto nodes = config::encode(members.nodes);
+  content.insert(content.end(), nodes.begin(), nodes.end());
+  return replace_whole(members_file, content);
 }
 
 } // namespace troupe::node

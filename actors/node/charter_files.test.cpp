@@ -23,8 +23,27 @@ genesis some_genesis() {
   return g;
 }
 
-env::disk_answer answer(const byte_buffer& genesis_bytes, const byte_buffer& reservation_bytes) {
-  return {{genesis_bytes, reservation_bytes}, {!genesis_bytes.empty(), !reservation_bytes.empty()}};
+env::disk_answer answer(const byte_buffer& genesis_bytes, const byte_buffer& reservation_bytes,
+                        const byte_buffer& members_bytes = {}) {
+  return {{genesis_bytes, reservation_bytes, members_bytes},
+          {!genesis_bytes.empty(), !reservation_bytes.empty(), !members_bytes.empty()}};
+}
+
+TEST_CASE("saved members count only if they are intact and belong to the stored cluster") {
+  const auto g = some_genesis();
+  const auto formed = content_of(write_genesis(g));
+  auto members = members_to_save({}, g.lineage, g.configuration, log_index{12}, true).value();
+  auto stored = content_of(write_members(members));
+  CHECK(parse_charter(answer(formed, {}, stored)).members == members);
+  CHECK_FALSE(parse_charter(answer({}, {}, stored)).members);
+
+  stored.back() ^= std::byte{1};
+  const auto damaged = parse_charter(answer(formed, {}, stored));
+  CHECK_FALSE(damaged.members);
+  CHECK_FALSE(damaged.damage.empty());
+
+  members.lineage = {};
+  CHECK_FALSE(parse_charter(answer(formed, {}, content_of(write_members(members)))).members);
 }
 
 TEST_CASE("what was written is read again; what was never written is not there") {

@@ -23,7 +23,7 @@ env::disk_request set_data_aside(byte_view listing, const genesis& formed, journ
   env::disk_request request, move_history, move_log;
   auto append = [&](const env::disk_request& steps) { request.insert(request.end(), steps.begin(), steps.end()); };
   for (const auto& name : names_in_listing(listing)) {
-    if (name.starts_with(fork_prefix))
+    if (name.starts_with(fork_prefix) || name == members_file)
       request.emplace_back(env::remove_file{name});
     else if (name == history::history_file || name == history::history_older)
       move_history.emplace_back(env::rename_to{name, fork_prefix + name});

@@ -1,5 +1,6 @@
 # The root of the local actor tree.
-core_sources += files('founder.cpp', 'charter_files.cpp', 'genesis_transfer.cpp', 'succession.cpp', 'drain.cpp')
+core_sources += files('founder.cpp', 'charter_files.cpp', 'genesis_transfer.cpp', 'succession.cpp', 'drain.cpp',
+  'peer_list.cpp')
 actor_sources += files(
   'fork_files.cpp',
   'limit_checks.cpp',
@@ -18,5 +19,6 @@ unit_tests += [['actors', files(
   'drain.test.cpp',
   'founder.test.cpp',
   'genesis_transfer.test.cpp',
+  'peer_list.test.cpp',
   'succession.test.cpp',
 )]]

@@ -3,6 +3,7 @@
 #include "actors/history/history.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "actors/node/root_fork.hpp"
+#include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
 
@@ -54,6 +55,15 @@ void ask_disk(root_actor* self, disk_step step, env::disk_request request) {
 
 namespace {
 
+void warn_of_ignored_seeds(root_actor* self) {
+  const auto& state = self->state;
+  if (!state.members) return;
+  for (const auto& seed : state.options.seeds)
+    if (const auto* n = config::find_node(state.members->nodes, seed.name); n == nullptr || n->key != seed.key)
+      say(self, env::log_level::info,
+          fmt::format("ignoring seed {} of node.toml: its key is not that of a known member", seed.name.text));
+}
+
 void on_charter(root_actor* self, const env::disk_answer& answer) {
   auto& state = self->state;
   auto read = parse_charter(answer);
@@ -64,19 +74,29 @@ void on_charter(root_actor* self, const env::disk_answer& answer) {
   if (!read.formed) {
     say(self, env::log_level::info, "this node is not in a cluster yet. To create one, run `troupe init`.");
     state.seek_at = env::now_of(self);
+    links::keys_changed seeds;
+    for (auto& seed : state.options.seeds) seeds.keys.nodes[seed.name] = seed;
+    self->send(state.links, std::move(seeds));
     return;
   }
   if (auto wrong = cluster::why_not(*read.formed); !wrong.empty()) return give_up(self, "cannot load the stored cluster: " + wrong);
   state.formed = std::move(read.formed);
+  state.members = std::move(read.members);
+  warn_of_ignored_seeds(self);
+  set_peers(self, state.formed->configuration);
   on_genesis_durable(self);
 }
 
 void on_disk(root_actor* self, root_disk_said& said) {
-  if (auto* failed = std::get_if<env::disk_failure>(&said.result)) return give_up(self, failed->what);
+  const auto* failed = std::get_if<env::disk_failure>(&said.result);
+  if (failed != nullptr && said.step != disk_step::members) return give_up(self, failed->what);
   switch (said.step) {
   case disk_step::charter: return on_charter(self, std::get<env::disk_answer>(said.result));
   case disk_step::reservation: return on_reservation_durable(self);
   case disk_step::genesis: return on_genesis_durable(self);
+  case disk_step::members:
+    self->state.members_unsaved = failed != nullptr;
+    if (failed != nullptr) say(self, env::log_level::warning, "cannot save the list of members: " + failed->what);
   }
 }
 
@@ -113,7 +133,7 @@ void spawn_links(root_actor* self) {
   s.name = state.options.name;
   s.identity_seed = state.options.identity_seed;
   s.listen = state.options.listen;
-  for (auto& seed : state.options.seeds) s.keys.nodes[seed.name] = seed;
+  for (auto& seed : state.options.seeds) s.seeds[seed.name] = seed;
   state.links = self->spawn<caf::monitored>(links::links, state.env, state.directory, std::move(s));
   self->send(state.links, links::subscribe{transport::message_kind::joining, caf::actor_cast<caf::actor>(self)});
 }

@@ -128,6 +128,9 @@ struct root_state {
   std::optional<std::pair<lineage_id, byte_buffer>> offered; // the encoded genesis that others may download
 
   std::shared_ptr<const config::cluster> configuration; // the present one, as far as the ledger has come
+  log_index configured_at;              // the entry at which the ledger reported it
+  std::optional<saved_members> members; // unset: this node has not joined yet
+  bool members_unsaved = false;         // the file could not be written
   std::optional<cluster::member> self; // our own record, as far as the ledger has come
   std::optional<session_id> session;   // this life's; unset: not joined
   bool stands = false;                 // see consensus/tie.hpp; as told to the replica
@@ -173,7 +176,7 @@ env::log_kind kind_of_exit(const caf::down_msg& down); // an actor that stops on
 void give_up(root_actor* self, const std::string& why, env::log_kind kind = {});
 void rearm(root_actor* self);
 
-enum class disk_step : std::uint8_t { charter, reservation, genesis };
+enum class disk_step : std::uint8_t { charter, reservation, genesis, members };
 void ask_disk(root_actor* self, disk_step step, env::disk_request request);
 
 // root_formation.cpp: from no cluster to one
@@ -192,6 +195,7 @@ bool takes_place_of(const genesis& next, const genesis& old);
 // root_membership.cpp: from a cluster to a session in it
 void start_cluster(root_actor* self);
 void live_by(root_actor* self, const config::cluster& c);
+void set_peers(root_actor* self, const config::cluster& c); // `c` counts only while no members are saved
 void on_standing(root_actor* self, cluster::standing_of_node& told);
 void on_membership_time(root_actor* self);
 bool may_join(const root_actor* self); // at join_at

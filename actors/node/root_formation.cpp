@@ -4,6 +4,7 @@
 #include "actors/node/root.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "messages/command/command_pieces.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -117,20 +118,27 @@ void take(root_actor* self, const node_name& from, const formation::form& f) {
   }
   state.formed = f.of;
   state.waiting_formed.push_back(from);
-  ask_disk(self, disk_step::genesis, write_genesis(f.of));
+  state.members.reset();
+  auto request = write_genesis(f.of);
+  request.insert(request.begin(), env::remove_file{members_file});
+  ask_disk(self, disk_step::genesis, std::move(request));
+}
+
+bool is_member(const root_state& state, const node_name& name) {
+  const auto* c = state.members ? &state.members->nodes : state.configuration.get();
+  return c != nullptr && config::find_node(*c, name) != nullptr;
 }
 
 void take(root_actor* self, const node_name& from, const formation::seek&) {
   auto& state = self->state;
   if (!state.genesis_durable) return;
-  auto* now = state.configuration.get();
-  bool member = now && std::any_of(now->nodes.begin(), now->nodes.end(), [&](auto& n) { return n.name == from; });
-  send_formation(self, from, formation::form{*state.formed, member});
+  if (is_member(state, from)) send_formation(self, from, formation::form{*state.formed, true});
 }
 
 void take(root_actor* self, const node_name& from, const formation::ask_genesis& asked) {
   const auto& offered = self->state.offered;
   if (!offered || offered->first != asked.lineage) return;
+  if (!self->state.founding && !is_member(self->state, from)) return;
   if (auto part = part_of_genesis(asked.lineage, offered->second, asked.offset)) send_formation(self, from, *part);
 }
 

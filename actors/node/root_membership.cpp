@@ -5,7 +5,6 @@
 #include "actors/node/root_certificates.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/types/backoff.hpp"
-#include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
 
@@ -13,47 +12,42 @@
 
 namespace troupe::node {
 
-// Only members of the configuration are known from now on, under the keys that it pins; and its `tolerate` counts.
-// Until this node has joined the configuration may be an old one, and all whom it names may be gone: the seeds are
-// known, too. Their keys count before those of the configuration that the cluster was formed with, and not before later
-// ones: a machine may have been replaced since either was written.
-void live_by(root_actor* self, const config::cluster& c) {
-  links::keys_changed known;
+// The keys of the seeds count before those of the configuration that the cluster was formed with, and not before later
+// ones.
+void set_peers(root_actor* self, const config::cluster& c) {
   auto& state = self->state;
-  bool founding = c == state.formed->configuration;
-  auto add_seeds = [&] {
-    for (auto& seed : state.options.seeds) {
-      auto& peer = known.keys.nodes[seed.name];
-      if (peer.key != seed.key) peer = seed; // otherwise its addresses stay, and the transport adds those of the seed
-      peer.on_demand = false;
-    }
-  };
-  if (!state.session && !founding) add_seeds();
+  auto peers = members_as_peers(state.members ? state.members->nodes : c, state.options.name);
+  const bool trusts_seeds = !state.members || (!state.session && state.env->planted(plant::trust_seeds));
+  if (trusts_seeds) add_seeds(peers, state.options.seeds, c == state.formed->configuration);
+  for (const auto& [name, key] : state.certificates.admitted)
+    if (auto& peer = peers.keys.nodes[name]; peer.key != key) peer = {name, key, {}};
+  self->send(state.links, links::keys_changed{std::move(peers.keys), peers.own_networks, std::move(peers.restricted)});
+}
+
+static void save_members(root_actor* self, const config::cluster& c) {
+  auto& state = self->state;
+  auto next = members_to_save(state.members, state.formed->lineage, c, state.configured_at, state.session.has_value());
+  if (!next && !(state.members && state.members_unsaved)) return;
+  if (next) state.members = std::move(next);
+  ask_disk(self, disk_step::members, write_members(*state.members));
+}
+
+void live_by(root_actor* self, const config::cluster& c) {
+  auto& state = self->state;
+  save_members(self, c);
   consensus::members_are members{{}, config::is_witness(c, state.options.name)};
   // Not before it has joined: a configuration that it reads on its way there may be one of long ago.
   members.keeps_no_log = state.session && config::is_light(c, state.options.name);
-  auto near = config::neighbours(c, state.options.name);
   for (auto& n : c.nodes) {
     members.members.push_back(n.name);
-    if (n.restricted) known.restricted.insert(n.name);
-    if (n.name == self->state.options.name) {
-      known.own_networks = n.addresses.size();
-      continue;
-    }
-    transport::pinned_node peer{n.name, n.key, {}, !near.contains(n.name)};
-    for (auto& a : n.addresses)
-      if (auto where = transport::make_endpoint(a.host, a.port)) peer.addresses.push_back(*where);
-    known.keys.nodes[n.name] = std::move(peer);
+    if (n.restricted) members.restricted.names.insert(n.name);
   }
-  if (!state.session && founding) add_seeds();
-  for (const auto& [name, key] : state.certificates.admitted)
-    if (auto& peer = known.keys.nodes[name]; peer.key != key) peer = {name, key, {}};
-  members.restricted = {known.restricted, config::electors(c)};
+  members.restricted.electors = config::electors(c);
   auto timers = conf::timers_of(c);
-  self->send(self->state.links, links::timers_are{timers});
-  self->send(self->state.links, std::move(known));
-  self->send(self->state.replica, consensus::timers_are{timers});
-  self->send(self->state.replica, std::move(members));
+  self->send(state.links, links::timers_are{timers});
+  set_peers(self, c);
+  self->send(state.replica, consensus::timers_are{timers});
+  self->send(state.replica, std::move(members));
 }
 
 namespace {
@@ -148,6 +142,7 @@ void start_cluster(root_actor* self) {
   r.segment_size = sizes.journal_segment;
   r.ignores_failed_sync = state.env->planted(plant::ignore_failed_sync);
   r.skips_boot_wait = state.env->planted(plant::skip_boot_wait);
+  r.serves_anybody = state.env->planted(plant::trust_seeds);
   r.merges_forks = state.env->planted(plant::merge_forks);
   if (state.env->plants) r.planted = state.env->plants->replica_flags();
   r.links = state.links;
@@ -176,6 +171,7 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
   auto& state = self->state;
   if (told.configuration_changed) {
     state.configuration = told.configuration;
+    state.configured_at = told.index;
     live_by(self, *told.configuration);
     start_alerts(self);
   }

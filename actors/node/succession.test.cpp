@@ -31,7 +31,7 @@ genesis formed(std::size_t voters = 3) {
 // n1's folder. All have joined, and db runs on n2; that is slot 1 to 5. Of these so many are known to be chosen.
 struct folder {
   explicit folder(genesis g = formed(), std::uint64_t chosen = 5, std::uint64_t missing = 0)
-    : charter{std::move(g), {}, {}} {
+    : charter{std::move(g), {}, {}, {}} {
     auto opened =
         consensus::store::open({old_lineage, n("n1"), machine}, {}, {}, journal_id{1}, consensus::min_segment_size);
     disk.run(opened.request);

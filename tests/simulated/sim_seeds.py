@@ -20,6 +20,7 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("3", "slow-boots"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),
                                  ("2", "kept-fork"), ("3", "early-snapshot"), ("3", "second-founding"),
+                                 ("3", "removed-seed"), ("5", "removed-seed"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
                                  ("3", "swapped-plugs"), ("3", "only-addresses"), ("5", "only-addresses"),
                                  ("3", "addresses"), ("3", "removals"))]
@@ -159,6 +160,7 @@ PLANTED = {
     "forget-operator-changes": "2",
     "ignore-certificates": "2",
     "found-without-asking": "2",
+    "trust-seeds": "1",
     "silence-is-proof": "2",
     "keep-old-proof": "1",
     "erase-other-claims": "1",
@@ -262,6 +264,7 @@ DRAW_OF = {"skip-boot-wait": "restored-snapshot", "merge-forks": "forked-snapsho
            "trust-missing-sbd": "sbd-missing",
            "swap-turns-at-restart": "restart-during-cut", "forget-operator-changes": "kept-fork",
            "ignore-certificates": "early-snapshot", "found-without-asking": "second-founding",
+           "trust-seeds": "removed-seed",
            "forget-lost-starts": "crashing-start",
            "trust-wrong-plug": "wrong-plug", "trust-swapped-plug": "swapped-plugs",
            "distrust-idle-supply": "one-supply", "keep-executor": "silent-devices",

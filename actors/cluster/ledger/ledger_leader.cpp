@@ -3,6 +3,7 @@
 #include "actors/cluster/trust/restrictions.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/command/command_codec.hpp"
+#include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
 
 #include <fmt/format.h>
@@ -117,6 +118,7 @@ static bool may_speak_for_others(const state& s, const node_name& node) {
 // would wait for their next try, which is not soon.
 void forwarded(ledger_actor* self, const links::delivered& d) {
   auto& state = self->state;
+  if (config::find_node(state.content.config().value, d.from) == nullptr) return; // a seed that is no member
   if (!state.leads) {
     if (state.leader != state.set.self) return pass_on(self, d);
     if (state.early_bytes > max_early) return;

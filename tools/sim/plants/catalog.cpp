@@ -172,6 +172,8 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      {}, "early-snapshot"},
     {plant::found_without_asking, "found-without-asking", "I1", "a founder does not ask the nodes without a vote", 3,
      {}, "second-founding"},
+    {plant::trust_seeds, "trust-seeds", "I1", "a node that restarts sends the log to a removed seed", 4, {},
+     "removed-seed"},
     {plant::ignore_recovery, "ignore-recovery", "I7", "a node that returns does not follow a recovered cluster", 2, {},
      "recover"},
 

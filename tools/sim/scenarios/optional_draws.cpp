@@ -168,6 +168,7 @@ const std::vector<row>& rows() {
       {early_snapshot_draw, script, 0, plan_early_snapshot, 2},
       {second_founding_draw, script, 0, plan_second_founding, 2},
       {"recover", script, 0, plan_recovery, 2},
+      {removed_seed_draw, script, 0, plan_removed_seed, 3},
       // SBD
       {"sbd-missing", script, 0, draw_sbd_missing},
       // Fencing

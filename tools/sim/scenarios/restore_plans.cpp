@@ -94,8 +94,26 @@ void plan_second_founding(scenario& s, random_source& random) {
   }
 }
 
+void plan_removed_seed(scenario& s, random_source& random) {
+  const auto& removed = s.machines.back();
+  const std::vector members(s.machines.begin(), s.machines.end() - 1);
+  s.plan = {{20s, 30s, faults::daemon_leaves{removed}}};
+  // A member that has missed the removal still takes the removed node for a peer.
+  if (members.size() > 3) s.plan.push_back({22s, 30s + random_delay(random, 5s), faults::daemon_leaves{members[1]}});
+  duration at = 70s;
+  for (const auto& node : members) {
+    auto others = members;
+    std::erase(others, node);
+    const auto off_for = 1s + random_delay(random, 3s);
+    s.plan.push_back({at, off_for, faults::power_loss{node}});
+    s.plan.push_back({at, 1s + random_delay(random, 30s), faults::partition{{node}, others}}); // it cannot join at once
+    at += 60s;
+  }
+  s.faults_for = at;
+}
+
 bool rewrites_history(const scenario& s, const draws& drawn) {
-  if (drawn.has(second_founding_draw)) return true;
+  if (drawn.has(second_founding_draw) || drawn.has(removed_seed_draw)) return true;
   return std::ranges::any_of(s.plan, [](const fault& f) {
     return std::holds_alternative<faults::disk_restored>(f.what) || std::holds_alternative<faults::recovered>(f.what);
   });

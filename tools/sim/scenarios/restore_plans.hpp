@@ -25,6 +25,10 @@ void plan_early_snapshot(scenario& s, random_source& random);
 inline constexpr std::string_view second_founding_draw = "second-founding";
 void plan_second_founding(scenario& s, random_source& random);
 
+// The last node is removed while it is offline, and starts again. It is still a seed of the others, which reboot.
+inline constexpr std::string_view removed_seed_draw = "removed-seed";
+void plan_removed_seed(scenario& s, random_source& random);
+
 [[nodiscard]] bool rewrites_history(const scenario& s, const draws& drawn);
 
 } // namespace troupe::sim

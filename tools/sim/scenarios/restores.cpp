@@ -21,6 +21,10 @@ void disk_restorer::struck(instant, const fault& f) {
   const auto* wiped = std::get_if<faults::disk_replaced>(&f.what);
   if (wiped != nullptr && world_.options().drawn.has(second_founding_draw) && k.find(wiped->node).value == 0)
     for (auto delay = 20s; delay < 80s; delay += 12s) k.after(delay, k.world(), [this] { found_again(); });
+  const auto* leaving = std::get_if<faults::daemon_leaves>(&f.what);
+  if (leaving != nullptr && world_.options().drawn.has(removed_seed_draw) &&
+      leaving->node == world_.options().plan.machines.back())
+    k.after(15s, k.world(), [this, node = leaving->node] { remove_node(node); });
   if (const auto* restored = std::get_if<faults::disk_restored>(&f.what)) restore(restored->node);
   if (const auto* recovered = std::get_if<faults::recovered>(&f.what)) recover(recovered->node);
 }
@@ -58,6 +62,14 @@ void disk_restorer::add_other_nodes() {
     added.addresses = {{text.substr(0, text.rfind(':')), machine.where.port}};
     next.devices.front().targets.push_back(machine.name);
   }
+  world_.people()->order_at(machine_index{0}, command::config_set{version_, std::move(next)});
+}
+
+void disk_restorer::remove_node(const node_name& node) {
+  if (!configuration_) return;
+  auto next = *configuration_;
+  std::erase_if(next.nodes, [&](const config::node& n) { return n.name == node; });
+  std::erase(next.devices.front().targets, node);
   world_.people()->order_at(machine_index{0}, command::config_set{version_, std::move(next)});
 }
 

@@ -25,6 +25,7 @@ private:
   void after_snapshot(const node_name& node);
   void add_other_nodes();
   void found_again();
+  void remove_node(const node_name& node);
 
   world& world_;
   std::map<node_name, files> snapshots_;

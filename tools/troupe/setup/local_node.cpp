@@ -129,8 +129,8 @@ result<void> read_membership(local_node& out) {
   if (!file) return tl::unexpected(file.error());
   auto bytes = troupe::view_of(file->text);
   env::disk_answer read;
-  read.found = {true, false};
-  read.results = {byte_buffer(bytes.begin(), bytes.end()), {}};
+  read.found = {true, false, false};
+  read.results = {byte_buffer(bytes.begin(), bytes.end()), {}, {}};
   auto charter = node::parse_charter(read);
   if (!charter.formed)
     return failure(out.settings.data + ": " + charter.damage + ". Start trouped, which fetches it from a seed.");

@@ -1,6 +1,7 @@
 #include "tools/troupe/setup/node_files.hpp"
 
 #include "actors/env/posix_basics.hpp"
+#include "actors/node/charter_files.hpp"
 #include "conf/membership/local_files.hpp"
 #include "conf/membership/node_text.hpp"
 
@@ -63,6 +64,7 @@ result<void> clear_removal(const local_node& node, bool same_cluster) {
         if (file.is_regular_file() && file.path() != marker)
           fs::rename(file, data / ".previous" / file.path().filename());
     }
+    fs::remove(data / node::members_file); // it may list none of today's members
     fs::remove(marker);
   } catch (const fs::filesystem_error& e) {
     return failure("cannot clear " + data.string() + ": " + e.code().message());

@@ -1,7 +1,8 @@
-// I1, I2, I3 and I7 after a restored snapshot, a recovery or a second founding.
+// I1, I2, I3 and I7 after a restored snapshot, a recovery or a second founding, and beside a removed node.
 //
 // Logs may differ and db may run twice only in the interval that the manual allows: from the moment a restored quorum
 // may start alone until shortly after the network has returned. Logs are never merged, also not in that interval.
+#include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
 #include "tools/sim/scenarios/restores.hpp"
@@ -49,6 +50,7 @@ public:
     last_applied_[who] = at;
     check_founding(at, who, what.lineage);
     if (what.after != nullptr) note_state(who, *what.after);
+    if (what.after != nullptr) check_removals(at, who, what.index, what.after->config().value);
     auto& versions = log_[{what.lineage, what.index}];
     auto& ours = versions.try_emplace(what.command, version{what.state}).first->second;
     ours.counts = ours.counts || at >= fork_until_;
@@ -71,7 +73,7 @@ public:
     for (const auto& [resource, nodes] : running_)
       if (nodes.empty()) report(end, "I7", resource + " does not run");
     for (std::uint32_t i = 0; i < names_.size(); ++i)
-      if (last_applied_[machine_index{i}] + time_to_resolve < end)
+      if (last_applied_[machine_index{i}] + time_to_resolve < end && !removed_at_.contains(machine_index{i}))
         report(end, "I7", fmt::format("n{} does not follow the log", i + 1));
     for (const auto& [who, has_it] : has_change_)
       if (was_changed_ && !has_it) report(end, "I2", fmt::format("n{} lacks an operator's change", who.value + 1));
@@ -91,6 +93,16 @@ private:
     for (const auto& [other, theirs] : lineage_of_)
       if (theirs != lineage && !recovers_)
         report(at, "I1", fmt::format("n{} and n{} belong to different clusters", who.value + 1, other.value + 1));
+  }
+
+  // A node that was offline during its removal never applies that entry, or a later one.
+  void check_removals(instant at, machine_index who, log_index index, const config::cluster& c) {
+    if (!restored_.empty() || recovers_) return; // then a configuration may lack a node that was not removed
+    for (std::uint32_t i = 0; i < names_.size(); ++i)
+      if (config::find_node(c, names_[i]) == nullptr && removed_at_.emplace(machine_index{i}, index).second)
+        count_case();
+    if (const auto removed = removed_at_.find(who); removed != removed_at_.end() && index >= removed->second)
+      report(at, "I1", fmt::format("n{} was removed, and has received index {}", who.value + 1, index.value));
   }
 
   void note_state(machine_index who, const cluster::state& s) {
@@ -117,6 +129,7 @@ private:
   instant restored_at_{}, connected_at_{}, fork_from_{}, fork_until_{};
   std::size_t configured_nodes_ = 0;
   std::map<machine_index, lineage_id> lineage_of_;
+  std::map<machine_index, log_index> removed_at_;
   std::map<machine_index, bool> has_change_; // in its latest state
   bool was_changed_ = false;
   std::map<std::pair<lineage_id, log_index>, std::map<digest, version>> log_;
