@@ -6,26 +6,11 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <sys/mman.h>
 #include <sys/wait.h>
 
 namespace troupe::agents {
 
 namespace runner_detail {
-
-// What a child reads: from memory, because it may hold passwords; and not through a pipe, which would have to be fed.
-tl::expected<descriptor, not_started> input_of(const std::string& text) {
-  descriptor file{text.empty() ? ::open("/dev/null", O_RDONLY | O_CLOEXEC) : ::memfd_create("input", MFD_CLOEXEC)};
-  std::size_t sent = 0;
-  while (file && sent < text.size()) {
-    auto n = ::write(file.get(), text.data() + sent, text.size() - sent);
-    if (n <= 0) break;
-    sent += static_cast<std::size_t>(n);
-  }
-  if (!file || sent < text.size() || (!text.empty() && ::lseek(file.get(), 0, SEEK_SET) != 0))
-    return tl::unexpected(not_started{errno, std::string("cannot buffer standard input: ") + std::strerror(errno)});
-  return file;
-}
 
 // Exit code as a shell says it; none: it has not ended.
 std::optional<int> reap(const child& process) {
@@ -59,6 +44,7 @@ using namespace runner_detail;
 
 process_runner::process_runner(loop::event_loop& loop, const options& where)
   : process_runner(loop, where.folder, nullptr) {
+  launcher_ = std::make_unique<launcher>(loop, where.on_thread_start);
   oom_score_ = where.oom_score;
   open_files_ = where.open_files;
   umask_ = where.umask;
@@ -70,6 +56,7 @@ process_runner::process_runner(loop::event_loop& loop, const options& where)
 process_runner::process_runner(loop::event_loop& loop, const std::string& folder, std::unique_ptr<enclosure> confines,
                                duration settle_time)
   : loop_(loop)
+  , launcher_(std::make_unique<launcher>(loop, nullptr))
   , files_(folder)
   , enclosure_(std::move(confines))
   , settle_(settle_time) {}
@@ -81,89 +68,15 @@ process_runner::~process_runner() {
     running_.clear();
     unreaped_.clear();
     look_.reset();
-    birth_.reset();
-    births_.clear();
+    launch_is_slow_.reset();
+    queued_.clear();
+    launcher_.reset();
   });
-}
-
-void process_runner::run(const scope_name& scope, command call, done on_end) {
-  loop_.post([this, wanted = birth_wanted{scope, std::move(call), std::move(on_end)}]() mutable {
-    TROUPE_ASSERT(births_.size() < max_running, "a node starts operations without bound");
-    births_.push_back(std::move(wanted));
-    if (!birth_) next_birth();
-  });
-}
-
-void process_runner::next_birth() {
-  birth_.reset();
-  if (births_.empty()) return;
-  auto first = std::move(births_.front());
-  births_.pop_front();
-  start(first.scope, first.call, first.on_end);
-  // Also behind the last one: who is asked for later in this turn waits for the next.
-  birth_ = std::make_unique<loop::timer>(loop_, duration{}, [this] { next_birth(); });
-}
-
-// Whoever asks for an end means what was asked for before as well.
-void process_runner::births_in(const place& where) {
-  auto rest =
-      std::stable_partition(births_.begin(), births_.end(), [&](const auto& b) { return !where.holds(b.scope); });
-  std::vector<birth_wanted> now{std::make_move_iterator(rest), std::make_move_iterator(births_.end())};
-  births_.erase(rest, births_.end());
-  for (auto& b : now) start(b.scope, b.call, b.on_end);
-}
-
-void process_runner::start(const scope_name& scope, command& call, done& on_end) {
-  if (auto there = running_.find(scope); there != running_.end()) {
-    there->second.waiting.push_back(std::move(on_end));
-    return;
-  }
-  TROUPE_ASSERT(running_.size() < max_running, "a node starts operations without bound");
-  auto launched = launch(scope, call);
-  if (!launched) {
-    if (launched.error().error_number != EBUSY) leave_or_clear(scope);
-    return on_end(launched.error());
-  }
-  auto& op = running_[scope] = std::move(*launched);
-  op.waiting.push_back(std::move(on_end));
-  op.exit =
-      std::make_unique<loop::readable_watch>(loop_, op.process.pidfd.get(), [this, scope] { program_ended(scope); });
-  if (call.timeout > duration{})
-    op.timeout = std::make_unique<loop::timer>(loop_, call.timeout, [this, scope] { timed_out(scope); });
-  leftovers_.erase(scope);
-  arm_look();
-}
-
-tl::expected<process_runner::operation, not_started> process_runner::launch(const scope_name& scope,
-                                                                            const command& call) {
-  if (call.arguments.empty()) return tl::unexpected(not_started{EINVAL, "no program was specified"});
-  auto lives = enclosure_->occupied({scope.slice, scope.scope});
-  if (!lives) return tl::unexpected(not_started{EAGAIN, not_known({scope.slice, scope.scope}, lives.error()).what});
-  if (*lives)
-    return tl::unexpected(not_started{EBUSY, survivors({scope.slice, scope.scope}).what + ", left over from an earlier operation"});
-  auto input = input_of(call.input);
-  if (!input) return tl::unexpected(std::move(input.error()));
-  auto files = files_.make(scope);
-  if (!files) return tl::unexpected(not_started{EIO, std::move(files.error().text)});
-  auto room = enclosure_->enter(scope);
-  if (!room) return tl::unexpected(not_started{EIO, std::move(room.error().text)});
-  auto environment = call.environment;
-  environment.try_emplace("XDG_SESSION_CLASS", "none");
-  auto born = spawn({call.arguments, environment, input->get(), files->output.get(), files->error_output.get(),
-                     files->record.get(), room->get(), oom_score_.empty() ? nullptr : oom_score_.c_str(), open_files_,
-                     umask_});
-  if (!born) return tl::unexpected(std::move(born.error()));
-  operation op;
-  op.process = std::move(*born);
-  op.grace = call.grace;
-  op.output = std::move(files->output);
-  op.error_output = std::move(files->error_output);
-  return op;
 }
 
 void process_runner::program_ended(const scope_name& scope) {
   auto found = running_.find(scope);
-  if (found == running_.end()) return;
+  if (found == running_.end() || !found->second.process.pidfd) return;
   auto& op = found->second;
   if (!op.status) op.status = reap(op.process);
   if (!op.status) return;
@@ -201,20 +114,22 @@ void process_runner::late_end(const scope_name& scope, const outcome& how) {
   auto found = running_.find(scope);
   if (found == running_.end()) return;
   auto& late = found->second;
-  if (!late.status) late.status = reap(late.process);
-  if (!late.status) reap_later(late);
+  if (!late.status && late.process.pidfd) late.status = reap(late.process);
+  if (!late.status && late.process.pidfd) {
+    late.exit.reset(); // a descriptor has one watch
+    reap_later(std::move(late.process));
+  }
   if (!std::holds_alternative<exited>(how)) return finish(scope, how);
   // The kernel takes a process out of its cgroup before it lets us wait for it. What is empty only then was killed.
   if (!late.status) late.status = 128 + SIGKILL;
   finish(scope, result_of(late));
 }
 
-void process_runner::reap_later(operation& op) {
-  op.exit.reset(); // a descriptor has one watch
-  auto pid = op.process.pid;
-  auto& [process, watch] = unreaped_[pid];
-  process = std::move(op.process);
-  watch = std::make_unique<loop::readable_watch>(loop_, process.pidfd.get(), [this, pid] {
+void process_runner::reap_later(child process) {
+  auto pid = process.pid;
+  auto& [kept, watch] = unreaped_[pid];
+  kept = std::move(process);
+  watch = std::make_unique<loop::readable_watch>(loop_, kept.pidfd.get(), [this, pid] {
     if (reap(unreaped_.at(pid).first)) unreaped_.erase(pid);
   });
 }

@@ -1,4 +1,4 @@
-// env.processes for real, on the event loop. An operation is one child (spawn.hpp) in an enclosure (cgroup or session),
+// env.processes for real, on an event loop of its own. An operation is one child (spawn.hpp) in an enclosure (cgroup or session),
 // with files for its output (scope_files.hpp); its pidfd wakes the loop. What it leaves behind lives on in its scope:
 // the service, also without us. Nobody waits for the end of output: a service may hold it open for ever.
 //
@@ -14,15 +14,15 @@
 // too, or held), moving the service back (systemd stops a session's scope at shutdown when it likes), and a change of
 // the machine's PAM files.
 //
-// A birth stops the loop for about a millisecond (spawn.hpp), and a join asks for one a resource. So they stand in
-// line: one in each turn of the loop, and what the network says comes between. A thousand in one go cost a leader its
-// followers. Rejected: a thread for births. What ends a scope would have to wait for it. Its price: an agent on a file
-// system that hangs (NFS) stops the loop, and with it the node, until execve answers; CLONE_VFORK waits for that.
+// Cgroups and /proc can block behind a starved process, so the daemon does not share this loop with its heartbeats.
+// Children are created on further threads (launcher.hpp), one at a time unless that is slow. The timeout of an
+// operation includes its launch.
 #pragma once
 
 #include "agents/processes.hpp"
 #include "agents/runner/enclosure.hpp"
 #include "agents/runner/ending.hpp"
+#include "agents/runner/launcher.hpp"
 #include "agents/runner/spawn.hpp"
 #include "transport/loop/watch.hpp"
 
@@ -32,6 +32,7 @@
 namespace troupe::agents {
 
 inline constexpr std::size_t max_running = 10'000; // operations at once
+inline constexpr duration slow_launch = std::chrono::milliseconds{10}; // then the next one does not wait for it
 inline constexpr duration look_at_output = std::chrono::seconds{1};
 inline constexpr duration look_at_flood = std::chrono::milliseconds{20}; // while a stream outgrows its cap many times
 inline constexpr duration look_at_leftovers = std::chrono::seconds{10}; // scopes whose operation has ended
@@ -51,6 +52,7 @@ public:
     std::string oom_score{}; // for the oom_score_adj of children; empty: they have ours
     std::uint64_t open_files = 0; // their soft RLIMIT_NOFILE; 0: they have ours
     std::uint32_t umask = 022;
+    std::function<void()> on_thread_start{}; // see launcher
   };
   process_runner(loop::event_loop& loop, const options& where);
   // With an enclosure of the caller's making, for tests.
@@ -74,7 +76,7 @@ public:
 
 private:
   struct operation {
-    child process;
+    child process; // without a pidfd until it is launched
     duration grace{};
     descriptor output, error_output;
     captured kept_output, kept_error; // what is kept of a stream that was cut
@@ -92,7 +94,14 @@ private:
     std::unique_ptr<enclosure::watch> changes{};
     std::unique_ptr<loop::timer> timer{};
     std::optional<int> unsent{}; // a signal
+    int signal = 0;              // the latest
   };
+  struct queued_launch {
+    scope_name scope;
+    command call;
+    done on_end;
+  };
+  struct launch;
 
   struct watched_process {
     descriptor pidfd;
@@ -110,15 +119,18 @@ private:
   [[nodiscard]] std::vector<process_stat> oldest_of(const watched& what) const;
   void watched_one_ended(std::string slice);
   void tell_of_end(watched_service& one, generation of);
-  void next_birth();
-  void births_in(const place& where);
-  void start(const scope_name& scope, command& call, done& on_end);
-  tl::expected<operation, not_started> launch(const scope_name& scope, const command& call);
+  void launch_next();
+  void launch_all_in(const place& where);
+  bool start(queued_launch& wanted); // true: a launch has begun
+  tl::expected<operation, not_started> begin_launch(const scope_name& scope, command call);
+  void launched(const scope_name& scope, tl::expected<child, not_started> result);
+  [[nodiscard]] std::vector<scope_name> launches_in(const place& where) const;
+  [[nodiscard]] result<bool> occupied(const place& where) const; // also by an open launch
   void program_ended(const scope_name& scope);
   [[nodiscard]] bool is_draining(const place& where) const;
   void timed_out(const scope_name& scope);
   void late_end(const scope_name& scope, const outcome& how);
-  void reap_later(operation& op); // somebody has to, or it stays a zombie
+  void reap_later(child process); // somebody has to, or it stays a zombie
   void finish(const scope_name& scope, const outcome& how);
   [[nodiscard]] exited result_of(operation& op);
   static bool keep_within_cap(operation& op); // true: it floods
@@ -140,14 +152,11 @@ private:
   [[nodiscard]] result<living> now_living() const;
   [[nodiscard]] std::vector<std::string> busy_among(std::vector<std::string> slices) const;
 
-  struct birth_wanted {
-    scope_name scope;
-    command call;
-    done on_end;
-  };
   loop::event_loop& loop_;
-  std::deque<birth_wanted> births_; // one a turn of the loop
-  std::unique_ptr<loop::timer> birth_;
+  std::unique_ptr<launcher> launcher_;
+  std::deque<queued_launch> queued_;
+  std::unique_ptr<loop::timer> launch_is_slow_; // set while the queue waits for a launch
+  std::set<scope_name> launching_;
   std::string oom_score_;
   std::uint64_t open_files_ = 0;
   std::uint32_t umask_ = 022;

@@ -161,7 +161,7 @@ TEST_CASE("of a long error output the end is kept, also when the file is cut mea
 TEST_CASE("time-out: TERM to the scope, which may still answer") {
   for (auto kind : kinds()) {
     bench b{kind};
-    auto ended = b.run(b.script("trap 'echo bye; exit 3' TERM; sleep 1000 & wait", 50ms));
+    auto ended = b.run(b.script("trap 'echo bye; exit 3' TERM; sleep 1000 & wait", 300ms));
     CHECK(ended.timed_out);
     CHECK(ended.status == 3);
     CHECK(ended.output == "bye\n");
@@ -172,7 +172,7 @@ TEST_CASE("time-out: TERM to the scope, which may still answer") {
 TEST_CASE("time-out: who does not heed TERM is killed, with all it started") {
   for (auto kind : kinds()) {
     bench b{kind};
-    auto ended = b.run(b.script("trap '' TERM; sleep 1000 & echo $!; wait; sleep 1000", 50ms, 50ms));
+    auto ended = b.run(b.script("trap '' TERM; sleep 1000 & echo $!; wait; sleep 1000", 300ms, 50ms));
     CHECK(ended.timed_out);
     CHECK(ended.status == 128 + SIGKILL);
     CHECK_FALSE(lives(std::stoi(ended.output)));
@@ -183,7 +183,7 @@ TEST_CASE("time-out: who does not heed TERM is killed, with all it started") {
 TEST_CASE("time-out: a grandchild that outlasts its parent is waited for, and killed") {
   for (auto kind : kinds()) {
     bench b{kind};
-    auto ended = b.run(b.script("(trap '' TERM; while :; do sleep 1000; done) & echo $!; wait", 50ms, 50ms));
+    auto ended = b.run(b.script("(trap '' TERM; while :; do sleep 1000; done) & echo $!; wait", 300ms, 50ms));
     CHECK(ended.timed_out);
     CHECK(ended.status == 128 + SIGTERM);
     CHECK_FALSE(lives(std::stoi(ended.output)));

@@ -22,7 +22,7 @@ void process_runner::end_scope(const scope_name& scope, duration grace, done on_
 }
 
 void process_runner::end(const place& where, duration grace, done on_end) {
-  births_in(where);
+  launch_all_in(where);
   auto [found, fresh] = endings_.try_emplace(where, under_way{ending{grace, settle_}, {}});
   found->second.waiting.push_back(std::move(on_end));
   if (!fresh) return; // one is under way
@@ -32,21 +32,24 @@ void process_runner::end(const place& where, duration grace, done on_end) {
 void process_runner::go_on(const place& where) {
   auto& under = endings_.at(where);
   auto now = now_of(loop_);
-  auto lives = enclosure_->occupied(where);
+  auto lives = occupied(where);
   if (!under.changes && lives.value_or(true)) {
     under.changes = enclosure_->observe(where, [this, where] { go_on(where); });
-    lives = enclosure_->occupied(where); // it may have changed before it was watched
+    lives = occupied(where); // it may have changed before it was watched
   }
   // Who cannot be looked at may live.
   switch (under.rules.advance(now, lives.value_or(true))) {
   case ending::step::empty: return ended(where, exited{0, false, {}, {}, false, under.rules.due().has_value()});
   case ending::step::stuck: return ended(where, lives ? survivors(where) : not_known(where, lives.error()));
-  case ending::step::term: under.unsent = SIGTERM; break;
-  case ending::step::kill: under.unsent = SIGKILL; break;
+  case ending::step::term: under.unsent = under.signal = SIGTERM; break;
+  case ending::step::kill: under.unsent = under.signal = SIGKILL; break;
   case ending::step::wait: break;
   }
+  const auto launches = launches_in(where);
+  if (!under.unsent) // a child that missed the signal may exist by now
+    for (const auto& scope : launches) send({scope.slice, scope.scope}, under.signal);
   if (under.unsent && send(where, *under.unsent)) under.unsent.reset();
-  bool in_the_dark = !lives || !under.changes || under.unsent;
+  bool in_the_dark = !lives || !under.changes || under.unsent || !launches.empty();
   auto next = *under.rules.due() - now;
   under.timer = std::make_unique<loop::timer>(loop_, in_the_dark ? std::min(next, look_again) : next,
                                               [this, where] { go_on(where); });
@@ -70,6 +73,7 @@ stuck process_runner::survivors(const place& where) const {
   auto all = enclosure_->members(where);
   if (!all) return not_known(where, all.error());
   const auto& left = *all;
+  if (left.empty() && !launches_in(where).empty()) return {"a process of " + where.text() + " is still being created"};
   std::string text = fmt::format("{} process(es) of {} still running", left.size(), where.text());
   for (std::size_t i = 0; i < std::min(left.size(), named); ++i)
     text += fmt::format("{} {} ({}, state {})", i == 0 ? ":" : ",", left[i].pid, left[i].program, left[i].state);
@@ -82,7 +86,7 @@ stuck process_runner::not_known(const place& where, const error& why) {
 
 void process_runner::leave_or_clear(const scope_name& scope) {
   place where{scope.slice, scope.scope};
-  if (!enclosure_->occupied(where).value_or(true)) return clear(where);
+  if (!occupied(where).value_or(true)) return clear(where);
   leftovers_.insert(scope);
   arm_look();
 }
@@ -161,8 +165,10 @@ result<living> process_runner::now_living() const {
     if (!lives) return tl::unexpected(std::move(lives.error()));
     if (*lives) found.operations.push_back(scope);
   }
-  for (const auto& b : births_)
+  for (const auto& b : queued_)
     if (std::ranges::find(found.operations, b.scope) == found.operations.end()) found.operations.push_back(b.scope);
+  for (const auto& scope : launching_)
+    if (std::ranges::count(found.slices, scope.slice) == 0) found.slices.push_back(scope.slice);
   std::sort(found.slices.begin(), found.slices.end());
   return found;
 }

@@ -27,6 +27,11 @@ std::vector<std::string> process_runner::busy_among(std::vector<std::string> sli
   const std::vector<process_stat> none;
   const auto everything = exact() ? none : all_processes().value_or(none); // one scan serves all sessions
   auto is_busy = [&](const scope_name& scope, const operation& op) {
+    if (launching_.contains(scope)) { // a launch that hangs must not keep other operations waiting
+      const auto created = enclosure_->members({scope.slice, scope.scope}).value_or(none);
+      return created.empty() || std::ranges::any_of(created, is_runnable);
+    }
+    if (!op.process.pidfd) return false;
     if (exact())
       return std::ranges::any_of(enclosure_->members({scope.slice, scope.scope}).value_or(none), is_runnable);
     return std::ranges::any_of(everything,
@@ -35,7 +40,7 @@ std::vector<std::string> process_runner::busy_among(std::vector<std::string> sli
   std::erase_if(slices, [&](const std::string& slice) {
     for (auto at = running_.lower_bound({slice, {}}); at != running_.end() && at->first.slice == slice; ++at)
       if (is_busy(at->first, at->second)) return false;
-    return std::ranges::none_of(births_, [&](const birth_wanted& b) { return b.scope.slice == slice; });
+    return std::ranges::none_of(queued_, [&](const queued_launch& q) { return q.scope.slice == slice; });
   });
   return slices;
 }

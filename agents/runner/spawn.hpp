@@ -6,7 +6,7 @@
 //
 // Rejected: posix_spawn (cannot place a child before glibc 2.39).
 // Only where clone3 is refused does the child write itself into cgroup.procs, before it does anything else
-// (measured: up to 26 ms, because the kernel waits for all its processors; and a VFORK stops the event loop as long).
+// (measured: up to 26 ms, because the kernel waits for all its processors; and a VFORK stops its thread as long).
 // clone_child.hpp says how the copy of our page tables is saved.
 #pragma once
 

@@ -96,7 +96,12 @@ TEST_CASE("what survives KILL is told as stuck, and its name stays taken") {
   auto how = ask({{"/bin/sleep", "0.5"}, {}, {}, 1ms, 1ms});
   REQUIRE(std::holds_alternative<stuck>(how));
   CHECK(std::get<stuck>(how).what == "1 process(es) of vip/1 still running: 4711 (nfsd, state D)");
-  CHECK(fake.sent == std::vector<int>{SIGTERM, SIGCONT, SIGKILL});
+  std::vector<int> sent; // a signal is repeated while the launch is open
+  loop.call([&] {
+    for (const int signal : fake.sent)
+      if (std::ranges::count(sent, signal) == 0) sent.push_back(signal);
+  });
+  CHECK(sent == std::vector<int>{SIGTERM, SIGCONT, SIGKILL});
   auto again = ask({{"/bin/true"}, {}, {}, generous, {}});
   CHECK(std::get<not_started>(again).error_number == EBUSY);
 }

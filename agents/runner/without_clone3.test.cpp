@@ -24,7 +24,7 @@ bool refuse_system_call(unsigned number, int error_number) {
          ::prctl(PR_SET_SECCOMP, long{SECCOMP_MODE_FILTER}, &program) == 0;
 }
 
-// Filters the event loop's thread, which launches the agents. False: the test must be skipped.
+// Filters the event loop's thread, and the launching threads that it starts. False: the test must be skipped.
 bool refuse_clone3(bench& b, int error_number) {
   bool installed = false;
   b.loop.call([&] { installed = refuse_system_call(SYS_clone3, error_number); });
@@ -36,10 +36,13 @@ TEST_CASE("without clone3, agents run in their cgroup, time out and report launc
   for (const auto kind : kinds())
     for (const int error_number : {ENOSYS, EPERM}) {
       bench b(kind);
-      if (!refuse_clone3(b, error_number)) return;
+      if (!refuse_clone3(b, ENOSYS)) return;
       std::thread([&] { // the constructor tests the cgroup in its caller's thread
         CHECK(refuse_system_call(SYS_clone3, error_number));
-        b.restart();
+        // glibc may need ENOSYS to create the launching thread, so only that thread gets the error under test.
+        process_runner::options where{b.folder / "run", b.cgroup_base};
+        where.on_thread_start = [error_number] { CHECK(refuse_system_call(SYS_clone3, error_number)); };
+        b.runner = std::make_unique<process_runner>(b.loop, where);
       })
           .join();
 

@@ -76,10 +76,14 @@ void precedence::over_others(const std::function<void()>& make) {
   ::sched_setscheduler(0, SCHED_OTHER, &normal);
 }
 
-void precedence::raise_this_thread() {
+bool precedence::try_to_raise_this_thread() {
   sched_param first{};
   first.sched_priority = ::sched_get_priority_min(SCHED_RR);
-  if (::sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &first) != 0) lacks("no real-time CPU priority", errno);
+  return ::sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &first) == 0;
+}
+
+void precedence::raise_this_thread() {
+  if (!try_to_raise_this_thread()) lacks("no real-time CPU priority", errno);
 }
 
 void precedence::lacks(const std::string& what, int error_number) {

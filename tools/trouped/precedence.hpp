@@ -4,7 +4,7 @@
 // - Memory is locked, so the daemon never waits for swap. Pages are locked on first use, so unused stacks cost nothing,
 //   but code that has never run is still read from disk once. Locking everything would triple the memory use.
 // - The OOM killer chooses any other process first.
-// - The event loop and the journal have real-time priority (SCHED_RR; sched(7)). Linux reserves 5% of each second for
+// - The event loop, the journal and the process runner have real-time priority (SCHED_RR; sched(7)). Linux reserves 5% of each second for
 //   other threads. Worker threads have normal priority, because a plan may be late but an answer may not.
 // - The limit of open files is raised, to allow a stream to each of a thousand nodes.
 //
@@ -27,6 +27,8 @@ public:
   void over_others(const std::function<void()>& make);
   // New threads and child processes do not inherit this priority.
   void raise_this_thread();
+  // The same from any thread, at any time. A failure is not recorded.
+  static bool try_to_raise_this_thread();
 
   // The oom_score_adj for child processes.
   [[nodiscard]] const std::string& usual_score() const { return usual_score_; }
