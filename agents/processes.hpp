@@ -39,6 +39,7 @@ struct command {
   std::string input;                              // on standard input, then end of file
   duration timeout{};                             // then TERM to the scope, and after `grace` KILL; 0: none
   duration grace{};
+  bool output_is_prose = false; // no program parses it, so every secret of the node can be masked in it
 };
 
 struct exited {

@@ -75,13 +75,32 @@ bool begins_something(const command& run) {
   return !run.input.empty() || (run.arguments.size() > 1 && std::ranges::count(actions, run.arguments[1]) > 0);
 }
 
-void mask(std::string& text, const std::vector<std::string>& values) {
-  for (const auto& value : values)
-    for (auto at = text.find(value); at != std::string::npos; at = text.find(value, at + conf::mask.size()))
-      text.replace(at, value.size(), conf::mask);
+void mask_output(exited& ended, const std::vector<std::string>& values, std::shared_ptr<const conf::secrets> of_node) {
+  if (ended.output.empty() && ended.error_output.empty()) return;
+  conf::secrets known;
+  known.set_base(std::move(of_node));
+  for (const auto& value : values) known.learn_value(value);
+  ended.output = known.masked_values_in(ended.output);
+  ended.error_output = known.masked_values_in(ended.error_output);
+}
+
+// Metadata is parsed, and needs no secret.
+bool prints_metadata(const command& run) {
+  return run.input.find("action=metadata\n") != std::string::npos ||
+         (run.arguments.size() > 1 && run.arguments[1] == "meta-data");
 }
 
 } // namespace
+
+secret_processes::secret_processes(processes& real, finder find, const variable_map& variables, conf::local_secrets all)
+  : real_(real)
+  , find_(std::move(find))
+  , all_(std::move(all)) {
+  auto known = std::make_shared<conf::secrets>();
+  for (const auto& [name, value] : variables) known->learn_variable(name, value);
+  variables_ = std::move(known);
+  for (const auto& [name, value] : variables) variable_names_.push_back(name);
+}
 
 std::vector<std::string> secret_processes::with_former(const std::string& slice,
                                                        const std::vector<std::string>& present) {
@@ -100,8 +119,7 @@ std::vector<std::string> secret_processes::with_former(const std::string& slice,
 
 void secret_processes::run(const scope_name& scope, command run, done on_end) {
   revealed all;
-  // Whoever only describes himself needs none, and what he says has to be read to the letter.
-  bool describes = run.input.find("action=metadata\n") != std::string::npos;
+  const bool describes = prints_metadata(run);
   reveal_environment(run, find_, all);
   reveal_input(run, describes ? [](const std::string&) { return std::optional<std::string>(""); } : find_, all);
   if (!all.missing.empty() && begins_something(run)) {
@@ -116,15 +134,15 @@ void secret_processes::run(const scope_name& scope, command run, done on_end) {
   add_plain_passwords(run, all.values);
   std::erase(all.values, "");
   all.values = with_former(scope.slice, all.values);
-  std::ranges::sort(all.values, std::ranges::greater{}, &std::string::size); // one may be part of another
-  if (all.values.empty()) return real_.run(scope, std::move(run), std::move(on_end));
-  real_.run(scope, std::move(run), [values = std::move(all.values), on_end = std::move(on_end)](outcome how) {
-    if (auto* ended = std::get_if<exited>(&how)) {
-      mask(ended->output, values);
-      mask(ended->error_output, values);
-    }
-    on_end(std::move(how));
-  });
+  // Troupe's own calls, such as those of systemctl, do not get the variables.
+  const bool has_variables =
+      std::ranges::all_of(variable_names_, [&](const std::string& name) { return run.environment.contains(name); });
+  auto of_node = run.output_is_prose && all_ ? all_() : run.output_is_prose || has_variables ? variables_ : nullptr;
+  real_.run(scope, std::move(run),
+            [values = std::move(all.values), of_node = std::move(of_node), on_end = std::move(on_end)](outcome how) {
+              if (auto* ended = std::get_if<exited>(&how)) mask_output(*ended, values, of_node);
+              on_end(std::move(how));
+            });
 }
 
 } // namespace troupe::agents

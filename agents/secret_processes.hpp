@@ -2,14 +2,16 @@
 // here, on the last step before the agent is started: in the environment of a resource's agent, on standard input of a
 // fence agent. So no actor, trace or log of ours has ever seen it. And if the agent repeats it, it is masked before
 // anybody hears of that. So is a password that stands in the configuration, and one that the same agent was told
-// earlier in the life of this daemon: it may have kept it. Rejected: to mask all passwords in what anybody says; some
-// answers are read to the letter, and a password may be one of their words.
+// earlier in the life of this daemon: it may have kept it. So are the values of [environment], which no other node
+// knows. The node's other secrets are masked only in prose: some answers are parsed, and a secret may be one of their words.
 //
 // What this node cannot read: nothing is begun without it (a start, a promotion, a call of a fence agent). But a stop
 // or a monitor goes on without that parameter, because a stop that fails costs the node.
 #pragma once
 
+#include "agents/environment.hpp"
 #include "agents/processes.hpp"
+#include "conf/secrets.hpp"
 
 #include <functional>
 #include <map>
@@ -24,9 +26,7 @@ class secret_processes final : public processes {
 public:
   using finder = std::function<std::optional<std::string>(const std::string& name)>;
 
-  secret_processes(processes& real, finder find)
-    : real_(real)
-    , find_(std::move(find)) {}
+  secret_processes(processes& real, finder find, const variable_map& variables = {}, conf::local_secrets all = {});
 
   void run(const scope_name& scope, command run, done on_end) override;
   void end_slice(const std::string& slice, duration grace, done on_end) override {
@@ -46,6 +46,9 @@ private:
 
   processes& real_;
   finder find_;
+  std::shared_ptr<const conf::secrets> variables_; // of [environment]
+  std::vector<std::string> variable_names_;
+  conf::local_secrets all_;
   std::map<std::string, std::vector<std::string>> told_; // by slice, the newest last
 };
 

@@ -111,6 +111,24 @@ TEST_CASE("a password that stands in the configuration is masked as well") {
   CHECK(ended.output == "action=off\nauth=off\npasswd=(secret)\nplug=3\n"); // "off" is an answer, too
 }
 
+TEST_CASE("the node's variables are masked for each program that gets them, and its other secrets only in prose") {
+  talkative real;
+  const variable_map variables{{"https_proxy", "http://svc:hunter2@proxy:3128"}};
+  auto all = std::make_shared<conf::secrets>();
+  all->learn_variable("https_proxy", variables.at("https_proxy"));
+  all->learn_value("active");
+  secret_processes masking(
+      real, [](const std::string&) { return std::optional<std::string>(); }, variables, [&] { return all; });
+  auto output_of = [&](bool prose) {
+    std::string out;
+    masking.run({"db", "1"}, {{"/agent"}, variables, "active\n", {}, {}, prose},
+                [&](outcome how) { out = std::get<exited>(how).output; });
+    return out;
+  };
+  CHECK(output_of(false) == "active\nhttps_proxy=(value of https_proxy)\n");
+  CHECK(output_of(true) == "(secret)\nhttps_proxy=(value of https_proxy)\n");
+}
+
 TEST_CASE("what an agent was once told stays masked when it has been replaced") {
   stage s;
   s.run(of_resource("start", "ipmi"));

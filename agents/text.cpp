@@ -79,4 +79,16 @@ std::string headline(std::string_view raw) {
   return out.substr(0, end).append(ellipsis);
 }
 
+std::string curl_word(std::string_view text) {
+  std::string out = "\"";
+  for (auto c : text) {
+    if (c == '"' || c == '\\') out += '\\';
+    if (c == '\n')
+      out += "\\n";
+    else
+      out += c;
+  }
+  return out + "\"";
+}
+
 } // namespace troupe::agents

@@ -19,4 +19,7 @@ std::string sentence(std::string_view raw);
 // The same for a description, of which the beginning is kept.
 std::string headline(std::string_view raw);
 
+// A word of curl's configuration, which it reads from standard input. Any user can read a command line.
+std::string curl_word(std::string_view text);
+
 } // namespace troupe::agents

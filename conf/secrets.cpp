@@ -1,7 +1,5 @@
 #include "conf/secrets.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -10,24 +8,17 @@ namespace troupe::conf {
 
 namespace secrets_detail {
 
-bool is_word(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
-}
+constexpr std::size_t least_anywhere = 4; // a shorter value is a word of many texts
+constexpr std::size_t least_variable = 6; // so are "true", "debug" and "UTC"
 
-// A short value is a word of many texts: there only a whole one counts.
-constexpr std::size_t least_anywhere = 4;
-
-std::string without(const std::string& text, const std::string& value, const std::string& shown) {
-  std::string out;
-  std::size_t from = 0;
-  for (auto at = text.find(value); at != std::string::npos; at = text.find(value, from)) {
-    auto end = at + value.size();
-    bool within = value.size() < least_anywhere &&
-                  ((at > 0 && is_word(text[at - 1])) || (end < text.size() && is_word(text[end])));
-    out.append(text, from, at - from).append(within ? value : shown);
-    from = end;
-  }
-  return out.append(text, from);
+// The word in which text[begin, end) lies. A name may contain dots, but a sentence may end with one.
+std::string_view word_around(std::string_view text, std::size_t begin, std::size_t end) {
+  auto in_name = [&](std::size_t at) { return is_word_character(text[at]) || text[at] == '.'; };
+  const auto least_end = end, first = begin - std::min(begin, config::max_name);
+  while (begin > first && in_name(begin - 1)) --begin;
+  while (end < std::min(text.size(), least_end + config::max_name) && in_name(end)) ++end;
+  while (end > least_end && text[end - 1] == '.') --end;
+  return text.substr(begin, end - begin);
 }
 
 // Where the value behind a name ends: a quoted one at its quote, any other with its line.
@@ -40,21 +31,21 @@ std::size_t end_of_value(const std::string& text, std::size_t at) {
 }
 
 // `password = "x"`, `"password": "x"`, `params.password: x -> y`
-std::string without_named(const std::string& text) {
+std::string without_named(const std::string& text, const std::set<std::string, std::less<>>& public_names) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
-    if (!is_word(text[at])) {
+    if (!is_word_character(text[at])) {
       out += text[at++];
       continue;
     }
     auto end = at;
-    while (end < text.size() && is_word(text[end])) ++end;
+    while (end < text.size() && is_word_character(text[end])) ++end;
     auto name = std::string_view(text).substr(at, end - at);
     out += name;
     at = end;
-    if (!is_secret_name(name)) continue;
     auto value = text.find_first_not_of("\"' \t", at);
     if (value == std::string::npos || (text[value] != '=' && text[value] != ':')) continue;
+    if (!is_secret_name(name) || (text[at] == ':' && public_names.contains(name))) continue;
     value = text.find_first_not_of(" \t", value + 1);
     if (value == std::string::npos || text[value] == '\n') continue;
     out.append(text, at, value - at).append(mask);
@@ -65,11 +56,8 @@ std::string without_named(const std::string& text) {
 
 } // namespace secrets_detail
 
-void secrets::add(const std::string& value, const std::string& shown) {
-  if (value.empty()) return;
-  values_.emplace(value, shown);
-  auto written = nlohmann::json(value).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  values_.emplace(written.substr(1, written.size() - 2), shown);
+void secrets::learn_value(const std::string& value, const std::string& shown) {
+  values_.add(value, shown);
 }
 
 // https://user:password@host/: where user and password stand.
@@ -90,13 +78,13 @@ static std::string_view token_in(std::string_view url) {
 // A short token may be a common word, as "alerts": it is one only behind its host.
 void secrets::add_address(const std::string& url) {
   constexpr std::size_t least_alone = 12;
-  add(std::string(login_in(url)));
+  learn_value(std::string(login_in(url)));
   auto token = token_in(url);
   if (token.empty()) return;
-  if (token.size() >= least_alone) return add(std::string(token));
+  if (token.size() >= least_alone) return learn_value(std::string(token));
   auto before = url.substr(0, url.size() - token.size());
   auto host = before.substr(before.find_last_of("/@", before.size() - 2) + 1);
-  add(host + std::string(token), host + std::string(mask));
+  learn_value(host + std::string(token), host + std::string(mask));
 }
 
 static void hide_address(std::string& url) {
@@ -169,16 +157,35 @@ config::cluster with_active_secrets(config::cluster proposed, const config::clus
 }
 
 void secrets::learn(const std::string& name, const std::string& value) {
-  if (is_secret_name(name)) return add(value);
+  if (is_secret_name(name)) return learn_value(value);
   if (auto shown = masked_value(name, value); shown != value && value.size() >= secrets_detail::least_anywhere)
-    add(value, shown);
-  for (const auto& password : embedded_passwords(value)) add(password);
+    learn_value(value, shown);
+  add_embedded(value);
+}
+
+// The login of a URL also appears in base64, as the header of HTTP's basic authentication.
+void secrets::add_embedded(std::string_view value) {
+  const auto passwords = embedded_passwords(value);
+  for (const auto& password : passwords) learn_value(password);
+  if (const auto login = login_in(value); !passwords.empty() && login.find(':') != std::string_view::npos)
+    learn_value(std::string(login));
+}
+
+void secrets::learn_variable(const std::string& name, const std::string& value) {
+  using namespace secrets_detail;
+  if (is_secret_name(name) && value.size() >= least_anywhere) return learn_value(value);
+  add_embedded(value.find("://") == std::string::npos ? "://" + value : value); // a proxy needs no scheme
+  if (value.size() >= least_variable) values_.add(value, "(value of " + name + ")", true);
 }
 
 void secrets::learn(const config::cluster& c) {
   for_each_sensitive(c, [this](std::string_view, const std::string&, const std::string& name,
                                const std::string& value) { learn(name, value); });
   for (const auto& a : c.alerts) learn(a);
+  for (const auto& n : c.nodes) names_.insert(n.name.text);
+  for (const auto& r : c.resources) names_.insert(r.name.text);
+  for (const auto& g : c.groups) names_.insert(g.name.text);
+  for (const auto& d : c.devices) names_.insert(d.name.text);
 }
 
 void secrets::learn(const config::alert& a) {
@@ -191,10 +198,17 @@ void secrets::learn(const config::alert& a) {
   for (const auto& recipient : a.recipients) add_address(recipient);
 }
 
+std::string secrets::masked_values_in(const std::string& text) const {
+  std::vector<masked_values::occurrence> found;
+  for (const auto* known = this; known != nullptr; known = known->base_.get()) known->values_.find(text, found);
+  std::erase_if(found, [&](const masked_values::occurrence& each) {
+    return names_.contains(secrets_detail::word_around(text, each.begin, each.end));
+  });
+  return replace_occurrences(text, std::move(found));
+}
+
 std::string secrets::masked(const std::string& text) const {
-  auto out = text;
-  for (const auto& [value, shown] : values_) out = secrets_detail::without(out, value, shown);
-  return secrets_detail::without_named(out);
+  return secrets_detail::without_named(masked_values_in(text), names_);
 }
 
 } // namespace troupe::conf

@@ -3,10 +3,13 @@
 // example; and whatever stands behind a name like `password` is masked, whoever wrote it. Pure.
 #pragma once
 
+#include "conf/masked_values.hpp"
 #include "conf/password_patterns.hpp"
 #include "messages/config/config.hpp"
 
-#include <map>
+#include <functional>
+#include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -19,21 +22,31 @@ config::cluster with_active_secrets(config::cluster proposed, const config::clus
 
 class secrets {
 public:
-  void learn(const config::cluster& c); // also how its values are written in JSON and TOML
+  // The names of its nodes, resources, groups and devices are public. They stay, also where they contain a password:
+  // a mask in their place would reveal it.
+  void learn(const config::cluster& c);
   void learn(const config::alert& a);
   void learn(const std::string& name, const std::string& value); // of a parameter or attribute
+  // Of [environment]. If it is no password, it is shown as "(value of NAME)", and a short one stays.
+  void learn_variable(const std::string& name, const std::string& value);
+  void learn_value(const std::string& value, const std::string& shown = std::string(mask));
+  // The values of `base` are masked too.
+  void set_base(std::shared_ptr<const secrets> base) { base_ = std::move(base); }
+
   [[nodiscard]] std::string masked(const std::string& text) const;
+  // Leaves what only looks like a password. For a text that a program reads, or that is cut into lines later.
+  [[nodiscard]] std::string masked_values_in(const std::string& text) const;
 
 private:
-  void add(const std::string& value, const std::string& shown = std::string(mask));
   void add_address(const std::string& url);
+  void add_embedded(std::string_view value);
 
-  struct longer_first {
-    bool operator()(const std::string& a, const std::string& b) const {
-      return a.size() != b.size() ? a.size() > b.size() : a < b;
-    }
-  };
-  std::map<std::string, std::string, longer_first> values_; // and what is shown for each; one may be part of another
+  masked_values values_;
+  std::set<std::string, std::less<>> names_;
+  std::shared_ptr<const secrets> base_;
 };
+
+// What only this node knows: the secrets that it can read, and its [environment]. Unset: nothing.
+using local_secrets = std::function<std::shared_ptr<const secrets>()>;
 
 } // namespace troupe::conf

@@ -1,7 +1,10 @@
 #include "actors/alerts/alerts.hpp"
 
+#include "actors/alerts/masked_event.hpp"
+#include "actors/cluster/large.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/quorum_messages.hpp"
+#include "actors/threads/offload.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/findings/kinds.hpp"
 
@@ -36,8 +39,10 @@ void carry_out(alerts_actor* self, const mailroom::call& c) {
   auto here = caf::actor_cast<caf::actor_addr>(self);
   // A name that no earlier life of this actor gave: run() would attach to that call, which was of another event.
   auto scope = std::to_string(state.life) + "-" + std::to_string(c.number);
+  if (state.set.local_secrets) state.secrets.set_local(state.set.local_secrets());
+  const auto shown = masked_event(*c.what, state.secrets.all());
   state.env->processes.run({std::string(agents::alert::slices) + c.how.name.text, scope},
-                           call_of(c.how, c.recipient, *c.what, state.cluster, state.set.commands),
+                           call_of(c.how, c.recipient, shown, state.cluster, state.set.commands),
                            [here, number = c.number, alert = c.how](const agents::outcome& how) {
                              if (auto alive = caf::actor_cast<caf::actor>(here))
                                caf::anon_send(alive, told_somebody{number, agents::alert::result_of(alert, how)});
@@ -84,6 +89,25 @@ void go_on(alerts_actor* self) {
   for (auto& each : state.room.step(env::now_of(self))) std::visit([self](auto& one) { carry_out(self, one); }, each);
   state.alarm.set(self, state.room.next_deadline());
   publish(self);
+}
+
+// No alert is sent before the passwords of these configurations are known.
+void learn_and_go_on(alerts_actor* self, cluster::configuration_list configurations) {
+  constexpr std::size_t most_on_the_loop = 200; // sections; they take a few milliseconds
+  std::size_t sections = 0;
+  for (const auto& c : configurations) sections += cluster::section_count(*c);
+  auto learn = [self, all = std::move(configurations)] { self->state.secrets.learn(all); };
+  if (sections > most_on_the_loop) return threads::offload_query(self, std::move(learn), [self] { go_on(self); });
+  learn();
+  go_on(self);
+}
+
+cluster::configuration_list new_configurations(const cluster::delta& d) {
+  cluster::configuration_list out;
+  for (const auto& each : d.changes)
+    if (const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each); c != nullptr && c->now)
+      out.emplace_back(c->now->shared, &c->now->value.value);
+  return out;
 }
 
 void follow(alerts_actor* self, const cluster::alert_progress_key& key, const command::alert_position* at) {
@@ -159,8 +183,14 @@ caf::behavior alerts(alerts_actor* self, env::environment* env, const watching::
   self->state.life = env->entropy.number();
   self->send(self->state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   return {
-      [=](const cluster::state_is& s) { begin(self, *s.whole), go_on(self); },
-      [=](const cluster::state_changed& s) { follow(self, *s.what), go_on(self); },
+      [=](const cluster::state_is& s) {
+        begin(self, *s.whole);
+        learn_and_go_on(self, cluster::configurations_of(*s.whole));
+      },
+      [=](const cluster::state_changed& s) {
+        follow(self, *s.what);
+        learn_and_go_on(self, new_configurations(*s.what));
+      },
       [=](const cluster::leader_is& l) { self->state.room.lead(l.ours), go_on(self); },
       [=](const consensus::quorum_change& q) { take(self, q), go_on(self); },
       [=](const told_somebody& t) {

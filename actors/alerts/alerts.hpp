@@ -6,6 +6,7 @@
 #include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/news.hpp"
 #include "actors/attributes/finding_publisher.hpp"
+#include "actors/cluster/known_secrets.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/watching/observed.hpp"
@@ -17,6 +18,7 @@ struct alerts_settings {
   caf::actor ledger;
   caf::actor replica;
   agents::alert::cluster_commands commands;
+  conf::local_secrets local_secrets{};
 };
 
 struct alerts_state {
@@ -24,6 +26,7 @@ struct alerts_state {
   alerts_settings set;
   news reader;
   mailroom room;
+  cluster::known_secrets secrets;
   std::map<std::string, std::string> failing; // the cause, by alert
   attributes::finding_publisher findings;
   std::string cluster;

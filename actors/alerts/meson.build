@@ -1,5 +1,5 @@
 # Who is told of what happens.
-core_sources += files('delivery_queue.cpp', 'repeat_filter.cpp', 'mark.cpp')
+core_sources += files('delivery_queue.cpp', 'repeat_filter.cpp', 'mark.cpp', 'masked_event.cpp')
 status_sources += files('mailroom.cpp', 'news.cpp')
 console_sources += files('alerts.cpp')
 

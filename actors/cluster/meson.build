@@ -158,3 +158,5 @@ unit_tests += [['cluster', files(
   'testing/restore.test.cpp',
   'testing/witness.test.cpp',
 )]]
+
+core_sources += files('known_secrets.cpp')

@@ -11,6 +11,7 @@
 #include "actors/watching/directory.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"
+#include "conf/secrets.hpp"
 #include "messages/console/console.hpp"
 #include "transport/identity.hpp"
 
@@ -50,6 +51,7 @@ struct node_options {
   tuning sizes;
   std::uint32_t founding_level = known_level; // of a cluster that this node creates
   std::function<void(const applied_command&)> on_applied; // the keyring of trouped; called from the actor that applies
+  conf::local_secrets local_secrets;                      // of the keyring
   std::function<void()> on_removal;                       // `troupe node remove` is shutting this node down
   watching::directory_ptr directory;                      // of this node's actors; unset: the node makes its own
 };

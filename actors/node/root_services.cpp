@@ -111,8 +111,8 @@ caf::actor spawn_alerts(root_actor* self) {
   const auto& here = state.options.resource_agents;
   return self->spawn<caf::monitored>(
       alerts::alerts, state.env, state.directory,
-      alerts::alerts_settings{
-          state.options.name, state.ledger, state.replica, {here.commands, here.control, here.variables}});
+      alerts::alerts_settings{state.options.name, state.ledger, state.replica,
+                              {here.commands, here.control, here.variables}, state.options.local_secrets});
 }
 
 caf::actor spawn_tracking(root_actor* self) {

@@ -115,6 +115,7 @@ agent_call made(const agent_place& here, const agents::ocf::operation& op) {
     out.call = {
         {{}, agents::lsb::word_for(op.action)}, agents::ocf::environment(here.where, op), {}, op.timeout, kill_grace};
     out.call.environment[agents::lsb::by_itself] = "yes";
+    out.call.output_is_prose = true;
     return out;
   }
   // conf lets no other standard in (conf::abilities); without a candidate it counts as not installed.
@@ -122,6 +123,7 @@ agent_call made(const agent_place& here, const agents::ocf::operation& op) {
     out.programs = std::move(*paths);
   out.refused = why_not_called(here.where, op.action, out.programs);
   out.call = {{{}, op.action}, agents::ocf::environment(here.where, op), {}, op.timeout, kill_grace};
+  out.call.output_is_prose = true;
   return out;
 }
 

@@ -151,7 +151,7 @@ TEST_CASE("health check: HTTP for an active systemd unit") {
   b.runs();
   const agents::exited active{0, false, "LoadState=loaded\nActiveState=active\nKillMode=control-group\n", {}};
   CHECK(runs_check(b.monitor_ends(active)));
-  CHECK(b.last_call.arguments.back() == "http://[fd00::1]:5000/");
+  CHECK(b.last_call.input == "url \"http://[fd00::1]:5000/\"\n");
   CHECK(b.last_call.environment.empty());
   b.ends(exit_of(22));
   CHECK(b.ends(active).starts_with("monitored failed 1: health check"));

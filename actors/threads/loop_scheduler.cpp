@@ -133,6 +133,7 @@ void loop_scheduler::stop() {
   loop_.call([this] {
     loop_.each_turn({});
     for (auto* job : std::exchange(ready_, {})) forget(job);
+    for (auto* job : std::exchange(giving_way_, {})) forget(job);
     // A thread on which an actor was spawned holds the system's logger, and the system waits for that to go.
     caf::logger::set_current_actor_system(nullptr);
   });
@@ -142,20 +143,25 @@ void loop_scheduler::stop() {
   clock_.cancel_all();
 }
 
+static bool gives_way(const caf::resumable& job) {
+  return job.subtype() == thinker::mark && dynamic_cast<const yielding_actor*>(&job) != nullptr;
+}
+
+void loop_scheduler::make_ready(caf::resumable* job) {
+  (gives_way(*job) ? giving_way_ : ready_).push_back(job);
+}
+
 loop_scheduler::lane* loop_scheduler::lane_of(const caf::resumable& job) {
   auto kind = job.subtype();
   if (kind == step_runner::mark) return &steps_;
   if (kind == first_thinker::mark) return &first_;
-  if (kind != thinker::mark) return nullptr;
+  if (kind != thinker::mark || gives_way(job)) return nullptr;
   return dynamic_cast<const plan_thinker*>(&job) != nullptr ? &plans_ : &questions_; // CAF has no further mark
 }
 
 void loop_scheduler::enqueue(caf::resumable* job) {
   auto* thinks = lane_of(*job);
-  if (!thinks && loop_.here()) {
-    ready_.push_back(job);
-    return;
-  }
+  if (!thinks && loop_.here()) return make_ready(job);
   std::unique_lock held(mutex_);
   if (off_) {
     held.unlock();
@@ -176,7 +182,7 @@ std::optional<instant> loop_scheduler::turn() {
   clock_.fire();
   {
     std::scoped_lock held(mutex_);
-    ready_.insert(ready_.end(), from_outside_.begin(), from_outside_.end());
+    for (auto* job : from_outside_) make_ready(job);
     from_outside_.clear();
   }
   auto ends = clock_.now() + longest_turn;
@@ -185,7 +191,12 @@ std::optional<instant> loop_scheduler::turn() {
     ready_.pop_front();
     let_run_until(job, max_throughput(), ends);
   }
-  if (!ready_.empty()) return instant{};
+  if (!giving_way_.empty()) {
+    auto* job = giving_way_.front();
+    giving_way_.pop_front();
+    let_run(job, 1);
+  }
+  if (!ready_.empty() || !giving_way_.empty()) return instant{};
   return clock_.next_deadline();
 }
 

@@ -10,7 +10,7 @@
 //
 // Limits: turn_length actors between two looks at the sockets, max-throughput (of CAF's configuration) messages each,
 // and no new message after longest_turn: a daemon that replays its log has thousands of messages for one actor, and
-// must be heard meanwhile.
+// must be heard meanwhile. Actors that give way (thinker.hpp) share one message a turn, after all others.
 #pragma once
 
 #include "actors/env/movable_clock.hpp"
@@ -84,12 +84,14 @@ private:
   };
   std::optional<instant> turn();
   void think(lane& of);
+  void make_ready(caf::resumable* job);
   lane* lane_of(const caf::resumable& job); // nullptr: no thinker
 
   loop::event_loop& loop_;
   priority_scope with_priority_;
   loop_clock clock_;
   std::deque<caf::resumable*> ready_; // the loop's thread's alone; each holds a reference, here and below
+  std::deque<caf::resumable*> giving_way_; // the same
 
   std::mutex mutex_;
   std::vector<caf::resumable*> from_outside_; // made ready by other threads

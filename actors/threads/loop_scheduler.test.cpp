@@ -86,6 +86,38 @@ TEST_CASE("actors run on the loop's thread, whoever speaks to them; a thinker do
   CHECK(got(of_thinker.get_future()) != loop);
 }
 
+TEST_CASE("actors that give way run on the loop's thread, after the others") {
+  on_a_loop t;
+  const auto spawn_yielding = [&] {
+    return t.system->spawn([](threads::yielding_actor* self, int) -> caf::behavior {
+      self->give_way();
+      return {[](const work& w) { w(); }};
+    }, 0);
+  };
+  const std::vector<caf::actor> readers{spawn_yielding(), spawn_yielding(), spawn_yielding()};
+  const auto first = t.plain(), second = t.plain();
+  for (const auto& each : readers) { // until they have begun
+    std::promise<std::thread::id> ran_on;
+    caf::anon_send(each, work{[&] { ran_on.set_value(std::this_thread::get_id()); }});
+    CHECK(got(ran_on.get_future()) == t.id_of_loop());
+  }
+  std::string order;
+  std::promise<void> done;
+  const auto note = [&](char who) {
+    order += who;
+    if (order.size() == 5) done.set_value();
+  };
+  t.loop.call([&] {
+    for (const auto& each : readers) caf::anon_send(each, work{[&] { note('r'); }});
+    caf::anon_send(first, work{[&] {
+                     note('1');
+                     caf::anon_send(second, work{[&] { note('2'); }});
+                   }});
+  });
+  got(done.get_future());
+  CHECK(order == "12rrr");
+}
+
 TEST_CASE("an alarm that is put off rings once, at the time that it was given last") {
   on_a_loop t;
   struct outcome {

@@ -21,7 +21,8 @@ namespace troupe::threads {
 namespace offloading {
 
 // CAF dereferences a null pointer when it spawns a function without arguments, so the work is one.
-caf::behavior run_step(step_runner* self, std::function<void()> given) {
+template <class Runner>
+caf::behavior run_step(Runner* self, std::function<void()> given) {
   return {[self, work = std::make_shared<std::function<void()>>(std::move(given))](step) {
     step_ended ended;
     try {
@@ -34,16 +35,24 @@ caf::behavior run_step(step_runner* self, std::function<void()> given) {
   }};
 }
 
-} // namespace offloading
-
-void offload(caf::event_based_actor* self, std::function<void()> work, std::function<void()> then) {
-  self->request(self->spawn(offloading::run_step, std::move(work)), caf::infinite, offloading::step{})
+void await_step(caf::event_based_actor* self, const caf::actor& runner, std::function<void()> then) {
+  self->request(runner, caf::infinite, step{})
       .await(
-          [then = std::move(then)](const offloading::step_ended& ended) {
+          [then = std::move(then)](const step_ended& ended) {
             if (ended.error) std::rethrow_exception(ended.error);
             then();
           },
           [self](const caf::error& e) { self->quit(e); });
+}
+
+} // namespace offloading
+
+void offload(caf::event_based_actor* self, std::function<void()> work, std::function<void()> then) {
+  offloading::await_step(self, self->spawn(offloading::run_step<step_runner>, std::move(work)), std::move(then));
+}
+
+void offload_query(caf::event_based_actor* self, std::function<void()> work, std::function<void()> then) {
+  offloading::await_step(self, self->spawn(offloading::run_step<thinker>, std::move(work)), std::move(then));
 }
 
 } // namespace troupe::threads

@@ -18,6 +18,9 @@ namespace troupe::threads {
 // that data after this call. All actors share the thread, so `work` takes time linear in the size of the cluster.
 void offload(caf::event_based_actor* self, std::function<void()> work, std::function<void()> then);
 
+// The same on a thread of normal priority, behind operators' queries. For work that the cluster does not wait for.
+void offload_query(caf::event_based_actor* self, std::function<void()> work, std::function<void()> then);
+
 // Short work is done at once: two changes of thread would cost more.
 inline void offload_if(bool is_long, caf::event_based_actor* self, std::function<void()> work,
                        std::function<void()> then) {

@@ -6,6 +6,8 @@
 
 #include "actors/env/caf.hpp"
 
+#include <atomic>
+
 namespace troupe::threads {
 
 class thinker : public caf::event_based_actor {
@@ -30,6 +32,18 @@ public:
   using caf::event_based_actor::event_based_actor;
   static constexpr auto mark = caf::resumable::io_actor; // no other actor here is one
   subtype_t subtype() const override { return mark; }
+};
+
+// An actor of the event loop that can give way to all others there. Any number of such actors then delays a heartbeat
+// by no more than a few handlers. For clients whose number and questions the operator does not control.
+class yielding_actor : public caf::event_based_actor {
+public:
+  using caf::event_based_actor::event_based_actor;
+  void give_way() { gives_way_ = true; }
+  subtype_t subtype() const override { return gives_way_ ? thinker::mark : caf::event_based_actor::subtype(); }
+
+private:
+  std::atomic<bool> gives_way_{false};
 };
 
 // Whether the actor has ended. Any thread may ask. A thinker checks the sender of a request before it begins, because

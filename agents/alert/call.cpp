@@ -2,6 +2,7 @@
 
 #include "agents/alert/run_as.hpp"
 #include "agents/fence/protocol.hpp"
+#include "agents/text.hpp"
 #include "messages/types/printable.hpp"
 
 #include <fmt/format.h>
@@ -53,6 +54,7 @@ command program_call(const config::alert& a, const std::string& recipient, const
                      const cluster_commands& commands) {
   command out;
   out.arguments = {a.program};
+  out.output_is_prose = true;
   out.environment = base_environment(commands.variables, commands.folder);
   for (const auto& each : a.params)
     if (each.first == "LANG" || each.first.starts_with("LC_")) out.environment.erase("LC_ALL"); // it overrides them
@@ -63,19 +65,6 @@ command program_call(const config::alert& a, const std::string& recipient, const
     out.environment["CRM_notify_" + name] = value;
   }
   return out;
-}
-
-// A word of curl's configuration.
-std::string quoted(const std::string& text) {
-  std::string out = "\"";
-  for (auto c : text) {
-    if (c == '"' || c == '\\') out += '\\';
-    if (c == '\n')
-      out += "\\n";
-    else
-      out += c;
-  }
-  return out + "\"";
 }
 
 nlohmann::ordered_json json_body(const config::alert& a, const std::string& recipient, const event& e,
@@ -99,7 +88,9 @@ nlohmann::ordered_json slack_body(const event& e, const std::string& cluster) {
   return {{"text", text}};
 }
 
-command hook_call(const config::alert& a, const std::string& recipient, const event& e, const std::string& cluster) {
+command hook_call(const config::alert& a, const std::string& recipient, event e, const std::string& cluster) {
+  e.text = printable(e.text, "\n\t"); // the receiver decodes the JSON, and may print it
+  for (auto& [name, value] : e.facts) value = printable(value, "\n\t");
   auto body = a.format == config::alert_format::slack ? slack_body(e, cluster) : json_body(a, recipient, e, cluster);
   command out;
   out.arguments = {web_client, "--disable", "--config", "-"}; // nobody's .curlrc
@@ -107,17 +98,17 @@ command hook_call(const config::alert& a, const std::string& recipient, const ev
   // Who sends us elsewhere was not told: curl fails at the first redirection, and a password goes to no other host.
   out.input = fmt::format("url = {}\ngloboff\nsilent\nshow-error\nfail\nlocation\nmax-redirs = 0\n"
                           "proto = \"=http,https\"\nmax-time = {}\n",
-                          quoted(a.url), std::chrono::ceil<std::chrono::seconds>(a.timeout).count());
+                          curl_word(a.url), std::chrono::ceil<std::chrono::seconds>(a.timeout).count());
   // curl replaces its own headers, but would send both of two that it is given.
   if (std::ranges::none_of(a.params, [](const auto& p) { return ::strcasecmp(p.first.c_str(), "Content-Type") == 0; }))
     out.input += "header = \"Content-Type: application/json\"\n";
   // Without capath, Debian's curl would also trust the system's directory of certificates.
-  if (!a.ca_file.empty()) out.input += "cacert = " + quoted(a.ca_file) + "\ncapath = \"/dev/null\"\n";
-  if (!a.proxy.empty()) out.input += "proxy = " + quoted(a.proxy) + "\n";
+  if (!a.ca_file.empty()) out.input += "cacert = " + curl_word(a.ca_file) + "\ncapath = \"/dev/null\"\n";
+  if (!a.proxy.empty()) out.input += "proxy = " + curl_word(a.proxy) + "\n";
   out.input += "write-out = \"%{http_code}\"\n";
   for (const auto& [name, value] : a.params)
-    out.input += "header = " + quoted(value.empty() ? name + ";" : name + ": " + value) + "\n";
-  out.input += "data-binary = " + quoted(body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)) + "\n";
+    out.input += "header = " + curl_word(value.empty() ? name + ";" : name + ": " + value) + "\n";
+  out.input += "data-binary = " + curl_word(body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)) + "\n";
   out.input += "output = \"/dev/null\"\n";
   return out;
 }

@@ -20,12 +20,14 @@ static std::string expanded(std::string text, const local_node& node) {
   return text;
 }
 
-static std::vector<std::string> http_arguments(const std::string& url, local_node node) {
+// The URL may contain a token, so curl reads it from standard input.
+static void set_http_call(command& out, const std::string& url, local_node node) {
   if (node.address.find(':') != std::string::npos) node.address = "[" + node.address + "]";
   // --disable ignores .curlrc. The environment is empty, so no proxy applies.
   // Unlike --write-out, --dump-header prints the status even if curl is killed later.
-  return {curl,          "--disable", "--silent",  "--show-error",  "--fail", "--globoff", "--proto",
-          "=http,https", "--output",  "/dev/null", "--dump-header", "-",      "--url",     expanded(url, node)};
+  out.arguments = {curl,          "--disable", "--silent",  "--show-error",  "--fail", "--globoff", "--proto",
+                   "=http,https", "--output",  "/dev/null", "--dump-header", "-",      "--config",  "-"};
+  out.input = "url " + curl_word(expanded(url, node)) + "\n";
 }
 
 // The status after any interim responses (1xx); 0: there is none.
@@ -51,11 +53,15 @@ command program_for(const config::health_check& check, const local_node& node,
                     const std::map<std::string, std::string>& agent_environment) {
   command out{{}, {}, {}, check.timeout, kill_grace};
   if (check.command.empty()) {
-    out.arguments = check.http.empty() ? tcp_arguments(check.tcp, node) : http_arguments(check.http, node);
+    if (check.http.empty())
+      out.arguments = tcp_arguments(check.tcp, node);
+    else
+      set_http_call(out, check.http, node);
     return out;
   }
   for (const auto& argument : check.command) out.arguments.push_back(expanded(argument, node));
   out.environment = agent_environment;
+  out.output_is_prose = true;
   return out;
 }
 

@@ -76,6 +76,7 @@ command operation::read_journal() const {
   auto out = program({"/usr/bin/journalctl", "--unit=" + unit_, "--lines=" + std::to_string(max_tail_lines), "--boot",
                       "--output=cat", "--quiet", "--no-pager"});
   out.timeout = journal_timeout;
+  out.output_is_prose = true;
   return out;
 }
 

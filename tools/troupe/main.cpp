@@ -6,6 +6,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/version/build_name.hpp"
+#include "transport/enrollment/token.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -51,6 +52,14 @@ static std::string unknown_command(const CLI::App& app, const std::vector<std::s
   return "unknown command '" + words[0] + "'; " + conf::suggestion(words[0], names, "commands");
 }
 
+// Any user can read a command line, and `troupe join` runs for a while.
+static void overwrite_join_tokens(int argc, char** argv) {
+  using transport::enrollment::token_prefix;
+  for (int i = 1; i < argc; ++i)
+    if (const std::string_view word = argv[i]; word.starts_with(token_prefix))
+      std::fill(argv[i] + token_prefix.size(), argv[i] + word.size(), 'x');
+}
+
 // Whoever asked for JSON gets it, though what he asked could not be parsed.
 static int bad_usage(const std::string& why, int argc, char** argv) {
   bool json = std::any_of(argv, argv + argc, [](std::string_view each) { return each == "--json"; });
@@ -72,6 +81,7 @@ int main(int argc, char** argv) {
              "3 the daemon cannot be reached.");
   work chosen;
   const std::vector<std::string> typed(argv + std::min(argc, 1), argv + argc);
+  overwrite_join_tokens(argc, argv);
   add_commands(app, chosen, typed);
   auto words = usual_spelling(troupe::manual::read(app), typed);
   if (auto fault = unknown_command(app, words); !fault.empty()) {

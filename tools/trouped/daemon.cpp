@@ -100,6 +100,7 @@ struct world {
   loop::loop_network network;
   loop::loop_control control;
   std::unique_ptr<env::posix_disk> disk;
+  loop::event_loop runner_loop;
   agents::process_runner processes;
   env::posix_entropy entropy;
   env::posix_calendar calendar;
@@ -112,8 +113,10 @@ struct world {
     : network(on)
     , control(on, std::move(others))
     , disk(std::move(opened))
-    , processes(on, places)
-    , watchdog_device(what.watchdog, std::filesystem::path(what.control).replace_filename("watchdog-running")) {}
+    , processes(runner_loop, places)
+    , watchdog_device(what.watchdog, std::filesystem::path(what.control).replace_filename("watchdog-running")) {
+    runner_loop.call(precedence::try_to_raise_this_thread); // fencing and stops wait for it
+  }
 };
 
 // What no other daemon may have meanwhile.
@@ -146,8 +149,11 @@ void write_or_warn(const std::string& path, const std::string& content, env::log
 
 ending live(caf::actor_system& system, loop::event_loop& on, world& real, settings& what, env::log_sink& log,
             const env::disk_space_reader& data_space, const env::pacemaker_reader& pacemaker, const readiness& ready) {
-  keyring keys(what.node.name, conf::identity(what.node.identity_seed));
-  agents::secret_processes processes(real.processes, [&keys](const std::string& name) { return keys.find(name); });
+  const auto& variables = what.node.resource_agents.variables;
+  keyring keys(what.node.name, conf::identity(what.node.identity_seed), variables);
+  what.node.local_secrets = [&keys] { return keys.confidential(); };
+  agents::secret_processes processes(
+      real.processes, [&keys](const std::string& name) { return keys.find(name); }, variables, what.node.local_secrets);
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
   env::environment environment{real.network, *real.disk, processes, real.entropy, real.calendar, log, what.host,
                                what.watchdog.empty() ? nullptr : &real.watchdog, real.addresses.get()};
@@ -163,7 +169,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
                            console::console_settings{&real.control, what.control, what.node.name, root, masters(),
                                                      {name_of_user, number_of_group}, data_space, pacemaker,
                                                      what.node.resource_agents, what.node.fence_agents,
-                                                     build_name()});
+                                                     build_name(), what.node.local_secrets});
   on_end_of(talk, end);
 
   // The first signal asks the node to leave, which takes as long as its services need; the second one ends it at once.
@@ -247,6 +253,7 @@ result<ending> run(settings what, env::posix_log& log) {
   places.oom_score = ours.usual_score();
   places.open_files = ours.usual_files();
   places.umask = what.agent_umask;
+  places.on_thread_start = precedence::try_to_raise_this_thread;
   world real(on, std::move(*disk), places, what, viewers(what.viewers, log)); // gone before the system
   // Leases are renewed on its thread, so it needs the priority of the event loop.
   real.addresses = agents::address::make_linux_host(

@@ -6,6 +6,21 @@
 
 namespace troupe::daemon {
 
+keyring::keyring(node_name self, const conf::identity& who, agents::variable_map variables)
+  : self_(std::move(self))
+  , who_(who)
+  , variables_(std::move(variables)) {
+  list_confidential();
+}
+
+void keyring::list_confidential() {
+  auto all = std::make_shared<conf::secrets>();
+  for (const auto& [name, value] : variables_) all->learn_variable(name, value);
+  for (const auto& [name, each] : all_) all->learn_value(each.value.value_or(""));
+  for (const auto& value : former_) all->learn_value(value);
+  confidential_ = std::move(all);
+}
+
 // After a snapshot the log goes on somewhere else, and after a recovery it is another one.
 void keyring::follow(const cluster::applied_command& c) {
   bool goes_on = c.lineage == lineage_ && c.index == last_.next();
@@ -27,10 +42,16 @@ void keyring::read(const cluster::state& s) {
     auto& sealed = at->second.value.value;
     auto known = all_.find(name);
     now[name] = known != all_.end() && known->second.sealed == sealed
-                    ? std::move(known->second)
+                    ? known->second
                     : secret{sealed, conf::open_sealed(who_, name, sealed)};
   }
+  if (now == all_) return;
+  for (auto& [name, old] : all_)
+    if (auto next = now.find(name); old.value && (next == now.end() || next->second.value != old.value))
+      former_.push_back(std::move(*old.value));
+  while (former_.size() > max_former_secrets) former_.pop_front();
   all_ = std::move(now);
+  list_confidential();
 }
 
 std::optional<std::string> keyring::find(const std::string& name) const {

@@ -4,7 +4,6 @@
 
 namespace troupe::transport::enrollment {
 
-static constexpr std::string_view token_prefix = "troupe1_";
 static constexpr int token_alphabet = sodium_base64_VARIANT_URLSAFE_NO_PADDING;
 
 static std::uint32_t token_checksum(byte_view data) {

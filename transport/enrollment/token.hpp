@@ -7,6 +7,7 @@
 namespace troupe::transport::enrollment {
 
 inline constexpr std::size_t max_contacts = 3;
+inline constexpr std::string_view token_prefix = "troupe1_";
 
 struct contact {
   endpoint address{};

@@ -1,5 +1,6 @@
 #include "actors/cluster/ledger/ledger.hpp"
 
+#include "actors/cluster/known_secrets.hpp"
 #include "actors/cluster/large.hpp"
 #include "actors/cluster/ledger/config_patches.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
@@ -194,6 +195,9 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
         } catch (const std::logic_error& e) { // a bug in a query must not restart the ledger
           return caf::make_error(caf::sec::runtime_error, std::string("internal error: ") + e.what());
         }
+      },
+      [=](ask_configurations) {
+        return configurations_are{configurations_of(self->state.content), self->state.content.constitution().level};
       },
       [=](ask_state) {
         return state_is{copy_of_content(self), self->state.halted, false, time_now(self)};

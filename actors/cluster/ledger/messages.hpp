@@ -41,6 +41,11 @@ struct state_read {
   console::answer what;
   std::string halted; // see state_is
 };
+struct ask_configurations {}; // answered with configurations_are, which copies nothing
+struct configurations_are {
+  std::vector<std::shared_ptr<const config::cluster>> all; // the active one, and then the kept ones
+  std::uint32_t level = 0;
+};
 struct ask_state {};   // answered with state_is: a copy, for questions that take long
 
 // From now on `who` is told of the state: state_is at once and whenever it is replaced, state_changed after each slot
@@ -123,6 +128,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::submit)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::told_outcome)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::close_lane)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::read_state)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ask_configurations)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::configurations_are)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ask_state)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::watch_state)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::propose_now)

@@ -1,8 +1,8 @@
 // Requests that read or set attributes.
 #include "actors/attributes/attributes.hpp"
+#include "actors/cluster/known_secrets.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
-#include "actors/console/service/veil.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/events/text.hpp"
 
@@ -27,7 +27,7 @@ void carry_out(caller_actor* self, const ask_attribute& asked) {
   ask_book<attributes::attribute_read>(self, attributes::read_attribute{{asked.node, asked.lasts, asked.name}},
                                        [self, name = asked.name](attributes::attribute_read& told) {
                                          if (told.value && !self->state.may_all)
-                                           told.value = masked_attribute(name, *told.value);
+                                           told.value = cluster::masked_attribute(name, *told.value);
                                          return attribute_value{std::move(told.value)};
                                        });
 }

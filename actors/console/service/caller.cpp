@@ -5,7 +5,7 @@
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/live.hpp"
 #include "actors/console/service/permission.hpp"
-#include "actors/console/service/veil.hpp"
+#include "actors/console/service/reader_answers.hpp"
 #include "actors/threads/offload.hpp"
 #include "messages/causes/kinds.hpp"
 
@@ -27,11 +27,30 @@ namespace troupe::console {
 namespace serving {
 
 constexpr std::size_t max_waiting = max_request + (std::size_t{64} << 10); // bytes of a caller: a request and a read
+constexpr std::size_t max_unwritten = 64;                                  // answers of a watch
+constexpr std::size_t max_small_request = 4096;                            // bytes, from a reader
 
 static bool has_large_configuration(const answer& a) {
   if (const auto* told = std::get_if<config_answer>(&a)) return cluster::is_large(told->configuration);
   const auto* backup = std::get_if<backup_data>(&a);
   return backup != nullptr && cluster::is_large(backup->configuration);
+}
+
+// Every answer passes here. The configurations are read after the answer was made, so they have its passwords.
+static void frame_for_caller(caller_actor* self, answer given, const std::function<void(framed_answer&)>& use) {
+  const auto a = std::make_shared<answer>(std::move(given));
+  if (self->state.may_all || std::holds_alternative<noted>(*a)) { // the pulse of a watch must not wait for a thread
+    const auto framed = std::make_shared<framed_answer>();
+    return threads::offload_if(
+        has_large_configuration(*a), self, [a, framed] { *framed = frame_answer(std::exchange(*a, noted{})); },
+        [framed, use] { use(*framed); });
+  }
+  with_configurations(self, [self, a, use](cluster::configurations_are known) {
+    const auto& set = self->state.set;
+    self->request(set.masking, caf::infinite,
+                  mask_answer{std::move(*a), std::move(known.all), set.local_secrets ? set.local_secrets() : nullptr})
+        .then([use](framed_answer& framed) { use(framed); }, [self](const caf::error& e) { self->quit(e); });
+  });
 }
 
 // The next request is a message of its own: a caller may have sent thousands that are answered at once.
@@ -42,24 +61,13 @@ void reply(caller_actor* self, answer a) {
     state.continuations.pop_back();
     return next(std::move(a));
   }
-  if (!state.may_all) hide_secrets(a, state.passwords);
-  const bool is_long = has_large_configuration(a);
-  const auto framed = std::make_shared<byte_buffer>();
-  threads::offload_if(
-      is_long, self,
-      [framed, a = std::move(a)] {
-        auto bytes = encode(a);
-        if (bytes.size() > max_answer)
-          bytes = encode(failed{"the response is too large to send", because(refusal_kind::too_large)});
-        *framed = frame(bytes);
-      },
-      [self, framed] {
-        auto& s = self->state;
-        s.set.socket->write(s.id, std::move(*framed));
-        s.busy = false;
-        s.order_waits = false;
-        self->send(self, next_request{});
-      });
+  frame_for_caller(self, std::move(a), [self](framed_answer& framed) {
+    auto& s = self->state;
+    s.set.socket->write(s.id, std::move(framed.bytes));
+    s.busy = false;
+    s.order_waits = false;
+    self->send(self, next_request{});
+  });
 }
 
 void send_away(caller_actor* self, const std::string& why) {
@@ -83,6 +91,18 @@ void end_watch(caller_actor* self) {
   if (auto speaks = std::exchange(self->state.live, {})) self->send_exit(speaks, caf::exit_reason::user_shutdown);
 }
 
+// A watch that has ended may have said something before.
+static void pass_on_update(caller_actor* self, live_said& update) {
+  auto& state = self->state;
+  if (!state.live || self->current_sender() != caf::actor_cast<caf::strong_actor_ptr>(state.live)) return;
+  if (++state.unwritten > max_unwritten) return send_away(self, too_many_queries);
+  frame_for_caller(self, std::move(update.what), [self, from = state.live](framed_answer& framed) {
+    auto& s = self->state;
+    --s.unwritten;
+    if (s.live == from && !framed.too_large) s.set.socket->write(s.id, std::move(framed.bytes));
+  });
+}
+
 static void take_request(caller_actor* self, result<call>& read) {
   auto& state = self->state;
   if (!read) return send_away(self, read.error().text);
@@ -92,6 +112,7 @@ static void take_request(caller_actor* self, result<call>& read) {
   state.until.reset();
   state.wait = read->wait;
   if (read->read_only) state.may_all = false; // for the rest of the connection
+  if (!state.may_all) self->give_way();
   if (read->wait.count() > 0) state.until = env::now_of(self) + read->wait;
   auto asked = std::make_shared<request>(std::move(read->what));
   with_permission(self, *asked, [self, asked](std::string why_not) {
@@ -105,11 +126,12 @@ void take_next(caller_actor* self) {
   auto next = self->state.reader.next();
   if (!next) return send_away(self, next.error().text);
   if (!*next) return;
-  const bool is_long = (*next)->size() >= cluster::large_message;
+  const auto size = (*next)->size();
   const auto read = std::make_shared<std::optional<result<call>>>();
-  threads::offload_if(
-      is_long, self, [read, bytes = std::move(**next)] { read->emplace(decode_request(bytes)); },
-      [self, read] { take_request(self, **read); });
+  auto decode = [read, bytes = std::move(**next)] { read->emplace(decode_request(bytes)); };
+  auto then = [self, read] { take_request(self, **read); };
+  if (!self->state.may_all && size > max_small_request) return threads::offload_query(self, std::move(decode), then);
+  threads::offload_if(size >= cluster::large_message, self, std::move(decode), then);
 }
 
 } // namespace serving
@@ -138,7 +160,10 @@ caf::behavior caller(caller_actor* self, env::environment* env, const watching::
   state.set = std::move(settings);
   auto known = state.set.masters.find(who.user);
   state.may_all = known != state.set.masters.end();
-  if (state.may_all) state.user = known->second;
+  if (state.may_all)
+    state.user = known->second;
+  else
+    self->give_way();
   state.who = std::move(who);
   self->set_exit_handler([self](const caf::exit_msg& e) {
     auto& s = self->state;
@@ -153,13 +178,7 @@ caf::behavior caller(caller_actor* self, env::environment* env, const watching::
             take_next(self);
           },
           [=](next_request) { take_next(self); },
-          [=](live_said& l) { // one that has ended may have said something before
-            auto& s = self->state;
-            if (!s.live || self->current_sender() != caf::actor_cast<caf::strong_actor_ptr>(s.live)) return;
-            if (!s.may_all) hide_secrets(l.what, s.passwords);
-            auto bytes = encode(l.what);
-            if (bytes.size() <= max_answer) s.set.socket->write(s.id, frame(bytes));
-          },
+          [=](live_said& update) { pass_on_update(self, update); },
           [=](env::wake w) {
             if (self->state.alarm.rang(w)) look_for_leader(self);
           }};

@@ -8,8 +8,8 @@
 #include "actors/console/service/console.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/env/clock.hpp"
+#include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
-#include "conf/secrets.hpp"
 #include "messages/console/console_codec.hpp"
 
 namespace troupe::console {
@@ -36,7 +36,7 @@ struct caller_state {
   transport::caller_credentials who;
   bool may_all = false;    // root, or the daemon's own user
   std::string user;        // "alice (1000)"; of others than those: once an order was judged
-  conf::secrets passwords; // those that others are not to see
+  std::size_t unwritten = 0; // answers of its watch that are being masked
   frame_reader reader{max_request};
   bool busy = false;
   bool has_lane = false; // of the ledger's front desk
@@ -49,7 +49,7 @@ struct caller_state {
   std::vector<std::function<void(answer)>> continuations; // the last one gets the next answer instead of the caller
   std::optional<trial_state> trial;                       // set during a dry run
 };
-using caller_actor = caf::stateful_actor<caller_state, watching::observed<caf::event_based_actor>>;
+using caller_actor = caf::stateful_actor<caller_state, watching::observed<threads::yielding_actor>>;
 
 // For a request that consists of other requests. An answer goes to the last continuation, or else to the caller.
 void answer_request(caller_actor* self, answer a);

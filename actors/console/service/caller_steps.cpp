@@ -1,7 +1,7 @@
 #include "actors/console/service/caller_steps.hpp"
 
+#include "actors/cluster/known_secrets.hpp"
 #include "actors/consensus/messages.hpp"
-#include "actors/console/service/veil.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/operations/request_warnings.hpp"
 
@@ -58,7 +58,7 @@ void look_for_leader(caller_actor* self) {
 static bool sets_masked_value(const command::body& what) {
   const auto* set = std::get_if<command::attributes>(&what);
   return set != nullptr && std::ranges::any_of(set->items, [](const auto& item) {
-           return item.value && masked_attribute(item.name, *item.value) != *item.value;
+           return item.value && cluster::masked_attribute(item.name, *item.value) != *item.value;
          });
 }
 

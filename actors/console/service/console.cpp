@@ -6,6 +6,7 @@
 #include "actors/console/service/caller.hpp"
 #include "actors/console/service/change_queue.hpp"
 #include "actors/console/service/peers.hpp"
+#include "actors/console/service/reader_answers.hpp"
 #include "actors/console/service/troubles.hpp"
 #include "actors/node/node_main.hpp"
 
@@ -97,6 +98,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
     self->send_exit(self->state.checker, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.peers, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.doorkeeper, caf::exit_reason::user_shutdown);
+    self->send_exit(self->state.set.masking, caf::exit_reason::user_shutdown);
     self->send_exit(self->state.set.changes, caf::exit_reason::user_shutdown);
     self->quit(e.reason);
   });
@@ -110,6 +112,7 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
   state.peers = state.set.peers =
       self->spawn(peers, directory, state.set.self, state.set.root, state.checker, state.set.build);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
+  state.set.masking = self->spawn(reader_answers, directory);
   state.set.changes = self->spawn(change_queue, directory);
   state.sponsor = self->spawn(join_sponsor, directory, state.set.self, state.set.root);
   state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,

@@ -17,6 +17,7 @@
 #include "actors/watching/observed.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"
+#include "conf/secrets.hpp"
 #include "transport/control_socket.hpp"
 
 #include <map>
@@ -35,10 +36,12 @@ struct console_settings {
   agents::ocf::installation resource_agents{};
   agents::fence::installation fence_agents{};
   std::string build{}; // of this program
+  conf::local_secrets local_secrets{};
   std::size_t status_rows = max_rows; // limits the services, holders, failures and waits of a status; at most max_rows
   // By the console itself:
   caf::actor console{};
   caf::actor doorkeeper{};
+  caf::actor masking{}; // see reader_answers.hpp
   caf::actor changes{}; // see change_queue.hpp
   caf::actor peers{}; // takes questions to other nodes
   std::shared_ptr<survival_check> survives = std::make_shared<survival_check>();

@@ -122,6 +122,7 @@ void do_what_is_due(live_actor* self) {
 
 caf::behavior live(live_actor* self, status_place where, caf::actor peers, watch what, caf::actor caller) {
   self->publish(where.directory, where.path, "live");
+  self->give_way();
   auto& state = self->state;
   state.where = std::move(where);
   state.peers = std::move(peers);

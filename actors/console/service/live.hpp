@@ -4,6 +4,7 @@
 
 #include "actors/console/service/gathering.hpp"
 #include "actors/env/clock.hpp"
+#include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 
 namespace troupe::console {
@@ -31,7 +32,7 @@ struct live_state {
   env::alarm alarm; // for the next look, or the next pulse
   std::optional<instant> next_look;
 };
-using live_actor = caf::stateful_actor<live_state, watching::observed<caf::event_based_actor>>;
+using live_actor = caf::stateful_actor<live_state, watching::observed<threads::yielding_actor>>;
 
 caf::behavior live(live_actor* self, status_place where, caf::actor peers, watch what, caf::actor caller);
 

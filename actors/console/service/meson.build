@@ -1,6 +1,7 @@
 # The console: the control socket's callers and what they ask.
 core_sources += files('rights.cpp', 'round_trips.cpp', 'veil.cpp')
 console_sources += files(
+  'reader_answers.cpp',
   'attribute_requests.cpp',
   'caller.cpp',
   'caller_steps.cpp',

@@ -12,4 +12,7 @@ namespace troupe::console {
 // history.
 void with_permission(caller_actor* self, const request& asked, std::function<void(std::string why_not)> then);
 
+// None if this node is in no cluster.
+void with_configurations(caller_actor* self, const std::function<void(cluster::configurations_are)>& use);
+
 } // namespace troupe::console

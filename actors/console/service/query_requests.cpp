@@ -9,6 +9,8 @@
 #include "actors/console/service/changes.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/history/messages.hpp"
+#include "actors/threads/offload.hpp"
+#include "conf/secrets.hpp"
 #include "messages/causes/kinds.hpp"
 
 namespace troupe::console::serving {
@@ -101,12 +103,16 @@ void carry_out(caller_actor* self, ask_plan& received) {
       auto plan = [self, asked, place, known](const cluster::state_is& present) {
         auto s = present;
         if (self->state.trial) s.whole = self->state.trial->copy;
-        auto question = std::move(*asked);
-        if (question.configuration && !self->state.may_all)
-          question.configuration = conf::with_active_secrets(*question.configuration, s.whole->config().value);
-        prepare_plan(self, s.whole, std::move(question), [self, s, place, known](ask_plan prepared) {
-          inquire(self, plan_inquiry, inquire_plan{s.whole, std::move(prepared), known, s.now, place});
-        });
+        auto inquire_now = [self, asked, s, place, known] {
+          prepare_plan(self, s.whole, std::move(*asked), [self, s, place, known](ask_plan prepared) {
+            inquire(self, plan_inquiry, inquire_plan{s.whole, std::move(prepared), known, s.now, place});
+          });
+        };
+        if (!asked->configuration || self->state.may_all) return inquire_now();
+        auto hide_guesses = [asked, active = s.whole->shared_config()] {
+          asked->configuration = conf::with_active_secrets(std::move(*asked->configuration), *active);
+        };
+        threads::offload_query(self, hide_guesses, inquire_now);
       };
       self->request(ledger, part_patience, cluster::ask_state{}).then(plan, fail(self));
     });

@@ -1,12 +1,15 @@
 #include "actors/console/service/veil.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
-#include "messages/config/secret_reference.hpp"
+#include "actors/cluster/known_secrets.hpp"
 
 namespace troupe::console {
 
 namespace {
 
+// Masking by value would confirm a guess, so a text that repeats the reader's own words is masked only by its form.
+const conf::secrets no_values;
+
+// Each kind of answer has its line: one that is forgotten does not compile.
 struct veil {
   const conf::secrets& known;
 
@@ -14,7 +17,11 @@ struct veil {
     auto room = std::max(text.size(), max_noted); // the mask can be longer than a password
     text = cut(known.masked(text), room > max_noted ? std::max(room, max_shown) : room);
   }
+  void hide_value(std::string& of_attribute) const {
+    of_attribute = cut(known.masked_values_in(of_attribute), std::max(of_attribute.size(), command::max_attribute_value));
+  }
   void hide(finding& f) const {
+    hide(f.result);
     hide(f.what);
     hide(f.cause);
     hide(f.impact);
@@ -22,14 +29,14 @@ struct veil {
   }
   void hide(event& e) const {
     // Any user can write a denied request. Masking its words by value would confirm a guessed password.
-    if (e.refused == refusal::not_allowed) return veil{{}}.hide_texts(e);
+    if (e.refused == refusal::not_allowed) return veil{no_values}.hide_texts(e);
     hide_texts(e);
   }
   void hide_texts(event& e) const {
     bool masked = false;
     for (auto& part : e.parts) {
       if (part.value.empty()) continue;
-      auto shown = cut(masked_attribute(part.name, part.value), std::max(part.value.size(), max_noted));
+      auto shown = cut(cluster::masked_attribute(part.name, part.value), std::max(part.value.size(), max_noted));
       masked |= std::exchange(part.value, shown) != shown;
     }
     if (masked) e.what = text_of(e);
@@ -47,19 +54,45 @@ struct veil {
   }
   void hide(operations::summary& line) const {
     hide(line.note);
+    hide(line.step_text);
     if (line.why) hide(*line.why);
   }
 
+  void hide(operations::record& r) const {
+    hide(r.note);
+    if (r.waits_for) hide(r.waits_for->detail);
+    if (r.result) hide(r.result->why.detail);
+  }
+
+  // These have no free text.
+  void operator()(formed&) const {}
+  void operator()(noted&) const {}
+  void operator()(waiting&) const {}
+  void operator()(actor_list&) const {}
+  void operator()(token_list&) const {} // only the ids and the rights of the tokens
+
+  void operator()(failed& a) const { veil{no_values}.hide(a.why); }
+  void operator()(backup_data& a) const { a = {}; } // only root may ask for it
+  void operator()(ordered& a) const {
+    for (auto& warning : a.warnings) hide(warning);
+  }
+  // Its other texts consist of names, and of changes that leave out passwords by themselves.
+  void operator()(plan_answer& a) const {
+    veil{no_values}.hide(a.refused);
+    for (auto& each : a.tried) (*this)(each);
+  }
+  void operator()(attribute_value& a) const { // its name is not known here: see attribute_requests.cpp
+    if (a.value) hide_value(*a.value);
+  }
   void operator()(operation_list& a) const {
     for (auto& line : a.lines) hide(line);
-    if (!a.full) return;
-    hide(a.full->note);
-    if (a.full->waits_for) hide(a.full->waits_for->detail);
-    if (a.full->result) hide(a.full->result->why.detail);
+    if (a.full) hide(*a.full);
   }
   void operator()(operation_preview& a) const {
     if (a.judged.refusal) hide(*a.judged.refusal);
     for (auto& warning : a.judged.warnings) hide(warning);
+    if (a.judged.supposed) hide(*a.judged.supposed);
+    (*this)(a.plan);
   }
   void operator()(evacuation_list& a) const {
     for (auto& e : a.items) hide(e.problem);
@@ -69,7 +102,7 @@ struct veil {
   }
   void operator()(attribute_list& a) const {
     for (auto& item : a.items)
-      if (item.value) item.value = masked_attribute(item.name, *item.value);
+      if (item.value) hide_value(item.value.emplace(cluster::masked_attribute(item.name, *item.value)));
   }
   void operator()(config_answer& a) const {
     a.configuration = conf::without_secrets(std::move(a.configuration));
@@ -77,7 +110,8 @@ struct veil {
     for (auto& d : a.restored.directives) hide(d.note);
   }
   void operator()(node_facts& a) const {
-    for (auto& o : a.outputs) hide(o.text);
+    for (auto& o : a.outputs) o.text.clear(); // as in an explanation
+    a.checks.clear();
     for (auto& d : a.devices) hide(d.trouble);
     for (auto& p : a.passed) hide(p.what);
   }
@@ -93,6 +127,7 @@ struct veil {
   void operator()(node_status& a) const {
     for (auto& f : a.findings) hide(f);
     for (auto& text : a.fence_troubles) hide(text);
+    hide(a.history_trouble);
     if (a.settling) hide(a.settling->verdict.reason);
     if (a.health)
       for (auto& p : a.health->problems) {
@@ -100,6 +135,8 @@ struct veil {
         for (auto& f : p.consequences) hide(f);
       }
     if (!a.cluster) return;
+    hide(a.cluster->halted);
+    for (auto& m : a.cluster->members) hide(m.evidence);
     for (auto& f : a.cluster->failures) hide(f.note);
     for (auto& d : a.cluster->directives) {
       hide(d.note);
@@ -117,18 +154,9 @@ struct veil {
       if (p.obstacle) hide(*p.obstacle);
     }
   }
-  template <class Other>
-  void operator()(const Other&) const {} // says nothing of an agent's
 };
 
 } // namespace
-
-std::string masked_attribute(const std::string& name, const std::string& value) {
-  if (name.starts_with(config::secret_attribute)) return "(sealed)";
-  // These names end with the name of a resource or ticket, which may look like that of a password.
-  bool composed = name.starts_with(promotion_attribute({})) || cluster::find_reserved_attribute(name) != nullptr;
-  return composed ? value : cut(conf::masked_value(name, value), command::max_attribute_value);
-}
 
 void hide_secrets(answer& a, const conf::secrets& known) {
   std::visit(veil{known}, a);

@@ -7,8 +7,7 @@
 
 namespace troupe::console {
 
-// `known`: the passwords that the configuration has, and those before it had.
+// `known`: see cluster::known_secrets.
 void hide_secrets(answer& a, const conf::secrets& known);
-std::string masked_attribute(const std::string& name, const std::string& value);
 
 } // namespace troupe::console

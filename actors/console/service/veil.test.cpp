@@ -24,7 +24,7 @@ TEST_CASE("who may only look sees no password, neither in the configuration nor 
   facts.outputs[0].text = "login as admin with hunter2 failed";
   a = facts;
   hide_secrets(a, known);
-  CHECK(std::get<node_facts>(a).outputs[0].text == "login as admin with (secret) failed");
+  CHECK(std::get<node_facts>(a).outputs[0].text.empty());
 
   a = event_list{{{.what = "fencing of n1 failed: hunter2 is wrong",
                    .parts = {{.value = "hunter2", .cause = "hunter2"}},
@@ -48,6 +48,23 @@ TEST_CASE("read-only users do not get the output of failed agents") {
   answer a = explanation{.outputs = {{.text = "a line of the journal"}}};
   hide_secrets(a, {});
   CHECK(std::get<explanation>(a).outputs.empty());
+}
+
+TEST_CASE("a known password is masked in attributes and warnings, but not in the reader's own words") {
+  conf::secrets known;
+  known.learn_value("hunter2");
+  answer a = attribute_value{"db=hunter2"};
+  hide_secrets(a, known);
+  CHECK(std::get<attribute_value>(a).value == "db=(secret)");
+
+  a = plan_answer{};
+  std::get<plan_answer>(a).tried = {{.warnings = {{.text = "it failed: hunter2 is wrong"}}}};
+  hide_secrets(a, known);
+  CHECK(std::get<plan_answer>(a).tried.at(0).warnings.at(0).text == "it failed: (secret) is wrong");
+
+  a = failed{"there is no resource hunter2"};
+  hide_secrets(a, known);
+  CHECK(std::get<failed>(a).why == "there is no resource hunter2");
 }
 
 } // namespace troupe::veil_test

@@ -213,7 +213,7 @@ int run(const options& o) {
   folder here(name);
   if (!here.is_there()) return fail(o, "cannot create a directory in " + fs::temp_directory_path().string());
   auto known = s == nullptr ? conf::secrets() : all_secrets(o);
-  for (const auto& [variable, text] : conf::local_environment()) known.learn(variable, text);
+  for (const auto& [variable, text] : conf::local_environment()) known.learn_variable(variable, text);
   if (auto why = collect(o, here.inner(), known); !why.empty()) return fail(o, why);
   if (o.ssh && s != nullptr) collect_others(o, *s, here.inner());
   auto to = o.output.empty() ? name + ".tar.gz" : o.output;

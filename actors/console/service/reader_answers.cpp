@@ -1,0 +1,30 @@
+#include "actors/console/service/reader_answers.hpp"
+
+#include "actors/console/service/veil.hpp"
+#include "messages/causes/kinds.hpp"
+#include "messages/console/console_codec.hpp"
+
+namespace troupe::console {
+
+framed_answer frame_answer(const answer& a) {
+  if (const auto bytes = encode(a); bytes.size() <= max_answer) return {frame(bytes)};
+  return {frame(encode(failed{"the response is too large to send", because(refusal_kind::too_large)})), true};
+}
+
+caf::behavior reader_answers(reader_answers_actor* self, const watching::directory_ptr& directory) {
+  self->publish(directory, "node/console/masking", "masking");
+  return {[self](mask_answer& asked) -> framed_answer {
+    if (threads::has_ended(self->current_sender())) return {};
+    auto& known = self->state.known;
+    try {
+      known.learn(asked.configurations);
+      known.set_local(std::move(asked.local));
+      hide_secrets(asked.what, known.all());
+      return frame_answer(asked.what);
+    } catch (const std::logic_error& e) { // a bug in one answer must not end those of all readers
+      return frame_answer(failed{std::string("internal error: ") + e.what(), because(refusal_kind::failed)});
+    }
+  }};
+}
+
+} // namespace troupe::console
