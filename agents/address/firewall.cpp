@@ -110,7 +110,7 @@ or_errno<void> firewall::adopt(gate_tables& from) {
       if (is_address(one) && found.contains(ip_address::from(one.key))) found[ip_address::from(one.key)] = gate::closed;
   }
 
-  // Both timers are active if a saved ruleset was loaded over the tables. The earlier end is the safe one.
+  // Both timers can be active if a saved ruleset was loaded over the tables. The earlier end is the safe one.
   std::optional<instant> end;
   for (std::size_t timer = 0; timer < gate_rules::timer_sets.size(); ++timer) {
     if (read(gate_rules::active_sets.at(timer)).empty()) continue;
@@ -123,7 +123,10 @@ or_errno<void> firewall::adopt(gate_tables& from) {
   const auto renewed = read(gate_rules::renewed_set);
   if (failed != 0) return tl::unexpected(failed);
   gates_ = std::move(found);
-  active_end_ = std::max(end.value_or(instant{}), renewed.empty() ? instant{} : before + renewed.front().remaining);
+  // A saved ruleset that was loaded over the tables has started its timers again. They prove no lease.
+  if (!std::all_of(flags.begin(), flags.end(), is_one)) return {};
+  active_end_ = end.value_or(instant{});
+  for (const auto& one : renewed) active_end_ = std::max(active_end_, before + one.remaining);
   return {};
 }
 

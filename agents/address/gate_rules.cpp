@@ -22,15 +22,21 @@ namespace {
 constexpr std::int32_t early = -500, late = 500;
 
 rule pass_while_running(std::size_t timer) {
-  return rule().has_zero(active_sets.at(timer)).has_zero(timer_sets.at(timer)).return_to_caller();
+  return rule().has_key(active_sets.at(timer), 0).has_key(timer_sets.at(timer), 0).return_to_caller();
 }
 
 void begin_rules(nft::table_writer& table) {
   table.delete_rules();
   table.unsaved_flag(original_set);
+  // These elements have the timeouts of the old rules, or of a saved ruleset. JSON saves less than a second as "never".
+  table.clear(renewed_set);
+  for (const auto* set : started_sets) table.clear(set);
+  std::vector<rule> lease;
+  for (std::uint32_t window = 0; window < started_sets.size(); ++window)
+    lease.push_back(rule().has_key(renewed_set, window).return_to_caller());
   // The last but one passes a packet that was between the two before it when timer 0 became the active one.
-  table.chain("lease", {rule().has_zero(renewed_set).return_to_caller(), pass_while_running(0), pass_while_running(1),
-                        pass_while_running(0), rule().drop()});
+  lease.insert(lease.end(), {pass_while_running(0), pass_while_running(1), pass_while_running(0), rule().drop()});
+  table.chain("lease", lease);
 }
 
 // `step` and `round` are the fields of the packet, and `applies` matches the packets that have them. Returns the rules
@@ -40,10 +46,10 @@ std::vector<rule> add_renewal(nft::table_writer& table, const renewal_rules& ren
   if (renewal.length == std::chrono::milliseconds{}) return {};
   rule start;
   std::vector<rule> grant;
-  for (std::size_t i = 0; i < started_sets.size(); ++i) {
+  for (std::uint32_t i = 0; i < started_sets.size(); ++i) {
     start.add_to(started_sets.at(i), round, renewal.window(i));
     grant.push_back(
-        rule().is_in(round, started_sets.at(i)).restart_zero(renewed_set, renewal.length - renewal.window(i)).drop());
+        rule().is_in(round, started_sets.at(i)).restart(renewed_set, i, renewal.length - renewal.window(i)).drop());
   }
   std::vector<rule> all{rule(applies).is(step, renewal.start).then(start).drop()};
   for (const auto& each : grant) all.push_back(rule(applies).is(step, renewal.grant).then(each));

@@ -8,8 +8,11 @@
 //   active0, active1   an element, if the timer is the active one
 //   boot               identifies the boot, so that a table from a saved ruleset of an earlier boot is not adopted
 //   started0 to 3      the rounds that began a short time ago (packet_timer.hpp)
-//   renewed            an element with a timeout, while a renewal by packet lasts
+//   renewed            an element with a timeout, while a renewal by packet lasts. Its key is the number of the window
 //   original           the element 1, unless the table was loaded from a saved ruleset. Such a table drops nothing
+//
+// An element must always be restarted with the timeout that it was created with. A restart changes only its expiry, and
+// Linux refuses a whole saved ruleset if one element expires later than its timeout allows.
 #pragma once
 
 #include "agents/address/netlink.hpp"

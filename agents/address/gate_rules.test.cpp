@@ -21,6 +21,9 @@ constexpr const char* rules_in_both_tables = R"(
   set original { type mark; elements = { 0x01000000 }; }
   chain lease {
     meta mark & 0 @renewed return
+    meta mark & 0 | 1 @renewed return
+    meta mark & 0 | 2 @renewed return
+    meta mark & 0 | 3 @renewed return
     meta mark & 0 @active0 meta mark & 0 @timer0 return
     meta mark & 0 @active1 meta mark & 0 @timer1 return
     meta mark & 0 @active0 meta mark & 0 @timer0 return

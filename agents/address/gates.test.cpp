@@ -27,10 +27,6 @@ bool resolves(const network& net, const traffic& flow) {
   return net.client.prints("ip neigh show " + flow.f.vip, "02:00:00:00:00:01");
 }
 
-std::string load(const std::string& ruleset) {
-  return "nft -f - <<'END'\n" + ruleset + "\nEND\n";
-}
-
 TEST_CASE("address gates: traffic, ARP and neighbour discovery stop when the timer ends, and resume with a renewal") {
   for (const auto& f : {ipv4, ipv6}) {
     CAPTURE(f.vip);

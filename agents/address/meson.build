@@ -18,4 +18,4 @@ host_sources += files(
 )
 
 unit_tests += [['agents', files('addresses.test.cpp', 'gate_rules.test.cpp', 'gates.test.cpp',
-                                'neighbours.test.cpp')]]
+                                'neighbours.test.cpp', 'saved_rulesets.test.cpp')]]

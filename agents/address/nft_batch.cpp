@@ -43,6 +43,11 @@ void table_writer::delete_rules() {
   message(batch_, NFT_MSG_DELRULE, 0, family_).put_text(NFTA_RULE_TABLE, name_);
 }
 
+void table_writer::clear(const std::string& set) {
+  message(batch_, NFT_MSG_DELSETELEM, 0, family_);
+  batch_.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, set);
+}
+
 void table_writer::set(const std::string& name, key_type key, std::uint32_t flags) {
   new_set(name, key, flags, key == key_type::mark);
 }

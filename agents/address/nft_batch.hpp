@@ -27,6 +27,7 @@ public:
 
   void create(); // also wakes a dormant table
   void delete_rules();
+  void clear(const std::string& set);
   void set(const std::string& name, key_type key, std::uint32_t flags = 0);
   // Creates the set again, with the one element 1. nft prints that as 0x01000000 on a little-endian machine, so a
   // saved ruleset does not restore it. No rule may refer to the old set.

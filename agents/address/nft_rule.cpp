@@ -107,8 +107,8 @@ rule& rule::load_constant(std::uint32_t value) {
   });
 }
 
-rule& rule::has_zero(const std::string& set) {
-  return load_constant(0).lookup(set);
+rule& rule::has_key(const std::string& set, std::uint32_t key) {
+  return load_constant(key).lookup(set);
 }
 
 rule& rule::lacks_one(const std::string& set) {
@@ -133,8 +133,8 @@ rule& rule::add_to(const std::string& set, address_field field, std::chrono::mil
   return change_set(NFT_DYNSET_OP_ADD, set, timeout);
 }
 
-rule& rule::restart_zero(const std::string& set, std::chrono::milliseconds timeout) {
-  return load_constant(0).change_set(NFT_DYNSET_OP_UPDATE, set, timeout);
+rule& rule::restart(const std::string& set, std::uint32_t key, std::chrono::milliseconds timeout) {
+  return load_constant(key).change_set(NFT_DYNSET_OP_UPDATE, set, timeout);
 }
 
 rule& rule::then(const rule& more) {

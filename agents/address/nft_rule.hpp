@@ -24,6 +24,7 @@ inline constexpr address_field ip_saddr{.offset = 12, .is_source = true};
 inline constexpr address_field ip_daddr{.offset = 16};
 inline constexpr address_field ip6_saddr{.offset = 8, .is_v6 = true, .is_source = true};
 inline constexpr address_field ip6_daddr{.offset = 24, .is_v6 = true};
+// These offsets hold for hardware addresses of 6 octets. nft has no name for the fields of other ARP packets.
 inline constexpr address_field arp_saddr_ip{.offset = 14, .is_source = true};
 inline constexpr address_field arp_daddr_ip{.offset = 24};
 
@@ -33,7 +34,7 @@ public:
   rule& icmpv6_type(std::uint8_t type);                     // icmpv6 type TYPE
   rule& is_in(address_field field, const std::string& set); // FIELD @SET
   rule& is_local(address_field field);                      // fib saddr type local, or daddr
-  rule& has_zero(const std::string& set);                   // meta mark & 0 @SET
+  rule& has_key(const std::string& set, std::uint32_t key); // meta mark & 0 | KEY @SET
   rule& lacks_one(const std::string& set);                  // meta mark & 0 | 1 != @SET
   rule& comes_from_loopback();                              // iif lo
   rule& protocol(std::uint8_t number);                      // meta l4proto NUMBER
@@ -41,8 +42,8 @@ public:
 
   rule& add_to(const std::string& set, address_field field,
                std::chrono::milliseconds timeout); // add @SET { FIELD timeout T }
-  rule& restart_zero(const std::string& set,
-                     std::chrono::milliseconds timeout); // update @SET { meta mark & 0 timeout T }
+  rule& restart(const std::string& set, std::uint32_t key,
+                std::chrono::milliseconds timeout); // update @SET { meta mark & 0 | KEY timeout T }
 
   rule& then(const rule& more);
   rule& drop();

@@ -87,8 +87,11 @@ bool packet_timer::grant(gate_tables& tables, instant end) {
   const auto before = loop::event_loop::now();
   if (before >= end - length_ + longest_window) return false;
   send(rules_.grant);
-  const auto remaining = tables.least_remaining(gate_rules::renewed_set, netlink::bytes_of(std::uint32_t{0}));
-  return before + remaining >= end - longest_window / 2 - 2 * nft::longest_tick;
+  const auto earliest_end = end - longest_window / 2 - 2 * nft::longest_tick;
+  for (std::uint32_t window = 0; window < gate_rules::started_sets.size(); ++window)
+    if (before + tables.least_remaining(gate_rules::renewed_set, netlink::bytes_of(window)) >= earliest_end)
+      return true;
+  return false;
 }
 
 } // namespace troupe::agents::address

@@ -4,7 +4,8 @@
 // Packets on the loopback interface trigger rules that change sets:
 //
 //   start   adds the round's number to the started sets, each with a short timeout: its window
-//   grant   finds the shortest window that still has the round, and sets `renewed` to the length minus that window
+//   grant   finds the shortest window that still has the round, and restarts that window's element of `renewed` with
+//           the length minus the window
 //
 // The lease therefore ends no later than its length after the start, whenever the grant arrives. Each packet goes to
 // both tables, and is confirmed by reading them. If that fails, the caller uses a transaction.

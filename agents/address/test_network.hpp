@@ -119,6 +119,11 @@ inline bool delivers(const descriptor& from, const std::string& ip, const descri
   return is_readable(to, within);
 }
 
+// The shell command that loads a ruleset.
+inline std::string load(const std::string& ruleset, const std::string& options = {}) {
+  return "nft " + options + " -f - <<'END'\n" + ruleset + "\nEND\n";
+}
+
 struct family {
   std::string vip, prefix, holder, client;
   [[nodiscard]] config::virtual_ip address() const { return *config::parse_virtual_ip(vip + "/" + prefix); }
