@@ -26,8 +26,9 @@ void network_watch::choose_peers(network& n, const surroundings& now_are, instan
     const auto found = std::ranges::lower_bound(reports, n.own.link, {}, &address::neighbourhood::link);
     if (name == self_ || found == reports.end() || found->link != n.own.link || found->own_ip.empty()) continue;
     const auto known = before.find(name);
-    n.peers[name] =
-        known != before.end() && known->second.ip == found->own_ip ? known->second : peer{found->own_ip, now};
+    auto& p = n.peers[name] =
+        known != before.end() && known->second.ip == found->own_ip ? known->second : peer{found->own_ip, {}, now};
+    p.mac = found->own_mac;
   }
 }
 
@@ -84,9 +85,9 @@ std::vector<agents::address::neighbour_question> network_watch::start_round(inst
   std::set<question> all;
   std::vector<std::pair<instant, question>> held;
   for (const auto& [link, n] : networks_) {
-    for (const auto& [name, p] : n.peers) all.insert({n.own.interface, p.ip, true});
+    for (const auto& [name, p] : n.peers) all.insert({n.own.interface, p.ip, p.mac});
     if (n.duplicate_due && *n.duplicate_due <= now)
-      held.emplace_back(*n.duplicate_due, question{n.own.interface, n.own.ip, false});
+      held.emplace_back(*n.duplicate_due, question{n.own.interface, n.own.ip});
   }
   std::ranges::sort(held);
   held.resize(std::min(held.size(), max_duplicate_questions));
@@ -100,7 +101,7 @@ std::vector<agents::address::neighbour_question> network_watch::start_round(inst
 // others to be cut off.
 void network_watch::judge_peers(network& n, const std::map<question, std::string>& answers, instant now) {
   for (auto& [name, p] : n.peers) {
-    const auto answer = answers.find({n.own.interface, p.ip, true});
+    const auto answer = answers.find({n.own.interface, p.ip, p.mac});
     if (answer == answers.end()) continue;
     p.misses = answer->second.empty() ? std::min(p.misses + 1, misses_until_silent) : 0;
     if (p.misses > 0) continue;
@@ -136,7 +137,7 @@ void network_watch::round_ended(const result<agents::address::neighbour_answers>
   for (std::size_t i = 0; i < asked.size(); ++i) by_question[asked[i]] = (*answers)[i];
   for (auto& [link, n] : networks_) {
     judge_peers(n, by_question, now);
-    const auto answer = by_question.find({n.own.interface, n.own.ip, false});
+    const auto answer = by_question.find({n.own.interface, n.own.ip});
     if (n.duplicate_due && answer != by_question.end()) judge_duplicate(n, answer->second, now);
   }
 }

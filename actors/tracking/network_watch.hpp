@@ -1,7 +1,8 @@
 // Decides whom this node asks on the network of each address, and what the answers mean. Pure.
 //
-// It asks the next few peers in the order of their names for their own IP address, and asks for each address that this
-// node holds. actors/cluster/address_reach.hpp combines the reports of all nodes.
+// It asks the next few peers in the order of their names for their own IP address, at the MAC address that they report.
+// It also asks for each address that this node holds. actors/cluster/address_reach.hpp combines the reports of all
+// nodes.
 #pragma once
 
 #include "agents/address/host.hpp"
@@ -52,7 +53,7 @@ private:
   using question = agents::address::neighbour_question;
   enum class contact : std::uint8_t { unknown, reached, silent };
   struct peer {
-    std::string ip;
+    std::string ip, mac;
     instant answered{}; // or when it was first asked
     std::uint32_t misses = 0;
     contact is = contact::unknown;

@@ -15,7 +15,7 @@ struct node {
     : watch(self) {
     for (std::size_t i = 1; i <= count; ++i) {
       const auto name = "n" + std::to_string(i);
-      around.peers[node_name{name}] = {{link, "ip-" + name}};
+      around.peers[node_name{name}] = {{link, "ip-" + name, "mac-" + name}};
       owners["ip-" + name] = "mac-" + name;
     }
     watch.follow(around, now);
@@ -27,7 +27,8 @@ struct node {
     for (const auto end = now + time;
          (now = std::min(std::max(now, watch.next_deadline().value_or(end)), end)) < end;) {
       agents::address::neighbour_answers answers;
-      for (const auto& question : watch.start_round(now)) answers.push_back(owners[question.ip]);
+      for (const auto& question : watch.start_round(now))
+        answers.push_back(question.mac.empty() || question.mac == owners[question.ip] ? owners[question.ip] : "");
       REQUIRE_FALSE(answers.empty());
       questions += answers.size();
       watch.round_ended(answers, now += answer_wait);
@@ -70,6 +71,18 @@ TEST_CASE("network watch: peers that fail one after the other within tolerate be
   n.pass(10s, [&] { CHECK((n.says().silent.empty() || n.says().reached.empty())); });
   CHECK(n.says().silent == names{n2, n3});
   CHECK(n.says().has_reached);
+}
+
+TEST_CASE("network watch: a peer is asked at the MAC address that it reports") {
+  node n;
+  n.pass(5s);
+  n.owners["ip-n2"] = "mac-x";
+  n.pass(5s);
+  CHECK(n.says().silent == names{n2});
+  n.around.peers.at(n2).at(0).own_mac = "mac-x";
+  n.watch.follow(n.around, n.now);
+  n.pass(2s);
+  CHECK(n.says().reached == names{n2, n3});
 }
 
 TEST_CASE("network watch: that the network has worked outlasts a restart and a changed address") {

@@ -58,7 +58,9 @@ struct survey { // the lists are in the order of the question
 struct neighbour_question { // who has this IP address?
   std::string interface;
   std::string ip;
-  bool is_known = false; // it has one owner, so the question need not be broadcast while that owner answers
+  // Of a peer's interface. Only an answer from that interface counts, and is reported with this MAC address.
+  // Empty: any other machine can answer, except a proxy that answers for the whole network.
+  std::string mac{};
   auto operator<=>(const neighbour_question&) const = default;
 };
 using neighbour_answers = std::vector<std::string>; // MAC addresses, in the order of the questions; empty: no answer
@@ -83,7 +85,7 @@ public:
   virtual void announce(config::virtual_ip address) = 0;
   virtual void inspect(question what, std::function<void(result<survey>)> on_found) = 0;
   // Sends an ARP request or a neighbour solicitation for each question, and collects the answers of other machines for
-  // `wait`. Later calls do not wait for that.
+  // `wait`. Verifying an answer can take twice that time in addition. Later calls do not wait for any of this.
   virtual void ask(std::vector<neighbour_question> questions, duration wait,
                    std::function<void(result<neighbour_answers>)> on_answers) = 0;
   // Calls `on_change` soon after an interface or its carrier has changed, or an address was added or removed, until it

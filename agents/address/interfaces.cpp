@@ -166,6 +166,16 @@ result<std::optional<link>> interfaces::find(std::uint32_t index) {
   return find_link(link_request(RTM_GETLINK, index));
 }
 
+bool interfaces::accepts(const link& on, const ip_address& from, const ip_address& to) {
+  rtmsg header{};
+  header.rtm_family = to.family();
+  header.rtm_dst_len = header.rtm_src_len = static_cast<std::uint8_t>(to.bits());
+  netlink::request what;
+  what.message(RTM_GETROUTE, 0, bytes_of(header)).put(RTA_SRC, from.raw()).put(RTA_DST, to.raw());
+  what.put(RTA_IIF, bytes_of(on.index));
+  return ask(std::move(what)).has_value();
+}
+
 // Otherwise Linux removes all IPv4 addresses of a subnet with the first one. The setting stays, because the address may
 // also leave at the end of its lifetime.
 or_errno<void> interfaces::promote_secondaries(const assigned_address& one) {

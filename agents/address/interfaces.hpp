@@ -53,6 +53,8 @@ public:
   result<std::vector<link>> links();
   result<std::optional<link>> find(const std::string& name);
   result<std::optional<link>> find(std::uint32_t index);
+  // Whether a packet that arrives on `on` passes the reverse path filter. `to` is an address of this machine.
+  bool accepts(const link& on, const ip_address& from, const ip_address& to);
 
   // `all` is a recent result of addresses().
   result<void> add(const link& on, const ip_address& ip, std::uint32_t prefix, lifetime valid,

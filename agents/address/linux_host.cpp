@@ -59,9 +59,8 @@ public:
     submit(on_found, [this, asked = std::move(what)] { return machine_.inspect(asked); });
   }
   void ask(std::vector<neighbour_question> questions, duration wait, neighbours::callback on_answers) override {
-    const auto queued = enqueue([this, wait, on_answers, asked = std::move(questions)] {
-      neighbours_.ask(asked, loop::event_loop::now() + wait, on_answers);
-    });
+    const auto queued =
+        enqueue([this, wait, on_answers, asked = std::move(questions)] { neighbours_.ask(asked, wait, on_answers); });
     if (!queued) on_answers(tl::unexpected(queued.error()));
   }
   // A watcher cannot be refused. If the worker does not start now, the next call tries again.
@@ -120,7 +119,7 @@ private:
       if (call) call();
       handle_events(wakeup, idle);
     }
-    neighbours_.end_rounds(instant::max());
+    neighbours_.end_all_rounds();
   }
 
   [[nodiscard]] int poll_timeout(bool has_failure) const {
@@ -140,7 +139,7 @@ private:
          {filter.is_open() && !filter.needs_repair() ? filter.notification_fd() : -1, POLLIN, 0},
          {watch_ ? watch_->fd() : -1, POLLIN, 0}}};
     ::poll(sources.data(), sources.size(), wait ? poll_timeout(has_failure) : 0);
-    neighbours_.end_rounds(loop::event_loop::now());
+    neighbours_.advance();
     eventfd_t ignored = 0;
     if (sources[0].revents != 0) ::eventfd_read(wakeup, &ignored);
     const bool retries = has_failure && loop::event_loop::now() >= next_retry_;

@@ -10,6 +10,8 @@ host_sources += files(
   'link_watch.cpp',
   'linux_host.cpp',
   'machine.cpp',
+  'neighbour_inquiry.cpp',
+  'neighbour_reply.cpp',
   'neighbours.cpp',
   'netlink.cpp',
   'nft_batch.cpp',

@@ -1,5 +1,6 @@
 """Addresses in a service network of their own (eth1), and in a pair."""
 import signal
+import subprocess
 
 import pytest
 
@@ -60,6 +61,34 @@ def test_a_lost_vlan_and_a_second_machine_are_found(c):
     assert found["nodes"] == ["n2"]
     drill = c["n1"].troupe("drill", "vip")
     assert drill.status == 1 and mac_of(c["n2"]) in drill.out
+    run(c["n2"], "ip", "address", "delete", f"{FRONT}/24", "dev", "eth1")
+    await_ok(c)
+
+
+def test_a_second_interface_in_the_vlan_hides_no_cut(c):
+    """Linux answers ARP for the address of eth1 on eth2 too."""
+    for number, node in enumerate(c, 1):
+        c.network.ip(f"link add t{number} type veth peer name eth2 netns {node.machine.first}",
+                     f"link set t{number} master br2 up")
+        run(node, "sh", "-ec", f"ip address add 10.78.0.{number}/24 dev eth2; ip link set eth2 up; "
+            "for each in /proc/sys/net/ipv4/conf/*/rp_filter; do echo 2 >$each; done")
+    serve(c)
+    c.network.ip("link set s1 nomaster", "link set s1 arp off")
+    await_holder(c, "n2", "n3")
+    c.wait("status reports n1", lambda: c["n2"].findings("address-network-cut", node="n1", resource="vip"))
+
+
+@pytest.mark.slow
+def test_a_router_with_proxy_arp_is_no_second_machine(c):
+    settings = "ip_forward=1 conf/br2/proxy_arp_pvlan=1 neigh/br2/proxy_delay=0"
+    subprocess.run([*address_client.on_switch(c), "sh", "-ec",
+                    f"for each in {settings}; do echo ${{each#*=}} >/proc/sys/net/ipv4/${{each%=*}}; done"], check=True)
+    in_use = c["n1"].troupe("address", "add", "other", "10.77.0.100/24")
+    assert in_use.status == 1 and "02:00:00:00:00:65" in in_use.err
+    serve(c)
+    run(c["n2"], "ip", "address", "add", f"{FRONT}/24", "dev", "eth1")
+    found, = c.wait("status reports a second machine", lambda: c["n3"].findings("address-duplicate"))
+    assert found["nodes"] == ["n2"]
     run(c["n2"], "ip", "address", "delete", f"{FRONT}/24", "dev", "eth1")
     await_ok(c)
 
