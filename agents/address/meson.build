@@ -10,6 +10,8 @@ host_sources += files(
   'link_watch.cpp',
   'linux_host.cpp',
   'machine.cpp',
+  'neighbour_inquiry.cpp',
+  'neighbour_reply.cpp',
   'neighbours.cpp',
   'netlink.cpp',
   'nft_batch.cpp',
@@ -18,4 +20,4 @@ host_sources += files(
 )
 
 unit_tests += [['agents', files('addresses.test.cpp', 'gate_rules.test.cpp', 'gates.test.cpp',
-                                'neighbours.test.cpp')]]
+                                'neighbours.test.cpp', 'saved_rulesets.test.cpp')]]
