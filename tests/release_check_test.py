@@ -245,3 +245,11 @@ def test_upgrades_start_from_every_release_and_by_default_from_the_last(steps):
         return {word.partition("=")[2] for each in selected for word in each.command if "TROUPE_UPGRADE_FROM=" in word}
     assert releases(steps) == set(RELEASES)
     assert releases(filter(parts.is_default, steps)) == {max(RELEASES, key=RELEASES.get)}
+    assert parts.LAST_RELEASE_LEVEL == RELEASES[parts.LAST_RELEASE]
+
+
+@in_checkout
+def test_an_upgrade_test_that_the_last_release_would_skip_starts_from_an_older_one(tree, steps):
+    for test in parts.skipped_from_last_release(tree):
+        releases = {each.name.split("/")[1] for each in steps if test in each.command}
+        assert releases and parts.LAST_RELEASE not in releases, test

@@ -4,7 +4,7 @@ import json
 import pytest
 
 from lab.waiting import wait_for
-from mixed_versions import NEW_LEVEL, OLD_LEVEL
+from mixed_versions import HAS_NEW_LEVEL, NEW_LEVEL, OLD_LEVEL
 from package_machines import APT, machines
 from package_repository import Server, signer
 from project import PACKAGES, RELEASED_PACKAGES, UPGRADE_FROM
@@ -105,7 +105,9 @@ def test_a_client_keeps_its_connection_and_its_writes(folder):
             client.keeps_writing()
         assert versions(nodes) == {version_in(PACKAGES)}
         assert status(nodes[0])["cluster"]["level"] == OLD_LEVEL
-        nodes[0].must(f"{TROUPE} raise-level; {TROUPE} wait --timeout 2m")
+        if HAS_NEW_LEVEL:
+            nodes[0].must(f"{TROUPE} raise-level")
+        nodes[0].must(f"{TROUPE} wait --timeout 2m")
         client.keeps_writing()
         cluster = status(nodes[0])["cluster"]
         assert cluster["level"] == NEW_LEVEL and cluster["failures"] == []

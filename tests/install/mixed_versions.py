@@ -12,11 +12,13 @@ from project import BIN, RELEASED_BIN, RELEASES, SOURCE, UPGRADE_FROM
 OLD, NEW = RELEASED_BIN, BIN
 OLD_LEVEL = RELEASES[UPGRADE_FROM]
 NEW_LEVEL = int(re.search(r"known_level = (\d+)", (SOURCE / "messages/level.hpp").read_text())[1])
+HAS_NEW_LEVEL = NEW_LEVEL > OLD_LEVEL
 
 MARKS = [
     pytest.mark.slow,
     pytest.mark.skipif(not (OLD / "trouped").exists(), reason=f"run tools/build-release {UPGRADE_FROM} first"),
 ]
+needs_new_level = pytest.mark.skipif(not HAS_NEW_LEVEL, reason="the release has the level of this build")
 
 
 def troupe(programs, node, command, *args, status=0):
@@ -41,6 +43,12 @@ def programs_of_leader(c):
 
 def wait_level(c, level, nodes=None):
     c.wait(f"the level is {level}", lambda: all(n.says()["cluster"]["level"] == level for n in nodes or c))
+
+
+def finish_upgrade(node):
+    """The last step of docs/guide/upgrade.md. `raise-level` is refused if there is no new level."""
+    troupe(NEW, node, "raise-level", status=0 if HAS_NEW_LEVEL else 1)
+    wait_level(node.cluster, NEW_LEVEL)
 
 
 def form_old_cluster(c, config):

@@ -42,7 +42,7 @@ check = {{ command = ["/bin/true"] }}
 [resource.vip]
 agent = "troupe:address"
 params.ip = "10.66.0.200/24"
-track = {{ command = ["/bin/true"], timeout = "20s" }}
+track = {{ command = ["/bin/true"], timeout = "20s", required = true, nodes = ["n1", "n2"] }}
 [[location]]
 resource = "db"
 node = "n2"

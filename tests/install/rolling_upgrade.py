@@ -5,15 +5,15 @@ import pytest
 
 from lab.cluster import toml
 from lab.events import events
-from mixed_versions import (MARKS, NEW, NEW_LEVEL, OLD, OLD_LEVEL, elect, form_old_cluster, programs_of_leader,
-                            replace_daemon, troupe, wait_level)
+from mixed_versions import (HAS_NEW_LEVEL, MARKS, NEW, NEW_LEVEL, OLD, OLD_LEVEL, elect, finish_upgrade,
+                            form_old_cluster, needs_new_level, programs_of_leader, replace_daemon, troupe, wait_level)
 
 pytestmark = MARKS
 
 RESOURCES = ["app", "db", "spare", "vm"]
 # By level, a setting that needs the next one.
 NEWER_SETTING = {8: ("resource.vm.migrate.timeout", "90s"), 9: ("cluster.max-operations", "8"),
-                 10: ("resource.spare.monitored", "false")}[OLD_LEVEL]
+                 10: ("resource.spare.monitored", "false")}
 
 # Level 8 stores each of these settings in a field that was meant for something else.
 CONFIGURATION = """
@@ -144,7 +144,8 @@ class Upgrade:
         [host] = c.wait("app runs", c.holders)["app"]
         self.wait_alert(f"attribute {host}cold", lambda: c["n1"].order("attribute", "set", host, "rack", "cold"))
         c.wait(f"app leaves {host}", lambda: (c.holders() or {}).get("app", [host]) != [host])
-        c["n1"].order("set", *NEWER_SETTING, "--no-agents")
+        if HAS_NEW_LEVEL:
+            c["n1"].order("set", *NEWER_SETTING[OLD_LEVEL], "--no-agents")
 
 
 @pytest.mark.parametrize("names", [("n1", "n2"), ("n1", "n2", "n3")], ids=len)
@@ -158,15 +159,15 @@ def test_mixed_versions_fail_over_and_raise_the_level(make_lab, names):
         cluster.migrate(programs, node, other)
         cluster.fail_over_from(node)
         assert node.troupe("raise-level").status == 1
-        assert node.troupe("set", *NEWER_SETTING, "--no-agents").status != 0
+        if HAS_NEW_LEVEL:
+            assert node.troupe("set", *NEWER_SETTING[OLD_LEVEL], "--no-agents").status != 0
     refused = new.troupe("raise-level")
-    assert "not every node" in refused.err and "already" not in refused.err, refused
+    assert ("not every node" in refused.err, "already" in refused.err) == (HAS_NEW_LEVEL, not HAS_NEW_LEVEL), refused
     for name in names[1:]:
         cluster.upgrade(c[name])
 
     before = cluster.actions()
-    new.order("raise-level")
-    wait_level(c, NEW_LEVEL)
+    finish_upgrade(new)
     cluster.check_clients(new)
     assert cluster.actions() == before
     cluster.migrate(OLD, new, old)
@@ -191,6 +192,7 @@ def test_a_leader_fences_a_node_of_the_other_version(make_lab, leader, upgraded)
     assert programs_of_leader(c) == leader
 
 
+@needs_new_level
 @pytest.mark.parametrize("cut_off", [2, 1, 0], ids=["before-commit", "one-node-behind", "after-commit"])
 def test_power_cut_during_raise_level(make_lab, cut_off):
     c = make_lab()

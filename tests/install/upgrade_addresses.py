@@ -7,8 +7,7 @@ from lab.address_observer import IPV4, IPV6, Observer
 from lab.events import events
 from lab.findings import select
 from machines.addresses import BOTH, TOLERATE, await_health, disturbances, fail_over, firewall, frozen, move, peer
-from mixed_versions import (MARKS, NEW, NEW_LEVEL, OLD, OLD_LEVEL, form_old_cluster, install, replace_daemon, troupe,
-                            wait_level)
+from mixed_versions import MARKS, NEW, OLD, OLD_LEVEL, finish_upgrade, form_old_cluster, install, replace_daemon, troupe
 
 pytestmark = [*MARKS, pytest.mark.skipif(OLD_LEVEL < 10, reason="this release has no addresses")]
 
@@ -42,11 +41,6 @@ def without_a_gap(c, wire, tolerate=TOLERATE):
     assert disturbances(holder) == before
 
 
-def raise_level(c):
-    c["n1"].order("raise-level")
-    wait_level(c, NEW_LEVEL)
-
-
 def test_three_nodes_keep_one_holder(start):
     """Only its gate silences a frozen holder, so each failover also tests the nftables rules of that version."""
     c, wire = start(resources=BOTH + '[[location]]\nresource = "front"\nnode = "n3"\nscore = "-infinity"\n')
@@ -58,7 +52,7 @@ def test_three_nodes_keep_one_holder(start):
         fail_over(c, wire, frozen)
     with without_a_gap(c, wire):
         replace_daemon(c["n2"])
-        raise_level(c)
+        finish_upgrade(c["n1"])
     c["n1"].order("cleanup", "--node", "n1")  # a third loss would count as flapping
     fail_over(c, wire, frozen)
     assert wire.expected[first:] == ["n2", "n1", "n2", "n1", "n2"]
@@ -96,7 +90,7 @@ def test_a_pair_with_fence_devices_keeps_one_holder(start):
     await_health(c)
     with without_a_gap(c, wire):
         replace_daemon(c["n2"], whole_cluster=True)
-        raise_level(c)
+        finish_upgrade(c["n1"])
 
 
 def test_a_holder_outlasts_the_only_voter_of_a_pair_after_the_upgrade(start):
@@ -106,7 +100,7 @@ def test_a_holder_outlasts_the_only_voter_of_a_pair_after_the_upgrade(start):
     with without_a_gap(c, wire):
         for node in (holder, voter):
             replace_daemon(node, whole_cluster=True)
-        raise_level(c)
+        finish_upgrade(c["n1"])
     assert c.leader() == voter.name
     with without_a_gap(c, wire):
         voter.machine.crash()
@@ -136,7 +130,7 @@ def test_the_keys_of_level_11_need_raise_level(start):
         troupe(NEW, node, "raise-level", status=1)
         replace_daemon(each)
         check_refused()
-    raise_level(c)
+    finish_upgrade(c["n1"])
 
     assert [each["resources"] for each in node.findings("not-monitored")] == [["job"]]
     node.order("set", *monitored, "--no-agents")

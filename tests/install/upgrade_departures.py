@@ -6,7 +6,7 @@ import pytest
 
 import upgrade_operations
 from gated_agent import GatedAgent
-from mixed_versions import NEW, OLD
+from mixed_versions import NEW, OLD, finish_upgrade
 
 pytestmark = upgrade_operations.pytestmark
 
@@ -32,13 +32,13 @@ def exit_codes(c, programs, *calls):
                          ids=["new-client", "old-client", "old-client-new-level"])
 def test_only_one_of_two_voters_leaves(upgraded, programs, raised):
     if raised:
-        upgraded.run(NEW, "n1", "raise-level")
+        finish_upgrade(upgraded.c["n1"])
     assert exit_codes(upgraded.c, programs, ("n2", "leave", "--settle"), ("n3", "leave", "--settle")) == [0, 1]
     upgraded.run(NEW, "n1", "standby", "n1")  # needs quorum
 
 
 def test_two_removals_by_an_old_client_keep_quorum(upgraded):
-    upgraded.run(NEW, "n1", "raise-level")
+    finish_upgrade(upgraded.c["n1"])
     calls = [("n1", "node", "remove", name, "--timeout", "20s") for name in ("n2", "n3")]
     assert exit_codes(upgraded.c, OLD, *calls)[0] == 0
     upgraded.run(NEW, "n1", "standby", "n1")

@@ -2,7 +2,8 @@
 import pytest
 
 from gated_agent import GatedAgent, resource
-from mixed_versions import MARKS, NEW, OLD, OLD_LEVEL, elect, form_old_cluster, replace_daemon, troupe
+from mixed_versions import (MARKS, NEW, OLD, OLD_LEVEL, elect, finish_upgrade, form_old_cluster, needs_new_level,
+                            replace_daemon, troupe)
 
 pytestmark = [*MARKS, pytest.mark.skipif(OLD_LEVEL < 9, reason="this release lacks the commands")]
 
@@ -94,7 +95,7 @@ def test_commands_work_in_each_phase(cluster, programs, other):
     cluster.upgrade("n3", leader=NEW)
     cluster.check_commands(programs, other, "n1")
     cluster.upgrade("n2")
-    cluster.run(NEW, "n1", "raise-level")
+    finish_upgrade(cluster.c["n1"])
     cluster.check_commands(programs, other, "n1")
     cluster.run(programs, "n1", "node", "remove", "n3", "--yes")
 
@@ -108,6 +109,7 @@ def test_node_remove_with_mixed_versions(cluster, programs, upgraded):
     assert cluster.agent.nodes("web") == ["n1", "n2"]
 
 
+@needs_new_level
 def test_unfinished_work_continues_after_raise_level(cluster):
     for name in cluster.c.nodes:
         cluster.upgrade(name)

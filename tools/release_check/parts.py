@@ -9,10 +9,12 @@ from pathlib import PurePath
 from .step import HOUR, MINUTE, Step
 from .tree import Tree
 
-LAST_RELEASE = "1ec0c2d"
+LAST_RELEASE = "c45f940"
+LAST_RELEASE_LEVEL = 11
 # The files in tests/install that upgrade from each release.
 UPGRADES = {
     LAST_RELEASE: ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
+    "1ec0c2d": ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
     "43a0489": ("upgrade_operations", "upgrade_departures", "apt_upgrade"),
     "084a5d7": ("rolling_upgrade",),
 }
@@ -90,6 +92,15 @@ def each_test(tree: Tree, part: str, pattern: str, *needs: Step, variables: tupl
             for file in sorted(tree.matching(pattern)) for name in test_names(tree, file)]
 
 
+def skipped_from_last_release(tree: Tree) -> list[str]:
+    """Upgrade tests that need a lower level than the last release has. They run from the release before."""
+    tests = ["upgrade_addresses.py::test_the_keys_of_level_11_need_raise_level"]
+    if f"known_level = {LAST_RELEASE_LEVEL};" in tree.text("messages/level.hpp"):
+        tests += ["rolling_upgrade.py::test_power_cut_during_raise_level",
+                  "upgrade_operations.py::test_unfinished_work_continues_after_raise_level"]
+    return [f"tests/install/{test}" for test in tests]
+
+
 def script(name: str, command: str, limit: int) -> Step:
     return Step(name, tuple(command.split()), limit, (BUILD,))
 
@@ -105,6 +116,7 @@ def sanitizers(tree: Tree) -> list[Step]:
         if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
             needs = (RELEASED[LAST_RELEASE],) if "upgrade" in file else ()
             selection = (file, *FEW_SEEDS) if file in tree.matching(SEED_FILES) else (file,)
+            selection += tuple(f"--deselect={test}" for test in skipped_from_last_release(tree) if file in test)
             steps.append(step(file.removeprefix("tests/").removesuffix(".py"), selection, needs))
     return steps
 
@@ -160,7 +172,9 @@ def upgrade(tree: Tree) -> list[Step]:
                     shares="packages")
         return in_turn("packages", tests(PACKAGES, old))
 
-    return [step for commit, files in UPGRADES.items() for file in files for step in steps(commit, file)]
+    skipped = set(skipped_from_last_release(tree))
+    return [step for commit, files in UPGRADES.items() for file in files for step in steps(commit, file)
+            if commit != LAST_RELEASE or skipped.isdisjoint(step.command)]
 
 
 def takeover(tree: Tree) -> list[Step]:
