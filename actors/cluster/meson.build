@@ -134,6 +134,7 @@ unit_tests += [['cluster', files(
   'testing/growth.test.cpp',
   'testing/frozen_level_9.test.cpp',
   'testing/frozen_level_10.test.cpp',
+  'testing/frozen_level_11.test.cpp',
   'testing/kernel.test.cpp',
   'testing/kernel_fencing.test.cpp',
   'testing/plugs.test.cpp',

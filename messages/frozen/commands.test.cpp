@@ -1,6 +1,7 @@
-// The bytes of each kind of command in a log of level 10. See samples.hpp.
+// The bytes of each kind of command in a log of level 10, and of what level 11 added. See samples.hpp.
 #include "messages/command/command_codec.hpp"
 #include "messages/frozen/config_samples.hpp"
+#include "messages/frozen/level_11_samples.hpp"
 #include "messages/frozen/operation_samples.hpp"
 
 namespace troupe::frozen::commands_test {
@@ -10,9 +11,11 @@ using namespace troupe::command;
 constexpr session_id session{21};
 
 struct command_pins : pins {
+  std::uint32_t level = 10;
+
   void pin(const std::string& pinned, const body& what) {
     CAPTURE(pinned);
-    const provenance from{.level = 10,
+    const provenance from{.level = level,
                           .at = stamp{1s},
                           .causes = {log_index{2}},
                           .why = reason::recovery,
@@ -226,6 +229,21 @@ TEST_CASE("level 10: the bytes of every kind of command") {
                            pin_operations, pin_addresses})
       pin(p, r);
   p.check(std::variant_size_v<any_body>);
+}
+
+TEST_CASE("level 11: the bytes of the new members of commands") {
+  command_pins p;
+  p.level = 11;
+  for (sample_round r; r.number < sample_round::count; ++r.number) {
+    p.pin("61fb1538", config_set{.replaces = log_index{1}, .configuration = level_11::a_cluster(r)});
+    p.pin("688dc231", config_set{.replaces = log_index{1}, .patch = config::patch{.rest = level_11::a_cluster(r)}});
+    p.pin("b3fbc207", plug_report{.device = pdu, .target = n1, .event = plug_event::supply_on, .identity = 2});
+    p.pin("27b25630", address_report{.node = n1, .session = session, .what = level_11::a_tracking_result(r)});
+    p.pin("eb8a326f", operation_advanced{.id = log_index{1},
+                                         .version = log_index{2},
+                                         .next = a_change(r, level_11::a_rolling_update(r).step)});
+  }
+  p.check_digests();
 }
 
 } // namespace troupe::frozen::commands_test

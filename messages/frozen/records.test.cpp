@@ -1,6 +1,7 @@
-// The bytes of each kind of record in a snapshot of level 10. See samples.hpp.
+// The bytes of each kind of record in a snapshot of level 10, and of what level 11 added. See samples.hpp.
 #include "messages/command/record_codec.hpp"
 #include "messages/frozen/config_samples.hpp"
+#include "messages/frozen/level_11_samples.hpp"
 #include "messages/frozen/operation_samples.hpp"
 
 namespace troupe::frozen::records_test {
@@ -224,12 +225,7 @@ void pin_operations(record_pins& p, sample_round r) {
   pin("bd5c528d", a_leave(r));
   pin("f306fab5", a_removal(r));
   pin("791f71de", a_rolling_update(r));
-  auto with_history = a_rolling_update(r); // level 11
-  std::get<operations::rolling_update_progress>(with_history.step).history = {
-      .without_fallback = {{.resource = db, .promoted = r.is(1)}},
-      .patched = {{.node = n2, .since = stamp{10s}}},
-      .scores = {{.resource = web, .node = n3, .score = 11}}};
-  pin("6aaf5589", with_history);
+  pin("6aaf5589", level_11::a_rolling_update(r));
   pin("4faa7ea9", a_restart(r));
   pin("5d123eaa", a_switchover(r));
   pin("1b936345", a_revocation(r));
@@ -259,6 +255,26 @@ TEST_CASE("level 10: the bytes of every kind of record") {
                            pin_alerts_and_clocks, pin_operations, pin_addresses})
       pin(p, r);
   p.check(std::variant_size_v<record_view>);
+}
+
+TEST_CASE("level 11: the bytes of the new members of records") {
+  record_pins p;
+  for (sample_round r; r.number < sample_round::count; ++r.number) {
+    p.pin("826c96f5", configuration_key{}, {.value = level_11::a_cluster(r), .resources = {}});
+    p.pin("f93ee248", definition_key{.resource = db, .defined_at = log_index{1}}, level_11::a_resource(r));
+    p.pin("57119814", kept_version_key{log_index{1}},
+          {.what = std::make_shared<const config::cluster>(level_11::a_cluster(r))});
+    p.pin("4bf5209c", plug_key{.target = n1, .device = pdu},
+          {.distrust = r.maybe(plug_distrust{.since = log_index{1}, .identity = 2, .lost_boot = log_index{3}}),
+           .seen_on = 4});
+    p.pin("4798d017", tracking_key{n1}, level_11::a_tracking_result(r));
+    // An empty history differs from none.
+    p.pin("00e8f207", operation_key{log_index{1}},
+          {.id = log_index{1},
+           .what = operations::rolling_update{},
+           .step = operations::rolling_update_progress{.history = r.maybe(operations::rolling_history{})}});
+  }
+  p.check_digests();
 }
 
 } // namespace troupe::frozen::records_test

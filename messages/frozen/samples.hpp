@@ -53,8 +53,11 @@ public:
     actual_[pinned] = digest_of({actual_[pinned], bytes});
     kinds_.insert(kind);
   }
-  void check(std::size_t kinds) const {
+  void check_digests() const {
     for (const auto& [pinned, actual] : actual_) CHECK(to_hex(byte_view(actual).first(4)) == pinned);
+  }
+  void check(std::size_t kinds) const {
+    check_digests();
     for (std::size_t kind = 0; kind < kinds; ++kind)
       CHECK_MESSAGE(kinds_.contains(kind), "Alternative ", kind, " is not pinned. Add a sample.");
   }
