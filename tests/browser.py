@@ -28,14 +28,14 @@ def missing():
 
 
 class Browser:
-    def __init__(self, dark=False):
+    def __init__(self, dark=False, more_flags=()):
         self.folder = tempfile.TemporaryDirectory(prefix="troupe-browser-")
         self.port = free_ports(1)[0]
         log = open(pathlib.Path(self.folder.name) / "log", "wb")
         self.driver = subprocess.Popen(["chromedriver", f"--port={self.port}"], stdout=log, stderr=log)
         log.close()
         self.session = None
-        flags = [*FLAGS, f"--user-data-dir={self.folder.name}/profile"]
+        flags = [*FLAGS, *more_flags, f"--user-data-dir={self.folder.name}/profile"]
         if os.geteuid() == 0:  # it does not start as root otherwise
             flags.append("--no-sandbox")
         if dark:

@@ -23,6 +23,9 @@ def test_answers_and_refusals(c):
         assert web.status("/", Host="evil.example") == 421
         assert web.status("/live", Host="evil.example") == 421
         assert web.status("/", Sec_Fetch_Site="cross-site") == 403
+        assert web.status("/", Sec_Fetch_Site="cross-site", Sec_Fetch_Dest="document") == 200
+        assert web.status("/", Sec_Fetch_Site="cross-site", Sec_Fetch_Dest="iframe") == 403
+        assert web.status("/live", Sec_Fetch_Site="cross-site", Sec_Fetch_Dest="document") == 403
         assert web.status("/", "POST") == 405
         for path in ("/page.html", "/../../etc/passwd", "/%2e%2e/%2e%2e/etc/passwd", "/index.html/"):
             assert (path, web.status(path)) == (path, 404)

@@ -103,7 +103,7 @@ int main(int argc, char** argv) {
   app.footer("Examples:\n"
              "  troupe-web\n"
              "  ssh -L 7631:127.0.0.1:7631 n1    # then open http://127.0.0.1:7631/\n"
-             "  troupe-web --listen 10.0.0.1:7631 --name n1.example.org\n"
+             "  troupe-web --name n1.example.org    # if a proxy passes on this host name\n"
              "  troupe-web --roles 10.0.0.1:7632 --no-page\n\n"
              "The role URLs /v1/resources/NAME/running and /v1/resources/NAME/promoted answer\n"
              "200 if the resource is ready in that role on this node, and otherwise 503.\n\n"

@@ -53,7 +53,9 @@ int stream(mg_connection* to, hub& pages, std::string_view query) {
   if (!where) return refuse(to, 400, where.error().text);
   auto self = pages.open(*where);
   if (!self) return refuse(to, 503, "Too many pages are open. Close one, or try again later.");
-  bool good = ::mg_printf(to, "HTTP/1.1 200 OK\r\n%sContent-Type: text/event-stream\r\n\r\n", headers) > 0;
+  // Without X-Accel-Buffering, nginx holds the events back until its buffer is full.
+  bool good = ::mg_printf(to, "HTTP/1.1 200 OK\r\n%sContent-Type: text/event-stream\r\nX-Accel-Buffering: no\r\n\r\n",
+                          headers) > 0;
   while (good) {
     auto next = self->take(heartbeat);
     if (next.ended) break;
@@ -82,6 +84,8 @@ struct server_calls {
     request asked{or_empty(r->request_method), or_empty(::mg_get_header(c, "Host")),
                   or_empty(::mg_get_header(c, "Sec-Fetch-Site"))};
     std::string_view path = or_empty(r->local_uri);
+    // A login service redirects the browser here from its own site, which cannot read the window.
+    if (path == "/" && std::string_view(or_empty(::mg_get_header(c, "Sec-Fetch-Dest"))) == "document") asked.site = {};
     // Load balancers send no Host header, or that of the service, so role URLs come before its check.
     if (auto wanted = role_question_in(path))
       return respond_bare(c, is_role_method(asked.method) ? me.roles_.http_status(*wanted) : 405, asked.method);

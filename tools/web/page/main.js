@@ -42,7 +42,7 @@ function connect() {
   const { page, subject, detail } = place;
   const wanted = new URLSearchParams(page === "event" ? {} : { page, subject, detail });
   wanted.set("tab", `${TAB}.${turn++}`);
-  stream = new EventSource(`/live?${wanted}`);
+  stream = new EventSource(`live?${wanted}`);
   heard = Date.now();
   for (const [name, hear] of Object.entries(hears))
     stream.addEventListener(name, (message) => {
