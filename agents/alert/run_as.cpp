@@ -1,5 +1,7 @@
 #include "agents/alert/run_as.hpp"
 
+#include "agents/alert/witness_user.hpp"
+
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -65,6 +67,12 @@ bool switch_to(const std::string& name, uid_t user, gid_t group) {
          ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0;
 }
 
+// The user of a witness cannot switch, and no user that another cluster could name as well would keep them apart.
+std::string effective_name(const char* configured) {
+  const passwd* own = ::geteuid() == 0 ? nullptr : ::getpwuid(::geteuid());
+  return own != nullptr && std::string_view(own->pw_name).starts_with(witness_user_prefix) ? own->pw_name : configured;
+}
+
 } // namespace run_as_detail
 
 command as_user(const std::string& user, command run) {
@@ -78,7 +86,7 @@ command as_user(const std::string& user, command run) {
 void run_as_user_if_requested(int argc, char** argv) {
   using namespace run_as_detail;
   if (argc < 4 || argv[1] != option) return;
-  const std::string name = argv[2];
+  const std::string name = effective_name(argv[2]);
   const passwd* user = ::getpwnam(name.c_str());
   if (user == nullptr)
     give_up("user " + name + " does not exist on this node. Create the user, or change `user` of the alert");

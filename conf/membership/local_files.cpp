@@ -9,13 +9,25 @@
 
 namespace troupe::conf {
 
+result<file_content> read_data_file(const std::string& path, std::size_t max) {
+  const int file = ::open(path.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC);
+  if (file < 0) return failure(path + ": cannot be opened: " + std::strerror(errno));
+  struct stat status {};
+  const auto pinned = "/proc/self/fd/" + std::to_string(file);
+  const auto with_real_path = [&](const error& e) { return error{path + e.text.substr(pinned.size())}; };
+  result<file_content> out = failure(path + ": is not a regular file");
+  if (::fstat(file, &status) == 0 && S_ISREG(status.st_mode)) out = read_file(pinned, max).map_error(with_real_path);
+  ::close(file);
+  return out;
+}
+
 // The cache has the modification time of node.toml, and then one name and its address per line.
 std::optional<resolved_node_file> parse_with_host_cache(const file_content& file, diagnostics& out,
                                                         const host_resolver& resolve) {
   diagnostics reported_below;
   auto root = parse(file.text, reported_below);
   auto data = root ? read_node_tree(*root, reported_below).data : node_file{}.data;
-  auto stored = read_file(host_cache(data), max_file).value_or(file_content{}).text;
+  auto stored = read_data_file(host_cache(data), max_file).value_or(file_content{}).text;
   std::istringstream words(stored);
   std::string cached_for;
   words >> cached_for;

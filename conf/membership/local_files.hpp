@@ -16,6 +16,10 @@ inline std::string host_cache(const std::string& data) {
   return data + "/hosts";
 }
 
+// Reads a file of the data directory, unless it is a symbolic link or not a regular file. The directory of a witness
+// belongs to an unprivileged user, who must not make root open anything else.
+result<file_content> read_data_file(const std::string& path, std::size_t max);
+
 struct resolved_node_file {
   node_file settings;
   std::string new_cache; // the content for host_cache(); empty if that is up to date

@@ -54,6 +54,9 @@ TEST_CASE("host names in node.toml are looked up again only after the file was m
   CHECK(start(failure("down")) == "10.0.0.1");
   ++file.status.st_mtim.tv_sec;
   CHECK(start("10.0.0.2") == "10.0.0.2");
+  std::filesystem::rename(host_cache(data), data + "/elsewhere");
+  std::filesystem::create_symlink("elsewhere", host_cache(data));
+  CHECK(start(failure("down")).empty()); // a symbolic link is not followed
   std::filesystem::remove_all(data);
 }
 

@@ -21,6 +21,7 @@
 #include "tools/trouped/precedence.hpp"
 #include "tools/trouped/readiness.hpp"
 #include "tools/trouped/stop_extension.hpp"
+#include "tools/trouped/witness_user.hpp"
 #include "tools/version/build_name.hpp"
 #include "transport/loop/loop_control.hpp"
 #include "transport/loop/loop_network.hpp"
@@ -208,6 +209,21 @@ static void tell_of_shortcomings(const settings& what, const precedence& ours, e
     log.write(env::log_level::warning, "trouped", why + ". Resources whose agents need them cannot start on this node.");
 }
 
+// An instance of troupe-witness@.service gives up root. Its alert programs stay in the cgroup of the unit.
+static result<void> isolate_witness(settings& what, const std::optional<loop::admitted_group>& readers,
+                                    env::log_sink& log) {
+  if (what.instance.empty() || ::geteuid() != 0) return {};
+  if (auto created = create_witness_directories(what.instance); !created) return created;
+  if (auto why = why_witness_stays_root(what); !why.empty()) {
+    log.write(env::log_level::warning, "trouped", why);
+    return {};
+  }
+  what.cgroup.clear();
+  what.cgroup_was_named = false;
+  log.write(env::log_level::info, "trouped", "running as user " + witness_user(what.instance));
+  return become_witness_user(what, readers ? std::optional{readers->number} : std::nullopt);
+}
+
 result<ending> run(settings what, env::posix_log& log) {
   std::signal(SIGPIPE, SIG_IGN); // a caller that goes while it is written to
   readiness ready;
@@ -219,6 +235,8 @@ result<ending> run(settings what, env::posix_log& log) {
     return ending::asked;
   }
   precedence ours;
+  auto readers = viewers(what.viewers, log);
+  if (auto isolated = isolate_witness(what, readers, log); !isolated) return tl::unexpected(isolated.error());
   // The event loop shares a mutex with each of these threads, so they need its priority.
   env::disk_space_reader data_space;
   env::pacemaker_reader pacemaker;
@@ -247,7 +265,7 @@ result<ending> run(settings what, env::posix_log& log) {
   places.oom_score = ours.usual_score();
   places.open_files = ours.usual_files();
   places.umask = what.agent_umask;
-  world real(on, std::move(*disk), places, what, viewers(what.viewers, log)); // gone before the system
+  world real(on, std::move(*disk), places, what, std::move(readers)); // gone before the system
   // Leases are renewed on its thread, so it needs the priority of the event loop.
   real.addresses = agents::address::make_linux_host(
       {agents::address::table_name(what.node.name.text, what.data), [&ours] { ours.raise_this_thread(); }});

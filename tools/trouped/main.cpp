@@ -6,6 +6,7 @@
 #include "agents/alert/run_as.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/trouped/daemon.hpp"
+#include "tools/trouped/witness_user.hpp"
 #include "tools/version/build_name.hpp"
 
 #include <CLI/CLI.hpp>
@@ -30,15 +31,26 @@ static int say(int status, const std::string& why) {
   return status;
 }
 
-static int start(const std::string& file, bool verbose) {
+static int start(const std::string& file, const std::string& instance, bool verbose) {
   auto what = read_settings(file);
   if (!what) return say(wrong, what.error().text);
+  what->instance = instance;
   auto how = [&] { // the log is flushed before the last message
     env::posix_log log(2, verbose ? env::log_level::debug : env::log_level::info);
     return run(std::move(*what), log);
   }();
   if (!how) return say(failed, how.error().text);
   return *how == ending::asked ? ended : failed;
+}
+
+static int create_user(const std::string& instance) {
+  const auto done = create_witness_user(instance);
+  return done ? ended : say(failed, done.error().text);
+}
+
+static std::string instance_fault(const std::string& name) {
+  const bool is_directory_name = !name.empty() && name != "." && name != ".." && name.find('/') == std::string::npos;
+  return is_directory_name ? "" : "expected the NAME of troupe-witness@NAME";
 }
 
 static int write_manual(const CLI::App& app) {
@@ -69,9 +81,14 @@ int main(int argc, char** argv) {
   CLI::App app("The Troupe cluster daemon",
                "trouped");
   app.set_version_flag("--version", std::string("trouped ") + troupe::build_name(), "Print the version and exit");
-  std::string file = "/etc/troupe/node.toml";
-  bool verbose = false, manual = false;
+  std::string file = "/etc/troupe/node.toml", instance;
+  bool verbose = false, manual = false, creates_user = false;
   app.add_option("--config", file, "The node configuration file")->capture_default_str();
+  auto* named = app.add_option("--instance", instance, "Run as the user of the unit troupe-witness@NAME")
+                    ->type_name("NAME")
+                    ->envname("TROUPE_INSTANCE")
+                    ->check([](const std::string& name) { return instance_fault(name); });
+  app.add_flag("--create-user", creates_user, "Create that user if it is missing, and exit")->needs(named);
   app.add_flag("--verbose", verbose, "Also log debug messages");
   app.add_flag("--manual", manual, "Print the manual page (roff source) and exit");
   app.footer(
@@ -89,8 +106,9 @@ int main(int argc, char** argv) {
   }
   try {
     if (manual) return write_manual(app);
+    if (creates_user) return create_user(instance);
     if (const auto error = thread_error()) return say(failed, *error);
-    return start(file, verbose);
+    return start(file, instance, verbose);
   } catch (const std::exception& e) {
     return say(failed, std::string("internal error (this is a bug, please report it): ") + e.what());
   }

@@ -8,5 +8,6 @@ daemon_sources += files(
   'precedence.cpp',
   'readiness.cpp',
   'settings.cpp',
+  'witness_user.cpp',
 )
 daemon_sources += [manual_sources]

@@ -21,6 +21,7 @@ struct settings {
   std::string watchdog; // empty: none
   std::uint32_t agent_umask = 0;
   std::string new_host_cache; // see conf::resolved_node_file
+  std::string instance; // of troupe-witness@.service; empty: none
 };
 
 // An error may have several lines: one for each fault of the file.

@@ -62,7 +62,7 @@ result<pid_t> spawn_daemon(const local_node& node) {
 
 // A daemon holds this lock for longer than it answers on its socket.
 bool data_is_locked(const local_node& node) {
-  agents::descriptor fd(::open((node.settings.data + "/.lock").c_str(), O_RDWR | O_CLOEXEC));
+  agents::descriptor fd(::open((node.settings.data + "/.lock").c_str(), O_RDWR | O_NOFOLLOW | O_CLOEXEC));
   return fd && ::lockf(fd.get(), F_TEST, 0) != 0;
 }
 

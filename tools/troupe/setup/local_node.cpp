@@ -125,7 +125,7 @@ result<void> read_membership(local_node& out) {
   out.removed = !is_missing(conf::removal_marker(out.settings.data));
   auto path = out.settings.data + "/" + node::genesis_file;
   if (is_missing(path)) return {};
-  auto file = conf::read_file(path, max_genesis);
+  auto file = conf::read_data_file(path, max_genesis);
   if (!file) return tl::unexpected(file.error());
   auto bytes = troupe::view_of(file->text);
   env::disk_answer read;

@@ -58,6 +58,7 @@ result<void> clear_removal(const local_node& node, bool same_cluster) {
   fs::path data = node.settings.data, marker = conf::removal_marker(node.settings.data);
   try {
     if (!same_cluster) {
+      if (fs::is_symlink(data / ".previous")) fs::remove(data / ".previous"); // the user of a witness may have made it
       fs::create_directory(data / ".previous");
       for (const auto& file : std::vector(fs::directory_iterator(data), fs::directory_iterator()))
         if (file.is_regular_file() && file.path() != marker)
