@@ -1,5 +1,6 @@
 // too_deep(): a scanner that knows strings, comments, brackets and dotted keys, and nothing else of TOML. Where the
 // text is malformed it may misjudge what follows; the parser stops there.
+#include "conf/saved_text.hpp"
 #include "conf/toml/tree.hpp"
 
 namespace troupe::conf {
@@ -9,7 +10,7 @@ namespace nesting_detail {
 class nesting_scan {
 public:
   explicit nesting_scan(std::string_view text)
-    : text_(text) {}
+    : text_(text.starts_with(utf8_mark) ? text.substr(utf8_mark.size()) : text) {}
 
   std::optional<position> run() {
     while (at_ < text_.size()) {
@@ -34,7 +35,8 @@ private:
       column_ = 0;
     }
     ++at_;
-    ++column_;
+    // The parser counts code points, not bytes.
+    if (at_ == text_.size() || (static_cast<unsigned char>(text_[at_]) & 0xC0U) != 0x80U) ++column_;
   }
 
   void skip_comment() {
@@ -55,7 +57,8 @@ private:
         return; // malformed: the parser will say so
       step();
     }
-    for (int i = multi ? 3 : 1; i > 0 && at_ < text_.size(); --i) step();
+    // A multi-line string may end with one or two quotes of its own, before the three that close it.
+    for (int i = multi ? 5 : 1; i > 0 && at_ < text_.size() && text_[at_] == quote; --i) step();
   }
 
   void count(char c) {

@@ -80,6 +80,39 @@ TEST_CASE("depth is not what stands in strings and comments") {
   CHECK(fault_of("a = ['''x''', \"y\", " + deep).starts_with("f:1:35: error: nested deeper"));
 }
 
+// All texts of up to `length` characters.
+std::vector<std::string> texts_of(std::string_view alphabet, std::size_t length) {
+  std::vector<std::string> out{""};
+  for (std::size_t i = 0; out[i].size() < length; ++i)
+    for (const char c : alphabet) out.push_back(out[i] + c);
+  return out;
+}
+
+TEST_CASE("the depth check and the parser agree on where each string and comment ends") {
+  const auto deep = repeated("k.", max_depth) + "k";
+  std::size_t keys = 0, others = 0;
+  for (const std::string quote : {"\"", "'", "\"\"\"", "'''"})
+    for (const auto& text : texts_of("\"'\\#\n", 6))
+      for (const auto& end : {std::string(), quote + "]", std::string("\n]")}) {
+        const auto with = [&](const std::string& key) { return "a=[" + quote + text + ",{" + key + "=1}]#" + end; };
+        diagnostics d;
+        const auto root = parse(with("k"), d);
+        if (!root) continue;
+        const auto& items = std::get<list>(std::get<table>(root->content).at(0).held.content);
+        const bool is_key = std::holds_alternative<table>(items.back().content);
+        ++(is_key ? keys : others);
+        if (too_deep(with(deep)).has_value() != is_key) FAIL(with(deep));
+      }
+  CHECK(keys > 1000);
+  CHECK(others > 1000);
+}
+
+TEST_CASE("the depth check counts columns as the parser does") {
+  const auto deep = repeated("[", 17);
+  CHECK(fault_of("\"\xc3\xa4\" = " + deep).starts_with("f:1:23: error: nested deeper"));
+  CHECK(fault_of("\xEF\xBB\xBFx = " + deep).starts_with("f:1:21: error: nested deeper"));
+}
+
 TEST_CASE("a file beyond the limit is not read") {
   CHECK(fault_of(std::string(max_file + 1, '#')) == "f: error: the file has 16777217 bytes; at most 16777216 are "
                                                     "allowed\n");

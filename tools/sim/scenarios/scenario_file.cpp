@@ -1,6 +1,8 @@
 // Scenario files. The only place of the simulator that knows toml++.
 #include "tools/sim/scenarios/scenario.hpp"
 
+#include "conf/toml/tree.hpp"
+
 #include <fmt/format.h>
 #include <toml++/toml.h>
 
@@ -204,6 +206,8 @@ scenario reader::read() {
 } // namespace
 
 result<scenario> parse_scenario(const std::string& text, const std::string& file) {
+  if (const auto at = conf::too_deep(text))
+    return failure(fmt::format("{}:{}:{}: nested deeper than {} levels\n", file, at->line, at->column, conf::max_depth));
   try {
     reader from{file, text};
     auto s = from.read();
