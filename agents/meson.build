@@ -16,6 +16,7 @@ host_sources += files(
 )
 agents_sources += files(
   'ocf/exit_codes.cpp',
+  'action_time.cpp',
   'alert/call.cpp',
   'alert/event.cpp',
   'alert/run_as.cpp',

@@ -1,5 +1,6 @@
 #include "agents/metadata.hpp"
 
+#include "agents/action_time.hpp"
 #include "agents/text.hpp"
 
 #include <pugixml.hpp>
@@ -67,8 +68,8 @@ parameter read_parameter(const pugi::xml_node& node) {
 described_action read_action(const pugi::xml_node& node) {
   described_action a;
   a.name = text_of(node.attribute("name"));
-  a.timeout = parse_time(node.attribute("timeout").value());
-  a.interval = parse_time(node.attribute("interval").value());
+  a.timeout = parse_action_time(node.attribute("timeout").value());
+  a.interval = parse_action_time(node.attribute("interval").value());
   std::string_view depth = node.attribute("depth").value();
   std::uint32_t level = 0;
   auto [end, bad] = std::from_chars(depth.data(), depth.data() + depth.size(), level);

@@ -101,6 +101,23 @@ TEST_CASE("times as agents write them") {
     CHECK_FALSE(parse_time(bad));
 }
 
+TEST_CASE("the times of actions have the forms of OCF 1.1 and of Pacemaker") {
+  const auto read = [](const std::string& time) {
+    const auto described = parse_metadata("<resource-agent><actions><action name='monitor' timeout='" + time +
+                                          "' interval='" + time + "'/></actions></resource-agent>");
+    CHECK(described->actions.at(0).timeout == described->actions.at(0).interval);
+    return described->actions.at(0).interval;
+  };
+  const std::pair<std::string, duration> valid[] = {
+      {"0", 0s},          {"100", 100s},      {"1d", 24h},       {"2m30s", 150s},     {"1d 2h 3min", 1563min},
+      {" 20 s ", 20s},    {"20S", 20s},       {"1.5", 1500ms},   {"0.1h", 6min},      {"500000us", 500ms},
+      {"250msec", 250ms}, {"2minutes", 2min}, {"PT1M30S", 90s},  {"P1DT12H", 36h},    {"P1W", 168h}};
+  for (const auto& each : valid) CHECK_MESSAGE(read(each.first) == each.second, each.first);
+  for (const std::string invalid : {"", " ", "s", ".", "-1s", "20x", "1 2", "1m30", "1s1m", "1.2.3s", "1e3", "inf",
+                                    "${t}", "P", "PT", "P1M", "P1Y", "PT1D", "3651d", "99999999999999999999h"})
+    CHECK_MESSAGE(!read(invalid), invalid);
+}
+
 TEST_CASE("parameters against metadata") {
   CHECK(faults({{"ip", "10.0.0.1"}}).empty());
   CHECK(faults({{"ip", "x"}, {"port", "+8080"}, {"secure", "Yes"}, {"wait", "10"}, {"mode", "b"}, {"trace_ra", "1"}})

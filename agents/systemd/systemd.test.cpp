@@ -74,6 +74,8 @@ TEST_CASE("how long systemd waits for a stop") {
   auto of = [](const char* text) { return systemd::read_state(std::string("TimeoutStopUSec=") + text).stop_within; };
   CHECK(of("1min 30s") == std::chrono::seconds{90});
   CHECK(of("500ms") == std::chrono::milliseconds{500});
+  CHECK(of("1min 30.500000s") == std::chrono::milliseconds{90'500});
+  CHECK(of("1d 1h") == std::nullopt);
   CHECK(of("infinity") == std::nullopt);
 }
 

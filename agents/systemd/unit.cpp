@@ -1,6 +1,6 @@
 #include "agents/systemd/unit.hpp"
 
-#include "agents/metadata.hpp"
+#include "agents/action_time.hpp"
 
 #include <algorithm>
 #include <array>
@@ -12,17 +12,10 @@ namespace unit_detail {
 constexpr std::array<std::string_view, 11> types{".service", ".socket", ".target", ".timer",  ".mount",    ".path",
                                                  ".slice",   ".scope",  ".swap",   ".device", ".automount"};
 
-// "1min 30s"; none: "infinity", and what is longer than a time-out.
+// "1min 30.500000s"; none: "infinity", and what is longer than a time-out.
 std::optional<duration> read_span(std::string_view text) {
-  duration all{};
-  while (!text.empty()) {
-    auto part = text.substr(0, text.find(' '));
-    text.remove_prefix(std::min(part.size() + 1, text.size()));
-    auto length = parse_time(part);
-    if (!length) return {};
-    all += *length;
-  }
-  return all;
+  const auto span = parse_action_time(text);
+  return span < std::chrono::days{1} ? span : std::nullopt;
 }
 
 void add_names(std::vector<std::string>& to, std::string_view listed) {
