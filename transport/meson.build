@@ -17,6 +17,7 @@ transport_sources += files(
   'sealed_datagrams.cpp',
   'sealed_stream.cpp',
   'stream_link.cpp',
+  'stream_self_test.cpp',
   'switchboard.cpp',
 )
 

@@ -17,7 +17,7 @@ stream_cipher::stream_cipher(const secret_bytes<32>& key) {
   std::array<unsigned char, crypto_secretstream_xchacha20poly1305_HEADERBYTES> header{};
   constexpr std::string_view label = "troupe stream header";
   crypto_generichash(header.data(), header.size(), raw(view_of(label).data()), label.size(), key.data(), 32);
-  // init_pull is init_push with a header that is given; the states are the same.
+  // init_pull is init_push with a header that is given; the states are the same. See stream_self_test.hpp.
   crypto_secretstream_xchacha20poly1305_init_pull(&state_, header.data(), key.data());
 }
 

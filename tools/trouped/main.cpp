@@ -7,6 +7,7 @@
 #include "tools/client/manual/man_page.hpp"
 #include "tools/trouped/daemon.hpp"
 #include "tools/version/build_name.hpp"
+#include "transport/stream_self_test.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -90,6 +91,7 @@ int main(int argc, char** argv) {
   try {
     if (manual) return write_manual(app);
     if (const auto error = thread_error()) return say(failed, *error);
+    if (const auto tested = troupe::transport::test_stream_cipher(); !tested) return say(failed, tested.error().text);
     return start(file, verbose);
   } catch (const std::exception& e) {
     return say(failed, std::string("internal error (this is a bug, please report it): ") + e.what());
