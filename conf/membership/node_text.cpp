@@ -30,4 +30,12 @@ std::string with_seeds(const std::string& text, const std::vector<seed>& seeds) 
   return out;
 }
 
+bool can_replace_seeds(const std::string& text) {
+  diagnostics found;
+  auto expected = parse(text, found);
+  if (!expected) return false;
+  std::erase_if(std::get<table>(expected->content), [](const entry& e) { return e.key == "seed"; });
+  return parse(with_seeds(text, {}), found) == expected;
+}
+
 } // namespace troupe::conf

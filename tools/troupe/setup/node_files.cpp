@@ -36,9 +36,7 @@ result<node_key> ensure_key(const local_node& node) {
 }
 
 result<void> check_seeds_replaceable(const local_node& node) {
-  conf::diagnostics found;
-  auto root = conf::parse(conf::with_seeds(node.text, {}), found);
-  if (root && conf::find(std::get<conf::table>(root->content), "seed") == nullptr) return {};
+  if (conf::can_replace_seeds(node.text)) return {};
   return failure("cannot replace the seeds in " + node.file + ". Remove them, or write them as [seed.NAME] sections.");
 }
 
