@@ -107,7 +107,8 @@ input_line read_line(int descriptor) {
   }
   const int empty_line = is_utf16(line) ? 4 : 2; // bytes of CR LF
   int waiting = 0;
-  input_line out{decoded(line).value_or(line), ::ioctl(descriptor, FIONREAD, &waiting) == 0 && waiting > empty_line};
+  const bool has_more = has_line_end(line) && ::ioctl(descriptor, FIONREAD, &waiting) == 0 && waiting > empty_line;
+  input_line out{decoded(line).value_or(line), has_more};
   out.text.erase(out.text.find_last_not_of("\r\n") + 1);
   return out;
 }

@@ -5,7 +5,7 @@
 
 namespace troupe::conf {
 
-inline constexpr std::size_t max_input_line = std::size_t{1} << 20; // bytes
+inline constexpr std::size_t max_input_line = std::size_t{64} << 10; // bytes
 inline constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
 
 // UTF-8 without a byte order mark, with LF line ends. Lines and columns stay the same. An error names the cause.

@@ -1,9 +1,11 @@
 #include "agents/ocf/cluster_commands.hpp"
 
+#include "conf/file.hpp"
+
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <fstream>
+#include <sstream>
 #include <string_view>
 
 namespace troupe::agents::ocf {
@@ -36,10 +38,10 @@ constexpr std::array unmet_here{
 template <class Use>
 bool any_line(const std::vector<std::string>& programs, Use use) {
   for (const auto& program : programs) {
-    std::ifstream file(program, std::ios::binary);
-    if (!file.is_open()) continue;
-    std::size_t read = 0;
-    for (std::string line; read < max_agent_file && std::getline(file, line); read += line.size() + 1) {
+    const auto text = conf::read_start(program, max_agent_file);
+    if (!text) continue;
+    std::istringstream lines(*text);
+    for (std::string line; std::getline(lines, line);) {
       auto begins = line.find_first_not_of(" \t");
       if (begins != std::string::npos && line[begins] != '#' && use(std::string_view(line))) return true;
     }

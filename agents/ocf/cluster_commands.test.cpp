@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace troupe::cluster_commands_test {
@@ -32,6 +33,13 @@ TEST_CASE("which command an agent calls, its file says") {
   CHECK(command_called_by({f.path / "none"}) == "");
   // The first that exists is the agent.
   CHECK(command_called_by({f.file("one", "true\n"), f.file("two", "crm_node -n\n")}) == "");
+}
+
+TEST_CASE("a pipe, a device or a huge file with an agent's name is not read to its end") {
+  folder f;
+  REQUIRE(::mkfifo((f.path / "pipe").c_str(), 0600) == 0);
+  CHECK(command_called_by({f.file("long", std::string(max_agent_file, ' ') + "crm_node -n\n")}) == "");
+  CHECK(command_called_by({f.path / "pipe", "/dev/zero", f.file("agent", "crm_node -n\n")}) == "crm_node");
 }
 
 TEST_CASE("what an agent asks for in vain is told, once") {

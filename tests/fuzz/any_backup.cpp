@@ -49,11 +49,12 @@ void check_restore(const backup::contents& saved, const console::backup_data& li
 }
 
 bool check_file(std::string_view text) {
-  const auto saved = backup::parse_file(text);
+  const auto saved = backup::parse_file(std::string(text));
   if (!saved) {
     TROUPE_ASSERT(!saved.error().text.empty(), "the refusal has no message");
     return false;
   }
+  TROUPE_ASSERT(backup::check_start(text), "a backup would be refused for its first bytes");
   const auto written = backup::file_text(*saved);
   TROUPE_ASSERT(backup::parse_file(written) == saved, "the backup changes when it is written and read");
   TROUPE_ASSERT(!backup::parse_file(written.substr(0, written.size() / 2)), "a truncated backup was accepted");

@@ -121,7 +121,7 @@ def test_unusable_corosync_conf(tmp_path, text):
 
 def test_an_endless_cib():
     done = run("", file="/dev/zero")
-    assert done.returncode == 1 and str(256 << 20) in done.stderr
+    assert done.returncode == 1 and "not a CIB" in done.stderr
 
 
 @pytest.mark.parametrize("given, expected", [({}, "true"), ({"disable_timeout": "false"}, "false")])

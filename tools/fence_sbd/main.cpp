@@ -17,6 +17,7 @@
 #include <iostream>
 #include <map>
 #include <optional>
+#include <sstream>
 
 namespace troupe::fence_sbd {
 
@@ -27,9 +28,16 @@ constexpr std::uint32_t usual_wait = 10, slack = 5, longest_rejoin = 200; // sec
 
 using given = std::map<std::string, std::string>;
 
-given read_parameters() {
+constexpr std::size_t max_input = std::size_t{1} << 20; // bytes
+
+// Nothing if the input is too long.
+std::optional<given> read_parameters() {
+  std::string text(max_input + 1, '\0');
+  text.resize(static_cast<std::size_t>(std::cin.read(text.data(), std::ssize(text)).gcount()));
+  if (text.size() > max_input) return std::nullopt;
   given out;
-  for (std::string line; std::getline(std::cin, line);)
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);)
     if (auto at = line.find('='); at != std::string::npos) out[line.substr(0, at)] = line.substr(at + 1);
   return out;
 }
@@ -115,5 +123,8 @@ int main(int argc, char**) {
   if (argc > 1)
     return fail("troupe-fence-sbd is a fence agent for trouped. It takes no arguments and reads its "
                 "parameters from standard input");
-  return carry_out(read_parameters());
+  const auto parameters = read_parameters();
+  if (!parameters)
+    return fail(fmt::format("standard input is longer than {} bytes. Pass one NAME=VALUE on each line", max_input));
+  return carry_out(*parameters);
 }

@@ -18,7 +18,6 @@
 #include <cstdio>
 #include <fstream>
 #include <optional>
-#include <sstream>
 
 namespace troupe::sim {
 
@@ -69,10 +68,9 @@ result<world_options> world_for(const arguments& a) {
     if (a.calm) options.plan.plan = {options.plan.plan.back()}; // heal, of nothing
     return options;
   }
-  std::ifstream in{a.scenario_file};
-  std::stringstream text;
-  if (!in || !(text << in.rdbuf())) return failure(fmt::format("{}: cannot be read\n", a.scenario_file));
-  return parse_scenario(text.str(), a.scenario_file).map([&](scenario plan) {
+  const auto file = conf::read_text_file(a.scenario_file, conf::max_file);
+  if (!file) return failure(file.error().text + "\n");
+  return parse_scenario(file->text, a.scenario_file).map([&](scenario plan) {
     how.machines = plan.machines.size();
     auto options = options_of_seed(a.seed, how);
     options.plan = std::move(plan);

@@ -8,8 +8,8 @@ namespace troupe::cli {
 static bool ignores_resource_name(const config::agent_ref& agent, const agents::ocf::installation& where) {
   auto program = agents::ocf::find(where, agent);
   if (!program) return false;
-  auto file = conf::read_file(*program, agents::ocf::max_agent_file);
-  return file && file->text.find("OCF_RESOURCE_INSTANCE") == std::string::npos;
+  const auto text = conf::read_start(*program, agents::ocf::max_agent_file);
+  return text && text->size() < agents::ocf::max_agent_file && text->find("OCF_RESOURCE_INSTANCE") == std::string::npos;
 }
 
 std::vector<conf::finding> find_copied_resources(const config::cluster& c, const conf::agent_traits& traits,

@@ -4,7 +4,6 @@
 
 #include <cstdio>
 #include <cstdlib>
-#include <iostream>
 #include <string_view>
 #include <sys/ioctl.h>
 #include <termios.h>
@@ -18,9 +17,7 @@ bool on_terminal() {
 
 bool typed(const std::string& question, const std::string& expected) {
   std::fputs(question.c_str(), stderr);
-  std::string line;
-  std::getline(std::cin, line);
-  return line == expected;
+  return conf::read_line(STDIN_FILENO).text == expected;
 }
 
 std::string hidden_line(const std::string& question) {

@@ -1,6 +1,7 @@
 #include "tools/pacemaker/cib/outline.hpp"
 
 #include "messages/types/utf8.hpp"
+#include "tools/pacemaker/cib/cib.hpp"
 
 #include <algorithm>
 #include <cstring>
@@ -20,6 +21,9 @@ public:
 
   [[nodiscard]] std::size_t offset() const { return offset_; }
   [[nodiscard]] std::string_view bytes() const { return std::string_view{buffer_}.substr(start_); }
+
+  // A search has reached the limit of one piece.
+  [[nodiscard]] bool overflowed() const { return overflowed_; }
 
   // The result is valid until the next search.
   std::string_view consume(std::size_t size) {
@@ -57,6 +61,10 @@ private:
     buffer_.erase(0, start_);
     start_ = 0;
     auto size = buffer_.size();
+    overflowed_ = size + outline_chunk > max_bytes;
+    if (overflowed_) return false;
+    // Doubling from here on would need up to three times the limit.
+    if (size >= max_bytes / 8) buffer_.reserve(max_bytes);
     buffer_.resize(size + outline_chunk);
     source_.read(buffer_.data() + size, outline_chunk);
     buffer_.resize(size + static_cast<std::size_t>(source_.gcount()));
@@ -67,14 +75,15 @@ private:
   std::string buffer_;
   std::size_t start_ = 0;
   std::size_t offset_ = 0;
+  bool overflowed_ = false;
 };
 
-// True for UTF-8 without a comment, a CDATA section or a processing instruction.
+// True for UTF-8 without a NUL, a comment, a CDATA section or a processing instruction.
 bool has_only_elements(std::string_view xml) {
   for (const char mark : {'!', '?'})
     for (auto at = xml.find(mark, 1); at != nowhere; at = xml.find(mark, at + 1))
       if (xml[at - 1] == '<') return false;
-  return valid_utf8(xml);
+  return xml.find('\0') == nowhere && valid_utf8(xml);
 }
 
 std::size_t size_of_state(window& in) {
@@ -90,10 +99,12 @@ std::optional<outline> outline_of(std::istream& source) {
   using namespace outline_detail;
   window in{source};
   outline out;
-  out.frame = in.consume(in.find("</configuration>"));
-  if (!valid_utf8(out.frame)) return {};
+  const auto end = in.find("</configuration>");
+  if (end == nowhere || !valid_utf8(in.bytes().substr(0, end))) return {};
+  out.frame = in.consume(end);
   for (;;) {
     auto between = in.consume(in.find("<node_state"));
+    if (in.overflowed() || out.frame.size() + between.size() > max_bytes) return {};
     // A "-->" means that the "</configuration>" above was inside a comment.
     if (!has_only_elements(between) || between.find("-->") != nowhere) return {};
     out.frame += between;

@@ -21,7 +21,7 @@ struct outline {
 inline constexpr std::size_t outline_chunk = std::size_t{128} << 10; // bytes per read
 
 // Returns nothing if only an XML parser can find the states: the status section has comments, the encoding is not
-// UTF-8, or an element is not closed.
+// UTF-8, an element is not closed, or a part is larger than max_bytes.
 std::optional<outline> outline_of(std::istream& source);
 
 } // namespace troupe::pacemaker::cib

@@ -116,11 +116,18 @@ std::string text_fault(text source, std::size_t before) {
   return {};
 }
 
+std::string size_error(std::size_t bytes) {
+  return bytes > max_bytes ? fmt::format("the CIB has {} bytes, more than {}", bytes, max_bytes) : "";
+}
+
+std::string format_error(text start) {
+  const auto unpack = packed_by(start);
+  return unpack.empty() ? other_format_error(start) : fmt::format("the file is compressed: decompress it with {}", unpack);
+}
+
 result<contents> parse(std::string xml) {
-  if (xml.size() > max_bytes) return failure(fmt::format("the CIB has {} bytes, more than {}", xml.size(), max_bytes));
-  if (auto unpack = packed_by(xml); !unpack.empty())
-    return failure(fmt::format("the file is compressed: decompress it with {}", unpack));
-  if (auto other = other_format_error(xml); !other.empty()) return failure(other);
+  if (auto large = size_error(xml.size()); !large.empty()) return failure(large);
+  if (auto other = format_error(xml); !other.empty()) return failure(other);
   auto owner = std::make_shared<document>();
   auto unreadable = text_fault(xml);
   owner->source = std::move(xml);

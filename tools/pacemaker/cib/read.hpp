@@ -82,6 +82,8 @@ inline text attribute(pugi::xml_node e, const char* name) { // empty: it has non
 }
 std::vector<name_value> attributes_of(pugi::xml_node e);
 pugi::xml_node cib_element(const pugi::xml_document& xml); // the outermost element, or the one in it; or none
+std::string size_error(std::size_t bytes); // empty: so much can be parsed at once
+std::string format_error(text start);      // empty, unless the file is compressed or has another known format
 bool too_deep(pugi::xml_node top, unsigned outside = 0);   // `outside`: how many elements are around it
 
 } // namespace troupe::pacemaker::cib

@@ -22,6 +22,7 @@ result<void> reading::load(byte_range range, std::string& into) {
 }
 
 result<contents> reading::parse_whole() {
+  if (auto large = size_error(size_); !large.empty()) return failure(large);
   std::string whole;
   if (auto loaded = load({0, size_}, whole); !loaded) return tl::unexpected(loaded.error());
   return parse(std::move(whole));

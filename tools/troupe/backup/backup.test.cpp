@@ -52,6 +52,8 @@ TEST_CASE("backup: another encoding, other line ends and surrounding blank lines
   for (const char c : windows) wide += std::string{c, '\0'};
   for (auto saved : {windows, windows.substr(0, windows.size() - 1), "\xEF\xBB\xBF" + text, wide, "\n" + text + "\n"}) {
     CHECK(parse_file(saved).value() == sample());
+    CHECK(check_start(saved.substr(0, 41)));
+    CHECK_FALSE(check_start("PGDMP" + saved));
     saved[saved.size() / 2] ^= 1;
     CHECK_FALSE(parse_file(saved));
   }

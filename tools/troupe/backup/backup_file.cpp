@@ -19,6 +19,8 @@ using kind = command::directive_kind;
 
 constexpr std::string_view magic = "troupe-backup ";
 constexpr std::string_view version = "1 ";
+constexpr const char* not_a_backup =
+    "not a Troupe backup. Use a file from `troupe backup`, or `troupe apply` for a cluster.toml";
 
 const std::map<kind, std::string> kinds{{kind::standby, "standby"},
                                         {kind::maintenance, "maintenance"},
@@ -142,25 +144,36 @@ std::string file_text(const contents& saved) {
   return file_detail::header_for(body) + "\n" + body;
 }
 
-result<contents> parse_file(std::string_view text) {
+result<void> check_start(std::string_view start) {
+  using namespace file_detail;
+  std::string text(start);
+  std::erase(text, '\0'); // of UTF-16
+  const auto first =
+      std::min(text.find_first_not_of(" \t\r\n\xEF\xBB\xBF\xFE\xFF"), text.size()); // or byte order marks
+  if (!std::string_view(text).substr(first).starts_with(magic)) return failure(not_a_backup);
+  return {};
+}
+
+result<contents> parse_file(std::string saved) {
   using namespace file_detail;
   // The body is JSON in ASCII, so its encoding, its line ends and the space around it carry no data.
-  const auto normalized = conf::normalized_text(std::string(text));
+  auto normalized = conf::normalized_text(std::move(saved));
   if (!normalized) return failure("not a readable Troupe backup: " + normalized.error().text);
   constexpr std::string_view blank = " \t\n";
-  text = *normalized;
-  text.remove_prefix(std::min(text.find_first_not_of(blank), text.size()));
-  text = text.substr(0, text.find_last_not_of(blank) + 1);
-  if (!text.starts_with(magic))
-    return failure("not a Troupe backup. Use a file from `troupe backup`, or `troupe apply` for a cluster.toml");
+  auto& text = *normalized; // changed in place, because it may be very large
+  text.erase(text.find_last_not_of(blank) + 1);
+  text.erase(0, text.find_first_not_of(blank));
+  if (!text.starts_with(magic)) return failure(not_a_backup);
   const auto end = text.find('\n');
-  if (end != std::string_view::npos && !text.substr(magic.size()).starts_with(version))
+  if (end != std::string::npos && !std::string_view(text).substr(magic.size()).starts_with(version))
     return failure("this backup has a newer format. Upgrade Troupe to read it");
-  if (end == std::string_view::npos || text.substr(0, end) != header_for(std::string(text.substr(end + 1)) + "\n"))
+  text += '\n';
+  const auto body = std::string_view(text).substr(end + 1);
+  if (end == std::string::npos || !text.starts_with(header_for(body) + "\n"))
     return failure("the checksum does not match: the file is truncated or was changed. Use another copy");
-  if (is_nested_too_deeply(text.substr(end + 1))) return failure("the backup is malformed: it is nested too deeply");
+  if (is_nested_too_deeply(body)) return failure("the backup is malformed: it is nested too deeply");
   try {
-    return contents_from(json::parse(text.substr(end + 1)));
+    return contents_from(json::parse(body));
   } catch (const std::exception& e) {
     return failure(std::string("the backup is malformed: ") + e.what());
   }

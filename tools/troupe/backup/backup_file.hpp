@@ -27,7 +27,8 @@ struct contents {
 };
 
 std::string file_text(const contents& saved);
-result<contents> parse_file(std::string_view text);
+result<contents> parse_file(std::string saved);
+result<void> check_start(std::string_view start); // a conf::start_check
 
 // Writes the configuration as cluster.toml and reads it again, with all checks.
 result<config::cluster> validated(const config::cluster& c);

@@ -230,9 +230,9 @@ std::string lost_journals(const options& o, console::node_status status) {
 }
 
 int run(const options& o) {
-  const auto file = conf::read_file(o.file, max_file);
+  auto file = conf::read_file(o.file, max_file, check_start);
   if (!file) return refuse(o, refusal_kind::invalid_backup, file.error().text);
-  const auto saved = parse_file(file->text);
+  const auto saved = parse_file(std::move(file->text));
   if (!saved) return refuse(o, refusal_kind::invalid_backup, o.file + ": " + saved.error().text);
   if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, cli::text_of(saved->created));
   return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {

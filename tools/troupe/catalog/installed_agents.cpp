@@ -112,8 +112,7 @@ std::string listed(const std::vector<installed_agent>& all) {
 
 std::string script_summary(const std::string& type) {
   constexpr std::string_view key = "# Short-Description:";
-  auto file = conf::read_file(agents::lsb::path_of(type), max_brief_output);
-  std::istringstream lines(file ? file->text : "");
+  std::istringstream lines(conf::read_start(agents::lsb::path_of(type), max_brief_output).value_or(""));
   for (std::string line; std::getline(lines, line);)
     if (line.starts_with(key)) return agents::headline(line.substr(key.size()));
   return {};

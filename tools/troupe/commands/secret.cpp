@@ -1,4 +1,5 @@
 // troupe secret: values of parameters that stand in no configuration, log or report.
+#include "conf/saved_text.hpp"
 #include "conf/sealed.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -27,7 +28,8 @@ struct options : talk_options {
 
 std::string fault_of(const std::string& value) {
   if (value.size() < conf::min_secret || value.size() > conf::max_secret)
-    return fmt::format("the value is {} bytes long; it must be {} to {} bytes", value.size(), conf::min_secret,
+    return fmt::format("the value is {}{} bytes long; it must be {} to {} bytes",
+                       value.size() < conf::max_input_line ? "" : "at least ", value.size(), conf::min_secret,
                        conf::max_secret);
   return value.find('\0') == std::string::npos
              ? std::string()
