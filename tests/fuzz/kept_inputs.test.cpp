@@ -12,6 +12,7 @@ namespace troupe::fuzz::kept_inputs_test {
 
 const std::map<std::string, bool (*)(std::string_view)> targets{
     {"backup", any_backup}, {"cib", any_cib},     {"corosync", any_corosync},
+    {"configuration", any_configuration}, {"metadata", any_metadata}, {"nesting", any_nesting}, {"small_files", any_small_files},
     {"join", any_join},     {"token", any_token}, {"keepalived", any_keepalived}};
 
 // The names valid-* show that a fuzzer still gets past the signatures and checksums.

@@ -8,9 +8,13 @@ namespace troupe::fuzz {
 
 bool any_backup(std::string_view input);
 bool any_cib(std::string_view text);
+bool any_configuration(std::string_view input);
 bool any_corosync(std::string_view input);
 bool any_join(std::string_view input);
 bool any_keepalived(std::string_view input);
+bool any_metadata(std::string_view input);
+bool any_nesting(std::string_view input);
+bool any_small_files(std::string_view input);
 bool any_token(std::string_view input);
 
 } // namespace troupe::fuzz

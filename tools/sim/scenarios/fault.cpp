@@ -1,5 +1,7 @@
 #include "tools/sim/scenarios/fault.hpp"
 
+#include "tools/sim/scenarios/scenario.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -60,6 +62,12 @@ void each_parameter(const fault& f, auto&& print) {
 
 bool includes(const nodes& list, const node_name& node) {
   return list.empty() || std::ranges::count(list, node) != 0;
+}
+
+std::vector<node_name> machine_names(std::size_t count) {
+  std::vector<node_name> names;
+  for (std::size_t i = 1; i <= count; ++i) names.emplace_back(fmt::format("n{}", i));
+  return names;
 }
 
 std::string show(duration d) {

@@ -10,12 +10,6 @@
 
 namespace troupe::sim {
 
-std::vector<node_name> machine_names(std::size_t count) {
-  std::vector<node_name> names;
-  for (std::size_t i = 1; i <= count; ++i) names.emplace_back(fmt::format("n{}", i));
-  return names;
-}
-
 std::string to_toml(const scenario& s) {
   auto text = fmt::format("machines = {}\nfaults-for = \"{}\"\nquiet-for = \"{}\"\ntick = \"{}\"\n", s.machines.size(),
                           show(s.faults_for), show(s.quiet_for), show(s.tick));

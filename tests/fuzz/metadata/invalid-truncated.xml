@@ -1,0 +1,1 @@
+<resource-agent name="db"><parameters><parameter name="
