@@ -8,6 +8,7 @@
 #include "tools/trouped/daemon.hpp"
 #include "tools/trouped/witness_user.hpp"
 #include "tools/version/build_name.hpp"
+#include "transport/stream_self_test.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -108,6 +109,7 @@ int main(int argc, char** argv) {
     if (manual) return write_manual(app);
     if (creates_user) return create_user(instance);
     if (const auto error = thread_error()) return say(failed, *error);
+    if (const auto tested = troupe::transport::test_stream_cipher(); !tested) return say(failed, tested.error().text);
     return start(file, instance, verbose);
   } catch (const std::exception& e) {
     return say(failed, std::string("internal error (this is a bug, please report it): ") + e.what());
