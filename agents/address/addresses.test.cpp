@@ -3,12 +3,6 @@
 
 #include <atomic>
 #include <net/ethernet.h>
-#include <net/if.h>
-#include <net/if_arp.h>
-#include <sys/ioctl.h>
-
-// This depends on glibc's headers above.
-#include <linux/if_tun.h>
 
 namespace troupe::agents::address::testing {
 
@@ -76,33 +70,6 @@ TEST_CASE("addresses: the same IP address on another interface is neither adopte
       network::require(network::wait_for([&](auto done) { net.subject->remove(address, done); }));
       CHECK(net.holder.run(fmt::format("ip addr show to {}", f.vip)) == before);
     }
-}
-
-TEST_CASE("addresses: an IPv4 address is refused on an interface whose ARP replies the gate cannot stop") {
-  network net;
-  if (!net.set_up()) return;
-  // A tap device of this type has a hardware address of 16 octets. InfiniBand has 20.
-  const auto tap = net.holder.inside([] {
-    descriptor out(::open("/dev/net/tun", O_RDWR | O_CLOEXEC));
-    ifreq request{};
-    std::strcpy(request.ifr_name, "long0");
-    request.ifr_flags = IFF_TAP;
-    if (::ioctl(out.get(), TUNSETIFF, &request) == 0) ::ioctl(out.get(), TUNSETLINK, ARPHRD_TUNNEL6);
-    return out;
-  });
-  const auto v4 = vip_of("10.2.0.9/24", "long0"), v6 = vip_of("fd02::9/64", "long0");
-  if (net.inspect({{v4}}).addresses.at(0).mac.size() <= 3 * ETH_ALEN) {
-    MESSAGE("skipped: needs a tap device whose hardware address follows its type");
-    return;
-  }
-  const auto refused = net.try_add(v4);
-  REQUIRE_FALSE(refused);
-  CHECK(refused.error().text.starts_with("cannot add 10.2.0.9: long0 is not an Ethernet interface"));
-  CHECK_FALSE(net.has(v4));
-  net.holder.run("ip link set long0 arp off");
-  CHECK(net.try_add(v4));
-  net.holder.run("ip link set long0 arp on up");
-  CHECK(net.try_add(v6));
 }
 
 TEST_CASE("addresses: the machine's own connections keep their source") {

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <net/ethernet.h>
 
 namespace troupe::agents::address {
 
@@ -54,11 +53,6 @@ result<void> check_link(const config::virtual_ip& address, const std::optional<l
         fmt::format("interface {} does not exist. Create it, or correct the parameter `interface`", address.interface));
   // The gate looks for the address in the local routing table, and a VRF has its own.
   if (on->in_vrf) return refuse(fmt::format("{} is in a VRF, which is not supported. Use another interface", on->name));
-  // The gate finds the sender of an ARP packet at a fixed offset.
-  if (!address.is_v6() && on->has_neighbours && on->hardware_address.size() != ETH_ALEN)
-    return refuse(fmt::format("{} is not an Ethernet interface, so the lease cannot stop its ARP replies. Use another "
-                              "interface, an IPv6 address, or the agent ocf:heartbeat:IPaddr2",
-                              on->name));
   return {};
 }
 

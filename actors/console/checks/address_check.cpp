@@ -48,10 +48,11 @@ std::vector<check_line> address_check::judge(const result<agents::address::surve
   std::vector<check_line> out{check_line{check_kind::agent, check_result::passed, agent},
                               interface_line(own.link, check_result::failed)};
   constexpr std::string_view ethernet_mac = "00:00:00:00:00:00";
-  if (!address_->is_v6() && !own.mac.empty() && own.mac.size() != ethernet_mac.size())
-    out.back() = {check_kind::interface, check_result::failed, own.link.interface,
-                  "an IPv4 address needs an Ethernet interface. Use another interface, an IPv6 address, or the agent "
-                  "ocf:heartbeat:IPaddr2"};
+  if (!address_->is_v6() && !own.mac.empty() && own.mac.size() != ethernet_mac.size() &&
+      out.back().result == check_result::passed)
+    out.back() = {check_kind::interface, check_result::warning, own.link.interface,
+                  "the interface is not Ethernet: after a failover, the old holder can answer ARP for 5 more seconds. "
+                  "Prefer an IPv6 address, or the agent ocf:heartbeat:IPaddr2 with fencing"};
   for (std::size_t i = 0; i < tracked_interfaces_.size(); ++i) {
     const bool rules_out = tracked_interfaces_[i].weight == 0;
     out.push_back(interface_line(found->interfaces.at(i), rules_out ? check_result::failed : check_result::warning));

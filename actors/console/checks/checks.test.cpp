@@ -165,7 +165,7 @@ TEST_CASE("the drill of an address inspects the host, and runs only the tests fo
   infiniband.addresses.at(0).mac = "80:00:02:08:fe:80:00:00:00:00:00:00:00:02:c9:03:00:0a:0b:0c";
   checks::resource_check on_infiniband(c.s, checks::eligibility(c.s), {{}, n2}, db, drill);
   on_infiniband.inspected(infiniband);
-  CHECK(on_infiniband.lines().at(1).result == failed);
+  CHECK(on_infiniband.lines().at(1).result == warning);
   CHECK(results_of(drill, failure("no nftables")) == results{failed, passed});
   CHECK(results_of(probe, host_with(false, link_state::missing, link_state::up)) == results{passed});
   CHECK(results_of(probe, host_with(true, link_state::up, link_state::up)) == results{failed});
