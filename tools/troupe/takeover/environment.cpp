@@ -144,6 +144,8 @@ result<node_environment> parse_environment(const std::string& output) {
   add_variables(out, assignments(*given, '\0'));
   add_limits(out, lines);
   if (const auto mode = lines.find("pacemaker-umask"); mode != lines.end()) out.umask = mode->second;
+  if (!out.umask.empty() && (out.umask.size() != 3 || out.umask.find_first_not_of("01234567") != std::string::npos))
+    return failure("the umask of pacemaker.service was not read correctly. Run the command again");
   return out;
 }
 
