@@ -67,6 +67,7 @@ struct environment {
   env::watchdog* watchdog = nullptr; // none: this machine has none, or it is not ours
   agents::address::host* addresses = nullptr; // none: this daemon cannot hold addresses
   const plant_hooks* plants = nullptr;        // null except in a simulation with planted bugs
+  bool has_cgroups = true;                    // false: a process can escape from `processes`
 
   [[nodiscard]] bool planted(plant which) const;
 };

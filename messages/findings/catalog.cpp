@@ -521,6 +521,10 @@ constexpr kind_entry entries[] = {
     {agent_commands_missing, "agent-commands-missing", warning, scope::none, general,
      "{node} cannot start resources whose agents call cluster commands: {cause}", "",
      "Install the commands, then restart trouped on {node}"},
+    {cgroups_unavailable, "cgroups-unavailable", notice, scope::none, general, "{node} runs resources without cgroups",
+     "A process can survive a stop, and then run on two nodes",
+     "Give {node} Linux 5.14 or later with a writable cgroup v2, and restart trouped. Its log shows the cause at "
+     "startup"},
     {takeover_unfinished, "takeover-unfinished", critical, scope::none, general,
      "The takeover or handback that began on {node} is unfinished", "No cluster manager recovers the resources",
      "Unless it is still running, run {command}, with --undo to return to Pacemaker", "troupe takeover"},

@@ -211,6 +211,7 @@ enum class finding_kind : std::uint8_t {
   disk_inodes_low,
   history_not_written,
   agent_commands_missing,
+  cgroups_unavailable,
   takeover_unfinished,
   pacemaker_running,
   pacemaker_enabled,

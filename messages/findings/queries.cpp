@@ -28,6 +28,10 @@ bool is_loss_of_journals(finding_kind kind) {
   return kind == finding_kind::quorum_journals_lost;
 }
 
+bool is_lack_of_cgroups(finding_kind kind) {
+  return kind == finding_kind::cgroups_unavailable;
+}
+
 bool ends_with_takeover(finding_kind kind) {
   return kind == finding_kind::pacemaker_running || kind == finding_kind::pacemaker_enabled ||
          kind == finding_kind::takeover_unfinished;

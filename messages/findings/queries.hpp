@@ -12,6 +12,7 @@ namespace troupe::console {
 [[nodiscard]] bool is_failed_start(finding_kind kind);
 [[nodiscard]] bool is_unset_secret(finding_kind kind);
 [[nodiscard]] bool is_loss_of_journals(finding_kind kind);
+[[nodiscard]] bool is_lack_of_cgroups(finding_kind kind);
 [[nodiscard]] bool ends_with_takeover(finding_kind kind);
 [[nodiscard]] bool has_subjects(finding_kind kind);
 

@@ -16,7 +16,8 @@ def problems(c, *command):
     for check in answer.json["checks"]:
         assert_documented("drill.checks", check)
     return answer.status, {(x["node"], x["target"] or x["resource"], x["check"], x["result"])
-                           for x in answer.json["checks"] if x["result"] != "passed"}
+                           for x in answer.json["checks"] if x["result"] != "passed"
+                           and (c.cgroup or (x["check"], x["result"]) != ("node", "warning"))}  # see without_cgroups.py
 
 
 def drill(c, *more):

@@ -151,6 +151,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
   env::environment environment{real.network, *real.disk, processes, real.entropy, real.calendar, log, what.host,
                                what.watchdog.empty() ? nullptr : &real.watchdog, real.addresses.get()};
+  environment.has_cgroups = real.processes.exact();
   auto directory = std::make_shared<watching::actor_directory>();
   what.node.directory = directory;
   end_of_node end;

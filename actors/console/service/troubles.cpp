@@ -1,5 +1,6 @@
 #include "actors/console/service/troubles.hpp"
 
+#include "actors/cluster/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/gathering.hpp"
@@ -170,6 +171,31 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
                                   [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
 }
 
+// A witness runs no resources. It must not publish the finding, because older daemons show whatever is published.
+void on_state_without_cgroups(const round_of_checks& round, const cluster::state_is& s) {
+  const auto& name = round.self->state.self;
+  std::vector<finding> found;
+  if (!config::is_witness(s.whole->config().value, name))
+    found.push_back({.kind = finding_kind::cgroups_unavailable, .node = name});
+  // After a restart the log has it already. To publish now would clear the findings that are not yet observed again.
+  if (std::ranges::count(cluster::findings_of(*s.whole, name), finding_kind::cgroups_unavailable, &finding::kind) > 0)
+    round.self->state.host[observer_part::cgroups] = found;
+  round.update(observer_part::cgroups, std::move(found));
+}
+
+void report_missing_cgroups(troubles_actor* self) {
+  const auto repeat_after = [self](duration pause) { self->state.cgroup_alarm.set(self, env::now_of(self) + pause); };
+  repeat_after(look_at_troubles);
+  self->request(self->state.root, patience_with_parts, node::ask_parts{})
+      .then(
+          [self, repeat_after](const node::node_parts& parts) {
+            if (!parts.session) return repeat_after(join_check_interval);
+            round_of_checks{self, parts, false}.ask<cluster::state_is>(parts.ledger, cluster::ask_state{},
+                                                                       on_state_without_cgroups);
+          },
+          [](const caf::error&) {}); // the alarm repeats the check
+}
+
 } // namespace
 
 caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& directory, node_name name, caf::actor root,
@@ -183,8 +209,10 @@ caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& dire
   self->state.pacemaker = std::move(pacemaker);
   self->state.next_look = env::now_of(self) + look_at_troubles;
   self->state.alarm.set(self, env::now_of(self) + host_check_interval);
+  if (!env->has_cgroups) self->state.cgroup_alarm.set(self, env::now_of(self) + join_check_interval);
   return {[=](env::wake w) {
     auto& state = self->state;
+    if (state.cgroup_alarm.rang(w)) return report_missing_cgroups(self);
     if (!state.alarm.rang(w)) return;
     auto now = env::now_of(self);
     state.alarm.set(self, now + host_check_interval);

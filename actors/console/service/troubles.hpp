@@ -19,11 +19,13 @@ namespace troupe::console {
 inline constexpr duration look_at_troubles = std::chrono::seconds{20};
 // Of the network paths and the data disk. Long enough for two retransmissions of a TCP SYN, after 1 s and 3 s.
 inline constexpr duration host_check_interval = std::chrono::seconds{4};
+// A host without cgroups looks this often whether it has joined, so that the finding precedes the first stop.
+inline constexpr duration join_check_interval = std::chrono::milliseconds{500};
 
 // Those that keep the node from using a device, or one of its targets.
 std::vector<finding> device_findings(const node_name& self, const fencing::device_troubles& found);
 
-enum class observer_part : std::uint8_t { host, fencing, replica, history, agents, units };
+enum class observer_part : std::uint8_t { host, fencing, replica, history, agents, units, cgroups };
 
 struct troubles_state {
   node_name self;
@@ -40,6 +42,7 @@ struct troubles_state {
   std::vector<finding> stalls;                          // of the nodes that were stalled at the last two checks
   instant next_look{};
   env::alarm alarm;
+  env::alarm cgroup_alarm; // set only on a host without cgroups
 };
 using troubles_actor = caf::stateful_actor<troubles_state, watching::observed<caf::event_based_actor>>;
 

@@ -1,6 +1,7 @@
 // troupe drill: finds the failover that would fail.
 #include "conf/cluster/removal.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/findings/queries.hpp"
 #include "tools/troupe/catalog/drill.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
@@ -54,6 +55,15 @@ void add_nodes_without_device(const options& o, const cluster_view& view, std::v
   }
 }
 
+void add_nodes_without_cgroups(const options& o, const cluster_view& view, std::vector<check_report>& reports) {
+  for (const auto& f : view.status.findings)
+    if (console::is_lack_of_cgroups(f.kind) && o.covers(f.node))
+      reports.push_back({f.node,
+                         console::check_task::resource,
+                         {},
+                         {console::check_kind::node, console::check_result::warning, {}, console::text_of(f)}});
+}
+
 int run(options o) {
   o.names = split_at_commas(o.names);
   o.nodes = split_at_commas(o.nodes);
@@ -62,6 +72,7 @@ int run(options o) {
     if (!jobs) return fail(o, jobs.error());
     return run_checks(o, view, *jobs, [&](std::vector<check_report> reports) {
       if (!o.no_devices) add_nodes_without_device(o, view, reports);
+      add_nodes_without_cgroups(o, view, reports);
       return show_checks(o, std::move(reports), o.verbose);
     });
   });
