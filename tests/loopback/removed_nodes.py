@@ -37,15 +37,18 @@ def test_a_removed_seed_gets_nothing(c, saved_members):
         if not saved_members:
             (node.folder / "data/members").unlink(missing_ok=True)
         others = [each for each in members if each is not node]
-        for other in others:  # so that the node cannot join yet
-            other.process.send_signal(signal.SIGSTOP)
-        node.start()
-        if saved_members:
-            c.wait(f"{node.name} rejects n4", lambda: rejects(node))
-        else:
-            c.wait(f"{node.name} talks to its seed", lambda: "n4" in node.troupe("links").out or rejects(node))
-        for other in others:
-            other.process.send_signal(signal.SIGCONT)
+        alone = node.log.read_text().count("no quorum yet")
+        try:
+            for other in others:  # so that the node cannot join yet
+                other.process.send_signal(signal.SIGSTOP)
+            node.start()
+            if saved_members:
+                c.wait(f"{node.name} rejects n4", lambda: rejects(node))
+            else:
+                c.wait(f"{node.name} is alone with n4", lambda: node.log.read_text().count("no quorum yet") > alone)
+        finally:
+            for other in others:
+                other.process.send_signal(signal.SIGCONT)
         await_session(c, node)
         c.wait(f"{node.name} rejects n4", lambda: rejects(node))
         assert "MARK" not in n4.troupe("config").out
@@ -57,7 +60,7 @@ def test_a_node_whose_known_peers_are_gone_returns_without_its_list_of_members(c
     assert n4.end() == 0
     for name in ("n5", "n6", "n7"):
         new = c.add(name)
-        succeeds(c["n1"], "set", f"node.{name}.addresses=127.0.0.1:{new.port}", f"node.{name}.key={new.key}")
+        succeeds(c["n1"], "apply", c.config(tolerate="3s"))
         new.start()
         await_session(c, new)
     for name in ("n1", "n2", "n3"):

@@ -334,7 +334,9 @@ def test_service_of_another_user(n):
     assert "/login.slice/" in where, where
     last = -1000 if may_lower_score(n) else 0
     locks = not SANITIZER_REPORTS.exists()  # the address sanitizer ignores mlockall()
-    assert of_process(n, n.show("trouped", "MainPID")) == (locks, last, 6)  # loop, its steps, journal, log, two checks
+    *memory, threads = of_process(n, n.show("trouped", "MainPID"))
+    assert memory == [locks, last]
+    assert threads >= 8  # loop, its steps, journal, log, two checks, the process runner, and its launches
     assert of_process(n, service) == (False, 0, 0)
     assert open_files(n, n.show("trouped", "MainPID")) > 4096
     n.order("stop", "login")

@@ -76,7 +76,8 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
   }
   if (path == drill_program && call.arguments.size() == 4)
     return {.takes = std::chrono::milliseconds{20}, .status = call.arguments[2] == call.arguments[3] ? 1 : 0};
-  if (is_health_check(path) && call.arguments.back().ends_with(tracked_port))
+  // curl reads its URL from standard input.
+  if (is_health_check(path) && (call.arguments.back().ends_with(tracked_port) || call.input.find(tracked_port) != std::string::npos))
     return {.takes = std::chrono::milliseconds{20}, .answer = [this] { return passes_track() ? 0 : 1; }};
   if (is_health_check(path))
     return {.takes = std::chrono::milliseconds{20},
