@@ -58,7 +58,11 @@ void operators::applied(const node::applied_command& what) {
 }
 
 machine_index operators::somebody() {
-  return machine_index{static_cast<std::uint32_t>(random_.below(sees_.k.machine_count()))};
+  const machine_index drawn{static_cast<std::uint32_t>(random_.below(sees_.k.machine_count()))};
+  const auto is_drawn = [&](const config::node& n) { return sees_.k.find(n.name) == drawn; };
+  // A removed node answers nothing, so it cannot show that the cluster makes progress.
+  if (sees_.k.now() < sees_.calm_from || std::ranges::any_of(configuration_.nodes, is_drawn)) return drawn;
+  return sees_.k.find(configuration_.nodes.front().name);
 }
 
 // Again and again, at one console after the other, until one says that the cluster is formed.
