@@ -181,7 +181,8 @@ void reader::read_fault(const toml::table& table, scenario& s) {
   refuse_unknown(table, known);
   if (f.lasts < duration{}) complain(table.get("lasts")->source(), "lasts: expects no less than 0s");
   if (f.at < duration{} || f.at > s.faults_for)
-    complain(table.get("at")->source(), fmt::format("at: lies outside of faults-for ({})", show(s.faults_for)));
+    complain(table.contains("at") ? table.get("at")->source() : table.source(),
+             fmt::format("at: lies outside of faults-for ({})", show(s.faults_for)));
   s.plan.push_back(std::move(f));
 }
 
