@@ -11,11 +11,14 @@ types_sources += files(
   'types/voter.cpp',
 )
 values_sources += files(
+  'config/companions.cpp',
   'config/condition.cpp',
   'config/condition_text.cpp',
   'config/config.cpp',
+  'config/model.cpp',
   'config/node_kinds.cpp',
   'config/numbered.cpp',
+  'config/ordering.cpp',
   'config/patch.cpp',
   'config/plugs.cpp',
   'config/sites.cpp',
@@ -95,6 +98,7 @@ unit_tests += [['base', files(
   'command/command_pieces.test.cpp',
   'config/condition.test.cpp',
   'config/config_codec.test.cpp',
+  'config/model.test.cpp',
   'consensus_codec.test.cpp',
   'console/bound_fields.test.cpp',
   'console/console_codec.test.cpp',

@@ -42,6 +42,18 @@ RULES = [
     ("one way to hold a message", r'#include\s*[<"]caf/(all|make_message|message|send|event_based_actor)\.hpp',
      ROOMS + ("tests",), ("actors/env/caf.hpp",), "actors/env/caf.hpp says why"),
 ]
+# Decision code that may read the orders and colocations as they are written.
+READS_CONSTRAINTS = (
+    "messages/config/model.cpp",
+    # They measure, compare, validate or copy a configuration.
+    "actors/cluster/large.hpp", "actors/cluster/earlier_orders.cpp", "actors/cluster/rules/rules_versions.cpp",
+    "actors/cluster/rules/soundness.cpp", "actors/console/inquiry/excerpt.cpp", "actors/scheduler/native/parts.cpp",
+    "actors/scheduler/native/best_case.cpp", "actors/scheduler/native/random_cluster.hpp",
+    # Its text_of() prints a constraint as it is written.
+    "actors/scheduler/native/hard_rules.cpp",
+    # The engine has its own colocations, and these files translate to and from them.
+    "actors/scheduler/engine/", "actors/scheduler/native/placement_facts.cpp", "actors/scheduler/native/node_facts.cpp",
+    "actors/scheduler/native/explain.cpp", "actors/scheduler/native/verification.cpp")
 # A room includes only from itself and from the rooms below it.
 BELOW = {
     "messages": {"messages"},
@@ -98,6 +110,28 @@ def test_pattern(texts, pattern, where, exempt, reason):
             continue
         found += [f"{p}:{n}" for n, line in enumerate(lines, 1) if re.search(pattern, line.split("//")[0])]
     assert not found, f"{reason}: {found}"
+
+
+def lines_with(pattern, texts, is_chosen):
+    return [f"{path}:{n}" for path, lines in texts.items() if is_chosen(path.as_posix())
+            for n, line in enumerate(lines, 1) if re.search(pattern, line.split("//")[0])]
+
+
+def test_decisions_read_constraints_through_the_model(texts):
+    def decides(path):
+        return (path.startswith(("actors/", "messages/config/", "conf/conflicts/", "tools/client/"))
+                and not path.startswith(READS_CONSTRAINTS) and not re.search(r"\.test\.|/testing/|fixture", path))
+
+    assert lines_with(r"(\.|->)(orders|colocations|or_first)\b(?!\()", texts, decides) == []
+
+
+def test_judges_do_not_use_the_model(texts):
+    def judges(path):
+        return path.startswith(("tools/sim/judges/", "actors/supervisor/testing/brute_force/",
+                                "actors/supervisor/testing/order_judge.hpp"))
+
+    pattern = r"messages/config/(model|ordering|companions)\.hpp|stop_rule\.hpp|\bmodel\(\)\."
+    assert lines_with(pattern, texts, judges) == []
 
 
 def test_dependencies_point_one_way(texts):

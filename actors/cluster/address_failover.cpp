@@ -33,11 +33,11 @@ bool can_be_renewed(const address::lease_record& lease, const std::set<node_name
   return static_cast<std::size_t>(grants) >= votes_to_grant(voters.size());
 }
 
-std::set<resource_name> served_without_quorum(const config::cluster& c, const node_name& holder,
+std::set<resource_name> served_without_quorum(const config::model& m, const node_name& holder,
                                               const address::lease_record& lease) {
   std::set<resource_name> out;
   if (lease.revoked || lease.expired || !can_be_renewed(lease, {holder})) return out;
-  const auto independent = config::independent_addresses(c);
+  const auto independent = config::independent_addresses(m);
   for (const auto& held : lease.addresses)
     if (held.how != address::protection::surplus && independent.contains(held.resource)) out.insert(held.resource);
   return out;
@@ -56,7 +56,7 @@ bool fails_over_by_lease(const state& s) {
   constexpr std::size_t fewest_voters = 3; // of two, the survivor is no majority
   const auto& c = s.config().value;
   if (c.fencing == config::fencing_policy::off || s.constitution().voters.size() < fewest_voters) return false;
-  return config::needs_only_leases(c) && std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
+  return config::needs_only_leases(s.model()) && std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
 }
 
 // The machine may still run. But nothing starts there without an action in the log, and no voter grants it a lease.
@@ -64,7 +64,7 @@ bool is_lost_and_removable(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (!s.has(feature::addresses) || m == nullptr || !std::holds_alternative<lost>(m->here)) return false;
   if (s.config().value.fencing == config::fencing_policy::devices || is_guest(s, node)) return false;
-  return !is_braked(s, *m) && !is_unclean_if_lost(s, node) && config::needs_only_leases(s.config().value);
+  return !is_braked(s, *m) && !is_unclean_if_lost(s, node) && config::needs_only_leases(s.model());
 }
 
 std::vector<holder_key> released_addresses(const state& after, const std::vector<record_key>& touched) {

@@ -18,7 +18,7 @@ namespace troupe::cluster {
 [[nodiscard]] bool can_be_renewed(const address::lease_record& lease, const std::set<node_name>& answering);
 
 // The addresses that a node keeps serving without quorum, whatever `no-quorum` says (feature::lone_holders).
-[[nodiscard]] std::set<resource_name> served_without_quorum(const config::cluster& c, const node_name& holder,
+[[nodiscard]] std::set<resource_name> served_without_quorum(const config::model& m, const node_name& holder,
                                                             const address::lease_record& lease);
 
 // The node is lost, and the expiry of its lease is about to free everything that it holds.

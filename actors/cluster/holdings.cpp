@@ -6,6 +6,7 @@
 #include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/stop_retries.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <algorithm>
@@ -258,16 +259,13 @@ std::optional<log_index> unstopped_since(const state& s, const resource_name& r,
 }
 
 std::string group_of(const state& s, const resource_name& r) {
-  auto& groups = s.config().value.groups;
-  auto at = std::ranges::find_if(groups, [&](auto& g) { return std::ranges::find(g.members, r) != g.members.end(); });
-  return at == groups.end() ? std::string{} : at->name.text;
+  return s.model().group_of(r);
 }
 
 // That it is nowhere may also mean that no node is left for it.
 bool is_to_run(const state& s, const resource_name& r) {
-  auto& all = s.config().value.resources;
-  auto found = std::ranges::find(all, r, &config::resource::name);
-  return found != all.end() && wanted_role(s, *found, group_of(s, r)) != config::role::stopped;
+  auto* found = s.model().named(r.text).as_resource;
+  return found && wanted_role(s, *found, group_of(s, r)) != config::role::stopped;
 }
 
 namespace {

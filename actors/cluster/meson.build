@@ -47,7 +47,7 @@ kernel_sources += files(
   'rules/rules_readiness.cpp',
   'rules/failure_counts.cpp',
   'rules/outdated_failures.cpp',
-  'priorities.cpp',
+  'former_orders.cpp',
   'earlier_orders.cpp',
   'wait_graph.cpp',
   'rules/restore_conflicts.cpp',

@@ -2,8 +2,8 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/directive_claims.hpp"
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/predecessors.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
@@ -51,10 +51,10 @@ std::vector<command::directive> stops_of_last_groups(const state& s, version_ite
   for (; at != s.all<kept_version_key>().end() && at->second.value.what && !resources.empty(); ++at) {
     const auto subjects = subjects_of(*at->second.value.what);
     std::erase_if(resources, [&](const resource_name& r) { return !subjects.contains(r.text); });
-    const group_index groups(*at->second.value.what);
+    const config::model names(*at->second.value.what);
     std::map<std::string, std::optional<command::directive>> stops{{"", std::nullopt}};
     for (const auto& r : resources) {
-      const auto& group = groups.of(r);
+      const auto& group = names.group_of(r);
       if (!stops.contains(group)) stops[group] = stop_of_group(s, at, group);
       last[r] = stops[group];
     }
@@ -70,8 +70,9 @@ std::vector<command::directive> stops_of_last_groups(const state& s, version_ite
 void adjust_stops(const state& s, version_iterator at, std::vector<command::directive>& requests) {
   const auto& wanted = *at->second.value.what;
   std::set<std::string> continuing, stopped;
-  const group_index groups(wanted);
-  for (const auto& [r, earlier] : predecessors(s.config().value, wanted)) continuing.insert({r.text, groups.of(r)});
+  const config::model names(wanted);
+  for (const auto& [r, earlier] : predecessors(s.config().value, wanted))
+    continuing.insert({r.text, names.group_of(r)});
   std::erase_if(requests, [&](const auto& d) { return is_stop(d) && continuing.contains(d.subject); });
 
   for (const auto& d : requests)
@@ -80,7 +81,8 @@ void adjust_stops(const state& s, version_iterator at, std::vector<command::dire
     if (const auto d = lasting_request(key, found.value); d && is_stop(*d)) stopped.insert(d->subject);
   std::set<resource_name> starting;
   for (const auto& r : wanted.resources)
-    if (!continuing.contains(r.name.text) && !stopped.contains(r.name.text) && !stopped.contains(groups.of(r.name)))
+    if (!continuing.contains(r.name.text) && !stopped.contains(r.name.text) &&
+        !stopped.contains(names.group_of(r.name)))
       starting.insert(r.name);
   const auto inherited = stops_of_last_groups(s, at, std::move(starting));
   requests.insert(requests.begin(), inherited.begin(), inherited.end());

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 #include <set>
@@ -34,27 +35,9 @@ bool awaits(const restart_progress& p, const resource_name& resource) {
 }
 
 // The resources, and everything that a group or a mandatory order stops with them.
-std::set<resource_name> with_dependents(const state& s, std::vector<resource_name> open) {
-  std::multimap<resource_name, std::string> followers;
-  for (const auto& g : s.config().value.groups)
-    for (std::size_t i = 1; i < g.members.size() && !g.numbered; ++i)
-      followers.emplace(g.members[i - 1], g.members[i].text);
-  for (const auto& o : s.config().value.orders) {
-    if (o.kind != config::order_kind::mandatory || !o.symmetrical) continue;
-    auto firsts = o.or_first;
-    firsts.push_back(o.first);
-    for (const auto& first : firsts)
-      for (const auto& r : restarted_resources(s, first)) followers.emplace(r, o.then);
-  }
-  std::set<resource_name> all(open.begin(), open.end());
-  while (!open.empty()) {
-    auto [at, end] = followers.equal_range(open.back());
-    open.pop_back();
-    for (; at != end; ++at)
-      for (const auto& r : restarted_resources(s, at->second))
-        if (all.insert(r).second) open.push_back(r);
-  }
-  return all;
+std::set<resource_name> with_dependents(const state& s, const std::vector<resource_name>& named) {
+  const auto stops_too = [](const config::resolved_order& o) { return o.is_mandatory() && o.rule.symmetrical; };
+  return config::with_dependents(s.model(), {named.begin(), named.end()}, {.order = stops_too});
 }
 
 const holder* holder_on(const state& s, const resource_name& resource, const node_name& node) {
@@ -113,10 +96,7 @@ bool is_numbered(const state& s, const resource_name& resource) {
 } // namespace restart_detail
 
 std::vector<resource_name> restarted_resources(const state& s, const std::string& subject) {
-  if (standing_of(s, resource_name{subject}) != nullptr) return {resource_name{subject}};
-  for (const auto& g : s.config().value.groups)
-    if (g.name.text == subject) return g.members;
-  return {};
+  return s.model().members(subject);
 }
 
 command::restart_baseline healthy_instances(const state& s, const resource_name& resource) {

@@ -1,6 +1,7 @@
 #include "actors/cluster/changes.hpp"
 
 #include "actors/cluster/state_codec.hpp"
+#include "messages/config/model.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -86,6 +87,16 @@ const configuration& state::config() const {
 std::shared_ptr<const config::cluster> state::shared_config() const {
   const auto& value = config().value;
   return {find(configuration_key{})->shared, &value};
+}
+
+std::shared_ptr<const config::model> model_of(const std::shared_ptr<const configuration>& c) {
+  return std::make_shared<const config::model>(std::shared_ptr<const config::cluster>(c, &c->value));
+}
+
+const std::shared_ptr<const config::model>& state::shared_model() const {
+  auto* found = find(configuration_key{});
+  TROUPE_ASSERT(found, "a state has a configuration from genesis on");
+  return found->model;
 }
 
 const charter& state::constitution() const {

@@ -18,6 +18,10 @@
 #include <span>
 #include <tuple>
 
+namespace troupe::config {
+class model;
+}
+
 namespace troupe::cluster {
 
 // Why a record is as it is; outlives the truncation of the log.
@@ -41,11 +45,17 @@ struct entry {
 template <class Record>
 concept shared_record = std::is_same_v<Record, configuration> || std::is_same_v<Record, definition>;
 
+std::shared_ptr<const config::model> model_of(const std::shared_ptr<const configuration>& c);
+inline std::shared_ptr<const config::model> model_of(const std::shared_ptr<const definition>&) {
+  return nullptr;
+}
+
 template <shared_record Record>
 struct entry<Record> {
   entry(Record record = {}, log_index written_by = {}, because why = {}, digest hashed = {})
     : shared(std::make_shared<const Record>(std::move(record)))
     , value(*shared)
+    , model(model_of(shared))
     , version(written_by)
     , origin(why)
     , hash(hashed) {}
@@ -59,6 +69,7 @@ struct entry<Record> {
 
   const std::shared_ptr<const Record> shared;
   const Record& value;
+  const std::shared_ptr<const config::model> model; // of a configuration
   log_index version;
   because origin;
   digest hash;
@@ -113,6 +124,9 @@ public:
   [[nodiscard]] const charter& constitution() const;
   // config().value, without a copy. It stays valid when the state changes or ends.
   [[nodiscard]] std::shared_ptr<const config::cluster> shared_config() const;
+  // The configuration with its names resolved (messages/config/model.hpp). Keep the pointer beyond a change of state.
+  [[nodiscard]] const config::model& model() const { return *shared_model(); }
+  [[nodiscard]] const std::shared_ptr<const config::model>& shared_model() const;
   [[nodiscard]] bool has(feature f) const { return troupe::has(constitution().level, f); }
 
   // The level that decides how records are encoded and hashed: that of the charter, if there is one yet.

@@ -2,6 +2,7 @@
 #include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
+#include "messages/config/model.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/random.hpp"
 
@@ -61,6 +62,9 @@ TEST_CASE("copies, mirrors and kept versions share the configuration and the def
   CHECK(&follower.now().config() == &c.s.config());
   CHECK(definition_in(follower.now()) == definition_in(c.s));
   CHECK(c.s.find(kept_version_key{before.version_of(configuration_key{})})->value.what == before.shared_config());
+  CHECK(&before.model().config() == &before.config().value);
+  CHECK(&c.s.model().config() == &c.s.config().value);
+  CHECK(state(c.s).shared_model() == c.s.shared_model());
   CHECK(definition_in(before)->priority == 0);
 }
 

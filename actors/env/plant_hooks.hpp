@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 
 namespace troupe::address {
@@ -19,7 +20,7 @@ struct command;
 struct config_set;
 } // namespace troupe::command
 namespace troupe::config {
-struct cluster;
+class model;
 }
 namespace troupe::consensus {
 class plants;
@@ -28,7 +29,6 @@ namespace troupe::resource {
 struct happened;
 }
 namespace troupe::supervisor {
-class ordering;
 struct wait;
 } // namespace troupe::supervisor
 
@@ -48,9 +48,8 @@ public:
   virtual void after_apply(cluster::state& s, const command::command& c, cluster::applied& done) const = 0;
 
   // Planner
-  virtual supervisor::ordering ordering_of(const config::cluster& c) const = 0;
-  virtual std::optional<supervisor::wait> delay_start(const cluster::state& s, const supervisor::ordering& known,
-                                                      const command::cell& at) const = 0;
+  virtual std::shared_ptr<const config::model> model_for_orders(const cluster::state& s) const = 0;
+  virtual std::optional<supervisor::wait> delay_start(const cluster::state& s, const command::cell& at) const = 0;
   virtual std::optional<supervisor::wait> delay_promotion(const cluster::state& s, const command::cell& at) const = 0;
 
   // Reports. A filter serves one executor. It may change a result, and returns false to drop it.

@@ -1,6 +1,5 @@
 #include "actors/operations/cost.hpp"
 
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -91,17 +90,15 @@ cluster::state without_nodes(const cluster::state& before, const std::vector<nod
 // of the reach of a start request, or into that of a stop request.
 std::map<resource_name, role> wanted_roles(const cost_question& asked) {
   std::map<resource_name, role> wanted, targets;
-  const cluster::group_index groups(asked.after.config().value);
   for (const auto& r : asked.after.config().value.resources)
-    wanted.emplace(r.name, cluster::wanted_role(asked.after, r, groups.of(r.name)));
+    wanted.emplace(r.name, cluster::wanted_role(asked.after, r, cluster::group_of(asked.after, r.name)));
   const cluster::configuration_key configuration;
   if (asked.before.version_of(configuration) == asked.after.version_of(configuration)) return wanted;
 
   for (const auto& r : asked.after.config().value.resources) targets.emplace(r.name, r.target);
-  const cluster::group_index earlier_groups(asked.before.config().value);
   for (const auto& r : asked.before.config().value.resources) {
     if (!targets.contains(r.name) || targets.at(r.name) != r.target) continue;
-    const auto was = cluster::wanted_role(asked.before, r, earlier_groups.of(r.name));
+    const auto was = cluster::wanted_role(asked.before, r, cluster::group_of(asked.before, r.name));
     if (auto& is = wanted.at(r.name); is == role::stopped || was == role::promoted) is = was;
   }
   return wanted;
@@ -202,8 +199,13 @@ private:
   }
 
   void add_stranded(const supervisor::plan& plan) {
-    for (const auto& [key, found] : plan.after.all<cluster::holder_key>())
-      if (key.node == asked_.departing) out_.losses.push_back({loss_kind::stranded, key.resource});
+    const auto blocked = std::ranges::find_if(plan.waits, &supervisor::wait::for_unmanaged);
+    for (const auto& [key, found] : plan.after.all<cluster::holder_key>()) {
+      if (key.node != asked_.departing) continue;
+      const bool waits = blocked != plan.waits.end() && !is_left_alone(plan.after, key);
+      out_.losses.push_back(
+          {.kind = loss_kind::stranded, .resource = waits ? blocked->resource : key.resource, .delays_stop = waits});
+    }
   }
 
   void add_fenced(const supervisor::plan& without, const supervisor::plan& with) {

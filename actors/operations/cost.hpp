@@ -30,6 +30,7 @@ struct loss {
   std::vector<node_name> nodes{};
   std::string detail{}; // of the last failure
   stamp failed_at{};
+  bool delays_stop = false; // stranded: it is unmanaged, and the stop of a managed resource waits for it
 
   [[nodiscard]] bool is_outage() const { return remaining == 0; }
 };

@@ -187,6 +187,17 @@ TEST_CASE("a resource in maintenance stays with a leave, but prevents a removal"
   CHECK(c.advance(id).shutdown);
 }
 
+TEST_CASE("a leave is refused while a resource in maintenance depends on a managed one of the node") {
+  auto configuration = cluster::test::three_nodes();
+  configuration.locations.push_back({.what = "db", .node = n3, .weight = score{100}});
+  configuration.orders.push_back({.first = "db", .then = "redis"});
+  stage c(configuration);
+  c.settle();
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "redis"});
+  CHECK(c.refusal_of(leave{n3}) == cause_kind::cannot_move);
+  CHECK(c.refusal_of(leave{n1}).empty());
+}
+
 TEST_CASE("a leave warns of the resources that stop with its node, and of their dependents") {
   auto configuration = cluster::test::three_nodes();
   configuration.locations = {

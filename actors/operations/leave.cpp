@@ -9,7 +9,7 @@ namespace leave_detail {
 
 // A node-local resource stops with its node. Resources in maintenance keep running below a daemon that restarts.
 bool accepts(const loss& each) {
-  return each.pinned || each.kind == loss_kind::stranded;
+  return each.pinned || (each.kind == loss_kind::stranded && !each.delays_stop);
 }
 
 // How long a drained node waits for the other voters to recover.

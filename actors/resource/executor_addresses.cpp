@@ -46,8 +46,7 @@ std::vector<holding> to_stop_without_quorum(executor_actor* self) {
   if (!state.addresses.lease || state.addresses.session.value == 0 || !state.view->has_feature(feature::lone_holders) ||
       state.env->planted(env::plant::stop_address_without_quorum))
     return out;
-  const auto served =
-      cluster::served_without_quorum(state.view->configuration(), state.set.self, *state.addresses.lease);
+  const auto served = cluster::served_without_quorum(state.view->model(), state.set.self, *state.addresses.lease);
   std::erase_if(out, [&](const holding& h) {
     return served.contains(h.what.resource) && !state.addresses.forbidden.contains(h.what.resource);
   });

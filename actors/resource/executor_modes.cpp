@@ -92,7 +92,7 @@ void stop_by_itself(executor_actor* self, const std::vector<holding>& held, env:
   auto& state = self->state;
   say(self, env::log_level::warning, fmt::format("stopping resources on this node ({} active): {}", held.size(), why),
       {trigger});
-  lone_stop plan(held, state.view->configuration(), state.view->ended_orders());
+  lone_stop plan(held, state.view->model(), state.view->ended_orders());
   state.mode = alone{std::move(why), for_ever, std::move(plan), 0, {}, trigger};
   state.view->session_is({});
   if (for_ever) state.view->forget_taken();
@@ -168,7 +168,7 @@ void sweep_strays(executor_actor* self) {
   if (state.contact->fresh(now)) return sweep.plan.no_more();
   if (has_to_decide_alone(self) && sweep.plan.finished()) {
     bool first = !sweep.rounds.next_deadline();
-    if (sweep.rounds.due(now) || first) sweep.plan = lone_stop(state.view->possible_strays(), state.view->configuration());
+    if (sweep.rounds.due(now) || first) sweep.plan = lone_stop(state.view->possible_strays(), state.view->model());
   }
   stop_what_may_go(self, sweep.plan, true);
 }

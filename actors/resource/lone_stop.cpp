@@ -1,104 +1,56 @@
 #include "actors/resource/lone_stop.hpp"
-#include "actors/cluster/wait_graph.hpp"
-#include "messages/actions.hpp"
+
+#include "actors/cluster/former_orders.hpp"
+#include "actors/cluster/stop_rule.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 
 namespace troupe::resource {
 
-namespace {
+using cluster::dependent_state;
+using cluster::stop_verdict;
 
-using config::action;
-using pairs = std::set<std::pair<resource_name, resource_name>>;
-
-// A constraint names a resource or a group; a group stands for its members.
-std::vector<resource_name> members_of(const config::cluster& c, const std::string& name) {
-  for (auto& g : c.groups)
-    if (g.name.text == name) return g.members;
-  return {resource_name{name}};
-}
-
-void all_before(pairs& out, const std::vector<resource_name>& first, const std::vector<resource_name>& second) {
-  for (auto& f : first)
-    for (auto& s : second)
-      if (f != s) out.insert({f, s});
-}
-
-void read_orders(pairs& out, const config::cluster& c) {
-  for (auto& o : c.orders) {
-    if (o.kind != config::order_kind::mandatory) continue;
-    auto first = members_of(c, o.first), then = members_of(c, o.then);
-    if (brings_up(o.first_action) && brings_up(o.then_action) && o.symmetrical) all_before(out, then, first);
-    if (!brings_up(o.first_action) && !brings_up(o.then_action)) all_before(out, first, then);
+lone_stop::lone_stop(const std::vector<holding>& here, const config::model& m, const earlier_orders& earlier) {
+  std::set<resource_name> leaving;
+  for (auto& h : here) {
+    waiting_.emplace(h.what, h.how);
+    leaving.insert(h.what.resource);
+  }
+  auto& active = m.action_order();
+  const cluster::former_orders former(m, earlier.configurations);
+  for (auto& last : leaving) {
+    auto oldest = earlier.apply_from.contains(last) ? earlier.apply_from.at(last) : log_index{};
+    std::set seen{last};
+    for (std::vector open{last}; !open.empty();) {
+      auto at = std::move(open.back());
+      open.pop_back();
+      auto apply = [&](const config::edge& e) {
+        auto is = leaving.contains(e.other) ? dependent_state::leaving : dependent_state::inactive;
+        auto verdict = cluster::judge_stop(e, {.dependent = is, .is_direct = at == last});
+        if (verdict == stop_verdict::wait && e.other != last) before_.emplace(e.other, last);
+        if (verdict == stop_verdict::look_behind && seen.insert(e.other).second) open.push_back(e.other);
+      };
+      for (auto& o : active.stop_orders(at)) apply(o.link);
+      for (auto& o : former.stop_orders(at))
+        if (o.until >= oldest) apply(o.link);
+    }
+    for (auto& with : active.serial(last))
+      if (with.goes_first) serial_.emplace(with.other, last);
   }
 }
 
-void read_groups(pairs& out, const config::cluster& c) {
-  for (auto& g : c.groups)
-    for (std::size_t later = 1; later < g.members.size(); ++later) out.insert({g.members[later], g.members[later - 1]});
-}
-
-pairs stop_pairs(const config::cluster& c) {
-  pairs out;
-  read_orders(out, c);
-  read_groups(out, c);
-  return out;
-}
-
-// For each resource, those that stop directly before it, and when that order ended.
-using awaited_stops = std::map<resource_name, std::map<resource_name, log_index>>;
-
-awaited_stops merge_orders(const config::cluster& active, const std::vector<cluster::earlier_configuration>& earlier) {
-  awaited_stops out;
-  cluster::wait_graph graph;
-  std::set<resource_name> configured;
-  for (auto& r : active.resources) configured.insert(r.name);
-  for (auto& [first, second] : stop_pairs(active)) {
-    out[second][first] = cluster::not_ended;
-    graph.add({graph.of(second), graph.of(first)});
-  }
-  for (auto& version : earlier) {
-    auto former = stop_pairs(*version.what);
-    std::vector<cluster::wait_graph::arc> arcs;
-    for (auto& [first, second] : former) arcs.push_back({graph.of(second), graph.of(first)});
-    auto added = graph.add_acyclic(arcs);
-    std::size_t i = 0;
-    for (auto& [first, second] : former)
-      if (added[i++]) out[second].try_emplace(first, configured.contains(first) ? version.until : cluster::not_ended);
-  }
-  return out;
-}
-
-// Only what is here can be waited for, but what is between two that are here binds them all the same.
-pairs closed_over(awaited_stops direct, const std::set<resource_name>& here,
-                  std::map<resource_name, log_index> apply_from) {
-  pairs out;
-  for (auto& last : here) {
-    auto oldest = apply_from[last];
-    std::set<resource_name> seen;
-    std::vector<resource_name> to_visit{last};
-    while (!to_visit.empty()) {
-      auto at = to_visit.back();
-      to_visit.pop_back();
-      for (auto& [n, until] : direct[at]) {
-        if (until < oldest || !seen.insert(n).second) continue;
-        to_visit.push_back(n);
-        if (n != last && here.contains(n)) out.insert({n, last});
-      }
+std::set<resource_name> held_by_unmanaged(const config::model& m, const std::set<resource_name>& unmanaged) {
+  std::set<resource_name> out;
+  for (std::vector open(unmanaged.begin(), unmanaged.end()); !open.empty();) {
+    auto& before = m.action_order().predecessors(open.back());
+    open.pop_back();
+    for (auto& e : before) {
+      bool waits = binds_both_ways(e) && cluster::judge_stop(e, {dependent_state::unmanaged}) == stop_verdict::wait;
+      if (waits && out.insert(e.other).second) open.push_back(e.other);
     }
   }
   return out;
-}
-
-} // namespace
-
-lone_stop::lone_stop(const std::vector<holding>& here, const config::cluster& order, const earlier_orders& earlier) {
-  std::set<resource_name> names;
-  for (auto& h : here) {
-    waiting_.emplace(h.what, h.how);
-    names.insert(h.what.resource);
-  }
-  before_ = closed_over(merge_orders(order, earlier.configurations), names, earlier.apply_from);
 }
 
 bool lone_stop::may_go(const instance& what) const {
@@ -107,16 +59,22 @@ bool lone_stop::may_go(const instance& what) const {
          std::none_of(waiting_.begin(), waiting_.end(), [&](auto& w) { return waits_for(w.first); });
 }
 
+bool lone_stop::has_turn(const instance& what) const {
+  auto precedes = [&](const instance& a, const instance& b) { return serial_.contains({a.resource, b.resource}); };
+  return std::ranges::none_of(under_way_, [&](auto& other) { return precedes(what, other) || precedes(other, what); }) &&
+         std::ranges::none_of(waiting_, [&](auto& w) { return precedes(w.first, what) && may_go(w.first); });
+}
+
 std::vector<holding> lone_stop::next() {
   std::vector<holding> out;
-  for (auto& [what, how] : waiting_)
-    if (under_way_.size() + out.size() < max_lone_stops && may_go(what)) out.push_back({what, how});
-  if (out.empty() && under_way_.empty() && !waiting_.empty())
-    out.push_back({waiting_.begin()->first, waiting_.begin()->second});
-  for (auto& h : out) {
-    waiting_.erase(h.what);
-    under_way_.insert(h.what);
-  }
+  auto begin = [&](auto at) {
+    out.push_back({at->first, at->second});
+    under_way_.insert(at->first);
+    return waiting_.erase(at);
+  };
+  for (auto at = waiting_.begin(); at != waiting_.end() && under_way_.size() < max_lone_stops;)
+    at = may_go(at->first) && has_turn(at->first) ? begin(at) : std::next(at);
+  if (under_way_.empty() && !waiting_.empty()) begin(waiting_.begin());
   return out;
 }
 

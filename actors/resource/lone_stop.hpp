@@ -1,11 +1,8 @@
 // The order in which a node that is alone stops what it holds. Pure.
 //
-// Nobody plans for it, so the order comes from the configuration as this node last knew it: what must start after
-// something else, by a mandatory order or as a later member of its group, stops before it. Only what lives here counts;
-// what it needs elsewhere is out of reach. An instance whose stop failed holds up nobody: the others have to go
-// all the same. Should the order run in a circle (the configuration refuses that), the circle is cut at its first name.
-//
-// The orders of earlier configurations apply as on the leader (actors/supervisor/actions/former_orders.hpp).
+// It follows the same orders and the same rule as the leader (actors/cluster/stop_rule.hpp), by the configurations that
+// this node knows. Dependents on other nodes count as inactive. A failed stop delays no other one. A demotion and its
+// stop are one step, so orders can form a cycle; it is cut at the first name.
 #pragma once
 
 #include "actors/resource/node_view.hpp"
@@ -17,7 +14,7 @@ inline constexpr std::size_t max_lone_stops = 32; // at once
 class lone_stop {
 public:
   lone_stop() = default;
-  lone_stop(const std::vector<holding>& here, const config::cluster& order, const earlier_orders& earlier = {});
+  lone_stop(const std::vector<holding>& here, const config::model& m, const earlier_orders& earlier = {});
 
   std::vector<holding> next();         // to be stopped now
   void ended(const instance& what);    // stopped, or not to be stopped
@@ -32,10 +29,15 @@ public:
 private:
   bool spared_ = false;
   [[nodiscard]] bool may_go(const instance& what) const;
+  [[nodiscard]] bool has_turn(const instance& what) const; // by the serial orders
 
   std::map<instance, blueprint> waiting_;
   std::set<instance> under_way_;
   std::set<std::pair<resource_name, resource_name>> before_; // first stops before second
+  std::set<std::pair<resource_name, resource_name>> serial_; // never at the same time; first goes first if both can
 };
+
+// The resources whose stop waits for these running, unmanaged ones, directly or through others.
+std::set<resource_name> held_by_unmanaged(const config::model& m, const std::set<resource_name>& unmanaged);
 
 } // namespace troupe::resource

@@ -6,7 +6,6 @@ core_sources += files(
   'checks.cpp',
   'effect_text.cpp',
   'host_watch.cpp',
-  'kept_down.cpp',
   'lifecycle.cpp',
   'lifecycle_ends.cpp',
   'lifecycle_health.cpp',

@@ -5,9 +5,12 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
+#include "actors/cluster/stop_rule.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "actors/resource/kept_down.hpp"
+#include "actors/resource/lone_stop.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/config/model.hpp"
+#include "messages/config/virtual_ip.hpp"
 #include "messages/level.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/types/assert.hpp"
@@ -76,12 +79,9 @@ void node_view::row(const cluster::row_change<cluster::configuration_key>& c) {
   if (!c.now) return;
   configuration_ = c.now->shared;
   configured_at_ = c.now->version;
-  priorities_ = cluster::priorities(configuration_->value);
+  model_ = c.now->model;
   std::erase_if(failed_, [this](auto& name) { return !configuration_->resources.contains(name); });
   unsought_ = config::never_on(configuration_->value, self_);
-  group_of_.clear();
-  for (auto& g : configuration_->value.groups)
-    for (auto& member : g.members) group_of_[member] = g.name.text;
   all_dirty_ = true;
 }
 
@@ -323,6 +323,15 @@ const config::cluster& node_view::configuration() const {
   return configuration_->value;
 }
 
+const config::model& node_view::model() const {
+  TROUPE_ASSERT(model_, "a cluster without a configuration");
+  return *model_;
+}
+
+std::int32_t node_view::priority_of(const resource_name& r) const {
+  return model_ ? model_->priority_of(r) : 0;
+}
+
 earlier_orders node_view::ended_orders() const {
   earlier_orders out{cluster::with_ended_orders(kept_versions_, configuration())};
   for (const auto& [key, h] : holders_) { // the newest boot comes last
@@ -346,11 +355,9 @@ static std::optional<cluster::allowance> copies_of(const config::resource& d, co
 }
 
 // As configured; of what is configured no more, as it was defined.
-static bool notifies(const config::resource& d, const cluster::configuration* c, const std::string& group) {
-  if (c && !group.empty())
-    for (auto& g : c->value.groups)
-      if (g.name.text == group) return g.clone && g.clone->notify;
-  return d.clone && d.clone->notify;
+static bool notifies(const config::resource& d, const config::model* m) {
+  auto* group = m ? m->named(d.name.text).parent : nullptr;
+  return group ? group->clone && group->clone->notify : d.clone && d.clone->notify;
 }
 
 std::optional<blueprint> node_view::blueprint_of(const instance& what, const cluster::holder* h) const {
@@ -363,8 +370,7 @@ std::optional<blueprint> node_view::blueprint_of(const instance& what, const clu
   auto defined_at = h ? h->definition : configured->defined_at;
   auto found = definitions_.find({what.resource, defined_at});
   TROUPE_ASSERT(found != definitions_.end(), "a definition lives as long as somebody refers to it");
-  auto group = group_of_.find(what.resource);
-  bool told = notifies(*found->second, configuration_.get(), group == group_of_.end() ? std::string{} : group->second);
+  bool told = notifies(*found->second, model_.get());
   blueprint out{defined_at, found->second, copies_of(*found->second, configured), told};
   if (out.definition->check && configuration_)
     for (const auto& n : configuration().nodes)
@@ -374,28 +380,33 @@ std::optional<blueprint> node_view::blueprint_of(const instance& what, const clu
 
 bool node_view::maintained(const resource_name& resource) const {
   if (maintenance_.empty()) return false;
-  auto group = group_of_.find(resource);
   return cluster::in_maintenance([&](const std::string& of) { return maintenance_.contains(of); }, resource, self_,
-                                 group == group_of_.end() ? std::string{} : group->second);
+                                 model().group_of(resource));
 }
 
 // As cluster::wanted_role() has it.
 bool node_view::to_run(const resource_name& resource) const {
-  auto group = group_of_.find(resource);
-  for (auto& subject : {resource.text, group == group_of_.end() ? std::string{} : group->second})
+  for (auto& subject : {resource.text, model().group_of(resource)})
     if (auto said = targets_.find(subject); said != targets_.end()) return said->second != config::role::stopped;
   auto configured = configuration_->resources.find(resource);
   if (configured == configuration_->resources.end()) return false;
   return definitions_.at({resource, configured->second.defined_at})->target != config::role::stopped;
 }
 
+// The resources that are to be stopped, or depend on one that is. They are probed last.
 void node_view::find_kept_down() {
   if (all_dirty_) kept_down_.reset();
   if (kept_down_ || pending_.empty()) return;
   std::set<resource_name> stopped;
   for (auto& [name, standing] : configuration_->resources)
     if (!to_run(name)) stopped.insert(stopped.end(), name);
-  kept_down_ = kept_down(configuration(), std::move(stopped));
+  // A resource that is missed here is only probed too soon.
+  auto needs = [](const config::resolved_order& o) {
+    return o.is_mandatory() && !o.has_alternatives() && brings_up(o.rule.first_action) &&
+           o.rule.then_action == config::action::start;
+  };
+  auto joins = [](const config::colocation& k) { return k.weight.must() && k.what_role != config::role::promoted; };
+  kept_down_ = with_dependents(model(), std::move(stopped), {.order = needs, .colocation = joins, .instances = false});
 }
 
 // Its demotion was the first half of a stop, and some agents do all of it then: what a monitor finds is no failure.
@@ -500,10 +511,12 @@ std::vector<holding> node_view::holdings() const {
   return out;
 }
 
+static bool is_released_by_time(const config::resource& r) {
+  return r.accepts.contains(config::proof_kind::watchdog) || r.accepts.contains(config::proof_kind::assumed);
+}
+
 bool node_view::left_alone(const holding& one) const {
-  using config::proof_kind;
-  auto& accepts = one.how.definition->accepts;
-  if (accepts.contains(proof_kind::watchdog) || accepts.contains(proof_kind::assumed)) return false;
+  if (is_released_by_time(*one.how.definition)) return false;
   auto* h = held(one.what);
   auto* stuck = h ? std::get_if<cluster::stop_failed>(&h->now) : nullptr;
   if (stuck && stuck->instead == config::consequence::block) return true;
@@ -512,7 +525,15 @@ bool node_view::left_alone(const holding& one) const {
 
 std::vector<holding> node_view::to_stop_alone() const {
   auto out = holdings();
-  std::erase_if(out, [this](auto& one) { return left_alone(one); });
+  auto runs_well = [this](const holding& one) { return held(one.what) && cluster::runs_well(*held(one.what)); };
+  std::set<resource_name> unmanaged;
+  for (auto& one : out)
+    if (left_alone(one) && runs_well(one)) unmanaged.insert(one.what.resource);
+  auto awaited = unmanaged.empty() ? unmanaged : held_by_unmanaged(model(), unmanaged);
+  std::erase_if(out, [&](const holding& one) {
+    bool must_stop = is_released_by_time(*one.how.definition) || config::is_address(*one.how.definition);
+    return left_alone(one) || (awaited.contains(one.what.resource) && runs_well(one) && !must_stop);
+  });
   return out;
 }
 

@@ -13,7 +13,6 @@
 
 #include "actors/cluster/changes.hpp"
 #include "actors/cluster/earlier_orders.hpp"
-#include "actors/cluster/priorities.hpp"
 #include "actors/resource/wanted.hpp"
 
 #include <set>
@@ -79,7 +78,7 @@ public:
   [[nodiscard]] bool has_lease() const { return has_lease_; } // the other nodes rely on this node's watchdog
   void forget_taken() { taken_from_us_.clear(); }
   // Of these, what this node stops when it hears no leader: not what is left alone (maintenance, or managed = false).
-  // But that as well if the others may take it for dead by time alone, counting on its end.
+  // Nor what such a resource depends on. But both if the others may take it for dead by time alone, counting on its end.
   [[nodiscard]] std::vector<holding> to_stop_alone() const;
   // The log, as far as it is known here, has an earlier boot of this machine and not this one. So the cluster has started
   // nothing here.
@@ -87,10 +86,11 @@ public:
   // What must not run here then, for it may run elsewhere: not what may run everywhere, or is left alone.
   [[nodiscard]] std::vector<holding> possible_strays() const;
   [[nodiscard]] const config::cluster& configuration() const;
+  [[nodiscard]] const config::model& model() const;
   [[nodiscard]] earlier_orders ended_orders() const;
   [[nodiscard]] log_index configured_at() const { return configured_at_; }
   [[nodiscard]] bool has_feature(feature f) const { return has(level_, f); }
-  [[nodiscard]] std::int32_t priority_of(const resource_name& r) const { return priorities_.of(r); }
+  [[nodiscard]] std::int32_t priority_of(const resource_name& r) const;
   [[nodiscard]] bool has_looked() const { return pending_.empty(); } // for all that may be here
 
 private:
@@ -148,9 +148,8 @@ private:
   std::map<cluster::definition_key, std::shared_ptr<const config::resource>> definitions_;
   std::shared_ptr<const cluster::configuration> configuration_;
   log_index configured_at_;
-  cluster::priorities priorities_;
+  std::shared_ptr<const config::model> model_;
   std::set<resource_name> failed_; // it has failed or lost its node, and has not been ready since
-  std::map<resource_name, std::string> group_of_;
   std::set<std::string> maintenance_; // subjects
   std::map<std::string, config::role> targets_; // an operator's words, by subject
   std::map<resource_name, bool> assigned_;      // to this node, or only elsewhere

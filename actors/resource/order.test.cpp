@@ -3,6 +3,7 @@
 #include "actors/resource/bench.hpp"
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/lone_stop.hpp"
+#include "messages/config/model.hpp"
 
 #include <doctest/doctest.h>
 
@@ -27,7 +28,9 @@ struct plan {
   std::string stops(const std::vector<std::string>& here) {
     std::vector<holding> held;
     for (auto& name : here) held.push_back({named(name), blueprint_of(definition_of(name.c_str()))});
-    core = lone_stop(held, c);
+    c.resources.clear();
+    for (auto name : {"a", "b", "c", "db", "haproxy", "log", "vip", "web"}) c.resources.push_back(definition_of(name));
+    core = lone_stop(held, config::model(c));
     return next();
   }
   std::string next() {
@@ -60,13 +63,13 @@ TEST_CASE("alone: later members of a group, and what is ordered after, stop firs
   p.group("front", {"vip", "haproxy"});
   p.order("db", "front");
   p.order("log", "web", config::order_kind::optional);
-  CHECK(p.stops({"db", "haproxy", "log", "vip", "web"}) == "haproxy log web");
-  CHECK(p.then("log") == "");
+  CHECK(p.stops({"db", "haproxy", "log", "vip", "web"}) == "haproxy web");
+  CHECK(p.then("web") == "log");
   CHECK(p.then("haproxy") == "vip");
   CHECK_FALSE(p.core.finished());
   CHECK(p.then("vip") == "db");
   CHECK(p.then("db") == "");
-  CHECK(p.then("web") == "");
+  CHECK(p.then("log") == "");
   CHECK(p.core.finished());
 }
 
@@ -79,6 +82,47 @@ TEST_CASE("alone: an order holds through what is not here; a circle is cut") {
   p.order("c", "a");
   CHECK(p.stops({"a", "c"}) == "a");
   CHECK(p.then("a") == "c");
+}
+
+TEST_CASE("without quorum: every alternative stops after the dependent") {
+  plan p;
+  p.order("a", "c");
+  p.c.orders[0].or_first = {"b"};
+  CHECK(p.stops({"a", "b", "c"}) == "c");
+  CHECK(p.then("c") == "a b");
+}
+
+TEST_CASE("without quorum: an optional order does not hold through an inactive resource") {
+  plan p;
+  p.order("a", "b");
+  p.order("b", "c", config::order_kind::optional);
+  CHECK(p.stops({"a", "c"}) == "a c");
+}
+
+TEST_CASE("without quorum: the resources of a serial order stop one at a time") {
+  plan p;
+  p.order("b", "a", config::order_kind::serial);
+  CHECK(p.stops({"a", "b"}) == "b");
+  CHECK(p.then("b") == "a");
+}
+
+TEST_CASE("without quorum: the dependency of an unmanaged resource keeps running, unless time alone releases it") {
+  auto config = cluster::test::three_nodes();
+  config.orders.push_back({.first = "db", .then = "redis"});
+  std::size_t stopped = 0;
+  SUBCASE("it needs fencing") {}
+  SUBCASE("it accepts the watchdog") {
+    config.resources[0].accepts.insert(config::proof_kind::watchdog);
+    stopped = 1;
+  }
+  cluster::test::script c(config);
+  c.assemble();
+  c.run("db", "n1");
+  c.run("redis", "n1");
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "redis"});
+  node_view view{node_name{"n1"}, boot_id{cluster::test::mark(1)}};
+  view.take(c.s);
+  CHECK(view.to_stop_alone().size() == stopped);
 }
 
 TEST_CASE("without quorum: the orders of an earlier configuration apply, unless the active one contradicts them") {
@@ -113,7 +157,7 @@ TEST_CASE("without quorum: the orders of an earlier configuration apply, unless 
     c.run("db", "n1");
     view.take(c.s);
   }
-  plan p{next, lone_stop(view.to_stop_alone(), view.configuration(), view.ended_orders())};
+  plan p{next, lone_stop(view.to_stop_alone(), view.model(), view.ended_orders())};
   CHECK(p.next() == first);
 }
 

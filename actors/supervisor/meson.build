@@ -5,8 +5,6 @@ planning_sources += files(
   'actions/company_waits.cpp',
   'actions/probe_waits.cpp',
   'actions/replacements.cpp',
-  'actions/ordering.cpp',
-  'actions/former_orders.cpp',
   'actions/stop_waits.cpp',
   'actions/situation.cpp',
   'actions/staying.cpp',

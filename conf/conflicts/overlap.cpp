@@ -7,43 +7,29 @@
 namespace troupe::conf::claims {
 
 overlap::overlap(const config::cluster& c)
-  : cluster_(c) {
-  for (const auto& g : c.groups)
-    for (const auto& member : g.members)
-      if (!g.numbered) group_of_.emplace(member.text, g.name.text);
-  for (const auto& l : c.locations) {
-    auto group = group_of_.find(l.what);
-    if (!l.promoted) locations_of_[group == group_of_.end() ? l.what : group->second].push_back(&l);
-  }
-  for (const auto& g : c.groups)
-    if (g.clone) clones_.insert(g.name.text);
-  for (const auto& r : c.resources)
-    if (r.clone || r.promotable || r.numbered) clones_.insert({r.name.text, config::written_name(r)});
-  for (const auto& l : c.colocations)
-    if (l.weight == score::infinity() && l.by.empty() && !is_clone(l.what) && !is_clone(l.with))
-      needs_.emplace(unit_of(l.what), unit_of(l.with));
+  : model_(c) {
+  for (const auto& l : c.locations)
+    if (!l.promoted) locations_of_[&unit_of(l.what)].push_back(&l);
 }
 
-const std::string& overlap::unit_of(const std::string& resource) const {
-  const auto group = group_of_.find(resource);
-  return group == group_of_.end() ? resource : group->second;
+const config::subject& overlap::unit_of(const std::string& resource) const {
+  const auto& named = model_.named(resource);
+  return named.parent != nullptr && !named.parent->numbered ? *named.parent : named;
 }
 
-std::set<std::string> overlap::anchors_of(const std::string& resource) const {
-  std::set<std::string> found;
-  for (std::vector open{unit_of(resource)}; !open.empty();) {
-    const auto [unit, is_new] = found.insert(open.back());
-    open.pop_back();
-    if (!is_new) continue;
-    for (auto at = needs_.lower_bound(*unit); at != needs_.end() && at->first == *unit; ++at)
-      open.push_back(at->second);
-  }
-  return found;
+bool overlap::is_clone(const std::string& resource) const {
+  const auto& unit = unit_of(resource);
+  return unit.clone != nullptr || unit.numbered || (unit.parent != nullptr && unit.parent->numbered);
 }
 
 bool overlap::are_colocated(const std::string& a, const std::string& b) const {
-  const auto anchors = anchors_of(a);
-  return std::ranges::any_of(anchors_of(b), [&](const std::string& unit) { return anchors.contains(unit); });
+  const auto binds = [this](const config::colocation& k) {
+    return k.weight.must() && k.by.empty() && !is_clone(k.what) && !is_clone(k.with);
+  };
+  config::dependency_walk from_a(config::dependency_walk::to_dependencies, {.colocation = binds, .whole_groups = true});
+  auto from_b = from_a;
+  from_a.add(unit_of(a));
+  return std::ranges::any_of(from_b.add(unit_of(b)), [&](const auto* anchor) { return from_a.has(*anchor); });
 }
 
 bool overlap::are_pinned_apart(const std::string& a, const std::string& b) {
@@ -51,7 +37,7 @@ bool overlap::are_pinned_apart(const std::string& a, const std::string& b) {
 }
 
 bool overlap::in_one_group(const std::string& a, const std::string& b) const {
-  return group_of_.contains(a) && group_of_.contains(b) && group_of_.at(a) == group_of_.at(b);
+  return &unit_of(a) != &model_.named(a) && &unit_of(a) == &unit_of(b);
 }
 
 bool overlap::may_share_a_node(const std::string& a, const std::string& b) {
@@ -62,11 +48,11 @@ const overlap::node_set& overlap::nodes_for(const std::string& resource) {
   auto [at, fresh] = nodes_.try_emplace(resource);
   if (!fresh) return at->second;
   const auto& subject = unit_of(resource);
-  const auto& locations = locations_of_[subject];
-  for (std::size_t i = 0; i < std::min(cluster_.nodes.size(), config::max_nodes); ++i) {
-    const auto& n = cluster_.nodes[i];
+  const auto& locations = locations_of_[&subject];
+  for (std::size_t i = 0; i < std::min(model_.config().nodes.size(), config::max_nodes); ++i) {
+    const auto& n = model_.config().nodes[i];
     auto bans = [&](const config::location* l) {
-      return (l->what == resource || l->what == subject) && l->score_of.empty() && l->weight.must_not() &&
+      return (l->what == resource || l->what == subject.name) && l->score_of.empty() && l->weight.must_not() &&
              config::applies_as_configured(*l, n);
     };
     auto assigns = [&](const config::location* l) { return config::assigns(*l, n); };

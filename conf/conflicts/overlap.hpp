@@ -1,7 +1,7 @@
 // Where resources can run, as far as the configuration alone decides it.
 #pragma once
 
-#include "messages/config/config.hpp"
+#include "messages/config/model.hpp"
 
 #include <bitset>
 
@@ -15,7 +15,7 @@ public:
   [[nodiscard]] bool in_one_group(const std::string& a, const std::string& b) const;
   // Mandatory colocations place both on one node. During a move, they can still be on two for a moment.
   [[nodiscard]] bool are_colocated(const std::string& a, const std::string& b) const;
-  [[nodiscard]] bool is_clone(const std::string& resource) const { return clones_.contains(unit_of(resource)); }
+  [[nodiscard]] bool is_clone(const std::string& resource) const;
   // Each can run on one node only, and not on the same one.
   [[nodiscard]] bool are_pinned_apart(const std::string& a, const std::string& b);
   [[nodiscard]] bool may_share_a_node(const std::string& a, const std::string& b);
@@ -23,15 +23,12 @@ public:
 private:
   using node_set = std::bitset<config::max_nodes>; // by position in the configuration
   const node_set& nodes_for(const std::string& resource);
-  [[nodiscard]] const std::string& unit_of(const std::string& resource) const; // its group, or itself
-  [[nodiscard]] std::set<std::string> anchors_of(const std::string& resource) const;
+  [[nodiscard]] const config::subject& unit_of(const std::string& resource) const; // its group, or itself
 
-  const config::cluster& cluster_;
-  std::map<std::string, std::string> group_of_;
-  std::map<std::string, std::vector<const config::location*>> locations_of_; // a group has those of its members
+  config::model model_;
+  // A group has those of its members.
+  std::map<const config::subject*, std::vector<const config::location*>> locations_of_;
   std::map<std::string, node_set> nodes_;
-  std::set<std::string> clones_;                  // units
-  std::multimap<std::string, std::string> needs_; // the first unit runs only on the node of the second
 };
 
 } // namespace troupe::conf::claims

@@ -1,6 +1,7 @@
 #include "conf/own_agent.hpp"
 #include "conf/toml/units.hpp"
 #include "conf/validate/validation.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/virtual_ip.hpp"
 
 #include <algorithm>
@@ -77,7 +78,7 @@ static void check_policy(subject& s, bool needs_fencing) {
 void check_fencing(subject& s) {
   std::set<node_name> covered;
   for (const auto& d : s.c.devices) check_device(s, d, covered);
-  const bool needs_fencing = !config::needs_only_leases(s.c);
+  const bool needs_fencing = !config::needs_only_leases(config::model(s.c));
   check_policy(s, needs_fencing);
   check_storage(s);
   if (s.c.devices.empty() || !needs_fencing) return;

@@ -1,5 +1,6 @@
 #include "messages/config/trust.hpp"
 
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
@@ -27,23 +28,6 @@ bool bans(const cluster& c, const location& l, const node& n) {
                               [&](const location& other) { return other.what == l.what && assigns(other, n); });
 }
 
-void add_dependents(const cluster& c, names& banned) {
-  const auto is_banned = [&](const auto& name) { return banned.contains(name.text); };
-  for (std::size_t before = 0; before != banned.size();) {
-    before = banned.size();
-    for (const auto& g : c.groups) {
-      if (!is_banned(g.name) && (g.numbered || std::ranges::none_of(g.members, is_banned))) continue;
-      banned.insert(g.name.text);
-      for (const auto& member : g.members) banned.insert(member.text);
-    }
-    for (const auto& rule : c.colocations) {
-      const bool same_node = rule.weight == score::infinity() && rule.by.empty();
-      const bool in_any_role = rule.what_role.value_or(role::started) == role::started;
-      if (same_node && in_any_role && banned.contains(rule.with)) banned.insert(rule.what);
-    }
-  }
-}
-
 names banned_on(const cluster& c, const node& n) {
   names banned;
   for (const auto& name : unassigned_on(c, n)) banned.insert(name.text);
@@ -51,8 +35,11 @@ names banned_on(const cluster& c, const node& n) {
     if (bans(c, l, n)) banned.insert(l.what);
   for (const auto& guest : c.nodes)
     if (!n.runs_in.empty() && !guest.runs_in.empty()) banned.insert(guest.runs_in.text);
-  add_dependents(c, banned);
   return banned;
+}
+
+bool shares_node(const colocation& rule) {
+  return rule.weight.must() && rule.by.empty() && rule.what_role.value_or(role::started) == role::started;
 }
 
 } // namespace trust_detail
@@ -81,10 +68,13 @@ std::set<std::string> secrets_in(const parameters& params) {
 
 std::set<resource_name> withheld_from(const cluster& c, const node& n) {
   if (!n.restricted || std::ranges::none_of(c.resources, trust_detail::uses_secret)) return {};
-  const auto banned = trust_detail::banned_on(c, n);
+  const model m(c);
+  dependency_walk banned(dependency_walk::to_dependents,
+                         {.colocation = trust_detail::shares_node, .instances = false, .whole_groups = true});
   std::set<resource_name> out;
-  for (const auto& r : c.resources)
-    if (banned.contains(r.name.text) && trust_detail::uses_secret(r)) out.insert(r.name);
+  for (const auto& name : trust_detail::banned_on(c, n))
+    for (const auto* r : banned.add(m.named(name)))
+      if (trust_detail::uses_secret(*r->as_resource)) out.insert(r->as_resource->name);
   return out;
 }
 

@@ -1,12 +1,13 @@
 #include "messages/config/virtual_ip.hpp"
 
+#include "messages/config/model.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
 #include <charconv>
-#include <utility>
 
 namespace troupe::config {
 
@@ -19,55 +20,43 @@ bool is_address(const resource& r) {
 }
 
 // Then the address can move only after the instances on all nodes have stopped, a lost one included.
-static bool has_service_after_address(const cluster& c) {
-  std::set<std::string> addresses;
-  for (const auto& r : c.resources)
-    if (is_address(r)) addresses.insert(r.name.text);
-  for (const auto& g : c.groups)
-    if (!g.members.empty() && addresses.contains(g.members.front().text)) addresses.insert(g.name.text);
-  return std::ranges::any_of(c.orders, [&](const order& o) {
-    return o.kind == order_kind::mandatory && o.symmetrical && addresses.contains(o.first) &&
-           !addresses.contains(o.then);
+static bool has_service_after_address(const model& m) {
+  const auto begins_with_address = [](const subject& s) {
+    return !s.members.empty() && is_address(*s.members.front()->as_resource);
+  };
+  return std::ranges::any_of(m.orders(), [&](const resolved_order& o) {
+    return o.is_mandatory() && o.rule.symmetrical && begins_with_address(o.first()) && !begins_with_address(o.then);
   });
 }
 
-bool needs_only_leases(const cluster& c) {
-  if (std::ranges::none_of(c.resources, is_address) || has_service_after_address(c)) return false;
+bool needs_only_leases(const model& m) {
+  const auto& c = m.config();
+  if (std::ranges::none_of(c.resources, is_address) || has_service_after_address(m)) return false;
   const auto hosts = std::ranges::count(c.nodes, false, &node::witness);
   // With `notify` or `ordered`, the other instances depend on the lost one.
   const auto is_everywhere = [&](const std::optional<clone_options>& clone) {
     return clone && !clone->notify && !clone->ordered && clone->node_max == 1 &&
            (!clone->max || std::int64_t{*clone->max} >= hosts);
   };
-  std::set<resource_name> in_full_clone;
-  for (const auto& g : c.groups)
-    if (is_everywhere(g.clone)) in_full_clone.insert(g.members.begin(), g.members.end());
-  return std::ranges::all_of(c.resources, [&](const resource& r) {
-    return is_address(r) ||
-           (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone.contains(r.name)));
+  return std::ranges::all_of(m.resources(), [&](const subject& s) {
+    const auto& r = *s.as_resource;
+    const bool in_full_clone = s.parent != nullptr && is_everywhere(s.parent->as_group->clone);
+    return is_address(r) || (!r.promotable && !r.numbered && (is_everywhere(r.clone) || in_full_clone));
   });
 }
 
-std::set<resource_name> independent_addresses(const cluster& c) {
+std::set<resource_name> independent_addresses(const model& m) {
   std::set<resource_name> out;
-  if (c.fencing == fencing_policy::off) return out;
-  for (const auto& r : c.resources)
-    if (is_address(r) && !r.accepts.contains(proof_kind::watchdog)) out.insert(r.name);
-  const auto members_of = [&](const std::string& name) {
-    const auto found = std::ranges::find(c.groups, group_name{name}, &group::name);
-    return found != c.groups.end() ? found->members : std::vector{resource_name{name}};
-  };
-  const auto needs = [&](const std::string& dependent, const std::string& needed) {
-    if (std::ranges::all_of(members_of(needed), [&](const resource_name& r) { return out.contains(r); })) return;
-    for (const auto& r : members_of(dependent)) out.erase(r);
-  };
-  for (std::size_t before = 0; !out.empty() && std::exchange(before, out.size()) != out.size();) {
-    for (const auto& g : c.groups) needs(g.name.text, g.name.text);
-    for (const auto& o : c.orders)
-      if (o.kind == order_kind::mandatory) needs(o.then, o.first);
-    for (const auto& l : c.colocations)
-      if (l.weight.must()) needs(l.what, l.with);
-  }
+  if (m.config().fencing == fencing_policy::off) return out;
+  dependency_walk dependent(dependency_walk::to_dependents,
+                            {.order = &resolved_order::is_mandatory,
+                             .colocation = [](const colocation& k) { return k.weight.must(); },
+                             .alternatives = false,
+                             .whole_groups = true});
+  for (const auto& r : m.resources())
+    if (!is_address(*r.as_resource) || r.as_resource->accepts.contains(proof_kind::watchdog)) dependent.add(r);
+  for (const auto& r : m.resources())
+    if (!dependent.has(r)) out.insert(r.as_resource->name);
   return out;
 }
 

@@ -6,6 +6,8 @@
 
 namespace troupe::config {
 
+class model;
+
 inline constexpr std::size_t max_virtual_ips = 256; // resources of this agent in one cluster
 inline constexpr std::size_t max_interface_name = 15;
 inline constexpr std::string_view builtin_standard = "troupe";
@@ -23,11 +25,11 @@ struct virtual_ip {
 
 // There is an address, and no other resource waits for a proof when a node is lost: each is a clone with an independent
 // instance on every node.
-[[nodiscard]] bool needs_only_leases(const cluster& c);
+[[nodiscard]] bool needs_only_leases(const model& m);
 
 // The addresses that depend on nothing but their lease: no other resource has to run with them or before them, and only
 // a proof that includes the lease frees them.
-[[nodiscard]] std::set<resource_name> independent_addresses(const cluster& c);
+[[nodiscard]] std::set<resource_name> independent_addresses(const model& m);
 
 // "10.0.0.200/24" or "fd00::200/64". Without a prefix length it is a host address: /32 or /128.
 [[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);

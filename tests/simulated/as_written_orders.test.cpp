@@ -25,7 +25,7 @@ TEST_CASE("serial: the first one waits for the other one, if that has begun") {
   c.go();
   c.fails("b", "n2");
   REQUIRE(c.stop("a", "n1") == refusal::none);
-  auto said = supervisor::advise(c.s, supervisor::ordering(c.s.config().value), resource_name{"b"});
+  auto said = supervisor::advise(c.s, resource_name{"b"});
   CHECK(said.steps.empty());
   CHECK(text_of(said.waits.at(0)) == "b on n2 waits for its turn: a is first");
 }

@@ -1,9 +1,9 @@
 #include "actors/cluster/rules/lasting_stops.hpp"
 
 #include "actors/cluster/directive_claims.hpp"
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/predecessors.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 #include <set>
@@ -50,8 +50,7 @@ stop stop_of(const state& s, const resource_name& r, const std::string& group, c
 class stop_finder {
 public:
   stop_finder(const state& s, const command::config_set& change)
-    : s_(s)
-    , groups_(s.config().value) {
+    : s_(s) {
     for (const auto& d : change.restored.directives)
       if (d.kind == command::directive_kind::target_role && d.lifted) ending_.insert(d.subject);
   }
@@ -65,7 +64,7 @@ public:
 
   [[nodiscard]] bool are_stopped(const std::vector<const config::resource*>& all) const {
     return !all.empty() && std::ranges::all_of(all, [&](const config::resource* r) {
-      return wanted_role(s_, *r, groups_.of(r->name)) == role::stopped;
+      return wanted_role(s_, *r, group_of(s_, r->name)) == role::stopped;
     });
   }
 
@@ -73,7 +72,7 @@ private:
   [[nodiscard]] stop of_all(const std::vector<const config::resource*>& all) const {
     stop shortest;
     for (const auto* r : all) {
-      const auto own = stop_of(s_, r->name, groups_.of(r->name), ending_);
+      const auto own = stop_of(s_, r->name, group_of(s_, r->name), ending_);
       if (!own) return {};
       if (!shortest || outlasts(shortest, own)) shortest = own;
     }
@@ -81,7 +80,6 @@ private:
   }
 
   const state& s_;
-  group_index groups_;
   std::set<std::string> ending_; // a restore lifts their requests
 };
 
@@ -116,14 +114,14 @@ earlier_stops find_stops(const state& s, const command::provenance& from, const 
   if (!s.has(feature::lasting_stops) || first == all.end() || first->first.kind != key_of("").kind) return out;
   const stop_finder finder(s, change);
   const auto earlier = predecessors(s.config().value, change.configuration);
-  const group_index groups(change.configuration);
+  const config::model names(change.configuration);
   for (const auto& r : change.configuration.resources) {
     const auto found = earlier.find(r.name);
     if (found == earlier.end()) continue;
     auto& claim = out[r.name] = finder.of(found->second);
     // Its `target` has kept it stopped, and the start request of its new group would override that.
     if (!claim && r.target == role::stopped && finder.are_stopped(found->second.by_name) &&
-        wanted_role(s, r, groups.of(r.name)) != role::stopped)
+        wanted_role(s, r, names.group_of(r.name)) != role::stopped)
       claim = directive{.role = role::stopped, .owner = from.by.user.value_or(from.by.node.text), .note = change.note};
   }
   return out;
@@ -132,10 +130,9 @@ earlier_stops find_stops(const state& s, const command::provenance& from, const 
 void keep_stops(transaction& t, const earlier_stops& stops) {
   using namespace lasting_stops;
   if (stops.empty()) return;
-  const group_index groups(t.now().config().value);
   std::map<resource_name, directive> missing;
   for (const auto& [r, before] : stops)
-    if (before && outlasts(before, stop_of(t.now(), r, groups.of(r), {}))) missing.emplace(r, *before);
+    if (before && outlasts(before, stop_of(t.now(), r, group_of(t.now(), r), {}))) missing.emplace(r, *before);
   stop_whole_groups(t, stops, missing);
   for (const auto& [r, claim] : missing) put_claim(t, key_of(r.text), claim.origin, claim);
 }

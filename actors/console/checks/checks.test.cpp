@@ -26,7 +26,7 @@ TEST_CASE("the kernel refuses the second of a debug start and the cluster's own 
   SUBCASE("the operator is first, and the start is not withdrawn") {
     CHECK(c.operator_says(*action) == refusal::none);
     CHECK(c.start("db", "n1") == refusal::would_run_twice);
-    CHECK(supervisor::advise(c.s, supervisor::ordering(c.s.config().value), db).steps.empty());
+    CHECK(supervisor::advise(c.s, db).steps.empty());
   }
 }
 

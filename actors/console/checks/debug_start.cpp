@@ -43,7 +43,7 @@ std::string refusal_by_other_resources(const cluster::state& s, const eligibilit
           "{0} depends on {1}, which is not {2} on {3}. Start {1} there first, or choose its node with --node.", name,
           d.resource.text, d.promoted ? "promoted" : "running", at.node.text);
   }
-  supervisor::situation planner(s, where.order());
+  supervisor::situation planner(s);
   for (const auto& [other, own_role, other_role, by] : where.order().apart(at.resource))
     if (!own_role && !other_role && planner.place(other, at.node) != nullptr)
       return fmt::format("{} must not run with {}, which is placed on {}. Choose another node with --node.", name,

@@ -3,7 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "conf/cluster/removal.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace troupe::console::checks {
 
 eligibility::eligibility(const cluster::state& s)
   : state_(s)
-  , order_(s.config().value) {}
+  , order_(s.model().action_order()) {}
 
 const config::resource* eligibility::definition(const resource_name& r) const {
   const auto* configured = cluster::standing_of(state_, r);
@@ -20,7 +20,7 @@ const config::resource* eligibility::definition(const resource_name& r) const {
 }
 
 bool eligibility::is_named(const resource_name& r, const std::string& name) const {
-  return name == r.text || name == order_.group_of(r);
+  return name == r.text || name == state_.model().group_of(r);
 }
 
 std::vector<dependency> eligibility::direct_dependencies(const resource_name& r) const {
@@ -31,13 +31,11 @@ std::vector<dependency> eligibility::direct_dependencies(const resource_name& r)
     if (e.mandatory && e.choice == 0 && needs_it_up && e.then_action == action::start)
       out.push_back({e.other, e.first_action == action::promote, e.same_node});
   }
-  const auto& c = state_.config().value;
-  for (const auto& with : c.colocations) {
-    if (with.weight != score::infinity() || with.what_role == config::role::promoted || !is_named(r, with.what))
-      continue;
-    for (const auto& other : conf::resources_named(c, with.with).value_or(std::vector<resource_name>{}))
-      out.push_back({other, with.with_role == config::role::promoted && definition(other)->promotable,
-                     with.by.empty() && !definition(other)->numbered});
+  for (const auto* k : state_.model().named(r.text).colocations()) {
+    if (!k->rule.weight.must() || k->rule.what_role == config::role::promoted) continue;
+    for (const auto* other : k->with.members)
+      out.push_back({other->as_resource->name, k->rule.with_role == config::role::promoted && other->promotable(),
+                     k->rule.by.empty() && !other->as_resource->numbered});
   }
   return out;
 }

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
+#include "messages/config/ordering.hpp"
 
 namespace troupe::console::checks {
 
@@ -17,7 +17,7 @@ class eligibility {
 public:
   explicit eligibility(const cluster::state& s); // keeps the reference
 
-  [[nodiscard]] const supervisor::ordering& order() const { return order_; }
+  [[nodiscard]] const config::ordering& order() const { return order_; }
   [[nodiscard]] const config::resource* definition(const resource_name& r) const; // nullptr: not configured
 
   // By the configuration. Standby, failures and tickets are ignored, because they may end before the next failover.
@@ -32,7 +32,7 @@ private:
   [[nodiscard]] bool is_banned(const resource_name& r, const node_name& node) const;
 
   const cluster::state& state_;
-  supervisor::ordering order_;
+  const config::ordering& order_;
 };
 
 } // namespace troupe::console::checks

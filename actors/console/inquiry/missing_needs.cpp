@@ -1,7 +1,8 @@
 #include "actors/console/inquiry/missing_needs.hpp"
 
 #include "actors/scheduler/native/place_cluster.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
+#include "messages/config/model.hpp"
+#include "messages/config/ordering.hpp"
 
 #include <map>
 #include <set>
@@ -12,34 +13,21 @@ namespace missing_needs {
 
 using lines_by_name = std::map<resource_name, service_line*>;
 
-// By the name of a resource or group: the position of its first mandatory colocation whose target is down.
-using unmet_colocations = std::map<std::string, std::size_t>;
-
-unmet_colocations find_unmet(const config::cluster& c, const std::map<std::string, resource_name>& down) {
-  unmet_colocations out;
-  for (std::size_t i = 0; i < c.colocations.size(); ++i)
-    if (const auto& rule = c.colocations[i]; rule.weight == score::infinity() && down.contains(rule.with))
-      out.emplace(rule.what, i);
-  return out;
-}
-
 // An earlier member of its group, or the target of a mandatory order or colocation.
 resource_name down_dependency(const service_line& line, const std::map<std::string, resource_name>& down,
-                              const config::cluster& c, const supervisor::ordering& orders,
-                              const unmet_colocations& unmet) {
-  for (const auto& edge : orders.predecessors(line.resource))
+                              const config::model& m) {
+  for (const auto& edge : m.action_order().predecessors(line.resource))
     if (edge.mandatory && down.contains(edge.other.text)) return edge.other;
-  auto first = c.colocations.size();
-  for (const auto& name : {line.resource.text, line.group})
-    if (const auto found = unmet.find(name); found != unmet.end()) first = std::min(first, found->second);
-  return first < c.colocations.size() ? down.at(c.colocations[first].with) : resource_name{};
+  for (const auto* k : m.named(line.resource.text).colocations())
+    if (k->rule.weight.must() && down.contains(k->rule.with)) return down.at(k->rule.with);
+  return {};
 }
 
 // The target of a mandatory colocation of the promoted role that has no node, or not the required role.
 void find_promotion_needs(cluster_status& out, const cluster::state& s) {
   if (std::ranges::count(out.services, service_state::not_promoted, &service_line::now) == 0) return;
-  const supervisor::ordering orders(s.config().value);
-  const auto is_met = [&](const supervisor::edge& e) {
+  const auto& orders = s.model().action_order();
+  const auto is_met = [&](const config::edge& e) {
     const auto* assigned = s.find(cluster::assignment_key{e.other});
     return assigned != nullptr && std::ranges::any_of(assigned->value.places, [&](const auto& p) {
              return e.first_action != config::action::promote || p.role == config::role::promoted;
@@ -86,11 +74,8 @@ void add_missing_needs(cluster_status& out, const cluster::state& s) {
     if (!line.group.empty()) down.emplace(line.group, line.resource);
   }
   if (unplaced.empty()) return;
-  const auto& c = s.config().value;
-  const supervisor::ordering orders(c);
-  const auto unmet = missing_needs::find_unmet(c, down);
   for (const auto& [name, line] : unplaced)
-    line->needs_resource = missing_needs::down_dependency(*line, down, c, orders, unmet);
+    line->needs_resource = missing_needs::down_dependency(*line, down, s.model());
   missing_needs::find_offline_nodes(unplaced, s);
 }
 

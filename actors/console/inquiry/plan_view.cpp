@@ -3,11 +3,9 @@
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
@@ -39,10 +37,9 @@ bool waits_for_its_agent(const cluster::state& s, const config::resource& r, con
 
 // A plan ends where it depends on what an agent will say; that more follows is part of the answer.
 void promotions_to_come(plan_answer& out, const supervisor::plan& made) {
-  supervisor::ordering known(made.after.config().value);
   auto wave = made.steps.empty() ? 1 : made.steps.back().wave + 1;
   for (auto& r : made.after.config().value.resources) {
-    if (!waits_for_its_agent(made.after, r, known.group_of(r.name))) continue;
+    if (!waits_for_its_agent(made.after, r, cluster::group_of(made.after, r.name))) continue;
     bool starts = std::any_of(made.steps.begin(), made.steps.end(), [&](auto& step) {
       return step.resource == r.name && step.kind == supervisor::step_kind::act && step.action == step_action::start;
     });
@@ -83,12 +80,11 @@ void add_deferred_stops(plan_answer& out, const cluster::state& before, const co
 
 // For the resources that lack an instance or a primary when the plan ends.
 void add_rule_conflicts(plan_answer& out, const cluster::state& after, const std::vector<running_line>& running) {
-  const cluster::group_index groups(after.config().value);
   std::map<resource_name, config::role> reached;
   for (auto& line : running) reached[line.resource] = std::max(reached[line.resource], line.role);
   std::vector<resource_name> down;
   for (auto& r : after.config().value.resources)
-    if (reached[r.name] < cluster::wanted_role(after, r, groups.of(r.name))) down.push_back(r.name);
+    if (reached[r.name] < cluster::wanted_role(after, r, cluster::group_of(after, r.name))) down.push_back(r.name);
   if (down.empty()) return;
   const auto how = scheduler::outlook::all_goes_well;
   for (auto& each : scheduler::find_conflicts(after, scheduler::place_cluster(after, how), how, down)) {

@@ -19,6 +19,7 @@
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 #include "actors/supervisor/placement/placing.hpp"
+#include "messages/config/model.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
 
@@ -84,8 +85,7 @@ public:
     : s_(s)
     , out_(out)
     , now_(now)
-    , known_(s.config().value)
-    , sees_(s, known_)
+    , sees_(s)
     , missed_(cluster::missed_tickets(s)) {}
 
   void services() {
@@ -93,7 +93,7 @@ public:
     std::map<std::string, const config::group*> groups; // not shown yet
     for (auto& g : c.groups) groups[g.name.text] = &g;
     for (auto& r : c.resources) {
-      auto& name = known_.group_of(r.name);
+      auto& name = s_.model().group_of(r.name);
       if (name.empty()) {
         one(r, nullptr);
         continue;
@@ -192,7 +192,6 @@ private:
   const cluster::state& s_;
   cluster_status& out_;
   stamp now_;
-  supervisor::ordering known_;
   supervisor::situation sees_;
   std::map<std::pair<std::string, bool>, std::string> missed_;
   std::optional<std::set<resource_name>> nowhere_; // asked only if something has no assignment

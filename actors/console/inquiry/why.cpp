@@ -146,8 +146,7 @@ public:
   std::optional<explanation> group() {
     auto* g = group_named(s_, subject_);
     if (!g) return std::nullopt;
-    supervisor::ordering known(s_.config().value);
-    supervisor::situation sees(s_, known);
+    supervisor::situation sees(s_);
     auto placed = scheduler::place_cluster(s_);
     for (auto& r : g->members) {
       about(r, sees);
@@ -161,10 +160,9 @@ public:
 
   std::optional<explanation> resource() {
     resource_name r{subject_};
-    supervisor::ordering known(s_.config().value);
-    supervisor::situation sees(s_, known);
+    supervisor::situation sees(s_);
     if (!about(r, sees)) return std::nullopt;
-    directives({"", subject_, known.group_of(r)});
+    directives({"", subject_, cluster::group_of(s_, r)});
     if (cluster::standing_of(s_, r)) placement(r);
     back_.follow(out_);
     return std::move(out_);

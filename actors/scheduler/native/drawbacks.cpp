@@ -2,7 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/scheduler/native/companions.hpp"
+#include "messages/config/companions.hpp"
 
 #include <algorithm>
 #include <map>
@@ -23,7 +23,7 @@ public:
     , how_(how) {}
 
   std::vector<down_there> find() {
-    auto all = followers_of_clones(c_);
+    auto& all = now_.model().followers();
     for (auto& f : all) looked_at_.emplace(f.who, worst_of(f));
     for (auto& f : all) judge(f);
     return std::move(out_);
@@ -35,7 +35,7 @@ private:
     std::vector<std::size_t> because; // which of its needs
   };
 
-  outcome worst_of(const follower& f) {
+  outcome worst_of(const config::follower& f) {
     outcome all{std::vector(c_.nodes.size(), condition::up), std::vector<std::size_t>(c_.nodes.size(), 0)};
     for (auto& need : f.needs) {
       auto& one = instances_of(need);
@@ -48,7 +48,7 @@ private:
     return all;
   }
 
-  const std::vector<condition>& instances_of(const companions::one& need) {
+  const std::vector<condition>& instances_of(const config::companion& need) {
     auto [at, fresh] = instances_.try_emplace({need.resource, need.promoted});
     if (!fresh) return at->second;
     auto& all = at->second;
@@ -76,7 +76,7 @@ private:
     return goes_on && (!promoted || h.role == config::role::promoted) ? condition::up : condition::coming;
   }
 
-  void judge(const follower& f) {
+  void judge(const config::follower& f) {
     auto& there = looked_at_.at(f.who);
     if (std::find(there.is.begin(), there.is.end(), condition::up) == there.is.end()) return;
     auto here = place_of(f.who);
@@ -93,7 +93,7 @@ private:
   }
 
   // All that would come along cannot go on there either, or its instance has failed to start.
-  [[nodiscard]] bool may_leave(const follower& f, std::size_t here) const {
+  [[nodiscard]] bool may_leave(const config::follower& f, std::size_t here) const {
     auto stands = [&](std::size_t other) {
       auto found = looked_at_.find(other);
       return found == looked_at_.end() || found->second.is[here] == condition::up;

@@ -1,7 +1,7 @@
 // What speaks against a node for a resource as long as another one will do: it counts before every score and forbids
 // nothing (avoidance.cpp).
 //
-//   what it needs is down  It must be beside an instance of a clone and comes after it (companions.hpp), and that
+//   what it needs is down  It must be beside an instance of a clone and comes after it (config::follower), and that
 //                          instance does not run: the address of a broker is where a broker runs. Whose own instance
 //                          is down goes at once to where one is up, and does not wait until that has been restarted:
 //                          nobody knows how long it takes, and mostly it has to stop for it anyway. So the first good

@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/actions.hpp"
+#include "messages/config/model.hpp"
 
 #include <fmt/format.h>
 
@@ -28,11 +29,7 @@ std::vector<std::string> capacity_names(const config::cluster& c) {
 }
 
 const config::clone_options* clone_of(const situation& now, std::size_t resource) {
-  static const config::clone_options implied;
-  const auto& r = now.config().resources[resource];
-  const auto* group = now.group_of(resource);
-  if (group != nullptr && group->clone) return &*group->clone;
-  return r.clone ? &*r.clone : r.promotable ? &implied : nullptr;
+  return now.model().resources()[resource].clone;
 }
 
 role_set roles_of(std::optional<config::role> role) {
@@ -50,21 +47,15 @@ public:
   translator(const cluster::state& s, const situation& now)
     : state_(s)
     , now_(now)
-    , c_(now.config()) {
-    for (std::size_t g = 0; g < c_.groups.size(); ++g) {
-      groups_.add(c_.groups[g].name.text, g);
-      auto& members = members_.emplace_back();
-      for (const auto& name : c_.groups[g].members) members.push_back(now.resource(name).value());
-    }
-    groups_.sort();
-  }
+    , c_(now.config())
+    , m_(now.model()) {}
 
   repair::rule_set run() {
-    out_.relations.reserve(c_.resources.size() + c_.colocations.size() + c_.orders.size());
+    out_.relations.reserve(c_.resources.size() + m_.colocations().size() + m_.orders().size());
     out_.limits.reserve(c_.resources.size());
     for (std::size_t g = 0; g < c_.groups.size(); ++g) c_.groups[g].numbered ? add_numbered(g) : add_group(g);
-    for (std::size_t i = 0; i < c_.colocations.size(); ++i) add_colocation(i);
-    for (std::size_t i = 0; i < c_.orders.size(); ++i) add_order(i);
+    for (std::size_t i = 0; i < m_.colocations().size(); ++i) add_colocation(i);
+    for (std::size_t i = 0; i < m_.orders().size(); ++i) add_order(i);
     for (std::size_t r = 0; r < c_.resources.size(); ++r) add_counts(r);
     add_capacities();
     return std::move(out_);
@@ -73,11 +64,10 @@ public:
 private:
   // --- what a name in a constraint stands for ---
 
-  [[nodiscard]] positions members_of(const std::string& name, role_set roles = active) const {
-    const auto group = groups_.find(name);
-    auto all = group ? members_[*group] : positions{now_.resource(resource_name{name}).value()};
-    if (roles != active) std::erase_if(all, [&](std::size_t r) { return !c_.resources[r].promotable; });
-    return all;
+  [[nodiscard]] static positions members_of(const config::subject& named, role_set roles = active) {
+    positions out;
+    for (const auto* r : named.members_in(roles != active)) out.push_back(r->position);
+    return out;
   }
 
   [[nodiscard]] bool is_numbered(const positions& members) const {
@@ -85,8 +75,8 @@ private:
   }
 
   // A member follows the one before it, unless one of the two is unmanaged.
-  [[nodiscard]] std::vector<term> leaders_of(const std::string& name, role_set roles) const {
-    const auto members = members_of(name, roles);
+  [[nodiscard]] std::vector<term> leaders_of(const config::subject& named, role_set roles) const {
+    const auto members = members_of(named, roles);
     std::vector<term> out;
     for (std::size_t i = 0; i < members.size(); ++i)
       if (i == 0 || is_numbered(members) || now_.unmanaged(members[i]) || now_.unmanaged(members[i - 1]))
@@ -95,17 +85,17 @@ private:
   }
 
   // The instances that count as the whole of it in these roles.
-  [[nodiscard]] std::vector<term> complete(const std::string& name, role_set roles) const {
-    const auto members = members_of(name, roles);
+  [[nodiscard]] std::vector<term> complete(const config::subject& named, role_set roles) const {
+    const auto members = members_of(named, roles);
     std::vector<term> out;
     for (const auto r : members)
       if (is_numbered(members) || r == members.back()) out.push_back({r, roles});
     return out;
   }
 
-  [[nodiscard]] std::vector<term> complete_for_colocation(const std::string& name) const {
-    auto members = members_of(name);
-    if (clone_of(now_, members.front()) == nullptr) return complete(name, active);
+  [[nodiscard]] std::vector<term> complete_for_colocation(const config::subject& named) const {
+    auto members = members_of(named);
+    if (clone_of(now_, members.front()) == nullptr) return complete(named, active);
     const auto is_stopped = [&](std::size_t r) { return now_.target(r) == config::role::stopped; };
     return {{*(std::find_if(members.begin() + 1, members.end(), is_stopped) - 1), active}};
   }
@@ -113,14 +103,14 @@ private:
   // --- relations ---
 
   void add_group(std::size_t g) {
-    const auto& members = members_[g];
+    const auto members = members_of(m_.groups()[g]);
     for (std::size_t i = 1; i < members.size(); ++i)
       out_.relations.push_back({.from = {source::kind::group, members[i]},
                                 .subject = {members[i]},
                                 .others = {{members[i - 1]}},
                                 .influence = c_.resources[members[i]].critical});
     if (!c_.groups[g].clone) return;
-    const auto primaries = members_of(c_.groups[g].name.text, repair::promoted);
+    const auto primaries = members_of(m_.groups()[g], repair::promoted);
     for (std::size_t i = 0; primaries.size() > 1 && i < primaries.size(); ++i)
       out_.relations.push_back({.from = {source::kind::promoted_together, g},
                                 .subject = {primaries[i], repair::promoted},
@@ -141,15 +131,15 @@ private:
   }
 
   void add_colocation(std::size_t index) {
-    const auto& k = c_.colocations[index];
+    const auto& [k, what, with] = m_.colocations()[index];
     if (!k.weight.must() && !k.weight.must_not()) return;
-    const auto subjects = leaders_of(k.what, roles_of(k.what_role));
+    const auto subjects = leaders_of(what, roles_of(k.what_role));
     const auto with_roles = roles_of(k.with_role);
     std::vector<std::vector<term>> targets;
     if (k.weight.must_not() || with_roles != active)
-      targets.push_back(k.weight.must() ? complete(k.with, with_roles) : leaders_of(k.with, with_roles));
+      targets.push_back(k.weight.must() ? complete(with, with_roles) : leaders_of(with, with_roles));
     if (k.weight.must())
-      if (auto whole = complete_for_colocation(k.with);
+      if (auto whole = complete_for_colocation(with);
           targets.empty() || targets.front().empty() || whole.front().resource != targets.front().front().resource)
         targets.push_back(std::move(whole));
     for (const auto& subject : subjects)
@@ -176,16 +166,16 @@ private:
   }
 
   void add_order(std::size_t index) {
-    const auto& o = c_.orders[index];
+    const auto& [o, firsts, then] = m_.orders()[index];
     if (!binds_placement(o)) return;
     const auto first_roles = roles_after(o.first_action);
-    const auto first = members_of(o.first);
-    const bool counts = !o.or_first.empty() || o.at_least > 0 || is_numbered(first);
-    std::vector<std::vector<term>> needs{complete(o.first, first_roles)};
-    for (const auto& name : o.or_first) std::ranges::copy(complete(name, first_roles), std::back_inserter(needs[0]));
+    const auto first = members_of(*firsts.front());
+    const bool counts = firsts.size() > 1 || o.at_least > 0 || is_numbered(first);
+    std::vector<std::vector<term>> needs(1);
+    for (const auto* named : firsts) std::ranges::copy(complete(*named, first_roles), std::back_inserter(needs[0]));
     if (!counts && first_roles != active && !c_.resources[first.back()].promotable)
-      needs.push_back(complete(o.first, active));
-    for (const auto& subject : leaders_of(o.then, roles_after(o.then_action))) {
+      needs.push_back(complete(*firsts.front(), active));
+    for (const auto& subject : leaders_of(then, roles_after(o.then_action))) {
       const auto* clone = clone_of(now_, subject.resource);
       const bool local = !counts && clone != nullptr && clone->interleave && clone_of(now_, first.front()) != nullptr;
       for (const auto& others : needs)
@@ -211,9 +201,9 @@ private:
   }
 
   void add_numbered(std::size_t g) {
-    const auto& numbered = c_.resources[members_[g].front()].numbered;
+    const auto& numbered = m_.groups()[g].members.front()->as_resource->numbered;
     out_.limits.push_back({{source::kind::node_max, g},
-                           complete(c_.groups[g].name.text, active),
+                           complete(m_.groups()[g], active),
                            std::vector<std::int64_t>(c_.nodes.size(), numbered ? numbered->node_max : 1)});
   }
 
@@ -235,8 +225,7 @@ private:
   const cluster::state& state_;
   const situation& now_;
   const config::cluster& c_;
-  name_index groups_;
-  std::vector<positions> members_; // by group
+  const config::model& m_;
   std::map<std::string, std::shared_ptr<const positions>> attributes_;
   repair::rule_set out_;
 };
@@ -282,12 +271,10 @@ std::size_t max_instances_of(const situation& now, std::size_t resource) {
 }
 
 std::size_t max_primaries_of(const situation& now, std::size_t resource) {
-  const auto& resources = now.config().resources;
-  if (!resources[resource].promotable) return 0;
-  if (const auto* group = now.group_of(resource)) // its first promotable member decides
-    for (const auto& name : group->members)
-      if (const auto& member = resources[now.resource(name).value()]; member.promotable) return member.promotable->max;
-  return resources[resource].promotable->max;
+  const auto& r = now.model().resources()[resource];
+  if (!r.promotable()) return 0;
+  const auto& members = r.parent != nullptr ? r.parent->members : r.members; // the first promotable one decides
+  return (*std::ranges::find_if(members, &config::subject::promotable))->as_resource->promotable->max;
 }
 
 std::string text_of(const repair::source& from, const config::cluster& c) {

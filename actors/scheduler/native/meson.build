@@ -1,7 +1,6 @@
 # The scheduler for a running cluster: its state in, assignments and reasons out.
 planning_sources += files(
   'address_facts.cpp',
-  'companions.cpp',
   'drawbacks.cpp',
   'situation.cpp',
   'node_facts.cpp',

@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/node_facts.hpp"
 
 #include "actors/cluster/conditions.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 #include <map>
@@ -47,20 +48,11 @@ void add_shared_attributes(facts& f, const cluster::state& s, const config::clus
         f.nodes[n].attributes.emplace_back(static_cast<std::int32_t>(name), number_among(values, *said));
 }
 
-std::set<std::string> needed_by_machine(const config::cluster& whole, const resource_name& machine) {
-  std::set<std::string> found{machine.text};
-  std::vector<std::string> open{machine.text};
-  auto add = [&](const std::string& name) {
-    if (found.insert(name).second) open.push_back(name);
-  };
-  while (!open.empty()) {
-    auto name = std::move(open.back());
-    open.pop_back();
-    for (const auto& o : whole.orders)
-      if (o.then == name && o.kind == config::order_kind::mandatory) add(o.first);
-    for (const auto& g : whole.groups)
-      if (std::ranges::find(g.members, resource_name{name}) != g.members.end()) add(g.name.text);
-  }
+std::set<std::string> needed_by_machine(const config::model& whole, const resource_name& machine) {
+  config::dependency_walk needed(config::dependency_walk::to_dependencies,
+                                 {.order = &config::resolved_order::is_mandatory, .alternatives = false});
+  std::set<std::string> found;
+  for (const auto* r : needed.add(whole.named(machine.text))) found.emplace(r->parent ? r->parent->name : r->name);
   return found;
 }
 

@@ -17,6 +17,6 @@ void add_capacity(facts& f, const config::cluster& c);
 void add_shared_attributes(facts& f, const cluster::state& s, const config::cluster& c);
 
 // What a guest's machine needs before it can start, by the names of resources and groups: that cannot be on the guest.
-std::set<std::string> needed_by_machine(const config::cluster& whole, const resource_name& machine);
+std::set<std::string> needed_by_machine(const config::model& whole, const resource_name& machine);
 
 } // namespace troupe::scheduler

@@ -2,73 +2,45 @@
 
 #include "actors/scheduler/native/hard_rules.hpp"
 #include "actors/scheduler/native/node_facts.hpp"
-#include "messages/types/assert.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
-#include <string_view>
 
 namespace troupe::scheduler {
 
-namespace {
-
-// Disjoint sets of resources and groups, under the names by which constraints know them.
-class ties {
-public:
-  ties(const config::cluster& c, configuration_parts::orders with)
-    : parent_(c.resources.size() + c.groups.size()) {
-    std::iota(parent_.begin(), parent_.end(), std::size_t{0});
-    for (std::size_t i = 0; i < c.resources.size(); ++i) known_.emplace(c.resources[i].name.text, i);
-    for (std::size_t i = 0; i < c.groups.size(); ++i) {
-      known_.emplace(c.groups[i].name.text, c.resources.size() + i);
-      for (auto& m : c.groups[i].members) join(c.resources.size() + i, find(m.text));
-    }
-    for (auto& l : c.colocations) join(find(l.what), find(l.with));
-    for (auto& o : c.orders) {
-      if (with == configuration_parts::orders::separate || !binds_placement(o)) continue;
-      join(find(o.first), find(o.then));
-      for (auto& other : o.or_first) join(find(other), find(o.then));
-    }
-    if (capacity_counts(c))
-      for (std::size_t i = 1; i < c.resources.size(); ++i) join(0, i);
-  }
-
-  [[nodiscard]] std::size_t find(std::string_view name) const {
-    auto at = known_.find(name);
-    TROUPE_ASSERT(at != known_.end(), "a configuration in the log is whole");
-    return at->second;
-  }
-  std::size_t set_of(std::size_t i) {
-    while (parent_[i] != i) i = parent_[i] = parent_[parent_[i]];
+configuration_parts::configuration_parts(const config::model& m, orders with)
+  : part_of_(m.resources().size()) {
+  auto& c = m.config();
+  std::vector<std::size_t> parent(part_of_.size()); // disjoint sets of resources
+  std::iota(parent.begin(), parent.end(), std::size_t{0});
+  auto set_of = [&](const config::subject& s) {
+    auto i = s.members.at(0)->position;
+    while (parent[i] != i) i = parent[i] = parent[parent[i]];
     return i;
-  }
+  };
+  auto join = [&](const config::subject& a, const config::subject& b) { parent[set_of(a)] = set_of(b); };
+  bool all_in_one = capacity_counts(c);
+  for (auto& r : m.resources()) join(r, all_in_one ? m.resources().front() : r.parent ? *r.parent : r);
+  for (auto& k : m.colocations()) join(k.what, k.with);
+  for (auto& o : m.orders())
+    if (with == orders::connect && binds_placement(o.rule))
+      for (auto* first : o.firsts) join(*first, o.then);
 
-private:
-  void join(std::size_t a, std::size_t b) { parent_[set_of(a)] = set_of(b); }
-  std::vector<std::size_t> parent_;
-  std::map<std::string_view, std::size_t> known_;
-};
-
-} // namespace
-
-configuration_parts::configuration_parts(const config::cluster& c, orders with)
-  : part_of_(c.resources.size()) {
-  ties tied(c, with);
   std::map<std::size_t, std::size_t> number; // of each set
-  for (std::size_t i = 0; i < c.resources.size(); ++i) {
-    auto [at, fresh] = number.emplace(tied.set_of(i), members_.size());
+  for (auto& r : m.resources()) {
+    auto [at, fresh] = number.emplace(set_of(r), members_.size());
     if (fresh) members_.emplace_back();
-    part_of_[i] = at->second;
-    members_[at->second].resources.push_back(i);
+    part_of_[r.position] = at->second;
+    members_[at->second].resources.push_back(r.position);
   }
-  auto part = [&](std::string_view name) -> positions& { return members_[number.at(tied.set_of(tied.find(name)))]; };
-  for (std::size_t i = 0; i < c.groups.size(); ++i) part(c.groups[i].name.text).groups.push_back(i);
-  for (std::size_t i = 0; i < c.locations.size(); ++i) part(c.locations[i].what).locations.push_back(i);
-  for (std::size_t i = 0; i < c.tickets.size(); ++i) part(c.tickets[i].what).tickets.push_back(i);
-  for (std::size_t i = 0; i < c.colocations.size(); ++i) part(c.colocations[i].what).colocations.push_back(i);
-  for (std::size_t i = 0; i < c.orders.size(); ++i)
-    if (auto& first = part(c.orders[i].first); &first == &part(c.orders[i].then)) first.orders.push_back(i);
+  auto part = [&](const config::subject& s) -> positions& { return members_[part_of_[s.members.at(0)->position]]; };
+  for (auto& g : m.groups()) part(g).groups.push_back(g.position);
+  for (std::size_t i = 0; i < c.locations.size(); ++i) part(m.named(c.locations[i].what)).locations.push_back(i);
+  for (std::size_t i = 0; i < c.tickets.size(); ++i) part(m.named(c.tickets[i].what)).tickets.push_back(i);
+  for (std::size_t i = 0; i < m.colocations().size(); ++i) part(m.colocations()[i].what).colocations.push_back(i);
+  for (std::size_t i = 0; i < m.orders().size(); ++i)
+    if (auto& first = part(m.orders()[i].first()); &first == &part(m.orders()[i].then)) first.orders.push_back(i);
 }
 
 config::cluster configuration_parts::only(const config::cluster& whole, const std::vector<std::size_t>& parts) const {

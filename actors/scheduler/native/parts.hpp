@@ -7,12 +7,16 @@
 #include <cstdint>
 #include <vector>
 
+namespace troupe::config {
+class model;
+}
+
 namespace troupe::scheduler {
 
 class configuration_parts {
 public:
   enum class orders : std::uint8_t { separate, connect }; // of those that bind the placement
-  configuration_parts(const config::cluster& c, orders with);
+  configuration_parts(const config::model& m, orders with);
 
   [[nodiscard]] std::size_t size() const { return members_.size(); }
   // By position in the configuration's resources.

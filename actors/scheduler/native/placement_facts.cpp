@@ -309,12 +309,11 @@ private:
 
   // No machine runs in a guest, nor anything in the guest that cannot boot without it.
   void guests() {
-    auto& whole = state_.config().value;
     for (std::size_t n = 0; n < c_.nodes.size(); ++n) {
       auto& guest = c_.nodes[n];
       if (guest.runs_in.empty()) continue;
       auto why = origin(guest.name.text + " is a guest node hosted by " + guest.runs_in.text);
-      auto names = needed_by_machine(whole, guest.runs_in);
+      auto names = needed_by_machine(state_.model(), guest.runs_in);
       for (auto& other : c_.nodes) names.insert(other.runs_in.text);
       for (auto& name : names)
         if (auto what = outer_.find(name)) refused_.push_back({resource_id{*what}, node_id{n}, why});

@@ -4,6 +4,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/power_cycle.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 
@@ -27,14 +28,12 @@ situation::situation(const cluster::state& s)
 situation::situation(const cluster::state& s, const config::cluster& part)
   : state_(s)
   , config_(part)
+  , model_(&part == &s.config().value ? s.shared_model() : std::make_shared<const config::model>(part))
   , directed_(!s.all<cluster::directive_key>().empty()) {
   for (std::size_t i = 0; i < config_.nodes.size(); ++i) nodes_.add(config_.nodes[i].name.text, i);
-  for (std::size_t i = 0; i < config_.resources.size(); ++i) resources_.add(config_.resources[i].name.text, i);
   nodes_.sort();
-  resources_.sort();
   read_places();
   read_nodes();
-  read_groups();
 }
 
 const cluster::directive* situation::directive(directive_kind kind, const std::string& subject) const {
@@ -103,11 +102,9 @@ void situation::read_nodes() {
   }
 }
 
-void situation::read_groups() {
-  group_of_.resize(config_.resources.size());
-  for (std::size_t g = 0; g < config_.groups.size(); ++g)
-    for (auto& member : config_.groups[g].members)
-      if (auto r = resource(member)) group_of_[*r] = g;
+std::optional<std::size_t> situation::resource(const resource_name& name) const {
+  auto& found = model_->named(name.text);
+  return found.as_resource ? std::optional(found.position) : std::nullopt;
 }
 
 void situation::read_places() {
@@ -131,7 +128,8 @@ void situation::assume(const std::vector<command::assignment>& items) {
 }
 
 const config::group* situation::group_of(std::size_t r) const {
-  return group_of_[r] ? &config_.groups[*group_of_[r]] : nullptr;
+  auto* group = model_->resources()[r].parent;
+  return group ? group->as_group : nullptr;
 }
 
 bool situation::unmanaged(std::size_t r) const {

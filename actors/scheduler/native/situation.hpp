@@ -50,10 +50,9 @@ public:
   situation(const cluster::state& s, const config::cluster& part); // a part of its configuration, with all nodes
 
   [[nodiscard]] const config::cluster& config() const { return config_; }
+  [[nodiscard]] const config::model& model() const { return *model_; } // of config()
   [[nodiscard]] std::optional<std::size_t> node(const node_name& name) const { return nodes_.find(name.text); }
-  [[nodiscard]] std::optional<std::size_t> resource(const resource_name& name) const {
-    return resources_.find(name.text);
-  }
+  [[nodiscard]] std::optional<std::size_t> resource(const resource_name& name) const;
   [[nodiscard]] node_use use_of(std::size_t node) const { return uses_[node]; }
   [[nodiscard]] const config::group* group_of(std::size_t resource) const;
   // Nothing is to be done to it: it stays where it may be active, or nowhere.
@@ -72,18 +71,17 @@ public:
 
 private:
   void read_nodes();
-  void read_groups();
   void read_places();
   [[nodiscard]] const cluster::directive* directive(command::directive_kind kind, const std::string& subject) const;
   [[nodiscard]] std::vector<present_place> held(std::size_t resource) const;
 
   const cluster::state& state_;
   const config::cluster& config_;
+  std::shared_ptr<const config::model> model_;
   bool directed_; // there are directives at all
-  name_index nodes_, resources_;
+  name_index nodes_;
   std::vector<node_use> uses_;
   // by resource
-  std::vector<std::optional<std::size_t>> group_of_;
   std::vector<const std::vector<command::placement>*> assigned_; // nullptr: there is no record
   std::vector<std::vector<present_place>> held_;
 };

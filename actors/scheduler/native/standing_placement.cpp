@@ -4,6 +4,7 @@
 #include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/promotion.hpp"
 
@@ -14,7 +15,7 @@ namespace troupe::scheduler {
 
 standing_placement::knowledge::knowledge(const cluster::state& s)
   : version(s.version_of(cluster::configuration_key{}))
-  , split(s.config().value, configuration_parts::orders::connect)
+  , split(s.model(), configuration_parts::orders::connect)
   , parts(split.size()) {
   auto& c = s.config().value;
   for (std::size_t i = 0; i < c.resources.size(); ++i) part_named.emplace(c.resources[i].name.text, split.part_of(i));
@@ -23,8 +24,8 @@ standing_placement::knowledge::knowledge(const cluster::state& s)
     if (l.node.empty())
       for (auto& attribute : cluster::spoken_of({l})) spoken_of[attribute].insert(part_named.at(l.what));
   for (auto& t : c.tickets) spoken_of[config::ticket_attribute(t.name)].insert(part_named.at(t.what));
-  for (auto& l : c.colocations)
-    if (!l.by.empty()) spoken_of[l.by].insert(part_named.at(l.what));
+  for (auto& l : s.model().colocations())
+    if (!l.rule.by.empty()) spoken_of[l.rule.by].insert(part_named.at(l.rule.what));
   for (std::size_t i = 0; i < c.resources.size(); ++i)
     if (config::is_address(c.resources[i])) with_addresses.insert(split.part_of(i));
   turns_at = cluster::locations_change_at(s);

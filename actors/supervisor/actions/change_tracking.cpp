@@ -2,9 +2,9 @@
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/env/plant_hooks.hpp"
-#include "actors/supervisor/actions/former_orders.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 
@@ -37,17 +37,17 @@ void readiness::note_replacements(const cluster::state& s) {
     replaced = std::make_shared<const replacements>(s);
 }
 
-void readiness::know(const config::cluster& c) {
+void readiness::know(const cluster::state& s) {
   context_.replaced.reset();
   context_.former.reset();
   stops_ = {};
-  priorities_ = cluster::priorities(c);
   const auto* hooks = context_.plants.hooks;
-  known_.emplace(hooks ? hooks->ordering_of(c) : ordering(c));
+  context_.model = hooks ? hooks->model_for_orders(s) : s.shared_model();
+  known_ = &context_.model->action_order();
 }
 
 void readiness::begin(const cluster::state& s) {
-  know(s.config().value);
+  know(s);
   nodes_.clear();
   unprobed_.clear();
   changed_.clear();
@@ -101,7 +101,7 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
         [&]<class Key>([[maybe_unused]] const row_change<Key>& row) {
           if constexpr (is_any<Key, configuration_key>) {
             all_of(s); // also what is configured no more
-            know(s.config().value);
+            know(s);
           }
           if constexpr (is_any<Key, configuration_key, directive_key, attempt_key, storage_key>) all_of(s);
           if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
@@ -175,7 +175,7 @@ std::set<resource_name> readiness::take_distant_waiters() {
 std::vector<advice> readiness::take(const cluster::state& s) {
   std::vector<advice> out;
   note_replacements(s);
-  if (!context_.former) context_.former = std::make_shared<const former_orders>(s, *known_, *context_.replaced);
+  if (!context_.former) context_.former = former_orders_of(s, *context_.replaced);
   // These wait for something to which no order leads.
   auto aside = [](const wait& w) {
     return w.why == hold::no_room || w.why == hold::serial || w.why == hold::guest_in_use;
@@ -189,7 +189,7 @@ std::vector<advice> readiness::take(const cluster::state& s) {
   for (auto& name : known_->concerned(std::exchange(changed_, {}), has_instances)) dirty_.insert(name);
   for (auto& name : known_->concerned(take_distant_waiters(), has_instances)) dirty_.insert(name);
   examined_ += dirty_.size();
-  situation sees(s, *known_, context_);
+  situation sees(s, context_);
   if (skips_unaffected_) {
     for (auto& name : dirty_) {
       stays_.forget(name);
@@ -210,8 +210,8 @@ std::vector<advice> readiness::take(const cluster::state& s) {
     out.push_back(std::move(one));
   }
   if (skips_unaffected_) sees.swap_answers(stays_, stops_);
-  if (!priorities_.all_equal())
-    std::ranges::stable_sort(out, std::greater{}, [this](const advice& a) { return priorities_.of(a.resource); });
+  if (s.model().has_priorities())
+    std::ranges::stable_sort(out, std::greater{}, [&](const advice& a) { return s.model().priority_of(a.resource); });
   return out;
 }
 

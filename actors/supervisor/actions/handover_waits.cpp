@@ -5,8 +5,8 @@
 //      again.
 //   3. The retired instance stops.
 //   4. The replacement starts.
-// No probe waits for an action, and former_orders.cpp omits the orders that would lead from step 2 back to the removed
-// resource, so these waits cannot form a cycle.
+// No probe waits for an action, and cluster::former_orders omits the orders that would lead from step 2 back to the
+// removed resource, so these waits cannot form a cycle.
 #include "actors/supervisor/actions/situation.hpp"
 
 namespace troupe::supervisor {

@@ -79,11 +79,13 @@ private:
     if (auto w = sees_.node_waits(at, stray || retry)) return out_.waits.push_back(*w);
     if (auto* stuck = std::get_if<cluster::stop_failed>(&h.now); stuck && !retry && sees_.failures(r_, key.node) > 0)
       return hold_on(at, stuck->instead == config::consequence::usual ? hold::failed_stop : hold::not_touched);
-    if (auto target = good || stray ? std::nullopt : broken_off_on()) return hold_on(at, hold::active_elsewhere, *target);
+    if (auto target = good || stray ? std::nullopt : broken_off_on())
+      return hold_on(at, hold::active_elsewhere, *target);
     good ? change_role(at, h) : bring_down(at, h, stray);
   }
 
-  // A migration that was broken off is ended on its target first. Then it can be tried again, whichever stop is quicker.
+  // A migration that was broken off is ended on its target first. Then it can be tried again, whichever stop is
+  // quicker.
   [[nodiscard]] std::optional<node_name> broken_off_on() {
     auto to = cluster::arrival_of(s_, r_);
     if (!to || !cluster::acting_session(s_, to->node) || !sees_.managed(r_, to->node)) return std::nullopt;
@@ -195,8 +197,8 @@ private:
     return std::nullopt;
   }
 
-  // It also goes on beside the instance of a clone with notices that it needs, while another one is being acted on: until
-  // that is over no round can begin that would let it start elsewhere.
+  // It also goes on beside the instance of a clone with notices that it needs, while another one is being acted on:
+  // until that is over no round can begin that would let it start elsewhere.
   [[nodiscard]] std::optional<wait> round_waits(const cell& at, const cluster::holder& h) {
     if (!moves_in_health(at, h)) return std::nullopt;
     for (auto& e : sees_.known().predecessors(r_)) {
@@ -345,8 +347,8 @@ private:
 
 } // namespace
 
-advice advise(const cluster::state& s, const ordering& known, const resource_name& resource) {
-  situation sees(s, known);
+advice advise(const cluster::state& s, const resource_name& resource) {
+  situation sees(s);
   return advise(sees, resource);
 }
 

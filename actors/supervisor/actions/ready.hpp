@@ -14,12 +14,11 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
-#include "actors/cluster/priorities.hpp"
 #include "actors/supervisor/actions/answers.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/planner_plants.hpp"
 #include "actors/supervisor/actions/stop_answers.hpp"
 #include "actors/supervisor/actions/wait.hpp"
+#include "messages/config/ordering.hpp"
 
 #include <map>
 #include <optional>
@@ -27,9 +26,14 @@
 #include <string>
 #include <vector>
 
+namespace troupe::cluster {
+class former_orders;
+}
+
 namespace troupe::supervisor {
 
-class former_orders;
+using config::edge;
+using config::ordering;
 class replacements;
 class situation;
 
@@ -38,10 +42,11 @@ struct planning_context {
   std::shared_ptr<const replacements> replaced{}; // null: computed from the state when needed
   std::set<node_name> late{};                     // see late_nodes.hpp
   planner_plants plants{};
-  std::set<node_name> failing{}; // see failing_nodes.hpp
+  std::set<node_name> failing{};                           // see failing_nodes.hpp
   std::map<cluster::holder_key, log_index> stop_retries{}; // see stop_retry_plan.hpp
-  std::optional<stamp> now{};                              // cluster time; unset: the pause after lost starts is skipped
-  std::shared_ptr<const former_orders> former{};           // null: computed from the state when needed
+  std::optional<stamp> now{};                             // cluster time; unset: the pause after lost starts is skipped
+  std::shared_ptr<const cluster::former_orders> former{}; // null: computed from the state when needed
+  std::shared_ptr<const config::model> model{};           // null: that of the state
 };
 
 struct step { // a command that is due: an Act or a Withdraw; of a round of notices, whose cell has no node
@@ -54,11 +59,12 @@ struct advice {
   resource_name resource;
   std::vector<step> steps;
   std::vector<wait> waits;
-  bool waits_for_what_comes = false; // a stop or migration does: whether that is worth it may depend on any other resource
+  bool waits_for_what_comes =
+      false; // a stop or migration does: whether that is worth it may depend on any other resource
 };
 
-// What is due for one resource; `known` is the ordering of the state's configuration.
-advice advise(const cluster::state& s, const ordering& known, const resource_name& resource);
+// What is due for one resource.
+advice advise(const cluster::state& s, const resource_name& resource);
 // The same for one resource after the other of a state that does not change meanwhile: what was found out for one is
 // known for all.
 advice advise(situation& sees, const resource_name& resource);
@@ -71,8 +77,8 @@ public:
   void begin(const cluster::state& s);                               // everything is to be looked at
   void note(const cluster::state& s, const cluster::delta& changed); // `s` is the state after it
   void again(const resource_name& resource) { dirty_.insert(resource); }
-  // For a plan, which has one wave for each member of a group: a change is followed only as far as it has an effect, and
-  // what is known of the other resources is kept. Advice that is unchanged may then not be repeated.
+  // For a plan, which has one wave for each member of a group: a change is followed only as far as it has an effect,
+  // and what is known of the other resources is kept. Advice that is unchanged may then not be repeated.
   void skip_unaffected() { skips_unaffected_ = true; }
   // A measure of the work so far.
   [[nodiscard]] std::size_t examined() const { return examined_ + stays_.worked_out() + stops_.known.worked_out(); }
@@ -101,7 +107,7 @@ private:
     bool cannot_launch = false;
     bool operator==(const seen&) const = default;
   };
-  void know(const config::cluster& c);
+  void know(const cluster::state& s);
   static seen seen_of(const cluster::state& s, const cluster::member& m);
   void note_replacements(const cluster::state& s);
   void note_pauses(const advice& given);
@@ -113,13 +119,12 @@ private:
   stop_answers stops_;
   std::size_t examined_ = 0;
   planning_context context_;
-  std::optional<ordering> known_;
-  cluster::priorities priorities_;
+  const ordering* known_ = nullptr; // of context_.model
   std::map<node_name, seen> nodes_;
   std::map<node_name, std::vector<resource_name>> unprobed_;
   std::set<resource_name> changed_; // it, and whatever it concerns, is to be looked at
   std::set<resource_name> dirty_;
-  std::set<resource_name> hopeful_; // that wait for what comes
+  std::set<resource_name> hopeful_;                                  // that wait for what comes
   std::map<resource_name, std::set<resource_name>> distant_waiters_; // by the resource that they wait for
   std::map<resource_name, std::vector<wait>> waiting_;
 };

@@ -282,7 +282,8 @@ TEST_CASE("what is to move to such a node goes on where it is until then") {
   c.assign("db", {"n1"});
   CHECK(c.go().empty());
   auto held = c.ready.waiting().at(resource_name{"db"}).front();
-  CHECK(text_of(held) == "db on n2 keeps running for now: fencing of n1 may still take effect until 1970-01-01 00:16:50Z");
+  CHECK(text_of(held) ==
+        "db on n2 keeps running for now: fencing of n1 may still take effect until 1970-01-01 00:16:50Z");
   c.clock += 11s;
   c.say(command::tick{});
   c.note();
@@ -441,9 +442,8 @@ void compare_with_looking_at_everything(const config::cluster& config, random_so
     }
     c.go();
     c.go();
-    ordering known(c.s.config().value);
     for (auto name : names) {
-      auto fresh = advise(c.s, known, resource_name{name});
+      auto fresh = advise(c.s, resource_name{name});
       CHECK(fresh.steps.empty());
       auto remembered = c.ready.waiting().find(resource_name{name});
       CHECK(fresh.waits == (remembered == c.ready.waiting().end() ? std::vector<wait>{} : remembered->second));

@@ -8,6 +8,7 @@
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 
@@ -17,6 +18,11 @@ using cluster::holder_key;
 using command::cell;
 using config::action;
 using config::role;
+
+situation::situation(const cluster::state& s, planning_context context)
+  : s_(s)
+  , known_((context.model ? *context.model : s.model()).action_order())
+  , context_(std::move(context)) {}
 
 const command::placement* situation::place(const resource_name& r, const node_name& n) const {
   auto* found = s_.find(cluster::assignment_key{r});
@@ -47,7 +53,7 @@ std::vector<node_name> situation::held_on(const resource_name& r) const {
 }
 
 bool situation::managed(const resource_name& r, const node_name& n) const {
-  return !cluster::left_alone(s_, r, n, known_.group_of(r));
+  return !cluster::left_alone(s_, r, n, s_.model().group_of(r));
 }
 
 bool situation::undecided(const resource_name& r) const {
@@ -142,7 +148,7 @@ std::optional<wait> situation::room_waits(const cell& at, bool promoted) const {
 std::optional<wait> situation::order_waits(const cell& at, action then) {
   for (auto& e : known_.predecessors(at.resource)) {
     if (e.then_action != then) continue;
-    bool held = e.choice != 0  ? !has_enough(at.resource, e, true)
+    bool held = e.choice != 0 ? !has_enough(at.resource, e, true)
                 : e.mandatory ? !comes_up(e, at.node)
                               : on_its_way(e, at.node);
     if (held) return wait{at, hold::predecessor, e.other, {}};
@@ -150,8 +156,8 @@ std::optional<wait> situation::order_waits(const cell& at, action then) {
   return std::nullopt;
 }
 
-// A dependent, direct or not, whose stop can proceed now. The search passes blocked and inactive instances. A cell without
-// a node stands for all instances.
+// A dependent, direct or not, whose stop can proceed now. The search passes blocked and inactive instances. A cell
+// without a node stands for all instances.
 std::optional<resource_name> situation::goes_behind(const cell& stuck, const resource_name& starting) {
   std::set<cell> seen{stuck};
   for (std::vector open{stuck}; !open.empty();) {
@@ -291,7 +297,7 @@ std::optional<situation::delay> situation::begin_starting(const cell& at, Ask as
   if (auto w = room_waits(at, false)) return w;
   if (auto w = lost_start_waits(at, action::start)) return w;
   if (const auto* hooks = context_.plants.hooks)
-    if (auto w = hooks->delay_start(s_, known_, at)) return w;
+    if (auto w = hooks->delay_start(s_, at)) return w;
   if (auto w = replacement_waits(at)) return w;
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
@@ -326,8 +332,8 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   return restart_waits(at, action::promote);
 }
 
-// Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway. A start or
-// promotion is waited for if it comes soon, and needs no stop of this kind for that: so no two wait for each other.
+// Orders whose second one is a stop or a demotion. They say in which order things happen that are due anyway. A start
+// or promotion is waited for if it comes soon, and needs no stop of this kind for that: so no two wait for each other.
 std::optional<wait> situation::going_waits(const cell& at, bool only_demote) {
   auto* h = holder(at.resource, at.node);
   for (auto& e : known_.before_going(at.resource)) {

@@ -4,11 +4,11 @@
 #pragma once
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/supervisor/placement/adoption.hpp"
 #include "actors/supervisor/actions/answers.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/replacements.hpp"
 #include "actors/supervisor/actions/standstill.hpp"
+#include "actors/supervisor/placement/adoption.hpp"
 #include "messages/actions.hpp"
 
 namespace troupe::supervisor {
@@ -20,17 +20,11 @@ inline bool waits_for_going(const edge& e) {
 inline bool supports(const edge& e, config::action then = config::action::start) {
   return e.mandatory && e.symmetrical && e.then_action == then;
 }
-// Its start comes after the other one's, and its stop before.
-inline bool binds_both_ways(const edge& e) {
-  return e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
-}
+std::shared_ptr<const cluster::former_orders> former_orders_of(const cluster::state& s, const replacements& replaced);
 
 class situation {
 public:
-  situation(const cluster::state& s, const ordering& known, planning_context context = {})
-    : s_(s)
-    , known_(known)
-    , context_(std::move(context)) {}
+  explicit situation(const cluster::state& s, planning_context context = {});
 
   [[nodiscard]] const cluster::state& state() const { return s_; }
   [[nodiscard]] const ordering& known() const { return known_; }
@@ -64,15 +58,16 @@ public:
   // Why it could not run there beside where it runs now, from where it would come; nullopt: it could.
   [[nodiscard]] std::optional<wait> arrival_waits(const resource_name& r, const node_name& n);
   [[nodiscard]] std::optional<wait> promote_waits(const resource_name& r, const node_name& n);
-  // What has to stop or be demoted before (stop_waits.cpp); nullopt: nothing. A stray instance has dependents only on its
-  // own node.
+  // What has to stop or be demoted before (stop_waits.cpp); nullopt: nothing. A stray instance has dependents only on
+  // its own node.
   [[nodiscard]] std::optional<wait> stop_waits(const resource_name& r, const node_name& n, bool only_demote,
                                                bool stray = false);
 
   // Another instance of an ordered clone has its turn to start, to be promoted, or to stop (turns.cpp); nullopt: none.
   [[nodiscard]] std::optional<wait> turn_waits(const command::cell& at, config::action what);
 
-  // These three: passages.cpp. Where it would go while it runs, if all that it needs were there; nullopt: it is stopped.
+  // These three: passages.cpp. Where it would go while it runs, if all that it needs were there; nullopt: it is
+  // stopped.
   [[nodiscard]] std::optional<node_name> bound_for(const command::cell& at) const;
   // Why it cannot go there ahead of what comes after it; nullopt: it can, and all of that will follow.
   [[nodiscard]] std::optional<wait> convoy_waits(const command::cell& at, const node_name& to);
@@ -80,7 +75,8 @@ public:
   [[nodiscard]] std::set<command::cell> obstructed_by(const command::cell& at);
   [[nodiscard]] standstill& migrations() { return migrations_; }
 
-  // These three: side_waits.cpp. What has to happen to others first, though no order of starts says so; nullopt: nothing.
+  // These three: side_waits.cpp. What has to happen to others first, though no order of starts says so; nullopt:
+  // nothing.
   [[nodiscard]] std::optional<wait> serial_waits(const command::cell& at);
   [[nodiscard]] std::optional<wait> capacity_waits(const command::cell& at) const; // before a start
   [[nodiscard]] std::optional<wait> guest_waits(const command::cell& at) const;    // before the stop of a machine
@@ -132,7 +128,8 @@ private:
   [[nodiscard]] std::optional<wait> room_waits(const command::cell& at, bool promoted) const;
   [[nodiscard]] std::optional<wait> order_waits(const command::cell& at, config::action then);
   // What ran on it has to stop first, so that it starts anew whatever comes first: the log or the agents.
-  [[nodiscard]] std::optional<wait> bereft_waits(const command::cell& at, config::action first, bool only_placed = false);
+  [[nodiscard]] std::optional<wait> bereft_waits(const command::cell& at, config::action first,
+                                                 bool only_placed = false);
   [[nodiscard]] std::optional<resource_name> goes_behind(const command::cell& stuck, const resource_name& starting);
   struct turn { // the nodes whose instances come next; empty: none
     node_name starts, stops, promotes;
@@ -161,15 +158,19 @@ private:
 
   // The node is silent but not lost yet, so its resources may have ended long ago.
   [[nodiscard]] bool is_unconfirmed(const node_name& n) const;
+  // It is healthy, and so are enough instances of everything that it depends on. Its stop is then no recovery.
+  [[nodiscard]] bool is_intact(const command::cell& asked);
   [[nodiscard]] bool has_other_support(const resource_name& first, const edge& to, const node_name& on);
 
   // stop_waits.cpp. `is_active`: the question is about an instance that exists, and not about one in between.
-  [[nodiscard]] const former_orders& former();
+  struct stop_step;
+  [[nodiscard]] const cluster::former_orders& former();
   [[nodiscard]] stop_question question_of(const command::cell& at, bool only_demote, bool stray);
   [[nodiscard]] bool is_dispensable(const stop_question& from, const edge& e, bool is_active);
+  [[nodiscard]] bool has_local_alternative(const stop_question& from, const edge& e);
   template <class Visit>
   delay find_stop_order(const stop_question& from, bool is_active, Visit visit);
-  [[nodiscard]] delay leaving_dependent(const stop_question& from, const edge& e, bool is_former);
+  [[nodiscard]] delay dependent_waits(const stop_step& step);
   [[nodiscard]] delay inactive_stop_waits(const stop_question& asked);
   // A leaving dependent behind an inactive resource, or under a former order.
   [[nodiscard]] std::optional<resource_name> indirect_dependent(const command::cell& at);
@@ -194,18 +195,19 @@ private:
   planning_context context_;
   std::map<std::size_t, std::multimap<node_name, resource_name>> retired_;    // cache of retired_in()
   std::map<std::tuple<std::size_t, node_name, bool>, delay> handover_delays_; // cache of handover_waits()
-  struct load { // of a node: what is there or is to be
+  struct load {                                                               // of a node: what is there or is to be
     std::map<std::string, std::int64_t> used;
-    resource_name leaving; // one that uses something, and is not to stay
+    resource_name leaving;               // one that uses something, and is not to stay
     std::vector<resource_name> assigned; // those that use something
   };
   mutable std::optional<std::map<node_name, load>> loads_; // made when somebody asks
   standstill migrations_;
   answers<bool, instance_role> stays_;
   answers<delay> starts_;
+  answers<bool> intact_;
   stop_answers stops_;
   std::map<resource_name, turn> turns_; // by the first part of an instance
-  bool asks_what_comes_ = false; // going_waits() does, further up
+  bool asks_what_comes_ = false;        // going_waits() does, further up
 };
 
 } // namespace troupe::supervisor

@@ -2,6 +2,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/restarts.hpp"
+#include "actors/cluster/stop_rule.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
 #include <algorithm>
@@ -69,6 +70,38 @@ const edge* situation::lost_support(const resource_name& r, const node_name& n, 
         !support_is_unknown(e, {r, 0, n}))
       return &e;
   return nullptr;
+}
+
+bool situation::is_intact(const cell& asked) {
+  const auto is_promoted = [this](const resource_name& r, const node_name& n) {
+    return holder(r, n)->role == role::promoted;
+  };
+  const auto counts = [&](const edge& e, const cell& at) {
+    return binds_both_ways(e) && e.mandatory && (e.then_action == action::start || is_promoted(at.resource, at.node));
+  };
+  const auto nodes_of = [this](const edge& e, const cell& at) {
+    return e.same_node ? std::vector{at.node} : held_on(e.other);
+  };
+  const auto begin = [&](const cell& at, auto ask) -> std::optional<bool> {
+    const auto* h = holder(at.resource, at.node);
+    if (!h || !cluster::runs_well(*h) || !cluster::is_present(*cluster::member_of(s_, at.node))) return false;
+    for (auto& e : known_.predecessors(at.resource))
+      for (auto& n : counts(e, at) ? nodes_of(e, at) : std::vector<node_name>{}) ask({e.other, 0, n});
+    return std::nullopt;
+  };
+  const auto judge = [&](const cell& at) {
+    std::map<std::uint32_t, std::int64_t> lacking; // by choice
+    for (auto& e : known_.predecessors(at.resource)) {
+      if (!counts(e, at)) continue;
+      const auto found = std::ranges::count_if(nodes_of(e, at), [&](const node_name& n) {
+        return is_intact({e.other, 0, n}) && (e.first_action == action::start || is_promoted(e.other, n));
+      });
+      if (e.choice == 0 && found == 0) return false;
+      if (e.choice != 0) lacking.try_emplace(e.choice, e.at_least).first->second -= found;
+    }
+    return std::ranges::none_of(lacking, [](auto& each) { return each.second > 0; });
+  };
+  return intact_.of(asked, begin, judge).value_or(true);
 }
 
 bool situation::forfeits_role(const cell& at) {

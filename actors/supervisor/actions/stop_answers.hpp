@@ -12,14 +12,15 @@
 
 namespace troupe::supervisor {
 
-// A stop or demotion. The last three members are those of the active instance whose stop began the search.
+// A stop or demotion. The members from `local` on come from the active instance whose stop began the search.
 struct stop_question {
   resource_name resource{};
   node_name node{}; // empty: on every node
   bool only_demote = false;
-  bool stray = false;                     // only dependents on its own node count
+  bool local = false;                     // only dependents on its own node count
   bool found = false;                     // by a probe, so its dependents may be found too
   std::optional<log_index> orders_from{}; // the former orders that ended here or later apply; unset: none does
+  bool heeds_unmanaged = false;           // see cluster::stop_case
   auto operator<=>(const stop_question&) const = default;
 };
 

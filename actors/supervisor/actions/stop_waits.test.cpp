@@ -68,12 +68,69 @@ TEST_CASE("a stop waits for a dependent behind an unmanaged resource only if tha
   CHECK(c.go() == lines{"stop db n1"});
 }
 
+void maintain(planned& c, const char* subject, bool lifted = false) {
+  c.operator_says(
+      command::directive{.kind = command::directive_kind::maintenance, .subject = subject, .lifted = lifted});
+  c.note();
+}
+
+TEST_CASE("a healthy resource does not stop below a running dependent that is unmanaged") {
+  auto config = as_group();
+  SUBCASE("in a group") {}
+  SUBCASE("by orders") {
+    config = as_chain();
+  }
+  planned c(config);
+  for (const auto* r : {"fs", "vip", "db"}) c.assign(r, {"n1"});
+  c.settle();
+  maintain(c, "db");
+  for (const auto* r : {"fs", "vip"}) c.assign(r, {});
+  CHECK(c.go().empty());
+  const auto waiting = c.ready.waiting().at(resource_name{"vip"}).front();
+  CHECK(waiting.resource.text == "db");
+  CHECK(waiting.for_unmanaged);
+  maintain(c, "db", true);
+  CHECK(c.settle() == lines{"stop db n1", "stop vip n1", "stop fs n1"});
+}
+
+TEST_CASE("an unmanaged dependent does not delay a recovery") {
+  planned c(as_chain());
+  for (const auto* r : {"fs", "vip", "db"}) c.assign(r, {"n1"});
+  c.settle();
+  maintain(c, "db");
+  c.monitor_fails("fs", "n1");
+  CHECK(c.settle() == lines{"stop vip n1", "stop fs n1", "start fs n1", "start vip n1"});
+}
+
+TEST_CASE("an instance that others could replace still waits for a leaving dependent on its node") {
+  auto config = of({plain("app"), plain("data"), plain("spare")});
+  config.orders = {ordered("data", "app")};
+  const char* other = "spare";
+  SUBCASE("an alternative") {
+    config.orders[0].or_first = {"spare"};
+  }
+  SUBCASE("an instance of a clone") {
+    config.resources[1].clone.emplace();
+    other = "data";
+  }
+  planned c(config);
+  c.run(other, "n2");
+  for (const auto* r : {"data", "app"}) c.run(r, "n1");
+  c.assign("data", {});
+  c.assign(other, {"n2"});
+  c.assign("app", {"n2"});
+  c.ready.begin(c.s);
+  CHECK(c.go() == lines{"stop app n1"});
+  c.end("app", "n1");
+  CHECK(std::ranges::count(c.settle(), "stop data n1") == 1);
+}
+
 TEST_CASE("a stop is refused if a dependent is found behind an inactive resource in the meantime") {
   with_gap c(as_group());
   c.stop("db", "n1");
   c.done("db", "n1");
   c.assign("fs", {});
-  const auto stop = advise(c.s, ordering(c.s.config().value), resource_name{"fs"}).steps.at(0).what;
+  const auto stop = advise(c.s, resource_name{"fs"}).steps.at(0).what;
   c.probe("n1", "db", finding::started);
   CHECK(c.say(stop) == refusal::stale_if);
 }

@@ -1,5 +1,6 @@
 // Clones that are `ordered`: one instance after the other.
 #include "actors/supervisor/testing/planned.hpp"
+#include "messages/config/model.hpp"
 #include "messages/types/random.hpp"
 
 namespace troupe::supervisor::ready_test {
@@ -204,7 +205,7 @@ static bool leads_to_an_act(planned& c, wait w) {
     for (auto& [key, found] : c.s.all<cluster::holder_key>())
       if (key.node == w.other && found.value.open) return true;
     std::vector<wait> all; // of each part of the instance
-    ordering known(c.s.config().value);
+    auto& known = c.s.model().action_order();
     for (auto& part : *known.in_turn(w.at.resource))
       if (auto found = c.ready.waiting().find(part); found != c.ready.waiting().end())
         all.insert(all.end(), found->second.begin(), found->second.end());

@@ -1,7 +1,6 @@
 #include "actors/supervisor/actions/undone.hpp"
 
 #include "actors/cluster/address_failover.hpp"
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
@@ -16,11 +15,10 @@ using cluster::member_key;
 
 std::vector<std::string> overruled_targets(const cluster::state& s, const target_roles& all_before) {
   std::vector<std::string> out;
-  cluster::group_index groups(s.config().value);
   for (auto& r : s.config().value.resources) {
     auto before = all_before.find(r.name);
     if (before == all_before.end() || before->second == r.target) continue;
-    auto& group = groups.of(r.name);
+    auto group = cluster::group_of(s, r.name);
     auto wanted = cluster::wanted_role(s, r, group);
     if (wanted == r.target) continue;
     bool own = s.find(cluster::directive_key{command::directive_kind::target_role, r.name.text});
@@ -49,16 +47,15 @@ std::set<resource_name> addresses_served_alone(const cluster::state& s,
   std::set<resource_name> out;
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
     if (s.has(feature::lone_holders) && !gone(key.node))
-      out.merge(cluster::served_without_quorum(s.config().value, key.node, lease.value));
+      out.merge(cluster::served_without_quorum(s.model(), key.node, lease.value));
   return out;
 }
 
 std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
   auto& voters = s.constitution().voters;
   auto left = std::count_if(voters.begin(), voters.end(), [&](auto& v) { return !gone(v.node); });
-  std::vector<std::string> out{
-      fmt::format("No quorum with {} of {} voters left: nothing would be fenced, started or moved",
-                  left, voters.size())};
+  std::vector<std::string> out{fmt::format(
+      "No quorum with {} of {} voters left: nothing would be fenced, started or moved", left, voters.size())};
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
   const auto unserved = unserved_addresses(s, gone);
   const auto served = addresses_served_alone(s, gone);
@@ -94,10 +91,9 @@ std::vector<std::string> left_to_nodes(const cluster::state& s) {
 
 std::vector<std::string> without_place(const cluster::state& s) {
   std::vector<std::string> out;
-  cluster::group_index groups(s.config().value);
   for (auto& r : s.config().value.resources) {
     auto* a = s.find(cluster::assignment_key{r.name});
-    auto& group = groups.of(r.name);
+    auto group = cluster::group_of(s, r.name);
     if (cluster::wanted_role(s, r, group) == config::role::stopped) continue;
     if (!a && too_early_to_place(s, r.name))
       out.push_back(r.name.text + " is not placed until all nodes have joined and probed it");

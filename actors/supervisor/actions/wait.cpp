@@ -17,20 +17,25 @@ std::string text_of(const wait& w) {
   switch (w.why) {
   case hold::act_open: return subject + ": action in progress";
   case hold::not_joined: return subject + " waits: " + w.other.text + " is not online";
-  case hold::unclean:
-    return subject + " is blocked until " + w.other.text + " is fenced or rejoins";
+  case hold::unclean: return subject + " is blocked until " + w.other.text + " is fenced or rejoins";
   case hold::gated:
     return subject + (w.other == w.at.node ? " waits" : " keeps running for now") + ": fencing of " + w.other.text +
-           (w.until ? fmt::format(" may still take effect until {:%Y-%m-%d %H:%M:%S}Z", end_of(*w.until)) : " is in progress");
+           (w.until ? fmt::format(" may still take effect until {:%Y-%m-%d %H:%M:%S}Z", end_of(*w.until))
+                    : " is in progress");
   case hold::not_probed:
-    return subject + " waits: " + (w.resource.empty() ? w.at.resource : w.resource).text + " is not yet probed on " + (w.other.empty() ? w.at.node : w.other).text;
+    return subject + " waits: " + (w.resource.empty() ? w.at.resource : w.resource).text + " is not yet probed on " +
+           (w.other.empty() ? w.at.node : w.other).text;
   case hold::active_elsewhere: return subject + " waits: it may be active on " + w.other.text;
   case hold::predecessor: return subject + " waits: " + w.resource.text + " must start first";
-  case hold::ordered_stop: return subject + " waits: " + w.resource.text + " must stop first";
+  case hold::ordered_stop:
+    return subject + " waits: " + w.resource.text + " must stop first" +
+           (w.for_unmanaged ? ", but is unmanaged. End its maintenance, set managed = true, or stop it by hand" : "");
   case hold::replaces:
     return subject + " waits: " + w.resource.text + " must stop on " + w.other.text +
            " first, because it was started with matching parameters and may be the same service";
-  case hold::kept_apart: return subject + " waits: " + w.resource.text + " must leave " + (w.other.empty() ? "the node" : w.other.text) + " first (colocation)";
+  case hold::kept_apart:
+    return subject + " waits: " + w.resource.text + " must leave " + (w.other.empty() ? "the node" : w.other.text) +
+           " first (colocation)";
   case hold::failed_stop:
     return subject + " failed to stop: blocked until the node is fenced or you run `troupe cleanup`";
   case hold::not_touched:

@@ -18,6 +18,7 @@ struct wait {
   resource_name resource;       // predecessor, ordered_stop, kept_apart; not_probed, if it is another one
   node_name other;              // not_probed, active_elsewhere, turn; unclean, gated, not_joined: the node
   std::optional<stamp> until{}; // gated, once the attempt is closed
+  bool for_unmanaged = false;   // ordered_stop: the cluster does not stop that resource
   bool operator==(const wait&) const = default;
 };
 std::string text_of(const wait& w); // "db on n2 waits: it may be active on n1"

@@ -1,8 +1,8 @@
 #include "actors/supervisor/placement/adoption.hpp"
 
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
+#include "messages/config/model.hpp"
 
 #include <algorithm>
 #include <map>
@@ -30,9 +30,8 @@ bool is_awaited(const cluster::state& s, const node_name& node) {
   const auto* open = s.find(cluster::inventory_key{node});
   if (open == nullptr || !cluster::rules::has_never_joined(s, node)) return cluster::holds_anything(s, node);
   const auto& c = s.config().value;
-  const cluster::group_index groups(c);
   auto is_wanted = [&](std::size_t i) {
-    return cluster::wanted_role(s, c.resources[i], groups.of(c.resources[i].name)) != config::role::stopped;
+    return cluster::wanted_role(s, c.resources[i], cluster::group_of(s, c.resources[i].name)) != config::role::stopped;
   };
   std::vector<std::size_t> unprobed;
   for (std::size_t i = 0; i < c.resources.size(); ++i) {
@@ -41,17 +40,13 @@ bool is_awaited(const cluster::state& s, const node_name& node) {
     unprobed.push_back(i);
   }
   // A group or a constraint can make another resource wait for one that is stopped.
-  std::set<std::string> in_orders;
-  for (const auto& o : c.orders) {
-    in_orders.insert({o.first, o.then});
-    in_orders.insert(o.or_first.begin(), o.or_first.end());
-  }
-  const scheduler::configuration_parts parts(c, scheduler::configuration_parts::orders::separate);
+  const auto is_ordered = [](const config::subject* x) { return x && !(x->as_first.empty() && x->as_then.empty()); };
+  const scheduler::configuration_parts parts(s.model(), scheduler::configuration_parts::orders::separate);
   std::set<std::size_t> examined;
   return std::ranges::any_of(unprobed, [&](std::size_t i) {
-    const auto& name = c.resources[i].name;
+    const auto& r = s.model().resources()[i];
     const auto part = parts.part_of(i);
-    return in_orders.contains(name.text) || in_orders.contains(groups.of(name)) ||
+    return is_ordered(&r) || is_ordered(r.parent) ||
            (examined.insert(part).second && std::ranges::any_of(parts.members(part), is_wanted));
   });
 }
@@ -89,7 +84,7 @@ void adoption::learn(const cluster::state& s) {
   if (parts_ && version_ == version) return;
   const auto& c = s.config().value;
   version_ = version;
-  parts_.emplace(c, scheduler::configuration_parts::orders::separate);
+  parts_.emplace(s.model(), scheduler::configuration_parts::orders::separate);
   by_name_.resize(c.resources.size());
   std::iota(by_name_.begin(), by_name_.end(), std::size_t{0});
   std::ranges::sort(by_name_, {}, [&](std::size_t i) -> const resource_name& { return c.resources[i].name; });

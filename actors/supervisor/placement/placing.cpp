@@ -6,14 +6,13 @@
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/failure_pauses.hpp"
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/health.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/storage_access.hpp"
-#include "actors/scheduler/native/companions.hpp"
 #include "actors/supervisor/placement/first_results.hpp"
+#include "messages/config/companions.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/types/assert.hpp"
 
@@ -60,14 +59,14 @@ bool too_early_to_place(const cluster::state& s, const resource_name& r) {
 }
 
 placing::seen placing::seen_of(const cluster::state& s, const node_name& node, const cluster::member& m) {
-  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{}, cluster::rests_until(s, node).has_value(),
-          !m.host.launch_error.empty()};
+  return {m.here.index(), m.session, m.acts_from > s.now() ? m.acts_from : stamp{},
+          cluster::rests_until(s, node).has_value(), !m.host.launch_error.empty()};
 }
 
 void placing::know(const cluster::state& s) {
   auto& c = s.config().value;
   followed_.clear();
-  for (auto& f : scheduler::followers_of_clones(c))
+  for (auto& f : s.model().followers())
     for (auto& need : f.needs) followed_.insert(c.resources[need.resource].name);
   addresses_.clear();
   for (auto& r : c.resources)
@@ -77,8 +76,8 @@ void placing::know(const cluster::state& s) {
     if (!n.runs_in.empty()) machines_.insert(n.runs_in);
   spoken_of_ = cluster::spoken_of(c.locations);
   for (auto& t : c.tickets) spoken_of_.insert(config::ticket_attribute(t.name));
-  for (auto& l : c.colocations)
-    if (!l.by.empty()) spoken_of_.insert(l.by);
+  for (auto& l : s.model().colocations())
+    if (!l.rule.by.empty()) spoken_of_.insert(l.rule.by);
   turns_at_ = cluster::locations_change_at(s);
 }
 
@@ -206,7 +205,6 @@ void placing::ended() {
 
 // note() itself tests for the other instances that place() reads: those of machines, followed clones and new resources.
 void placing::skip_plain_stops(const cluster::state& s) {
-  const cluster::group_index groups(s.config().value);
   for (auto& [key, h] : s.all<cluster::holder_key>()) {
     auto* m = cluster::member_of(s, key.node);
     if (!m || m->boot != key.boot || cluster::needs_death(h.value)) return plain_.clear(); // fencing depends on others
@@ -216,7 +214,7 @@ void placing::skip_plain_stops(const cluster::state& s) {
     if (!std::holds_alternative<cluster::joined>(m->here) || cluster::awaits_evacuation(s, key.node)) continue;
     auto storage = cluster::access_of(s, key.node).is;
     if (storage == cluster::access::out || storage == cluster::access::failed) continue;
-    if (cluster::left_alone(s, key.resource, key.node, groups.of(key.resource))) continue;
+    if (cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource))) continue;
     if (addresses_.contains(key.resource) &&
         (cluster::has_expired_lease(s, key.node) || is_assigned_to(s, key.resource, key.node)))
       continue;
@@ -239,8 +237,8 @@ std::vector<command::assignment> placing::changes(const cluster::state& s, std::
     auto waiting = adoption_.awaiting(s, names, unknown);
     std::erase_if(answer, [&](const command::assignment& a) { return waiting.contains(a.resource); });
   }
-  // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is sent
-  // there, but for what frees capacity that others were given.
+  // Whether a guest stays is known when its machine has its new place, and all is placed again. Until then nothing is
+  // sent there, but for what frees capacity that others were given.
   std::set<node_name> unsure;
   for (auto& a : answer)
     if (auto* guest = machines_.contains(a.resource) ? config::guest_in(s.config().value, a.resource) : nullptr)

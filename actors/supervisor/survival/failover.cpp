@@ -2,7 +2,6 @@
 
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/conditions.hpp"
-#include "actors/cluster/group_index.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
@@ -60,8 +59,7 @@ public:
   diagnosis(const cluster::state& before, const plan& made)
     : before_(before)
     , made_(made)
-    , after_(made.after)
-    , groups_(after_.config().value) {}
+    , after_(made.after) {}
 
   // Unset if the resource recovers.
   std::optional<failover_obstacle> of(const config::resource& r) {
@@ -72,7 +70,7 @@ public:
       return doubtful != key.node;
     });
     if (role >= served_role(before_, r.name)) return std::nullopt;
-    if (role >= cluster::wanted_role(after_, r, groups_.of(r.name))) return std::nullopt;
+    if (role >= cluster::wanted_role(after_, r, cluster::group_of(after_, r.name))) return std::nullopt;
     if (auto found = not_managed(r.name, {})) return found;
     for (const auto& node : made_.lost)
       if (cluster::may_be_active_on(after_, r.name, node).active > 0) return not_released(r.name, node);
@@ -101,7 +99,7 @@ private:
   }
 
   [[nodiscard]] std::optional<failover_obstacle> not_managed(const resource_name& r, const node_name& node) const {
-    const auto& group = groups_.of(r);
+    const auto group = cluster::group_of(after_, r);
     if (!cluster::left_alone(after_, r, node, group)) return std::nullopt;
     for (const auto& subject : {std::string{}, node.text, group, r.text})
       if (after_.find(directive_key{directive_kind::maintenance, subject}) != nullptr)
@@ -144,7 +142,6 @@ private:
   const cluster::state& before_;
   const plan& made_;
   const cluster::state& after_;
-  cluster::group_index groups_;
   std::optional<std::vector<command::assignment>> unrestricted_;
 };
 
@@ -153,11 +150,10 @@ private:
 std::optional<console::failover_obstacle> present_outage(const cluster::state& s) {
   console::failover_obstacle down{console::obstacle_kind::resources_down};
   auto missed = cluster::missed_tickets(s);
-  const cluster::group_index groups(s.config().value);
   for (const auto& r : s.config().value.resources) {
     auto role = failover_detail::served_role(s, r.name);
     if (role == (r.promotable ? config::role::promoted : config::role::started)) continue;
-    const auto& group = groups.of(r.name);
+    const auto group = cluster::group_of(s, r.name);
     auto lacks_ticket = [&](bool promoted) {
       return missed.contains({r.name.text, promoted}) || missed.contains({group, promoted});
     };

@@ -1,5 +1,5 @@
 // Order graphs of up to four resources, in every state, with each single change or failure: no action breaks an order,
-// and the actions end. The kernel, place() and ready() run; order_judge.hpp judges.
+// and the actions end. The kernel, place(), ready() and lone_stop run; order_judge.hpp judges.
 //
 // A family below is enumerated completely:
 //   - each connected graph of its resources and rules, once for all renumberings, with at most one rule for a pair;
@@ -7,8 +7,11 @@
 //   - each combination of its phases, including those that the orders forbid;
 //   - each change of changes_for(): the failure, stop, ban, new parameters or removal of one resource; the removal of
 //     all; the standby or loss of n1; the removal or reversal of one order or of the group, followed by a standby;
+//     and the loss of quorum on n1, alone or after each change of the graph;
+//   - in a family for maintenance instead, each change of maintenance_changes_for();
 //   - each sequence in which the open actions end and a lost node is fenced. Sequences that reach the same state merge.
 // After each step, a new leader must find nothing due that the incremental ready() has missed.
+#include "actors/resource/lone_stop.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/testing/order_changes.hpp"
 #include "actors/supervisor/testing/order_judge.hpp"
@@ -34,6 +37,7 @@ public:
     if (change_.after.rules != g_.rules)
       for (const auto& [key, held] : now.c.s.all<cluster::holder_key>())
         now.undisturbed.insert({key.resource, 0, key.node});
+    if (change_.without_quorum) return lose_quorum(now);
     place(now);
     return continue_from(now);
   }
@@ -46,6 +50,41 @@ private:
     REQUIRE(now.c.say(command::assigned{news}) == refusal::none);
     now.c.note();
     return true;
+  }
+
+  // n1 knows only its own instances, and none of them is wanted any more.
+  std::string lose_quorum(const run& now) {
+    resource::node_view view{node_name{hosts[0]}, boot_id{cluster::test::mark(1)}};
+    view.take(now.c.s);
+    auto all = instances_in(now.c.s, g_);
+    for (auto& [here, elsewhere] : all) {
+      elsewhere = {};
+      here.assigned = here.assigned_promoted = false;
+    }
+    finished_.insert(key_of(now));
+    const auto wrong = stop_alone(now, {view.to_stop_alone(), view.model(), view.ended_orders()}, std::move(all), {});
+    return wrong.empty() ? wrong : now.story + wrong;
+  }
+
+  [[nodiscard]] std::string stop_alone(const run& now, resource::lone_stop plan, instances all,
+                                       std::set<std::size_t> stopping) const {
+    const judge sees{g_, change_.after, all, now.undisturbed, false};
+    for (const auto& due : plan.next()) {
+      const auto r = g_.number_of(due.what.resource);
+      if (const auto wrong = sees.objection(action::stop, r, 0); !wrong.empty())
+        return fmt::format("; stop {}: {}", g_.name(r), wrong);
+      stopping.insert(r);
+    }
+    if (const auto wrong = stopping.empty() ? sees.objection_at_rest() : ""; !wrong.empty()) return ": " + wrong;
+    for (const auto r : stopping) {
+      auto [next, left, others] = std::tuple(plan, all, stopping);
+      next.ended({resource_name{g_.name(r)}, 0});
+      left[r][0] = {};
+      others.erase(r);
+      if (const auto wrong = stop_alone(now, next, left, others); !wrong.empty())
+        return fmt::format("; {} stops{}", g_.name(r), wrong);
+    }
+    return {};
   }
 
   [[nodiscard]] judge judge_of(const run& now) const {
@@ -74,8 +113,7 @@ private:
 
   std::string commit(run& now, const step& due) const {
     const auto* act = std::get_if<command::act>(&due.what);
-    std::size_t r = 0;
-    while (g_.name(r) != due.at.resource.text) ++r;
+    const auto r = g_.number_of(due.at.resource);
     const auto objection = act ? judge_of(now).objection(act->action, r, due.at.node.text == hosts[0] ? 0 : 1) : "";
     const auto answer = now.c.say(due.what);
     now.c.note();
@@ -154,6 +192,7 @@ struct family {
   bool only_chains;
   std::vector<phase> phases; // `promoted` counts only for a promotable resource
   std::vector<bool> spread{false, true};
+  std::vector<change> (*changes)(const graph&) = changes_for;
 };
 
 // The cluster in each combination of phases. Its readiness has examined everything, and nothing is committed yet.
@@ -181,11 +220,11 @@ std::vector<run> beginnings(const graph& g, const std::vector<phase>& phases) {
 
 // Returns the number of states. `is_chosen()` decides on each change.
 template <class Chosen>
-std::size_t check_graph(const graph& g, const std::vector<phase>& phases, Chosen is_chosen) {
-  auto changes = changes_for(g);
+std::size_t check_graph(const graph& g, const family& f, Chosen is_chosen) {
+  auto changes = f.changes(g);
   std::erase_if(changes, [&](const change&) { return !is_chosen(); });
   if (changes.empty()) return 0;
-  const auto all = beginnings(g, phases);
+  const auto all = beginnings(g, f.phases);
   std::size_t states = 0;
   for (const auto& one : changes) {
     explorer runs(g, one);
@@ -203,7 +242,7 @@ std::size_t check_family(const family& f, Chosen is_chosen) {
   for (auto g : all_graphs(f.size, f.kinds, f.rules, f.only_chains))
     for (const bool spread : f.spread) {
       g.spread = spread;
-      states += check_graph(g, f.phases, is_chosen);
+      states += check_graph(g, f, is_chosen);
     }
   return states;
 }
@@ -213,8 +252,9 @@ std::vector<family> families() {
   const rule mandatory{0, 1}, group{0, 1, tie::group}, optional{0, 1, tie::optional}, one_way{0, 1, tie::one_way},
       stops_with{0, 1, tie::stops_only}, stops_against{1, 0, tie::stops_only},
       after_promotion{0, 1, tie::mandatory, true}, before_promotion{0, 1, tie::mandatory, false, true},
-      promotions{0, 1, tie::mandatory, true, true};
-  const std::vector only_plain{kind::plain}, all_kinds{kind::plain, kind::clone, kind::promotable};
+      promotions{0, 1, tie::mandatory, true, true}, alternative{0, 1, tie::alternative};
+  const std::vector only_plain{kind::plain}, all_kinds{kind::plain, kind::clone, kind::promotable},
+      loose{kind::plain, kind::loose_clone}, clones{kind::plain, kind::clone, kind::loose_clone};
   return {
       {2,
        all_kinds,
@@ -231,6 +271,25 @@ std::vector<family> families() {
        {false}},
       {4, only_plain, {mandatory}, false, {stopped, running}},
       {4, only_plain, {mandatory, group}, true, {stopped, running}},
+      {2, clones, {mandatory, optional}, false, {stopped, running, starting, stopping, failed}},
+      {3, loose, {mandatory}, true, {stopped, running}},
+      {3, loose, {alternative}, false, {stopped, running, stopping}},
+      {4, only_plain, {alternative}, false, {stopped, running}},
+      {2,
+       clones,
+       {mandatory, group, optional, one_way},
+       false,
+       {stopped, running, starting, failed},
+       {false, true},
+       maintenance_changes_for},
+      {3,
+       only_plain,
+       {mandatory, group, optional, alternative},
+       false,
+       {stopped, running},
+       {false, true},
+       maintenance_changes_for},
+      {3, clones, {mandatory, group}, true, {stopped, running}, {false, true}, maintenance_changes_for},
   };
 }
 

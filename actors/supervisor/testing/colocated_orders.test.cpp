@@ -130,7 +130,7 @@ TEST_CASE("a colocated resource stays while its target restarts or is in mainten
   CHECK(c.settle() == lines{"stop web n1", "stop disk n1", "start disk n1", "start web n1"});
   request(c, directive_kind::maintenance, "web");
   request(c, directive_kind::target_role, "disk");
-  CHECK(running(c) == "dns spare vip web");
+  CHECK(running(c) == "disk dns spare vip web");
   request(c, directive_kind::maintenance, "web", true);
   CHECK(running(c) == "spare");
 }

@@ -37,6 +37,8 @@ struct change {
   graph after;
   event what = event::none;
   std::size_t resource = 0;
+  std::optional<std::size_t> unmanaged{}; // this resource is put in maintenance first
+  bool without_quorum = false;            // n1 then loses quorum, before any action
 };
 
 // The members of a group close ranks.
@@ -59,7 +61,7 @@ inline void add_order_changes(std::vector<change>& to, const graph& g) {
       to.push_back({text + ", and standby", std::move(after), change::event::standby});
   };
   for (std::size_t i = 0; i < g.rules.size(); ++i) {
-    if (g.rules[i].is == tie::group) continue;
+    if (g.rules[i].is == tie::group || g.rules[i].is == tie::alternative) continue;
     auto removed = g, reversed = g;
     removed.rules.erase(removed.rules.begin() + static_cast<std::ptrdiff_t>(i));
     add(fmt::format("order {} is removed", i), removed);
@@ -76,6 +78,21 @@ inline void add_order_changes(std::vector<change>& to, const graph& g) {
   add("the group is reversed", reversed);
 }
 
+// Each resource in maintenance, with each change that stops another one.
+inline std::vector<change> maintenance_changes_for(const graph& g) {
+  using enum change::event;
+  std::vector<change> out;
+  for (std::size_t kept = 0; kept < g.kinds.size(); ++kept) {
+    const auto text = "maintenance of " + g.name(kept) + ", and ";
+    out.push_back({text + "standby of n1", g, standby, 0, kept});
+    out.push_back({text + "no quorum", g, none, 0, kept, true});
+    for (std::size_t r = 0; r < g.kinds.size(); ++r)
+      for (const auto& [name, what] : {std::pair{"failure", failure}, {"stop", stop}, {"ban", ban}})
+        if (r != kept) out.push_back({text + name + " of " + g.name(r), g, what, r, kept});
+  }
+  return out;
+}
+
 inline std::vector<change> changes_for(const graph& g) {
   using enum change::event;
   std::vector<change> out{{"nothing", g}, {"standby of n1", g, standby}, {"loss of n1", g, node_loss}};
@@ -90,6 +107,12 @@ inline std::vector<change> changes_for(const graph& g) {
   }
   out.push_back({"removal of all", empty});
   add_order_changes(out, g);
+  for (auto one : std::vector(out)) {
+    if (one.what != none && one.after.rules == g.rules) continue;
+    one.text += ", and no quorum";
+    one.without_quorum = true;
+    out.push_back(std::move(one));
+  }
   return out;
 }
 
@@ -118,6 +141,8 @@ bool strike(script& c, const graph& g, const change& one, Noted noted) {
       if (one.what == parameters && r.name.text == name) r.params["size"] = "2";
     request(command::config_set{c.s.version_of(cluster::configuration_key{}), std::move(next)});
   }
+  if (one.unmanaged)
+    request(command::directive{.kind = directive_kind::maintenance, .subject = g.name(*one.unmanaged)});
   if (one.what == standby) request(command::directive{.kind = directive_kind::standby, .subject = "n1"});
   if (one.what == stop)
     request(command::directive{.kind = directive_kind::target_role, .subject = name, .role = config::role::stopped});

@@ -10,15 +10,16 @@
 
 namespace troupe::supervisor::order_check {
 
-// A clone is interleaved, and a promotable resource is not. Both have instances on n1 and n2.
-enum class kind : std::uint8_t { plain, clone, promotable, removed };
+// Only `clone` is interleaved. All but `plain` have instances on n1 and n2.
+enum class kind : std::uint8_t { plain, clone, loose_clone, promotable, removed };
 
 enum class tie : std::uint8_t {
   mandatory,
   group, // `then` is the next member
   optional,
-  one_way,    // symmetrical = false
-  stops_only, // an order of two stops: `then` stops before `first`
+  one_way,     // symmetrical = false
+  stops_only,  // an order of two stops: `then` stops before `first`
+  alternative, // all of these with the same `then` are one order with `or`
 };
 
 struct rule {
@@ -35,6 +36,11 @@ struct graph {
 
   // Names rise along the orders in one layout and fall in the other, because resources are examined by name.
   [[nodiscard]] std::string name(std::size_t r) const { return {"abcd"[spread ? kinds.size() - 1 - r : r]}; }
+  [[nodiscard]] std::size_t number_of(const resource_name& resource) const {
+    std::size_t r = 0;
+    while (name(r) != resource.text) ++r;
+    return r;
+  }
   [[nodiscard]] std::vector<std::size_t> group() const {
     std::vector<std::size_t> members;
     for (std::size_t round = 0; round < kinds.size(); ++round)
@@ -52,8 +58,8 @@ struct graph {
   }
   // The dependent needs the instance on its own node.
   [[nodiscard]] bool is_local(const rule& o) const {
-    return o.is == tie::group ||
-           (o.is != tie::stops_only && kinds[o.first] != kind::plain && kinds[o.then] == kind::clone);
+    return o.is == tie::group || (o.is != tie::stops_only && o.is != tie::alternative &&
+                                  kinds[o.first] != kind::plain && kinds[o.then] == kind::clone);
   }
 };
 
@@ -67,8 +73,8 @@ inline bool leads(const std::vector<rule>& rules, std::size_t from, std::size_t 
 }
 
 inline std::string text_of(const graph& g) {
-  static constexpr std::array kinds{"plain", "clone", "promotable", "removed"};
-  static constexpr std::array ties{"mandatory", "group", "optional", "one way", "stops only"};
+  static constexpr std::array kinds{"plain", "clone", "loose clone", "promotable", "removed"};
+  static constexpr std::array ties{"mandatory", "group", "optional", "one way", "stops only", "alternative"};
   std::string out = g.spread ? "spread:" : "together:";
   for (std::size_t r = 0; r < g.kinds.size(); ++r)
     out += fmt::format(" {} {};", kinds.at(static_cast<std::size_t>(g.kinds[r])), g.name(r));
@@ -108,8 +114,13 @@ inline config::cluster configuration_of(const graph& g) {
   }
   auto c = ready_test::of(std::move(resources));
   c.locations = std::move(locations);
-  for (const auto& o : g.rules)
-    if (o.is != tie::group) c.orders.push_back(order_of(g, o));
+  std::map<std::size_t, config::order> choices; // by dependent
+  for (const auto& o : g.rules) {
+    if (o.is != tie::group && o.is != tie::alternative) c.orders.push_back(order_of(g, o));
+    if (o.is == tie::alternative && !choices.emplace(o.then, order_of(g, o)).second)
+      choices.at(o.then).or_first.push_back(g.name(o.first));
+  }
+  for (const auto& [then, choice] : choices) c.orders.push_back(choice);
   if (const auto members = g.group(); !members.empty()) {
     auto& group = c.groups.emplace_back();
     group.name = config::group_name{"g"};
@@ -130,7 +141,8 @@ void for_each_number(std::size_t size, std::size_t base, Visit visit) {
   }
 }
 
-// It is connected, only promotable resources are promoted, and there is at most one group, of one kind of resource.
+// It is connected, only promotable resources are promoted, no alternative is alone, and there is at most one group, of
+// one kind of resource.
 inline bool is_valid(const graph& g) {
   std::set<std::size_t> connected{0};
   for (std::size_t round = 0; round < g.kinds.size(); ++round)
@@ -139,8 +151,10 @@ inline bool is_valid(const graph& g) {
   const auto links = static_cast<std::size_t>(std::ranges::count(g.rules, tie::group, &rule::is));
   const auto fits = [&](const rule& o) {
     const auto first = g.kinds[o.first], then = g.kinds[o.then];
+    const auto is_other_choice = [&](const rule& x) { return x.is == o.is && x.then == o.then && x.first != o.first; };
+    if (o.is == tie::alternative && std::ranges::none_of(g.rules, is_other_choice)) return false;
     return (!o.first_promoted || first == kind::promotable) && (!o.then_promoted || then == kind::promotable) &&
-           (o.is != tie::group || (first == then && first != kind::promotable));
+           (o.is != tie::group || (first == then && first <= kind::clone));
   };
   return connected.size() == g.kinds.size() && std::ranges::all_of(g.rules, fits) &&
          (links == 0 || g.group().size() == links + 1);

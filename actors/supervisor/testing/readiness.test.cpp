@@ -1,9 +1,9 @@
 // Readiness, probes and host faults, through the kernel and ready().
 #include "actors/cluster/readiness.hpp"
 
-#include "actors/cluster/priorities.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/testing/planned.hpp"
+#include "messages/config/model.hpp"
 
 namespace troupe::supervisor::readiness_test {
 
@@ -201,10 +201,10 @@ TEST_CASE("actions are due in the order of priority, which passes to the resourc
   c.resources[0].priority = -1;
   c.groups = {{config::group_name{"g"}, {resource_name{"disk"}, resource_name{"ip"}, resource_name{"web"}}, {}}};
   c.orders = {ordered("storage", "g")};
-  const cluster::priorities found(c);
+  const config::model found(c);
   std::vector<std::int32_t> all;
   all.reserve(c.resources.size());
-  for (const auto& r : c.resources) all.push_back(found.of(r.name));
+  for (const auto& r : c.resources) all.push_back(found.priority_of(r.name));
   CHECK(all == std::vector{-1, 100, 100, 100, 0, 0});
   planned p(c);
   for (const auto* name : {"a", "storage", "z"}) p.assign(name, {"n1"});

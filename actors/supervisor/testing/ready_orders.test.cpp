@@ -1,5 +1,6 @@
 // What waits for what: groups, orders, clones, and what must be apart.
 #include "actors/supervisor/testing/planned.hpp"
+#include "messages/config/model.hpp"
 
 namespace troupe::supervisor::ready_test {
 
@@ -240,8 +241,7 @@ TEST_CASE("of two that must be apart, and are assigned to one node for a moment,
   planned c(db_and_web_apart());
   c.assign("db", {"n1"});
   c.assign("web", {"n1"});
-  ordering known(c.s.config().value);
-  auto db = advise(c.s, known, resource_name{"db"}), web = advise(c.s, known, resource_name{"web"});
+  auto db = advise(c.s, resource_name{"db"}), web = advise(c.s, resource_name{"web"});
   CHECK(c.say(db.steps.at(0).what) == refusal::none);
   CHECK(c.say(web.steps.at(0).what) == refusal::stale_if);
 }
@@ -254,7 +254,7 @@ TEST_CASE("a stop is void when somebody who needs it is found beside it meanwhil
   c.assign("web", {"n1"});
   c.settle();
   c.probe("n3", "db", finding::started);
-  auto stop = advise(c.s, ordering(c.s.config().value), resource_name{"db"}).steps.at(0).what;
+  auto stop = advise(c.s, resource_name{"db"}).steps.at(0).what;
   c.probe("n3", "web", finding::started);
   CHECK(c.say(stop) == refusal::stale_if);
 }
@@ -313,7 +313,7 @@ TEST_CASE("one of many behind the same concerns that one, not the others") {
   for (auto kind : {config::order_kind::mandatory, config::order_kind::optional}) {
     auto config = of({plain("a"), plain("b"), plain("c"), plain("hub")});
     for (auto leaf : {"a", "b", "c"}) config.orders.push_back(ordered("hub", leaf, kind));
-    ordering known(config);
+    ordering known(config::model{config});
     CHECK(known.concerned({resource_name{"b"}}) == std::vector{resource_name{"b"}, resource_name{"hub"}});
     CHECK(known.concerned({resource_name{"hub"}}).size() == 4);
   }

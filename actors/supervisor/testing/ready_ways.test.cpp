@@ -2,6 +2,7 @@
 // so that a walk that begins anew for each way fails (or never ends), whatever machine it runs on.
 #include "actors/supervisor/testing/planned.hpp"
 #include "actors/supervisor/actions/situation.hpp"
+#include "messages/config/model.hpp"
 
 #include <fmt/format.h>
 
@@ -24,8 +25,7 @@ static config::cluster many(std::size_t count) {
 struct crowd : script {
   explicit crowd(config::cluster c, bool running = false)
     : script(std::move(c))
-    , known(s.config().value)
-    , sees(s, known) {
+    , sees(s) {
     for (auto name : {"n1", "n2", "n3"}) join(name);
     cluster::transaction t(s, s.index().next(), s.now(), {});
     for (auto name : {"n1", "n2", "n3"}) t.erase(cluster::inventory_key{node_name{name}});
@@ -57,7 +57,6 @@ struct crowd : script {
     for (auto& w : a.waits) waits[a.resource.text] = w;
   }
 
-  ordering known;
   situation sees;
   lines due;
   std::map<std::string, wait> waits;
@@ -179,7 +178,8 @@ TEST_CASE("so may a group") {
 }
 
 TEST_CASE("what changes at the same time along a chain is followed in one walk") {
-  ordering known(chain(order_kind::mandatory));
+  const auto c = chain(order_kind::mandatory);
+  ordering known(config::model{c});
   std::set<resource_name> all;
   for (auto& name : known.names()) all.insert(name);
   CHECK(known.concerned(all).size() == config::max_resources);

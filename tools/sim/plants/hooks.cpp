@@ -5,9 +5,9 @@
 #include "actors/env/plant.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/resource/messages.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
 #include "actors/supervisor/actions/wait.hpp"
 #include "messages/address/tracking.hpp"
+#include "messages/config/model.hpp"
 #include "tools/sim/plants/kernel_plants.hpp"
 
 namespace troupe::sim {
@@ -72,16 +72,15 @@ public:
     cluster::kernel_plants::spoil_state(s, c, done, planted_);
   }
 
-  supervisor::ordering ordering_of(const config::cluster& c) const override {
-    if (!has(plant::ignore_orders)) return supervisor::ordering(c);
-    auto unordered = c;
-    unordered.orders.clear();
-    return supervisor::ordering(unordered);
+  std::shared_ptr<const config::model> model_for_orders(const cluster::state& s) const override {
+    if (!has(plant::ignore_orders)) return s.shared_model();
+    auto unordered = std::make_shared<config::cluster>(s.config().value);
+    unordered->orders.clear();
+    return std::make_shared<const config::model>(std::move(unordered));
   }
 
-  std::optional<supervisor::wait> delay_start(const cluster::state& s, const supervisor::ordering& known,
-                                              const command::cell& at) const override {
-    if (!has(plant::groups_wait_for_fenced) || known.group_of(at.resource).empty()) return std::nullopt;
+  std::optional<supervisor::wait> delay_start(const cluster::state& s, const command::cell& at) const override {
+    if (!has(plant::groups_wait_for_fenced) || s.model().group_of(at.resource).empty()) return std::nullopt;
     return wait_for_fenced_node(s, at);
   }
 

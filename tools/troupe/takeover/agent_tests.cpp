@@ -4,10 +4,11 @@
 #include "actors/fencing/device_work.hpp"
 #include "actors/resource/calls.hpp"
 #include "actors/resource/verdict.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
 #include "agents/lsb/script.hpp"
 #include "agents/secret_processes.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
+#include "messages/config/ordering.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "tools/client/settle/poll.hpp"
@@ -92,7 +93,7 @@ instance_map probe_resources(const agent_settings& here, const config::cluster& 
   place.where.commands = here.commands;
   place.where.control = here.control;
   const auto state = formed_state(c, now);
-  const supervisor::ordering order(c);
+  const config::ordering order(config::model{c});
   const auto never = config::never_on(c, place.self);
   instance_map out;
   for (const auto& r : c.resources) {

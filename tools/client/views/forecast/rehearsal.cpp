@@ -1,5 +1,8 @@
 #include "tools/client/views/forecast/rehearsal.hpp"
 
+#include "messages/config/model.hpp"
+#include "messages/config/ordering.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -26,26 +29,10 @@ std::map<resource_name, service_places> services_in(const plan_answer& p) {
   return out;
 }
 
-// Who has to run before whom: the order in groups, and the rules. Only the time of a failover rests on it.
-std::multimap<resource_name, resource_name> waits_for(const config::cluster& c) {
-  std::multimap<resource_name, resource_name> out;
-  auto members = [&](const std::string& name) {
-    for (const auto& g : c.groups)
-      if (g.name.text == name) return g.members;
-    return std::vector<resource_name>{resource_name{name}};
-  };
-  for (const auto& g : c.groups)
-    for (std::size_t i = 1; !g.numbered && i < g.members.size(); ++i) out.emplace(g.members[i], g.members[i - 1]);
-  for (const auto& o : c.orders)
-    if (auto first = members(o.first), then = members(o.then); !first.empty() && !then.empty())
-      out.emplace(then.front(), first.back());
-  return out;
-}
-
 class time_away {
 public:
   time_away(const config::cluster& c, const plan_answer& planned, const agent_times& times)
-    : before_(waits_for(c)) {
+    : order_(config::model{c}) {
     for (const auto& s : planned.steps)
       for (auto action : {config::action::start, config::action::stop, config::action::promote, config::action::demote})
         if (s.action == console::step_action_of(action))
@@ -57,19 +44,19 @@ public:
     if (auto known = known_.find(r); known != known_.end()) return known->second;
     known_[r] = {}; // rules in a circle end here
     length_of_time others, own;
-    auto [from, to] = before_.equal_range(r);
-    for (auto each = from; each != to; ++each) others = longer(others, of(each->second));
+    for (const auto& e : order_.predecessors(r)) others = longer(others, of(e.other));
+    for (const auto& e : order_.serial(r))
+      if (e.goes_first) others = longer(others, of(e.other));
     for (const auto& [what, takes] : acts_[r]) own = own + takes;
     return known_[r] = own == length_of_time{} ? own : others + own;
   }
 
   [[nodiscard]] bool follows_others(const resource_name& r) {
-    auto [from, to] = before_.equal_range(r);
-    return std::any_of(from, to, [&](const auto& each) { return of(each.second) != length_of_time{}; });
+    return std::ranges::any_of(order_.predecessors(r), [&](const auto& e) { return of(e.other) != length_of_time{}; });
   }
 
 private:
-  std::multimap<resource_name, resource_name> before_;
+  config::ordering order_;
   std::map<resource_name, std::map<config::action, length_of_time>> acts_;
   std::map<resource_name, length_of_time> known_;
 };

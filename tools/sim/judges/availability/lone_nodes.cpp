@@ -4,6 +4,7 @@
 #include "actors/cluster/address_failover.hpp"
 #include "conf/timers.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
+#include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather.hpp"
@@ -153,12 +154,16 @@ private:
           lease && after.has(feature::lone_holders)) {
         auto as_it_knows = lease->value; // a node that is cut off does not learn of its loss
         as_it_knows.revoked = false;
-        for (auto& r : cluster::served_without_quorum(*configuration(), name_of(who), as_it_knows))
+        for (auto& r : cluster::served_without_quorum(after.model(), name_of(who), as_it_knows))
           m.outlasts_quorum.insert(r.text);
       }
       for (auto& [slice, until] : m.kept_until) until = std::min(until, newest());
+      resource_names hands_off; // the stops of their dependencies wait for them
       for (auto& slice : m.runs)
-        if (is_hands_off(after, slice, name_of(who)) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
+        if (is_hands_off(after, slice, name_of(who))) hands_off.insert(slice);
+      if (!hands_off.empty()) hands_off = tied_to(*configuration(), std::move(hands_off));
+      for (auto& slice : m.runs)
+        if (hands_off.contains(slice) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
     }
     if (auto tolerate = configuration()->tolerate; tolerate != tolerate_) {
       tolerate_ = std::max(tolerate_, tolerate); // who waits by the longer one may

@@ -6,35 +6,31 @@
 #pragma once
 
 #include "actors/cluster/earlier_orders.hpp"
-#include "actors/supervisor/actions/ordering.hpp"
+#include "messages/config/ordering.hpp"
 
-#include <map>
-#include <set>
-#include <vector>
+namespace troupe::cluster {
 
-namespace troupe::supervisor {
-
-class replacements;
-
-struct former_edge {
-  edge link;                   // as in ordering::successors(): `other` stops first
-  bool holds_demotion = false; // it also delays the demotion that precedes the stop
-  log_index until{};           // the change that ended the order; it never ends for a removed dependent
+struct former_order : config::stop_order {
+  log_index until{}; // the change that ended the order; it never ends for a removed dependent
 };
 
 // Valid until the configuration changes.
 class former_orders {
 public:
-  former_orders(const cluster::state& s, const ordering& active, const replacements& replaced);
+  struct handover { // the removed resources wait for the dependents of their replacements
+    std::vector<resource_name> from, to;
+  };
+  former_orders(const config::model& active, const std::vector<earlier_configuration>& earlier,
+                const std::vector<handover>& handovers = {});
 
-  [[nodiscard]] const std::vector<former_edge>& successors(const resource_name& of) const;
+  [[nodiscard]] const std::vector<former_order>& stop_orders(const resource_name& of) const;
   // The first index from this one on at which an order ended, or `not_ended`. Instances with the same result stop under
   // the same orders.
   [[nodiscard]] log_index next_end(log_index from) const;
 
 private:
-  std::map<resource_name, std::vector<former_edge>> successors_;
+  std::map<resource_name, std::vector<former_order>> orders_;
   std::set<log_index> ends_;
 };
 
-} // namespace troupe::supervisor
+} // namespace troupe::cluster
