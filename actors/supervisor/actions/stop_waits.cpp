@@ -46,6 +46,8 @@ std::vector<node_name> active_on(const situation& sees, const stop_question& ask
 bool is_leaving(situation& sees, const stop_question& asked, const node_name& n) {
   if (!sees.stays(asked.resource, n)) return true;
   if (!asked.only_demote) return false;
+  const auto& open = sees.holder(asked.resource, n)->open;
+  if (open && open->action == action::demote) return true;
   const auto* p = sees.place(asked.resource, n);
   return (p != nullptr && p->role != role::promoted) || sees.forfeits_role({asked.resource, 0, n});
 }

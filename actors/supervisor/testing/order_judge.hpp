@@ -165,6 +165,12 @@ private:
              return !has_quorum_ || o.then != r || !is_binding(o) || any_choice(now_, o, is_met);
            });
   }
+  [[nodiscard]] bool leads_to_unmanaged(std::size_t r, std::size_t n) const {
+    return std::ranges::any_of(now_.rules, [&](const rule& o) {
+      const auto& then = all_[o.then].at(n);
+      return o.first == r && is_binding(o) && ((then.unmanaged && then.works()) || leads_to_unmanaged(o.then, n));
+    });
+  }
   // Its stop waits for a dependent. In the end, only an unmanaged one passes objection_at_rest().
   [[nodiscard]] bool is_blocked(std::size_t r, std::size_t n) const {
     return all_[r].at(n).active && !against_end({r, n, false}, {.is_intact = is_intact(r, n), .at_rest = true}).empty();
@@ -182,7 +188,7 @@ private:
   [[nodiscard]] std::string against_start(std::size_t r, std::size_t n, bool promotion) const {
     if (const auto* o = unmet_order({r, n, promotion}, true)) return now_.name(o->first) + " is not running";
     const auto is_starting = [](const instance& one, std::size_t) {
-      return one.open == action::start && one.online && one.assigned && !one.start_failed;
+      return one.open == action::start && one.online && one.assigned && !one.start_failed && !one.unmanaged;
     };
     for (const auto& o : now_.rules)
       if (o.is == tie::optional && o.then == r && !promotion && any(first_of(now_, o, n), is_starting))
@@ -247,12 +253,17 @@ private:
       if (!one.has(then.promotion)) return false;
       if (one.unmanaged) return is_binding(o) && further.is_intact && one.works();
       if (is_binding(o) && way.is_current && way.is_direct && !further.is_local) return true;
-      const bool is_reliable = is_binding(o) && way.is_current && !further.is_local;
-      return way.at_rest || is_reliable ? !serves(o.then, n, then.promotion) : one.is_due(then.promotion);
+      if (way.at_rest) return !serves(o.then, n, then.promotion);
+      if (!has_quorum_ && !is_binding(o) && one.works() && leads_to_unmanaged(o.then, n)) return false; // it stays
+      const bool loses_support = is_binding(o) && way.is_current && !further.is_local &&
+                                 unmet_order({o.then, n, then.promotion}, false) != nullptr;
+      return loses_support || one.is_due(then.promotion);
     };
     if (any(then, is_in_the_way)) return now_.name(o.then) + " must go first";
     const auto is_managed = [&](const instance& one, std::size_t) { return one.has(then.promotion) && !one.unmanaged; };
-    if (!is_binding(o) || (o.is == tie::alternative && !way.is_current) || any(then, is_managed)) return {};
+    if (!is_binding(o) || (o.is == tie::alternative && !way.is_current) ||
+        any(way.is_current ? then : then_of(g, o, at.host), is_managed))
+      return {};
     auto found = against_end(then, further);
     return found.empty() && !then.promotion ? against_end({then.resource, then.host, true}, further) : found;
   }
