@@ -56,18 +56,25 @@ bool is_password(std::string_view name, std::string_view value) {
 }
 
 void add_plain_passwords(const command& run, std::vector<std::string>& to) {
+  const auto add_embedded = [&](std::string_view text) {
+    for (auto& password : conf::embedded_passwords(text)) to.push_back(std::move(password));
+  };
   for (const auto& [name, value] : run.environment)
     if (is_password(name, value)) to.push_back(value);
   for (const auto& [name, value] : run.environment)
-    if (name.starts_with("OCF_RESKEY_") && !name.starts_with("OCF_RESKEY_CRM_meta_"))
-      for (auto& password : conf::embedded_passwords(value)) to.push_back(std::move(password));
+    if (name.starts_with("OCF_RESKEY_") && !name.starts_with("OCF_RESKEY_CRM_meta_")) add_embedded(value);
   for (std::string_view rest = run.input; !rest.empty();) {
     auto line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(rest.size(), line.size() + 1));
     auto equals = line.find('=');
-    if (equals != std::string_view::npos && is_password(line.substr(0, equals), line.substr(equals + 1)))
-      to.emplace_back(line.substr(equals + 1));
+    if (equals == std::string_view::npos) continue;
+    const auto value = line.substr(equals + 1);
+    if (is_password(line.substr(0, equals), value)) to.emplace_back(value);
+    add_embedded(value);
   }
+  std::string words;
+  for (const auto& argument : run.arguments) words += argument + " ";
+  add_embedded(words);
 }
 
 bool begins_something(const command& run) {

@@ -3,7 +3,8 @@
 // fence agent. So no actor, trace or log of ours has ever seen it. And if the agent repeats it, it is masked before
 // anybody hears of that. So is a password that stands in the configuration, and one that the same agent was told
 // earlier in the life of this daemon: it may have kept it. So are the values of [environment], which no other node
-// knows. The node's other secrets are masked only in prose: some answers are parsed, and a secret may be one of their words.
+// knows. The node's other secrets are masked only in prose: some answers are parsed, and a secret may be one of their
+// words.
 //
 // What this node cannot read: nothing is begun without it (a start, a promotion, a call of a fence agent). But a stop
 // or a monitor goes on without that parameter, because a stop that fails costs the node.

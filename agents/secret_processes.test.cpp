@@ -109,6 +109,10 @@ TEST_CASE("a password that stands in the configuration is masked as well") {
   CHECK(ended.output == "OCF_RESKEY_pass=(secret)\nOCF_RESKEY_password_file=/etc/db\n");
   ended = s.run({{"/fence"}, {}, "action=off\nauth=off\npasswd=a=b c\nplug=3\n", {}, {}});
   CHECK(ended.output == "action=off\nauth=off\npasswd=(secret)\nplug=3\n"); // "off" is an answer, too
+  ended = s.run({{"/fence"}, {}, "url=https://root:in-the-url@bmc\n", {}, {}});
+  CHECK(ended.output == "url=https://root:(secret)@bmc\n");
+  ended = s.run({{"/check", "--password", "in-a-word"}, {{"NOTE", "in-a-word"}}, {}, {}, {}});
+  CHECK(ended.output == "NOTE=(secret)\n");
 }
 
 TEST_CASE("the node's variables are masked for each program that gets them, and its other secrets only in prose") {

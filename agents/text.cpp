@@ -1,5 +1,6 @@
 #include "agents/text.hpp"
 
+#include "messages/types/printable.hpp"
 #include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 
@@ -21,8 +22,7 @@ std::size_t character(std::string_view text) {
   constexpr std::size_t longest = 4;
   for (std::size_t n = 1; n <= std::min(longest, text.size()); ++n) {
     if (!valid_utf8(text.substr(0, n))) continue;
-    bool c1_control = n == 2 && first == 0xc2 && static_cast<unsigned char>(text[1]) < 0xa0;
-    return c1_control ? 0 : n;
+    return n == 1 || printable(text.substr(0, n)) == text.substr(0, n) ? n : 0;
   }
   return 0;
 }

@@ -32,6 +32,13 @@ TEST_CASE("a password is masked in the forms in which programs quote it") {
   }
 }
 
+TEST_CASE("a password is masked in pieces, and inside a longer base64 text") {
+  CHECK(masked({"grün2027"}, R"(ls: 'gr'$'\303\274''n2027': No)") == "ls: '(secret)': No");
+  CHECK(masked({"password"}, "YWI6cGFzc3dvcmQ=") == "YWI6(secret)");           // ab:password
+  CHECK(masked({"password"}, "YXBwOnBhc3N3b3Jk") == "YXBwOn(secret)");         // app:password
+  CHECK(masked({"password"}, "dXNlcjpwYXNzd29yZA==") == "dXNlcjp(secret)A=="); // user:password
+}
+
 TEST_CASE("no part of overlapping passwords remains") {
   CHECK(masked({"abcdef", "defghi"}, "<abcdefghi>") == "<(secret)>");
   CHECK(masked({"abcd", "abcdef", "abcdefgh"}, "abcdefg abcde") == "(secret)g (secret)e");

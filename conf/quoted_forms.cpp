@@ -14,6 +14,7 @@ namespace troupe::conf {
 namespace quoting {
 
 constexpr std::size_t shortest_form = 4; // bytes; a shorter one would be found in unrelated words
+constexpr std::size_t shortest_part = 6; // digits of base64
 constexpr std::size_t shortest_line = 12;
 
 bool is_quote(char c) {
@@ -73,6 +74,7 @@ decoded after_ampersand(std::string_view text) {
 
 decoded first_of(std::string_view text) {
   if (text.front() == '\\') return after_backslash(text);
+  if (text.starts_with("$'\\")) return {{}, 2}; // coreutils quotes in pieces: 'gr'$'\303\274''n'
   if (text.front() == '&') return after_ampersand(text);
   if (text.front() == '%')
     if (const auto hex = number_at(text, 1, 2, 16)) return {byte_of(*hex), 3};
@@ -84,15 +86,25 @@ std::string without_quotes(std::string text) {
   return text;
 }
 
-// With and without its padding.
-void add_base64(const std::string& value, std::vector<std::string>& to) {
+std::string base64_of(const std::string& bytes) {
   constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
-  if (value.size() < shortest_form) return;
-  std::string out(sodium_base64_encoded_len(value.size(), variant), '\0');
-  sodium_bin2base64(out.data(), out.size(), reinterpret_cast<const unsigned char*>(value.data()), value.size(),
+  std::string out(sodium_base64_encoded_len(bytes.size(), variant), '\0');
+  sodium_bin2base64(out.data(), out.size(), reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(),
                     variant);
   out.pop_back();
-  to.insert(to.end(), {out, out.substr(0, out.find('='))});
+  return out;
+}
+
+// With and without its padding, and as a part of a longer text, such as "user:password".
+void add_base64(const std::string& value, std::vector<std::string>& to) {
+  if (value.size() < shortest_form) return;
+  const auto whole = base64_of(value);
+  to.insert(to.end(), {whole, whole.substr(0, whole.find('='))});
+  for (std::size_t offset = 0; offset < 3; ++offset) {
+    const auto first = (offset * 8 + 5) / 6, end = (offset + value.size()) * 8 / 6; // digits of no other byte
+    if (end - first >= shortest_part)
+      to.push_back(base64_of(std::string(offset, ' ') + value).substr(first, end - first));
+  }
 }
 
 void add_lines(std::string_view value, std::vector<std::string>& to) {

@@ -61,7 +61,9 @@ void warn_of_ignored_seeds(root_actor* self) {
   for (const auto& seed : state.options.seeds)
     if (const auto* n = config::find_node(state.members->nodes, seed.name); n == nullptr || n->key != seed.key)
       say(self, env::log_level::info,
-          fmt::format("ignoring seed {} of node.toml: its key is not that of a known member", seed.name.text));
+          fmt::format("ignoring seed {} of node.toml: its key is not that of a known member. If this node cannot "
+                      "join, see \"Accepted peers\" in docs/reference/nodes.md",
+                      seed.name.text));
 }
 
 void on_charter(root_actor* self, const env::disk_answer& answer) {

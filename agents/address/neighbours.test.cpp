@@ -1,10 +1,10 @@
 // host::ask(), against the real kernel.
 #include "agents/address/frames.hpp"
+#include "agents/address/interfaces.hpp"
 #include "agents/address/test_network.hpp"
 
 #include <atomic>
 #include <net/ethernet.h>
-#include <net/if.h>
 #include <net/if_arp.h>
 #include <netinet/icmp6.h>
 #include <netinet/if_ether.h>
@@ -201,7 +201,7 @@ TEST_CASE("neighbours: an advertisement counts only if it is valid by RFC 4861")
     frames::octets options{ND_OPT_TARGET_LINKADDR, 1, 2, 0, 0, 0, 0, 0xb};
   };
   const auto socket = net.client.socket(AF_INET6, SOCK_RAW, IPPROTO_ICMPV6);
-  const auto index = net.client.inside([] { return ::if_nametoindex("eth0"); });
+  const auto index = net.client.inside([] { return interfaces().find("eth0").value().value().index; });
   ::setsockopt(socket.get(), IPPROTO_IPV6, IPV6_MULTICAST_IF, &index, sizeof index);
   const auto counts = [&](const advertisement& a) {
     frames::octets packet{ND_NEIGHBOR_ADVERT, a.code, 0, 0, a.flags, 0, 0, 0};

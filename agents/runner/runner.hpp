@@ -48,7 +48,7 @@ public:
   struct options {
     std::string folder;      // for scopes; made; on a file system that is emptied at boot
     std::string cgroup_base; // empty: do not try
-    std::string why_none = "no cgroup is configured"; // where it is empty
+    std::string why_none = "no cgroup v2 was found or configured"; // where it is empty
     std::string oom_score{}; // for the oom_score_adj of children; empty: they have ours
     std::uint64_t open_files = 0; // their soft RLIMIT_NOFILE; 0: they have ours
     std::uint32_t umask = 022;

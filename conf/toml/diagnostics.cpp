@@ -1,4 +1,5 @@
 #include "conf/toml/diagnostics.hpp"
+#include "messages/types/printable.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -66,7 +67,7 @@ std::string diagnostic::text(std::string_view file) const {
   if (at.line > 0) out += ":" + std::to_string(at.line) + ":" + std::to_string(at.column);
   out += ": " + std::string(name_of(found.level)) + ": ";
   if (!found.key.steps().empty()) out += found.key.text() + ": ";
-  return out + found.what + "; " + found.fix;
+  return printable(out + found.what + "; " + found.fix, "\n\t");
 }
 
 void diagnostics::add(position at, finding f) {

@@ -1,6 +1,8 @@
 #include "conf/toml/toml_text.hpp"
 
 #include "messages/types/assert.hpp"
+#include "messages/types/printable.hpp"
+#include "messages/types/utf8.hpp"
 
 #include <algorithm>
 
@@ -24,7 +26,7 @@ std::string in_quotes(std::string_view text) {
     else
       out += c;
   }
-  return out + '"';
+  return (valid_utf8(out) ? printable_json(out) : out) + '"'; // TOML has JSON's escapes
 }
 
 struct writer {
@@ -64,7 +66,7 @@ std::string toml_text(const value& v) {
 std::string toml_comment(std::string text) {
   auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7f; };
   std::replace_if(text.begin(), text.end(), is_control, ' ');
-  return "# " + text + "\n";
+  return "# " + printable(text) + "\n";
 }
 
 } // namespace troupe::conf

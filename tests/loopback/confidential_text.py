@@ -93,6 +93,33 @@ def test_the_password_of_another_resource_is_masked_in_alerts_and_attributes(c):
     assert re.findall(".*MARK.*", all_that_leaves_the_node(c)) == []
 
 
+def test_a_report_masks_a_secret_in_an_attribute_and_a_reason(c):
+    seal(c["n1"], "other", "MARKsecret", readers=1)
+    apply(c, DB + alert(c))
+    succeeds(c["n1"], "attribute", "set", "n1", "dsn", "db/MARKsecret")
+    succeeds(c["n1"], "maintenance", "on", "db", "--reason", "was MARKsecret")
+    shown = all_that_leaves_the_node(c)
+    assert "db/(secret)" in shown and re.findall(".*MARK.*", shown) == []
+
+
+def test_no_file_or_argument_controls_the_terminal(c):
+    n1, odd = c["n1"], "\x1b[2J\u009b\u202e"
+    cib, toml = c.folder / "cib.xml", c.folder / f"{odd}.toml"
+    cib.write_text('<cib><configuration><crm_config/><nodes><node id="1" uname="n1"/></nodes><resources>'
+                   '<primitive id="r&#27;[2J" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="m">'
+                   '<nvpair id="e" name="target-role" value="&#155;2J"/></meta_attributes></primitive></resources>'
+                   "<constraints/></configuration><status/></cib>")
+    toml.write_text('[cluster]\n"a\\u009b2J" = 1\n')
+    apply(c, DB + 'params.note = "a\\u009b\\u202eb"\n')
+    answers = [cluster_run(TROUPE, *words) for words in (
+        ["simulate", "--cib", cib], ["import-cib", cib], ["check", toml], ["check", toml, "--json"])]
+    answers += [n1.troupe(*words) for words in (
+        ["config"], ["attribute", "set", "n1", "x", odd], ["attribute", "set", "n1", odd, "1"], ["set", f"{odd}=1"])]
+    for answer in answers:
+        text = answer.out + answer.err
+        assert re.search(r"\\(x1b|u009b|u001[bB])", text) and not re.search("[\x1b\x9b\u202e]", text), answer
+
+
 def test_an_open_page_masks_a_later_password(c):
     apply(c, DB)
     with Web(BIN, c["n1"].control) as web, web.live() as stream:
@@ -131,7 +158,8 @@ def test_the_url_of_a_health_check_is_in_no_command_line(c, service):  # noqa: F
     assert service.paths[0] == f"/?key={word}"
     assert [line for line in command_lines() if word in line] == []
     service.responsive.set()
-    c.wait("the failed check is shown", lambda: "status 500" in (said := c["n1"].troupe("status").out) or "error: 500" in said)
+    c.wait("the failed check is shown",
+           lambda: "status 500" in (said := c["n1"].troupe("status").out) or "error: 500" in said)
     assert word not in c["n1"].troupe("status").out + c["n1"].log.read_text()
 
 

@@ -3,12 +3,15 @@
 #include "messages/causes/kinds.hpp"
 #include "messages/console/console_codec.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/printable.hpp"
+#include "tools/client/read_only.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -133,7 +136,7 @@ told read_answer(connection& c, const talk_options& o) {
 } // namespace link_detail
 
 int fail(const std::string& why) {
-  std::fprintf(stderr, "troupe: %s\n", why.c_str());
+  std::fprintf(stderr, "troupe: %s\n", printable(why, "\n\t").c_str());
   return bad;
 }
 
@@ -149,7 +152,8 @@ told ask(const talk_options& o, const console::request& r) {
   TROUPE_ASSERT(!o.dry_run || !link_detail::changes_something(r), "a dry run sends no change");
   link_detail::connection c;
   if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
-  auto bytes = console::encode(r, std::chrono::seconds{o.wait}, o.read_only);
+  auto bytes =
+      console::encode(r, std::chrono::seconds{o.wait}, o.read_only || std::getenv(read_only_variable) != nullptr);
   if (bytes.size() > console::max_request)
     return no_answer{bad, "the request is too large for the daemon",
                      console::because(console::refusal_kind::too_large)};

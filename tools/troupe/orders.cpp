@@ -1,6 +1,7 @@
 // Sends requests that the daemon answers with `ordered`, or has it try them, and prints the outcome.
 #include "actors/console/health/status_rows.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/change_flags.hpp"
@@ -114,7 +115,8 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
   if (o.json)
     print(failure == refusal::none ? report : error_json(outcome, cause_of(r, failure), report));
   else if (applied)
-    fmt::print("{} (history entry {}){}\n", done, index, told_of.unchanged ? "; nothing has changed" : "");
+    fmt::print("{} (history entry {}){}\n", printable(done, "\n"), index,
+               told_of.unchanged ? "; nothing has changed" : "");
   else if (failure == refusal::none)
     fmt::print("Nothing to do: {}\n", outcome);
   else

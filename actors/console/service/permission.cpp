@@ -38,23 +38,23 @@ void with_configurations(caller_actor* self, const std::function<void(cluster::c
 void with_permission(caller_actor* self, const request& asked, answer_to then) {
   auto needed = need_of(asked);
   if (self->state.may_all || std::holds_alternative<may_look>(needed)) return then({});
-  with_configurations(self, [self, needed, what = told(asked),
-                             then = std::move(then)](const cluster::configurations_are& configured) {
-    auto& state = self->state;
-    const bool kept = has(configured.level, feature::denied_requests); // the history can record a refusal
-    self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, granted(configured, needed)})
-        .then(
-            [self, needed, what, then, kept](const caller_known& known) {
-              self->state.user = known.name;
-              if (known.granted) return then({});
-              self->send(self->state.set.console, refused_order{known.name, what, kept});
-              then(refusal_of(known.name, needed));
-            },
-            [then](const caf::error&) {
-              then("cannot check your permissions: the user and group lookup is not responding. Run the command as "
-                   "root.");
-            });
-  });
+  with_configurations(
+      self, [self, needed, what = told(asked), then = std::move(then)](const cluster::configurations_are& configured) {
+        auto& state = self->state;
+        const bool kept = has(configured.level, feature::denied_requests); // the history can record a refusal
+        self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, granted(configured, needed)})
+            .then(
+                [self, needed, what, then, kept](const caller_known& known) {
+                  self->state.user = known.name;
+                  if (known.granted) return then({});
+                  self->send(self->state.set.console, refused_order{known.name, what, kept});
+                  then(refusal_of(known.name, needed));
+                },
+                [then](const caf::error&) {
+                  then("cannot check your permissions: the user and group lookup is not responding. Run the command as "
+                       "root.");
+                });
+      });
 }
 
 } // namespace troupe::console

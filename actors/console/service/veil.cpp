@@ -18,7 +18,8 @@ struct veil {
     text = cut(known.masked(text), room > max_noted ? std::max(room, max_shown) : room);
   }
   void hide_value(std::string& of_attribute) const {
-    of_attribute = cut(known.masked_values_in(of_attribute), std::max(of_attribute.size(), command::max_attribute_value));
+    of_attribute =
+        cut(known.masked_values_in(of_attribute), std::max(of_attribute.size(), command::max_attribute_value));
   }
   void hide(finding& f) const {
     hide(f.result);

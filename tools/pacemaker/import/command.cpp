@@ -2,6 +2,7 @@
 
 #include "conf/timers.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/import/corosync.hpp"
@@ -21,7 +22,7 @@ namespace troupe::pacemaker::import_cib {
 namespace {
 
 int fail(const std::string& sentence) {
-  std::cerr << "troupe import-cib: " << sentence << "\n";
+  std::cerr << "troupe import-cib: " << printable(sentence, "\n") << "\n";
   return 1;
 }
 

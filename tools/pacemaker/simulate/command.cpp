@@ -4,6 +4,7 @@
 #include "conf/saved_text.hpp"
 #include "conf/system_hosts.hpp"
 #include "conf/toml/nearest.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/cib_of.hpp"
@@ -28,8 +29,12 @@ namespace troupe::pacemaker::simulate {
 
 namespace {
 
+std::string shown(const std::string& text) {
+  return printable(text, "\n\t");
+}
+
 int fail(const std::string& sentence) {
-  std::cerr << "troupe simulate: " << sentence << "\n";
+  std::cerr << "troupe simulate: " << shown(sentence) << "\n";
   return 1;
 }
 
@@ -102,16 +107,16 @@ int explain(const arguments& args, const pacemaker::input& in, const pacemaker::
     answers.push_back(why_json(in, o, name));
     if (answers.back()["primitives"].empty()) return fail(fmt::format("{}: there is no instance with that number", name));
   }
-  std::cout << (args.json ? answers.dump(2) + "\n" : text);
+  std::cout << (args.json ? printable_json(answers.dump(2)) + "\n" : shown(text));
   return 0;
 }
 
 void print(pacemaker::input in, const pacemaker::outcome& o) {
   std::cout << "Current cluster status:\n"
-            << (in.ticket_dependencies.empty() ? status_text(in, o.state, true) : reported_text(in, true));
-  std::cout << "\nTransition Summary:\n" << summary_text(in, o);
-  std::cout << "\nExecuting Cluster Transition:\n" << execution_text(in, o);
-  std::cout << "\nRevised Cluster Status:\n" << reported_text(pacemaker::execute(std::move(in), o), false);
+            << shown(in.ticket_dependencies.empty() ? status_text(in, o.state, true) : reported_text(in, true));
+  std::cout << "\nTransition Summary:\n" << shown(summary_text(in, o));
+  std::cout << "\nExecuting Cluster Transition:\n" << shown(execution_text(in, o));
+  std::cout << "\nRevised Cluster Status:\n" << shown(reported_text(pacemaker::execute(std::move(in), o), false));
 }
 
 // Memory that was freed is used again soon: to give it back to the system and touch it anew would cost more than
@@ -128,7 +133,7 @@ int simulate(const arguments& args) {
   keep_freed_memory();
   auto imported = args.config.empty() ? load_cib(args) : load_config(args);
   if (!imported) return fail(imported.error().text);
-  for (auto& w : imported->warnings) std::cerr << "warning: " << w << "\n";
+  for (auto& w : imported->warnings) std::cerr << "warning: " << shown(w) << "\n";
   auto& in = imported->input;
   if (auto supposed = suppose(in, args); !supposed) return fail(supposed.error().text);
   if (auto fine = known(in, args.why); !fine) return fail(fine.error().text);
@@ -139,7 +144,7 @@ int simulate(const arguments& args) {
     all["warnings"] = imported->warnings;
     all["current"] = in.ticket_dependencies.empty() ? status_json(in, outcome.state, true) : reported_json(in, true);
     all["revised"] = reported_json(pacemaker::execute(std::move(in), outcome), false);
-    std::cout << all.dump(2) << "\n";
+    std::cout << printable_json(all.dump(2)) << "\n";
   } else {
     print(std::move(in), outcome);
   }

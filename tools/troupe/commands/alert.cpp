@@ -4,6 +4,7 @@
 #include "agents/ocf/cluster_commands.hpp"
 #include "conf/agent_environment.hpp"
 #include "conf/secrets.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/troupe/catalog/alert_command.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/run_briefly.hpp"
@@ -59,7 +60,7 @@ int show(const options& o, const std::vector<line>& all) {
   for (const auto& l : all) {
     well = well && l.failure.empty();
     auto whom = l.recipient.empty() ? l.alert : l.alert + " to " + l.recipient;
-    if (!o.talk.json) std::printf("%s: %s\n", whom.c_str(), l.failure.empty() ? "sent" : l.failure.c_str());
+    if (!o.talk.json) std::printf("%s\n", printable(whom + ": " + (l.failure.empty() ? "sent" : l.failure)).c_str());
     json.push_back({{"alert", l.alert}, {"recipient", l.recipient}, {"told", l.failure.empty()}, {"why", l.failure}});
   }
   if (o.talk.json) print(json);

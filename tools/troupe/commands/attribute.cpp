@@ -1,6 +1,7 @@
 // troupe attribute: what operators say of nodes, for locations and agents to go by.
 #include "actors/fencing/slowest_off.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -44,7 +45,8 @@ int note(const options& o) {
                       ", with a unit and without --until-reboot. Example: troupe attribute set " + first + " " +
                       o.name + " 45s");
   }
-  const auto now = sets ? " is " + o.value : std::string(" is unset; the configured value applies, if there is one");
+  const auto now =
+      sets ? " is " + printable(o.value) : std::string(" is unset; the configured value applies, if there is one");
   // Orders, as they are in the operator's name; what agents note is in that of their node.
   std::vector<named_order> orders;
   for (const auto& node : o.nodes) {

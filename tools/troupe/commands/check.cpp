@@ -7,6 +7,7 @@
 #include "conf/saved_text.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/console/conflict_text.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -46,7 +47,7 @@ std::string asked_text(const agent_check& asked) {
 void print_text(const std::string& file, const conf::checked& answer, const agent_check& asked) {
   const auto& found = answer.found;
   auto kind = answer.kind ? std::string(conf::name_of(*answer.kind)) + " file, " : std::string();
-  std::printf("%s%s: %s%s, %s%s\n", found.text(file).c_str(), file.c_str(), kind.c_str(),
+  std::printf("%s%s: %s%s, %s%s\n", found.text(file).c_str(), printable(file).c_str(), kind.c_str(),
               counted(found.errors(), "error").c_str(), counted(found.warnings(), "warning").c_str(),
               asked_text(asked).c_str());
 }
@@ -61,7 +62,7 @@ void print_json(const std::string& file, const conf::checked& answer, const agen
   out["diagnostics"] = json_of(answer.found);
   out["agents"] = {{"compared", asked.checked}, {"not_compared", asked.not_checked}};
   // A file's name need not be UTF-8, JSON must be.
-  std::printf("%s\n", out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace).c_str());
+  std::printf("%s\n", printable_json(out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace)).c_str());
 }
 
 // As Linux tells its processors' flags. Its host can pause it, and its watchdog with it.

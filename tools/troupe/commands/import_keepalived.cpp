@@ -1,6 +1,7 @@
 // troupe import-keepalived FILE...: Keepalived's configuration as sections of cluster.toml. Talks to no daemon.
 #include "conf/file.hpp"
 #include "conf/saved_text.hpp"
+#include "messages/types/printable.hpp"
 #include "tools/keepalived/report.hpp"
 #include "tools/troupe/commands.hpp"
 
@@ -22,7 +23,7 @@ struct options {
 };
 
 int stop(const std::string& why, exit_status status = bad) {
-  fmt::print(stderr, "troupe import-keepalived: {}\n", why);
+  fmt::print(stderr, "troupe import-keepalived: {}\n", printable(why, "\n"));
   return status;
 }
 
@@ -63,7 +64,7 @@ int run(const options& o) {
     std::fwrite(text.data(), 1, text.size(), stdout);
   }
   fmt::print(stderr, "{}\nWhen Keepalived no longer runs on any node, run `troupe apply --add {}`.\n",
-             keepalived::summary(converted), to_file ? o.output : "FILE");
+             printable(keepalived::summary(converted), "\n"), to_file ? o.output : "FILE");
   return good;
 }
 

@@ -4,6 +4,7 @@
 #include "conf/file.hpp"
 #include "conf/secrets.hpp"
 #include "messages/promotion.hpp"
+#include "tools/client/read_only.hpp"
 #include "tools/client/ssh.hpp"
 #include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/facts_text.hpp"
@@ -97,6 +98,7 @@ agents::command in_shell(std::vector<std::string> words, const std::string& scri
   c.arguments.insert(c.arguments.end(), words.begin(), words.end());
   const char* home = std::getenv("HOME"); // of ssh
   c.environment = {{"PATH", agents::default_path}, {"LC_ALL", "C.UTF-8"}, {"HOME", home == nullptr ? "/" : home}};
+  c.environment[read_only_variable] = "1";
   return c;
 }
 
