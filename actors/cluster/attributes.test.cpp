@@ -1,5 +1,6 @@
 #include "actors/cluster/attributes.hpp"
 
+#include "actors/cluster/decisive_attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 
@@ -317,6 +318,19 @@ TEST_CASE("a probe that finds it failed while promoted counts as promoted [K2]")
   c.report("n1", {command::probed{resource_name{"redis"}, 0, command::finding::failed, command::exit_failed_promoted}});
   CHECK(c.held("redis", "n1")->role == config::role::promoted);
   CHECK(c.act(config::action::promote, "redis", "n2") == refusal::would_promote_twice);
+}
+
+TEST_CASE("only an attribute that can decide something needs a new plan") {
+  auto configuration = test::three_nodes();
+  configuration.locations.push_back({"db", {}, score{10}, "ping > 0"});
+  configuration.colocations.push_back({"db", {}, "redis", {}, score{10}, "rack"});
+  test::script c(configuration);
+  c.assemble();
+  for (const std::string name : {"load", "ping", "rack", "master-redis", "#health-disk", "slowest-off"}) {
+    const auto before = digest_for_plans(c.s);
+    REQUIRE(c.say(command::attributes{{{node_name{"n1"}, command::lifetime::forever, name, "1"}}}) == refusal::none);
+    CHECK_MESSAGE((digest_for_plans(c.s) == before) == (name == "load"), name);
+  }
 }
 
 } // namespace troupe::cluster::attributes_test

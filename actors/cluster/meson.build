@@ -47,6 +47,7 @@ kernel_sources += files(
   'rules/rules_readiness.cpp',
   'rules/failure_counts.cpp',
   'rules/outdated_failures.cpp',
+  'decisive_attributes.cpp',
   'former_orders.cpp',
   'earlier_orders.cpp',
   'wait_graph.cpp',

@@ -1,5 +1,6 @@
 #include "actors/operations/request_warnings.hpp"
 
+#include "actors/cluster/decisive_attributes.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/request_effect.hpp"
@@ -55,6 +56,13 @@ std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& t
   return out;
 }
 
+bool decides_nothing(const cluster::state& s, const command::body& what) {
+  const auto* set = std::get_if<command::attributes>(&what);
+  if (set == nullptr) return false;
+  const cluster::decisive_attributes decisive(s);
+  return std::ranges::none_of(set->items, [&](const auto& item) { return decisive.contains(item.name); });
+}
+
 std::vector<explained_cause> with_texts(const std::vector<cause>& all) {
   std::vector<explained_cause> out;
   out.reserve(all.size());
@@ -77,7 +85,7 @@ bool may_have_cost(const command::body& what) {
 std::vector<explained_cause> warnings_for(const cluster::state& s, const command::command& asked,
                                           const observations& seen) {
   using namespace warning_detail;
-  if (!may_have_cost(asked.what)) return {};
+  if (!may_have_cost(asked.what) || decides_nothing(s, asked.what)) return {};
   auto after = s;
   const auto tried = cluster::apply_request(after, asked);
   if (tried.done.answer.refused != refusal::none || tried.unchanged) return {};

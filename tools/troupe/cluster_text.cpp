@@ -62,7 +62,7 @@ using namespace cluster_text_detail;
 
 // Whatever is wrong with the daemon, the request that follows will say it.
 console::agent_folders daemon_agent_folders(const talk_options& o) {
-  const auto status = answer_to<console::node_status>(o, console::ask_status{});
+  const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
   return status ? status->agents : console::agent_folders{};
 }
 

@@ -15,6 +15,7 @@
 #include "agents/runner/runner.hpp"
 #include "agents/secret_processes.hpp"
 #include "conf/membership/local_files.hpp"
+#include "tools/trouped/free_memory.hpp"
 #include "tools/trouped/keyring.hpp"
 #include "tools/trouped/late_addresses.hpp"
 #include "tools/trouped/name_lists.hpp"
@@ -247,10 +248,12 @@ result<ending> run(settings what, env::posix_log& log) {
   // The event loop shares a mutex with each of these threads, so they need its priority.
   env::disk_space_reader data_space;
   env::pacemaker_reader pacemaker;
+  std::jthread memory_release;
   ours.over_others([&] {
     log.start_writer();
     data_space = env::watch_disk_space(what.data);
     pacemaker = env::watch_pacemaker();
+    memory_release = release_free_memory(ours.locks_all() && what.instance.empty()); // a witness has given up root
   });
   result<std::unique_ptr<env::posix_disk>> disk = failure("not opened");
   ours.over_others([&] { disk = env::posix_disk::open(what.data); });

@@ -1,6 +1,7 @@
 # The daemon.
 daemon_sources += files(
   'daemon.cpp',
+  'free_memory.cpp',
   'keyring.cpp',
   'late_addresses.cpp',
   'main.cpp',

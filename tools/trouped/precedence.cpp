@@ -47,6 +47,7 @@ void precedence::lock_memory() {
   bool all = may_lock_without_limit();
   if (::mlockall(MCL_CURRENT | MCL_ONFAULT | (all ? MCL_FUTURE : 0)) != 0)
     return lacks(all ? "memory is not locked" : "memory is not locked because of RLIMIT_MEMLOCK", errno);
+  locks_all_ = all;
   if (!all) lacks("new memory is not locked because of RLIMIT_MEMLOCK", 0);
 }
 

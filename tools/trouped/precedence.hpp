@@ -4,8 +4,9 @@
 // - Memory is locked, so the daemon never waits for swap. Pages are locked on first use, so unused stacks cost nothing,
 //   but code that has never run is still read from disk once. Locking everything would triple the memory use.
 // - The OOM killer chooses any other process first.
-// - The event loop, the journal and the process runner have real-time priority (SCHED_RR; sched(7)). Linux reserves 5% of each second for
-//   other threads. Worker threads have normal priority, because a plan may be late but an answer may not.
+// - The event loop, the journal and the process runner have real-time priority (SCHED_RR; sched(7)). Linux reserves 5%
+//   of each second for other threads. Worker threads have normal priority, because a plan may be late but an answer may
+//   not.
 // - The limit of open files is raised, to allow a stream to each of a thousand nodes.
 //
 // All but the last need root. Rejected: the same settings in the systemd unit. Resources would inherit them, and a
@@ -34,6 +35,8 @@ public:
   [[nodiscard]] const std::string& usual_score() const { return usual_score_; }
   // The limit of open files for child processes. 0: the same as the daemon's.
   [[nodiscard]] std::uint64_t usual_files() const { return usual_files_; }
+  // All memory is locked, also future memory.
+  [[nodiscard]] bool locks_all() const { return locks_all_; }
   // For the log: the settings that failed, with their causes. Empty: none failed.
   [[nodiscard]] std::string missing() const;
 
@@ -43,6 +46,7 @@ private:
   void open_many();
   void lacks(const std::string& what, int error_number);
 
+  bool locks_all_ = false;
   std::string usual_score_;
   std::uint64_t usual_files_ = 0;
   std::vector<std::string> missing_;

@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/survival_check.hpp"
 
+#include "actors/cluster/decisive_attributes.hpp"
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/node_findings.hpp"
@@ -81,7 +82,7 @@ stamp forecast_expiry(const cluster::state& s, stamp now) {
 
 survival survival_check::of(const cluster::state& s, const own_knowledge& known, stamp now) {
   auto faults = read_faults_(s, known);
-  auto state = s.content();
+  auto state = cluster::digest_for_plans(s);
   {
     std::lock_guard lock(mutex_);
     if (last_ && last_->state == state && last_->faults == faults && now < last_->expires) return last_->result;

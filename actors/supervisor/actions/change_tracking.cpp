@@ -210,9 +210,14 @@ std::vector<advice> readiness::take(const cluster::state& s) {
     out.push_back(std::move(one));
   }
   if (skips_unaffected_) sees.swap_answers(stays_, stops_);
-  if (s.model().has_priorities())
-    std::ranges::stable_sort(out, std::greater{}, [&](const advice& a) { return s.model().priority_of(a.resource); });
-  return out;
+  if (!s.model().has_priorities()) return out;
+  std::vector<std::pair<std::int32_t, std::size_t>> ranked; // each name is looked up only once
+  for (std::size_t i = 0; i < out.size(); ++i) ranked.emplace_back(-s.model().priority_of(out[i].resource), i);
+  std::ranges::sort(ranked);
+  std::vector<advice> sorted;
+  sorted.reserve(out.size());
+  for (const auto& [rank, i] : ranked) sorted.push_back(std::move(out[i]));
+  return sorted;
 }
 
 } // namespace troupe::supervisor

@@ -3,6 +3,7 @@
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/conditions.hpp"
+#include "actors/cluster/decisive_attributes.hpp"
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/evacuation.hpp"
 #include "actors/cluster/failure_pauses.hpp"
@@ -13,7 +14,6 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/supervisor/placement/first_results.hpp"
 #include "messages/config/companions.hpp"
-#include "messages/config/ticket.hpp"
 #include "messages/types/assert.hpp"
 
 #include <algorithm>
@@ -74,10 +74,7 @@ void placing::know(const cluster::state& s) {
   machines_.clear();
   for (auto& n : c.nodes)
     if (!n.runs_in.empty()) machines_.insert(n.runs_in);
-  spoken_of_ = cluster::spoken_of(c.locations);
-  for (auto& t : c.tickets) spoken_of_.insert(config::ticket_attribute(t.name));
-  for (auto& l : s.model().colocations())
-    if (!l.rule.by.empty()) spoken_of_.insert(l.rule.by);
+  spoken_of_ = cluster::attributes_in_constraints(s);
   turns_at_ = cluster::locations_change_at(s);
 }
 
