@@ -110,7 +110,7 @@ struct alone {
   std::size_t failed = 0; // stops
   std::vector<instance> stopped{};
   env::log_kind trigger{};
-  std::set<resource_name> kept{}; // addresses that the plan omits, because they are served without quorum
+  std::set<resource_name> kept{}; // omitted: addresses that need no quorum, and what unmanaged resources need
 
   [[nodiscard]] bool is_partial() const { return !kept.empty() || plan.has_spared(); }
 };

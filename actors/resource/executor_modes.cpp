@@ -101,8 +101,9 @@ void stop_by_itself(executor_actor* self, const std::vector<holding>& held, env:
 
 void be_alone(executor_actor* self, env::log_kind trigger, std::string why, bool for_ever) {
   auto& state = self->state;
-  const auto all = for_ever ? state.view->holdings() : state.view->to_stop_alone();
-  const bool may_keep = !for_ever && state.stops_all == executor_state::final_stop::none;
+  const bool is_shutdown = state.stops_all != executor_state::final_stop::none;
+  const auto all = for_ever ? state.view->holdings() : state.view->to_stop_alone(true);
+  const bool may_keep = !for_ever && !is_shutdown;
   const auto stopped = may_keep ? to_stop_without_quorum(self) : all;
   stop_by_itself(self, stopped, trigger, std::move(why), for_ever);
   auto& kept = std::get<alone>(state.mode).kept;

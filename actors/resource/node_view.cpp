@@ -523,15 +523,19 @@ bool node_view::left_alone(const holding& one) const {
   return !one.how.definition->managed || maintained(one.what.resource);
 }
 
-std::vector<holding> node_view::to_stop_alone() const {
+std::vector<holding> node_view::to_stop_alone(bool is_shutdown) const {
   auto out = holdings();
   auto runs_well = [this](const holding& one) { return held(one.what) && cluster::runs_well(*held(one.what)); };
   std::set<resource_name> unmanaged;
   for (auto& one : out)
-    if (left_alone(one) && runs_well(one)) unmanaged.insert(one.what.resource);
+    if (!is_shutdown && left_alone(one) && runs_well(one)) unmanaged.insert(one.what.resource);
   auto awaited = unmanaged.empty() ? unmanaged : held_by_unmanaged(model(), unmanaged);
   std::erase_if(out, [&](const holding& one) {
-    bool must_stop = is_released_by_time(*one.how.definition) || config::is_address(*one.how.definition);
+    auto names_it = [&](const config::ticket& t) {
+      return t.what == one.what.resource.text || t.what == model().group_of(one.what.resource);
+    };
+    bool must_stop = is_released_by_time(*one.how.definition) || config::is_address(*one.how.definition) ||
+                     std::ranges::any_of(configuration().tickets, names_it);
     return left_alone(one) || (awaited.contains(one.what.resource) && runs_well(one) && !must_stop);
   });
   return out;

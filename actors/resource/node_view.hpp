@@ -79,7 +79,7 @@ public:
   void forget_taken() { taken_from_us_.clear(); }
   // Of these, what this node stops when it hears no leader: not what is left alone (maintenance, or managed = false).
   // Nor what such a resource depends on. But both if the others may take it for dead by time alone, counting on its end.
-  [[nodiscard]] std::vector<holding> to_stop_alone() const;
+  [[nodiscard]] std::vector<holding> to_stop_alone(bool is_shutdown = false) const; // a shutdown keeps no dependency
   // The log, as far as it is known here, has an earlier boot of this machine and not this one. So the cluster has started
   // nothing here.
   [[nodiscard]] bool booted_anew() const;

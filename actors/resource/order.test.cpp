@@ -115,14 +115,20 @@ TEST_CASE("without quorum: the dependency of an unmanaged resource keeps running
     config.resources[0].accepts.insert(config::proof_kind::watchdog);
     stopped = 1;
   }
+  SUBCASE("it needs a ticket") {
+    config.tickets.push_back({"site", "db"});
+    stopped = 1;
+  }
   cluster::test::script c(config);
   c.assemble();
+  c.operator_says(command::ticket_set{"site", command::ticket_state::granted});
   c.run("db", "n1");
   c.run("redis", "n1");
   c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "redis"});
   node_view view{node_name{"n1"}, boot_id{cluster::test::mark(1)}};
   view.take(c.s);
   CHECK(view.to_stop_alone().size() == stopped);
+  CHECK(view.to_stop_alone(true).size() == 1);
 }
 
 TEST_CASE("without quorum: the orders of an earlier configuration apply, unless the active one contradicts them") {

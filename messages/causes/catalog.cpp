@@ -50,7 +50,7 @@ constexpr row rows[] = {
      "the link between {pair} is down: without {node} they have no quorum, and one may fence the other. Fix the link "
      "first"},
     {cause_kind::cannot_move, "cannot-move",
-     "{resource} cannot be moved off {node}: it is in maintenance, unmanaged or blocked. Run `troupe why {resource}`"},
+     "{node} cannot be emptied: {resource} is in maintenance, unmanaged or blocked. Run `troupe why {resource}`"},
     {cause_kind::last_copy, "last-copy",
      "no other node can take over {resources} from {node}{blocked}. Run `troupe plan --standby "
      "{node}` for details, or stop {resources} first"},

@@ -1,4 +1,5 @@
 // Decides whether an instance keeps running, from its own state and that of its dependencies.
+#include "actors/cluster/conditions.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/restart_pauses.hpp"
 #include "actors/cluster/restarts.hpp"
@@ -6,6 +7,7 @@
 #include "actors/supervisor/actions/situation.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace troupe::supervisor {
 
@@ -72,6 +74,14 @@ const edge* situation::lost_support(const resource_name& r, const node_name& n, 
   return nullptr;
 }
 
+// Another site may get the ticket, so nothing may delay this stop or demotion.
+static bool lacks_ticket(const cluster::state& s, const resource_name& r, bool is_promoted) {
+  const auto missed = cluster::missed_tickets(s);
+  return std::ranges::any_of(std::array{r.text, cluster::group_of(s, r)}, [&](const std::string& name) {
+    return missed.contains({name, false}) || (is_promoted && missed.contains({name, true}));
+  });
+}
+
 bool situation::is_intact(const cell& asked) {
   const auto is_promoted = [this](const resource_name& r, const node_name& n) {
     return holder(r, n)->role == role::promoted;
@@ -85,6 +95,7 @@ bool situation::is_intact(const cell& asked) {
   const auto begin = [&](const cell& at, auto ask) -> std::optional<bool> {
     const auto* h = holder(at.resource, at.node);
     if (!h || !cluster::runs_well(*h) || !cluster::is_present(*cluster::member_of(s_, at.node))) return false;
+    if (managed(at.resource, at.node) && lacks_ticket(s_, at.resource, h->role == role::promoted)) return false;
     for (auto& e : known_.predecessors(at.resource))
       for (auto& n : counts(e, at) ? nodes_of(e, at) : std::vector<node_name>{}) ask({e.other, 0, n});
     return std::nullopt;

@@ -102,6 +102,21 @@ TEST_CASE("an unmanaged dependent does not delay a recovery") {
   CHECK(c.settle() == lines{"stop vip n1", "stop fs n1", "start fs n1", "start vip n1"});
 }
 
+TEST_CASE("an unmanaged dependent does not delay the stop of a resource that has lost its ticket") {
+  auto config = as_chain();
+  config.tickets.push_back({"site", "fs"});
+  planned c(config);
+  c.operator_says(command::ticket_set{"site", command::ticket_state::granted});
+  c.note();
+  for (const auto* r : {"fs", "vip", "db"}) c.assign(r, {"n1"});
+  c.settle();
+  maintain(c, "db");
+  c.operator_says(command::ticket_set{"site", command::ticket_state::revoked});
+  c.note();
+  c.assign("fs", {});
+  CHECK(c.settle() == lines{"stop vip n1", "stop fs n1"});
+}
+
 TEST_CASE("an instance that others could replace still waits for a leaving dependent on its node") {
   auto config = of({plain("app"), plain("data"), plain("spare")});
   config.orders = {ordered("data", "app")};

@@ -57,6 +57,26 @@ resource_names tied_to(const config::cluster& c, resource_names resources) {
   return resources;
 }
 
+resource_names ordered_before(const config::cluster& c, const resource_names& resources) {
+  resource_names found;
+  auto follow = [&](const std::string& then, const std::string& first) {
+    auto holds = [&](const auto& r) { return resources.contains(r) || found.contains(r); };
+    if (std::ranges::none_of(members_of(c, then), holds)) return;
+    for (auto& r : members_of(c, first)) found.insert(r);
+  };
+  for (std::size_t known = SIZE_MAX; std::exchange(known, found.size()) != found.size();) {
+    for (const auto& g : c.groups)
+      for (std::size_t i = 1; i < g.members.size() && !g.numbered; ++i)
+        follow(g.members[i].text, g.members[i - 1].text);
+    for (const auto& o : c.orders) {
+      if (o.kind != config::order_kind::mandatory || !o.symmetrical) continue;
+      follow(o.then, o.first);
+      for (const auto& other : o.or_first) follow(o.then, other);
+    }
+  }
+  return found;
+}
+
 resource_names affected_by_requests(const cluster::state& s) {
   resource_names affected;
   bool fewer_nodes = false;

@@ -14,6 +14,9 @@ using resource_names = std::set<std::string>;
 // dependent that cannot stop also blocks the restart of what it depends on.
 [[nodiscard]] resource_names tied_to(const config::cluster& c, resource_names resources);
 
+// The resources whose stop waits for one of these, through groups and mandatory, symmetrical orders.
+[[nodiscard]] resource_names ordered_before(const config::cluster& c, const resource_names& resources);
+
 // The resources that the operators' present requests may stop, move or keep from starting.
 [[nodiscard]] resource_names affected_by_requests(const cluster::state& s);
 

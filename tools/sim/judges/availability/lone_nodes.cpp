@@ -161,7 +161,7 @@ private:
       resource_names hands_off; // the stops of their dependencies wait for them
       for (auto& slice : m.runs)
         if (is_hands_off(after, slice, name_of(who))) hands_off.insert(slice);
-      if (!hands_off.empty()) hands_off = tied_to(*configuration(), std::move(hands_off));
+      if (!hands_off.empty()) hands_off.merge(ordered_before(*configuration(), hands_off));
       for (auto& slice : m.runs)
         if (hands_off.contains(slice) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
     }
