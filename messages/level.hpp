@@ -9,7 +9,7 @@
 
 namespace troupe {
 
-inline constexpr std::uint32_t known_level = 11; // the highest level that this program supports
+inline constexpr std::uint32_t known_level = 12; // the highest level that this program supports
 
 // The value of a feature is the level that introduced it, so features of the same level compare equal.
 enum class feature : std::uint32_t {
@@ -160,6 +160,8 @@ enum class feature : std::uint32_t {
   address_neighbours = 11, // nodes report whom they reach on the network of an address, and who else answers for it
   lone_holders = 11, // an address is served without quorum in a pair, and after graceful shutdowns
   required_tracks = 11, // track keys `required` and `nodes`; a check must leave no process behind
+
+  lasting_failed_starts = 12, // failed starts outlast `failure-timeout` until the resource runs again
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -53,7 +53,7 @@ READS_CONSTRAINTS = (
     "actors/scheduler/native/hard_rules.cpp",
     # The engine has its own colocations, and these files translate to and from them.
     "actors/scheduler/engine/", "actors/scheduler/native/placement_facts.cpp", "actors/scheduler/native/node_facts.cpp",
-    "actors/scheduler/native/explain.cpp", "actors/scheduler/native/verification.cpp")
+    "actors/scheduler/native/explain.cpp")
 # A room includes only from itself and from the rooms below it.
 BELOW = {
     "messages": {"messages"},

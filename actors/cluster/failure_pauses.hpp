@@ -9,11 +9,18 @@
 namespace troupe::cluster {
 
 inline constexpr std::uint32_t tries_before_giving_way = 3;
+inline constexpr std::uint32_t max_disturbing_tries = 12; // on all nodes, until the resource has been healthy again
 inline constexpr std::chrono::seconds first_failure_pause = std::chrono::minutes{5};
 inline constexpr std::chrono::seconds longest_failure_pause = std::chrono::hours{24};
 
 inline std::uint32_t failed_tries(const failures& f) {
   return std::max(f.failed_starts, f.failed_promotes);
+}
+
+// `failure-timeout` has reset the fail count, and only the failed starts are remembered
+// (feature::lasting_failed_starts).
+inline bool has_expired(const failures& f) {
+  return f.count == 0 && f.failed_starts > 0;
 }
 
 inline stamp failure_pause_end(const failures& f) {

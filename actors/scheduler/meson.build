@@ -20,9 +20,12 @@ engine_sources += files(
   'repair/pruning.cpp',
   'repair/costs.cpp',
   'repair/search.cpp',
+  'repair/protection.cpp',
+  'repair/evictions.cpp',
   'repair/goals.cpp',
   'repair/staying.cpp',
   'repair/waiting.cpp',
   'repair/repair.cpp',
   'repair/conflict.cpp',
+  'repair/offer.cpp',
 )

@@ -54,6 +54,7 @@ placement_model_sources = files(
 sim_core_sources += placement_model_sources
 brute_force_sources = placement_model_sources + files(
   'testing/brute_force/judge.cpp',
+  'testing/brute_force/protection.cpp',
   'testing/brute_force/driver.cpp',
 )
 unit_tests += [['supervisor', brute_force_sources + files(

@@ -70,6 +70,7 @@ import_sources += files(
   'import/draft_operations.cpp',
   'import/draft_resources.cpp',
   'import/draft_constraints.cpp',
+  'import/draft_priorities.cpp',
   'import/draft_devices.cpp',
   'import/draft_instance_ha.cpp',
   'import/draft_storage.cpp',

@@ -4,7 +4,9 @@
 #include "actors/cluster/restarts.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
+#include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/rules/lasting_stops.hpp"
 #include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
@@ -396,7 +398,17 @@ static bool promoted_elsewhere(const state& s, const failure_key& key) {
   return any;
 }
 
+// Otherwise the node would count as untried after each expiry, and healthy resources would move there again and again.
+static bool keeps_failed_starts(const state& s, const failure_key& key, const failures& f) {
+  if (!s.has(feature::lasting_failed_starts) || f.failed_starts == 0 || !f.unrecovered) return false;
+  bool serves = false;
+  for_each_holder_of(s, key.resource, [&](const holder_key&, const holder& h) { serves = serves || is_ready(h); });
+  return !serves;
+}
+
 std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const failures& f) {
+  if (s.has(feature::lasting_failed_starts) && has_expired(f))
+    return keeps_failed_starts(s, key, f) ? std::nullopt : std::optional(f.last);
   auto* configured = standing_of(s, key.resource);
   auto* defined = configured ? definition_of(s, key.resource, configured->defined_at) : nullptr;
   if (!defined || !defined->failure_timeout) return std::nullopt;
@@ -412,8 +424,20 @@ refusal check(const state&, const provenance&, const command::tick&) { return re
 void effect(transaction& t, const provenance&, const command::tick&) {
   auto now = t.now().now();
   end_expired_claims(t);
-  for (auto& [key, found] : std::map(t.now().all<failure_key>()))
-    if (auto ends = forgotten_at(t.now(), key, found.value); ends && *ends <= now) t.erase(key);
+  for (auto& [key, found] : std::map(t.now().all<failure_key>())) {
+    const auto& f = found.value;
+    if (auto ends = forgotten_at(t.now(), key, f); !ends || *ends > now) continue;
+    if (!keeps_failed_starts(t.now(), key, f))
+      t.erase(key);
+    else
+      t.put(key, {.last = f.last,
+                  .exit_code = f.exit_code,
+                  .note = f.note,
+                  .failed_starts = f.failed_starts,
+                  .operation = f.operation,
+                  .output = f.output,
+                  .unrecovered = true});
+  }
 }
 
 } // namespace troupe::cluster::rules

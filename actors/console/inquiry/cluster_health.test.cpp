@@ -136,6 +136,37 @@ TEST_CASE("health: a search that has reached its limit") {
   CHECK(w.at(found[0].resource.text.c_str()) == "-");
 }
 
+TEST_CASE("health: a move that the cluster declines is offered with its command") {
+  using namespace scheduler::native_fixture;
+  const std::pair<finding_kind, std::string> offers[] = {
+      {finding_kind::move_would_help, "troupe move db n1"},
+      {finding_kind::ban_would_help, "troupe ban db n2"},
+      {finding_kind::switchover_would_help, "troupe switchover db n1"}};
+  for (const auto& offer : offers) {
+    const bool is_primary = offer.first == finding_kind::switchover_would_help;
+    auto configuration = cluster_of(2, {plain("db"), plain("report")});
+    auto& important = configuration.resources[0];
+    important.priority = 10;
+    if (offer.first == finding_kind::ban_would_help) important.stickiness = score::infinity();
+    if (is_primary) important.promotable.emplace().score = 10;
+    if (is_primary) important.target = config::role::promoted;
+    configuration.locations = {prefers("report", "n1", -score::limit)};
+    configuration.colocations = {with("report", "db", -score::limit)};
+    if (is_primary) configuration.colocations[0].with_role = config::role::promoted;
+    scheduler::native_fixture::world w(configuration);
+    w.direct(directive_kind::standby, "n1");
+    w.commit();
+    w.lift(directive_kind::standby, "n1");
+    w.commit();
+    std::vector<finding> found;
+    add_placement_findings(found, w.log.s, services_of(w.log.s, w.log.clock));
+    REQUIRE(found.size() == 1);
+    CHECK(found[0].kind == offer.first);
+    CHECK(found[0].resource.text == "report");
+    CHECK(found[0].next_command == offer.second);
+  }
+}
+
 TEST_CASE("health: a stop that cannot be launched is not overdue") {
   shop c;
   c.direct(directive_kind::target_role, "db");

@@ -95,7 +95,7 @@ static void add_unrecovered(cluster_status& out, const cluster::state& s) {
     add(out.findings, {.kind = f.failed_starts > 0 ? finding_kind::start_failed : finding_kind::resource_failed,
                        .node = row->first.node,
                        .resource = resource,
-                       .count = f.count,
+                       .count = f.count > 0 ? f.count : f.failed_starts,
                        .exit_code = f.exit_code,
                        .result = agents::ocf::exit_text(f.exit_code),
                        .cause = cluster::failure_detail(f)});

@@ -231,7 +231,7 @@ private:
     for (auto& [key, found] : s_.all<failure_key>()) {
       auto& f = found.value;
       auto* configured = cluster::standing_of(s_, key.resource);
-      if (!is_joined(key.node) || !configured) continue;
+      if (!is_joined(key.node) || !configured || f.count == 0) continue;
       auto* d = cluster::definition_of(s_, key.resource, configured->defined_at);
       auto threshold = d->failure_threshold, of_promoted = d->promotable ? d->promotable->failure_threshold : 0;
       auto report = [&, &at = key](finding_kind kind) {

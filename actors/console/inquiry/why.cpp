@@ -11,6 +11,7 @@
 #include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/failure_outputs.hpp"
+#include "actors/console/inquiry/placement_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/scheduler/native/explain.hpp"
@@ -232,8 +233,9 @@ private:
                     : fmt::format(" (no longer configured; run `troupe cleanup {}` to clear it)", r.text);
     for (auto& [key, f] : s_.all<cluster::failure_key>())
       if (key.resource == r) {
+        const auto times = f.value.count > 0 ? f.value.count : f.value.failed_starts; // the count may have expired
         say(fmt::format("{} failed {} on {}, last {}{}{}", r.text,
-                        f.value.count == 1 ? "once" : fmt::format("{} times", f.value.count), key.node.text,
+                        times == 1 ? "once" : fmt::format("{} times", times), key.node.text,
                         when(s_, f.value.last), note_of(cluster::failure_detail(f.value)), gone),
             f.version);
         if (f.value.operation != cluster::failed_operation::monitor) first_failure(key);
@@ -391,6 +393,7 @@ private:
       add(conflict_heading(each));
       for (auto& rule : each.rules) add("  " + rule);
     }
+    for (auto& each : scheduler::find_offers(s_, placed, resources)) add(text_of(finding_of(each)));
   }
 
   void placement(const resource_name& r) {

@@ -29,6 +29,7 @@ namespace troupe::scheduler {
 namespace {
 
 constexpr std::uint32_t slow_rotation = 16; // failed starts that count as one
+constexpr std::uint32_t last_rotation = 7;  // of those; then the resource stays on its node
 
 class avoidance_finder {
 public:
@@ -47,7 +48,7 @@ public:
       if (is_optional_member(f.what)) continue;
       auto& sum = sums[set_of_resource(f.what)];
       if (sum.empty()) sum.assign(f_.nodes.size(), 0);
-      sum[f.where.at()] += entangled.contains(f.what) ? 1 + f.count / slow_rotation : f.count;
+      sum[f.where.at()] += entangled.contains(f.what) ? 1 + std::min(f.count / slow_rotation, last_rotation) : f.count;
     }
     std::vector<avoidance_row> levels(f_.units.size()); // by set
     for (std::size_t set = 0; set < sums.size(); ++set)
@@ -92,7 +93,12 @@ private:
       for_each_of(f_, f_.unit_of[whole], [&](unit_id u, bool) { out.insert(f_.units[u].what); });
     };
     for (const auto& c : f_.colocations) {
-      if (c.weight.must_not()) add(c.primary);
+      const auto dependent = f_.unit_of[c.dependent];
+      const auto group = f_.units[dependent].parent;
+      const bool takes_members_along = group.valid() && f_.units[group].kind == resource_kind::group &&
+                                       f_.units[group].children.front() != dependent;
+      if (c.weight.must_not() || (c.weight.must() && takes_members_along && !f_.units[f_.unit_of[c.primary]].clone.valid()))
+        add(c.primary);
       if (c.weight.must_not() || (c.weight.must() && !f_.units[f_.unit_of[c.primary]].clone.valid())) add(c.dependent);
     }
     for (auto r : ids_of(f_.resources)) {

@@ -6,6 +6,7 @@
 #include "actors/scheduler/native/verification.hpp"
 #include "actors/scheduler/repair/conflict.hpp"
 #include "actors/scheduler/repair/goals.hpp"
+#include "actors/scheduler/repair/offer.hpp"
 #include "actors/scheduler/repair/repair.hpp"
 
 #include <fmt/format.h>
@@ -23,6 +24,20 @@ struct reason {
   std::string text;
   auto operator<=>(const reason&) const = default;
 };
+
+std::string text_of(guard::reason why, const std::string& name) {
+  using enum guard::reason;
+  switch (why) {
+  case unmanaged: return name + " cannot stop, because an unmanaged resource depends on it";
+  case blocked: return name + " is not disturbed for a resource that is blocked";
+  case optional: return name + " does not move for an optional resource";
+  case priority: return name + " has a higher priority, and is not disturbed";
+  case order: return name + " is not disturbed, because a protected resource would restart";
+  case infinity: return name + " stays because of a stickiness or location of infinity";
+  case colocation: return name + " stays because of a preferred colocation";
+  }
+  return name;
+}
 
 // Lists all that constrains one part, each with its text.
 class part_explainer {
@@ -50,6 +65,7 @@ public:
     const bool runs = count_of(result_.serving, i, active) > 0;
     if (runs && (!wants_primary(part_.resources[i]) || count_of(result_.serving, i, promoted) > 0)) return std::nullopt;
     listing all;
+    add_guards(all, {i, runs ? promoted : active});
     add_kept_resources(all, i);
     add_restrictions(all, i);
     add_rules(all);
@@ -67,6 +83,19 @@ public:
       out.rules.back() = fmt::format("and {} more", more);
     }
     return out;
+  }
+
+  [[nodiscard]] std::optional<offer> offer_for(std::size_t i) const {
+    const auto roles = count_of(result_.serving, i, active) > 0 ? promoted : active;
+    if (count_of(result_.serving, i, roles) > 0) return std::nullopt;
+    offer out{resource_name{name_at(i)}, roles == promoted ? config::role::promoted : config::role::started};
+    for (const auto& move : moves_that_help(problem_, result_.serving, {i, roles})) {
+      const auto* group = now_.group_of(part_.resources[move.resource]);
+      const bool names_group = group != nullptr && !group->numbered && !move.is_primary;
+      out.moves.push_back({names_group ? group->name.text : name_at(move.resource), node_name{node_at(move.from)},
+                           node_name{node_at(move.to)}, move.is_primary, move.needs_ban});
+    }
+    return out.moves.empty() ? std::nullopt : std::optional(std::move(out));
   }
 
   [[nodiscard]] bool wants_primary(std::size_t r) const {
@@ -95,6 +124,15 @@ private:
       out[at] = problem_.resources[at.resource].max_promoted > 0 ? any_role : absent | unpromoted;
     });
     return out;
+  }
+
+  void add_guards(listing& to, const term& asked) const {
+    const rule_index index(problem_.rules, result_.serving.resources(), result_.serving.nodes());
+    std::map<std::string, restriction> by_text;
+    for (const auto& [keeps, why] : protection(problem_, index).against(asked, result_.serving))
+      if ((result_.serving[keeps.at] & keeps.roles) != 0)
+        by_text[text_of(why, name_at(keeps.at.resource))].push_back(keeps);
+    for (auto& [text, cells] : by_text) to.add(std::move(cells), {reason::kind::stays, text});
   }
 
   void add_kept_resources(listing& to, std::size_t asked) const {
@@ -224,6 +262,30 @@ std::vector<conflict> find_conflicts(const cluster::state& s, const placement_re
         if (auto found = explainer.of(i)) out.push_back(std::move(*found));
   }
   std::ranges::sort(out, {}, &conflict::resource);
+  return out;
+}
+
+std::vector<offer> find_offers(const cluster::state& s, const placement_result& placed,
+                               const std::vector<resource_name>& among) {
+  std::vector<std::size_t> asked;
+  for (const auto r : placed.repairs.declined)
+    if (asked.size() < max_conflicts &&
+        (among.empty() || std::ranges::count(among, s.config().value.resources[r].name) > 0))
+      asked.push_back(r);
+  if (asked.empty()) return {};
+  situation now{s};
+  const auto down = find_down(s, now, outlook::as_it_is);
+  const auto addresses = find_address_facts(s, now, outlook::as_it_is);
+  now.assume(placed.items);
+  const auto proposed = propose(s, now, down, addresses);
+  const verification verified(s, now, proposed.known, proposed.allowed, proposed.places);
+  std::vector<offer> out;
+  for (const auto& part : verified.parts_of(asked)) {
+    const conflict_listing::part_explainer explainer(now, proposed, part, verified.problem_of(part));
+    for (std::size_t i = 0; i < part.resources.size(); ++i)
+      if (std::ranges::binary_search(asked, part.resources[i]))
+        if (auto found = explainer.offer_for(i)) out.push_back(std::move(*found));
+  }
   return out;
 }
 

@@ -27,6 +27,22 @@ struct conflict {
 // favourable. Empty for a configuration that is too large to check quickly.
 [[nodiscard]] std::vector<conflict> conflicts_in_configuration(const config::cluster& c);
 
+// The resource could take the role after these moves, which the cluster does not make by itself.
+struct offer {
+  struct move {
+    std::string subject; // a resource or group
+    node_name from, to;
+    bool is_primary = false;
+    bool needs_ban = false; // `troupe move` does not outweigh a score of infinity
+  };
+  resource_name resource;
+  config::role role = config::role::started;
+  std::vector<move> moves{}; // the first is possible without the others
+};
+// For at most `max_conflicts` resources. `placed` is the result of place_cluster(s). `among` is empty for all.
+[[nodiscard]] std::vector<offer> find_offers(const cluster::state& s, const placement_result& placed,
+                                             const std::vector<resource_name>& among = {});
+
 struct broken_rule {
   resource_name resource;
   node_name node;

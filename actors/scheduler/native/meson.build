@@ -29,6 +29,7 @@ unit_tests += [['supervisor', files(
   'nodes.test.cpp',
   'promotion.test.cpp',
   'repair.test.cpp',
+  'repair_costs.test.cpp',
   'repair_failures.test.cpp',
   'rules.test.cpp',
   'spread.test.cpp',

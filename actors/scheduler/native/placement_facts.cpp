@@ -282,7 +282,14 @@ private:
   void add_location(score_sheet& s, resource_id what, node_id n, std::int32_t weight, constraint_id why,
                     bool promoted = false) const {
     if (promoted) return s.promoted.push_back({f_.unit_of[clone_or_self(what)], n, weight});
-    for (auto u : units_of(what)) s.give(f_, u, n, weight, "location", why);
+    // A group's first member takes the others along, unless one of them is unmanaged. A ban then names them too.
+    for (auto whole : units_of(what)) {
+      bool follows_unmanaged = false;
+      for_each_of(f_, whole, [&](unit_id u, bool counts) {
+        s.add(u, n, counts || (follows_unmanaged && weight <= -score::limit) ? weight : 0, "location", why);
+        follows_unmanaged = f_.units[u].kind == resource_kind::primitive && !f_.now[u].managed;
+      });
+    }
   }
 
   void colocations() {

@@ -56,6 +56,7 @@ repair_report repair_proposal(const cluster::state& s, const situation& now, pro
   for (const auto& part : verified.parts_of(verified.troubled())) {
     const auto result = repair::repaired(verified.problem_of(part));
     for (const auto i : result.undecided) report.undecided.insert(part.resources[i]);
+    for (const auto i : result.declined) report.declined.insert(part.resources[i]);
     std::vector<resource_name> gained;
     for (std::size_t i = 0; i < std::min(result.gained.size(), proposal_detail::max_gains_named); ++i)
       gained.push_back(now.config().resources[part.resources[result.gained[i]]].name);

@@ -27,6 +27,7 @@ struct repair_report {
   };
   std::map<std::size_t, change> changed{};
   std::set<std::size_t> undecided{}; // down, and the search has reached its limit
+  std::set<std::size_t> declined{};  // down, and it might run if other resources moved
 };
 // Changes `proposed.places`.
 repair_report repair_proposal(const cluster::state& s, const situation& now, proposal& proposed);

@@ -5,8 +5,10 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/same_place.hpp"
 #include "actors/scheduler/native/hard_rules.hpp"
+#include "messages/config/model.hpp"
 
 #include <numeric>
+#include <utility>
 
 namespace troupe::scheduler {
 
@@ -32,11 +34,35 @@ rule_set rules_of(const connected_part& part, const rule_set& all) {
   return out;
 }
 
-void mark_optional_and_avoided(problem& p) {
-  for (const auto& r : p.rules.relations) {
-    if (!r.apart && !r.influence) p.resources[r.subject.resource].optional = true;
+bool is_optional(const config::subject& resource) {
+  return !resource.as_resource->critical || std::ranges::any_of(resource.colocations(), [](const auto* k) {
+    return k->rule.weight.must() && k->rule.influence == false;
+  });
+}
+
+void mark_avoided(problem& p) {
+  for (const auto& r : p.rules.relations)
     if (r.apart)
       for (const auto& other : r.others) p.resources[other.resource].avoided = true;
+}
+
+// An instance that may not be absent is unmanaged.
+void mark_held_back(problem& p) {
+  const auto is_unmanaged = [](const option& o) { return (o.allowed & absent) == 0; };
+  std::vector<std::size_t> open;
+  for (std::size_t r = 0; r < p.resources.size(); ++r)
+    if (std::ranges::any_of(p.options.row(r), is_unmanaged)) open.push_back(r);
+  if (open.empty()) return;
+  const rule_index index(p.rules, p.options.resources(), p.options.nodes());
+  while (!open.empty()) {
+    const auto then = open.back();
+    open.pop_back();
+    for (const auto rule : index.rules_of(then)) {
+      const auto* r = p.rules.relation_at(rule);
+      if (r == nullptr || r->subject.resource != then || !r->is_order() || !r->exempt.empty()) continue;
+      for (const auto& first : r->others)
+        if (!std::exchange(p.resources[first.resource].is_held_back, true)) open.push_back(first.resource);
+    }
   }
 }
 
@@ -66,6 +92,7 @@ retry retry_of(const cluster::state& s, const resource_name& resource, const clu
                                 !f.died_with_it && roles == active && !is_refusal;
   if (has_served_since) return pause_is_over ? retry::always : retry::if_down;
   const auto tries = std::max(tries_of(s, resource), cluster::failed_tries(f));
+  if (tries >= cluster::max_disturbing_tries) return retry::not_yet;
   return pause_is_over || tries < cluster::tries_before_giving_way ? retry::if_unplaced : retry::not_yet;
 }
 
@@ -100,7 +127,8 @@ void verification::note_failure(repair::position at, repair::role_set roles, boo
     return; // it works there now
   const auto* record = state_.find(cluster::failure_key{resource, node});
   TROUPE_ASSERT(record != nullptr, "the engine's failures are those of the state");
-  failures_[at] = {roles, verification_detail::retry_of(state_, resource, record->value, roles, is_refusal)};
+  failures_[at] = {roles, verification_detail::retry_of(state_, resource, record->value, roles, is_refusal),
+                   cluster::has_expired(record->value) && now_.config().resources[at.resource].failure_threshold > 0};
 }
 
 std::vector<std::size_t> verification::troubled() const {
@@ -124,7 +152,11 @@ std::vector<std::size_t> verification::troubled() const {
     const bool lacks_instance = instances < max_instances_of(now_, r) && instances < count_of(domain_, r, active);
     const bool lacks_primary = most_primaries > 0 && count_of(proposal_, r, promoted) <
                                                          std::min(most_primaries, count_of(domain_, r, promoted));
-    if (forbidden > 0 || lacks_instance || lacks_primary) out.push_back(r);
+    const bool leaves = std::ranges::any_of(now_.present(r), [&](const present_place& p) {
+      const auto role = role_set_of(p.role);
+      return proposed[p.node] < role && (allowed[p.node] & role) != 0;
+    });
+    if (forbidden > 0 || lacks_instance || lacks_primary || leaves) out.push_back(r);
   }
   return out;
 }
@@ -175,6 +207,7 @@ void verification::add_options(std::size_t resource, std::span<repair::option> r
   for (auto f = failures_.lower_bound({resource, 0}); f != failures_.end() && f->first.resource == resource; ++f) {
     row[f->first.node].failed = f->second.roles;
     row[f->first.node].again = f->second.again;
+    row[f->first.node].has_expired_ban = f->second.has_expired_ban;
   }
   for (auto d = drawbacks_.lower_bound({resource, 0}); d != drawbacks_.end() && d->first.resource == resource; ++d)
     row[d->first.node].drawbacks = d->second;
@@ -203,19 +236,18 @@ void verification::add_instances(std::size_t resource, std::span<repair::option>
     if (o.proposed == repair::absent) o.allowed = repair::absent;
 }
 
-// A group's first member stands for it.
+// A group's first member stands for it, or the first one that can have the role.
 const std::multimap<std::size_t, verification::preference>& verification::preferences() const {
   if (preferences_) return *preferences_;
-  std::map<std::string_view, const resource_name*> first_members;
-  for (const auto& g : now_.config().groups) first_members.emplace(g.name.text, &g.members.front());
-  const auto position_of = [&](const std::string& name) {
-    const auto group = first_members.find(name);
-    return now_.resource(group != first_members.end() ? *group->second : resource_name{name}).value();
+  const auto position_of = [](const config::subject& s, std::optional<config::role> role) {
+    const auto able = s.members_in(role > config::role::started);
+    return (able.empty() ? s.members : able).front()->position;
   };
   preferences_.emplace();
-  for (const auto& k : now_.config().colocations)
-    if (!k.weight.must() && !k.weight.must_not())
-      preferences_->emplace(position_of(k.what), preference{position_of(k.with), &k});
+  for (const auto& k : now_.model().colocations())
+    if (!k.rule.weight.must() && !k.rule.weight.must_not())
+      preferences_->emplace(position_of(k.what, k.rule.what_role),
+                            preference{position_of(k.with, k.rule.with_role), &k.rule});
   return *preferences_;
 }
 
@@ -238,20 +270,76 @@ void verification::add_preferences(std::size_t resource, std::span<repair::optio
   }
 }
 
+// The instances that only fencing or an operator can end already use up the maximum.
+repair::role_set verification::blocked_roles(std::size_t resource, bool is_held_back) const {
+  const auto& name = now_.config().resources[resource].name;
+  cluster::head_count stuck, serving;
+  for (const auto& [key, pending] : state_.all<cluster::inventory_key>())
+    if (cluster::not_inventoried(state_, name, key.node) && !cluster::is_present(*cluster::member_of(state_, key.node)))
+      stuck = {stuck.active + 1, stuck.promoted + 1};
+  cluster::for_each_holder_of(state_, name, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    const auto* m = cluster::member_of(state_, key.node);
+    const auto n = now_.node(key.node);
+    const bool cannot_leave = is_held_back && n && cluster::is_ready(h) &&
+                              (domain_[{resource, *n}] & repair::roles_from(role_set_of(h.role))) == 0;
+    const bool is_stuck =
+        cannot_leave || m == nullptr || m->boot != key.boot || !cluster::is_present(*m) || cluster::needs_death(h);
+    if (!is_stuck && !cluster::is_ready(h)) return;
+    auto& sum = is_stuck ? stuck : serving;
+    ++sum.active;
+    sum.promoted += h.role == config::role::promoted ? 1 : 0;
+  });
+  if (serving.active == 0 && stuck.active >= max_instances_of(now_, resource)) return repair::active;
+  return serving.promoted == 0 && stuck.promoted >= max_primaries_of(now_, resource) ? repair::promoted : 0;
+}
+
+repair::rule_set verification::attractions_in(const connected_part& part) const {
+  const auto term_of = [&](std::size_t r, std::optional<config::role> role) {
+    const bool names_role = role > config::role::started && now_.config().resources[r].promotable;
+    return repair::term{static_cast<std::size_t>(std::ranges::lower_bound(part.resources, r) - part.resources.begin()),
+                        names_role ? role_set_of(*role) : repair::active};
+  };
+  const auto& nodes = now_.config().nodes;
+  repair::rule_set out;
+  for (const auto r : part.resources)
+    for (auto [at, end] = preferences().equal_range(r); at != end; ++at) {
+      const auto& k = *at->second.rule;
+      if (k.weight <= score{} || r == at->second.target) continue;
+      auto& added = out.relations.emplace_back();
+      added.subject = term_of(r, k.what_role);
+      added.others = {term_of(at->second.target, k.with_role)};
+      if (k.by.empty()) continue;
+      std::vector<std::size_t> values; // the first node that has the same value
+      for (const auto& n : nodes) {
+        const auto is_same = [&](const config::node& m) { return cluster::count_as_one(state_, n.name, m.name, k.by); };
+        values.push_back(static_cast<std::size_t>(std::ranges::find_if(nodes, is_same) - nodes.begin()));
+      }
+      added.within = repair::reach::attribute;
+      added.values = std::make_shared<const std::vector<std::size_t>>(std::move(values));
+    }
+  return out;
+}
+
 repair::problem verification::problem_of(const connected_part& part) const {
   repair::problem out{verification_detail::rules_of(part, rules_), {}, {part.resources.size(), proposal_.nodes()}};
   for (std::size_t i = 0; i < part.resources.size(); ++i) {
     const auto r = part.resources[i];
     const auto& configured = now_.config().resources[r];
     out.resources.push_back({.priority = configured.priority,
-                             .optional = !configured.critical,
+                             .optional = verification_detail::is_optional(now_.model().resources()[r]),
+                             .stickiness = configured.stickiness.value_or(now_.config().stickiness).value(),
                              .max = max_instances_of(now_, r),
                              .max_promoted = max_primaries_of(now_, r)});
     add_options(r, out.options.row(i));
     add_instances(r, out.options.row(i));
     add_preferences(r, out.options.row(i));
+    out.has_finite_colocations = out.has_finite_colocations || preferences().contains(r);
   }
-  verification_detail::mark_optional_and_avoided(out);
+  verification_detail::mark_held_back(out);
+  for (std::size_t i = 0; i < part.resources.size(); ++i)
+    out.resources[i].blocked = blocked_roles(part.resources[i], out.resources[i].is_held_back);
+  out.preferences = attractions_in(part);
+  verification_detail::mark_avoided(out);
   if (!state_.has(feature::placement_repair)) verification_detail::waive_for_healthy_instances(out);
   return out;
 }

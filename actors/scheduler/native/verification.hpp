@@ -17,7 +17,8 @@ public:
   verification(const cluster::state& s, const situation& now, const facts& known, const allowed_nodes& allowed,
                const repair::grid& proposal);
 
-  // The resources that break a rule, have fewer instances than they might, or are to be retried.
+  // The resources that break a rule, have fewer instances than they might, are to be retried, or leave a node
+  // on which they could stay.
   [[nodiscard]] std::vector<std::size_t> troubled() const;
   [[nodiscard]] std::vector<connected_part> parts_of(const std::vector<std::size_t>& resources) const;
   // Its resources are numbered as in the part.
@@ -27,6 +28,7 @@ private:
   struct failure {
     repair::role_set roles = 0;
     repair::retry again{};
+    bool has_expired_ban = false;
   };
   struct preference { // a colocation with a finite score
     std::size_t target = 0;
@@ -37,6 +39,8 @@ private:
   void add_options(std::size_t resource, std::span<repair::option> row) const;
   void add_instances(std::size_t resource, std::span<repair::option> row) const;
   void add_preferences(std::size_t resource, std::span<repair::option> row) const;
+  [[nodiscard]] repair::role_set blocked_roles(std::size_t resource, bool is_held_back) const;
+  [[nodiscard]] repair::rule_set attractions_in(const connected_part& part) const;
 
   const cluster::state& state_;
   const situation& now_;

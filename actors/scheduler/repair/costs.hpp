@@ -13,13 +13,16 @@ struct cost {
   std::int64_t drawbacks = 0;
   std::int64_t requests = 0;  // a resource is not on a node with a score of infinity
   std::int64_t promotion = 0; // a primary moves, or is not the best replica
-  std::int64_t moves = 0;     // also stops and demotions
+  std::int64_t moves = 0;     // also stops, demotions and restarts
   std::int64_t score = 0;     // less than on the best node
   std::int64_t changes = 0;
 
   cost& operator+=(const cost& other);
   auto operator<=>(const cost&) const = default;
 };
+
+// Sets the restarts of each resource.
+void count_restarts(problem& p, const rule_index& index);
 
 class cost_model {
 public:
@@ -40,7 +43,15 @@ private:
   std::vector<std::optional<summary>> summaries_;
 };
 
-// How well a whole placement follows the preferences; more is better.
-[[nodiscard]] std::pair<std::int64_t, std::int64_t> merit_of(const problem& p, const grid& placement);
+// How well a placement follows the preferences; more is better.
+struct merit {
+  std::int64_t fitness = 0; // the negative of the drawbacks
+  std::int64_t score = 0;
+
+  merit& operator+=(const merit& other) { return *this = {fitness + other.fitness, score + other.score}; }
+  auto operator<=>(const merit&) const = default;
+};
+[[nodiscard]] merit merit_of(const problem& p, const grid& placement);
+[[nodiscard]] merit merit_of(const problem& p, const grid& placement, std::size_t resource);
 
 } // namespace troupe::scheduler::repair

@@ -13,6 +13,13 @@ grid restricted(grid domain, const std::vector<literal>& to) {
   return domain;
 }
 
+grid guarded(grid domain, const std::vector<guard>& guards) {
+  for (const auto& each : guards)
+    if (const auto rest = static_cast<role_set>(domain[each.keeps.at] & each.keeps.roles); rest != 0)
+      domain[each.keeps.at] = rest;
+  return domain;
+}
+
 bool is_within(const grid& placement, const grid& domain) {
   bool within = true;
   placement.for_each_position([&](position at) { within = within && (placement[at] & domain[at]) != 0; });
@@ -55,11 +62,12 @@ std::vector<literal> beyond_influence(const problem& p, const rule_index& index,
   return out;
 }
 
-goal_seeker::goal_seeker(const problem& p, const rule_set& rules, const rule_index& index, searcher& search, grid start,
-                         grid domain)
+goal_seeker::goal_seeker(const problem& p, const rule_set& rules, const rule_index& index, const protection& guards,
+                         searcher& search, grid start, grid domain)
   : problem_(p)
   , rules_(rules)
   , index_(index)
+  , protection_(guards)
   , search_(search)
   , start_(std::move(start))
   , domain_(std::move(domain))
@@ -88,7 +96,20 @@ std::vector<goal_seeker::goal> goal_seeker::goals_in_order(const quotas& propose
         if (counts[stage] > 0 && std::all_of(counts, counts + stage, is_less)) all.push_back({r, roles, counts[stage]});
       }
   std::ranges::stable_sort(all, std::greater{}, [&](const goal& g) { return problem_.resources[g.resource].rank(); });
+  defer_blocked(all);
   return all;
+}
+
+// A blocked resource keeps no room from one that has just lost its node. It does keep it from one that was down before,
+// which would otherwise start during each fencing, and stop after it.
+void goal_seeker::defer_blocked(std::vector<goal>& goals) const {
+  const auto is_free = [&](const goal& g) { return !protection_.is_blocked({g.resource, g.roles}); };
+  const auto is_displaced = [&](const goal& g) {
+    const auto had_role = [&](const option& o) { return (o.present & g.roles) != 0; };
+    return g.count == 1 && counts_[g.resource].of(g.roles) == 0 && is_free(g) &&
+           std::ranges::any_of(problem_.options.row(g.resource), had_role);
+  };
+  std::stable_partition(goals.begin(), std::find_if(goals.rbegin(), goals.rend(), is_displaced).base(), is_free);
 }
 
 bool goal_seeker::is_possible(const goal& g) const {
@@ -106,7 +127,8 @@ bool goal_seeker::reach(const goal& g, const grid& present) {
   using namespace goal_detail;
   if (counts_[g.resource].of(g.roles) >= g.count) return true;
   if (!is_possible(g)) return false;
-  const auto domain = restricted(domain_, beyond_influence(problem_, index_, best_, {g.resource}));
+  const auto domain = guarded(restricted(domain_, beyond_influence(problem_, index_, best_, {g.resource})),
+                              protection_.against({g.resource, g.roles}, best_));
   auto everything = counts_, essential = kept_;
   everything[g.resource].of(g.roles) = essential[g.resource].of(g.roles) = g.count;
 
@@ -118,7 +140,10 @@ bool goal_seeker::reach(const goal& g, const grid& present) {
 
   if (!found.placement && g.count == 1) {
     if (found.limit_reached) undecided_.insert(g.resource);
-    rule_out(rules_, index_, domain_, g.resource, g.roles); // its dependents then need no search
+    if (domain != domain_) declined_.insert(g.resource);
+    // Its dependents then need no search, unless they may disturb more than it may.
+    if (domain == domain_ || !problem_.resources[g.resource].optional)
+      rule_out(rules_, index_, domain_, g.resource, g.roles);
   }
   return adopt(std::move(found));
 }
@@ -134,7 +159,13 @@ void goal_seeker::minimize_moves() {
   std::vector<std::size_t> gained;
   for (std::size_t r = 0; r < before.size(); ++r)
     if (counts_[r].exceeds(before[r])) gained.push_back(r);
-  const auto domain = goal_detail::restricted(domain_, beyond_influence(problem_, index_, best_, gained));
+  auto domain = goal_detail::restricted(domain_, beyond_influence(problem_, index_, best_, gained));
+  for (const auto r : gained) {
+    const term gain{r, counts_[r].primaries > before[r].primaries ? promoted : active};
+    auto guards = protection_.against(gain, best_);
+    std::erase_if(guards, [&](const guard& g) { return (best_[g.keeps.at] & g.keeps.roles) == 0; });
+    domain = goal_detail::guarded(std::move(domain), guards);
+  }
   adopt(search_.run(rules_, index_, start_, domain, counts_, &best_));
 }
 

@@ -22,6 +22,7 @@ struct option {
   role_set held = absent;     // the repair does not take this role of the proposal away
   role_set healthy = absent;  // likewise below feature::placement_repair, even where the instance cannot serve
   retry again = retry::not_yet;
+  bool has_expired_ban = false; // `failure-timeout` has ended the effect of `failure-threshold`, but not the failure
   std::uint16_t drawbacks = 0;
   std::int32_t score = 0;
   std::int32_t promotion_score = 0; // its agent's
@@ -37,9 +38,13 @@ struct option {
 
 struct demand {
   std::int32_t priority = 0;
-  bool optional = false; // it gives way at equal priority
-  bool avoided = false;  // another resource must keep apart from it
+  bool optional = false;     // it gives way at equal priority
+  bool avoided = false;      // another resource must keep apart from it
+  bool is_held_back = false; // its stop would wait for an unmanaged resource
+  std::int32_t stickiness = 0;
+  role_set blocked = 0; // the roles that it cannot take until a node is fenced, or another instance can stop
   std::size_t max = 1, max_promoted = 0;
+  std::int64_t restarts_by_stop = 0, restarts_by_demotion = 0; // of other resources, through orders
 
   [[nodiscard]] std::size_t most(role_set roles) const { return roles == promoted ? max_promoted : max; }
   [[nodiscard]] auto rank() const { return std::pair{priority, !optional}; } // the greater one wins
@@ -49,6 +54,8 @@ struct problem {
   rule_set rules;
   std::vector<demand> resources;
   matrix<option> options;
+  rule_set preferences{};              // the colocations with a finite positive score
+  bool has_finite_colocations = false; // of either sign
 
   template <class Field>
   [[nodiscard]] grid grid_of(Field field) const {

@@ -1,5 +1,7 @@
 #include "actors/scheduler/repair/repair.hpp"
 
+#include "actors/scheduler/repair/costs.hpp"
+#include "actors/scheduler/repair/evictions.hpp"
 #include "actors/scheduler/repair/goals.hpp"
 #include "actors/scheduler/repair/pruning.hpp"
 #include "actors/scheduler/repair/staying.hpp"
@@ -12,9 +14,10 @@ namespace repair_detail {
 
 class repairer {
 public:
-  explicit repairer(const problem& p)
+  repairer(const problem& p, const rule_index& index)
     : problem_(p)
-    , index_(p.rules, p.options.resources(), p.options.nodes())
+    , index_(index)
+    , protection_(p, index)
     , search_(p)
     , proposal_(p.grid_of(&option::proposed))
     , present_(p.grid_of(&option::present))
@@ -44,7 +47,7 @@ private:
       domain[at] &= roles_from(std::min(base[at], std::max(o.held, o.healthy)));
     });
 
-    goal_seeker seeker(problem_, rules, index_, search_, base, domain);
+    goal_seeker seeker(problem_, rules, index_, protection_, search_, base, domain);
     seeker.serve(base, present);
     seeker.minimize_moves();
     seeker.fill_clones();
@@ -57,11 +60,13 @@ private:
       if (serving[r].exceeds(served_before[r]) || placed[r].exceeds(placed_before[r])) out.gained.push_back(r);
     if (out.gained.empty() || disturbs_healthy_instance(out.placement)) out = {legal_, base};
     const auto with_moves = out.placement;
-    if (!out.gained.empty() || out.serving != out.placement || any_down(out.serving))
-      undo_needless_moves(problem_, rules, index_, search_, domain, present, out);
+    const bool is_tight = !out.gained.empty() || out.serving != out.placement || any_down(out.serving);
+    undo_needless_moves(problem_, rules, index_, search_, domain, present,
+                        is_tight ? undone::unless_scores_gain : undone::only_ties, out);
     // A retry may fit only beside the resources that have stayed.
     if (out.placement != with_moves && out.placement == out.serving) out.placement = with_retries(rules, out.serving);
     out.undecided.assign(seeker.undecided().begin(), seeker.undecided().end());
+    out.declined.assign(seeker.declined().begin(), seeker.declined().end());
     return out;
   }
 
@@ -70,7 +75,7 @@ private:
     auto domain = allowed_;
     domain.for_each_position([&](position at) { domain[at] &= roles_from(serving[at]); });
     narrow(rules, index_, domain);
-    goal_seeker seeker(problem_, rules, index_, search_, serving, std::move(domain));
+    goal_seeker seeker(problem_, rules, index_, protection_, search_, serving, std::move(domain));
     seeker.serve(legal_, legal_);
     seeker.fill_clones();
     return seeker.result();
@@ -109,7 +114,8 @@ private:
   }
 
   const problem& problem_;
-  rule_index index_;
+  const rule_index& index_;
+  protection protection_;
   searcher search_;
   grid proposal_, present_, allowed_, usable_;
   grid legal_; // the proposal without the instances that break a rule
@@ -117,8 +123,17 @@ private:
 
 } // namespace repair_detail
 
-outcome repaired(const problem& p) {
-  return repair_detail::repairer(p).run();
+outcome repaired(problem p) {
+  const rule_index index(p.rules, p.options.resources(), p.options.nodes());
+  count_restarts(p, index);
+  const bool evicts = take_back(evictions::forbidden, p, index);
+  auto out = repair_detail::repairer(p, index).run();
+  if (!evicts) return out;
+  take_back(evictions::also_for_outages, p, index);
+  auto searched = repair_detail::repairer(p, index).run();
+  const bool is_as_good = !any_exceeds(counts_in(out.serving), counts_in(searched.serving)) &&
+                          !any_exceeds(counts_in(out.placement), counts_in(searched.placement));
+  return is_as_good ? searched : out;
 }
 
 } // namespace troupe::scheduler::repair

@@ -19,11 +19,18 @@ grid domain_for_undo(const problem& p, grid domain, const grid& present, const o
   return domain;
 }
 
+bool any_gains(const problem& p, const grid& before, const grid& after) {
+  for (std::size_t r = 0; r < before.resources(); ++r)
+    if (merit_of(p, before, r) < merit_of(p, after, r)) return true;
+  return false;
+}
+
 } // namespace staying_detail
 
 void undo_needless_moves(const problem& p, const rule_set& rules, const rule_index& index, searcher& search,
-                         const grid& domain, const grid& present, outcome& result) {
+                         const grid& domain, const grid& present, undone which, outcome& result) {
   for (std::size_t r = 0; r < present.resources(); ++r) {
+    if (which == undone::only_ties && (p.has_finite_colocations || p.resources[r].stickiness <= 0)) continue;
     std::vector<literal> back;
     for (std::size_t n = 0; n < present.nodes(); ++n)
       if (const auto role = present[{r, n}]; role > result.placement[{r, n}] && (domain[{r, n}] & role) != 0)
@@ -36,7 +43,8 @@ void undo_needless_moves(const problem& p, const rule_set& rules, const rule_ind
     if (!found) continue;
     auto serving = pruned(rules, index, *found, domain);
     if (!violations(rules, serving).empty() || any_exceeds(counts_in(result.serving), counts_in(serving)) ||
-        merit_of(p, serving) < merit_of(p, result.serving))
+        merit_of(p, serving) < merit_of(p, result.serving) ||
+        (which == undone::only_ties && staying_detail::any_gains(p, serving, result.serving)))
       continue;
     result.placement = std::move(*found);
     result.serving = std::move(serving);

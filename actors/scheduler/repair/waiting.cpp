@@ -20,6 +20,18 @@ bool would_wait(const problem& p, const rule_index& index, grid& placement, posi
   return waits;
 }
 
+// Until its promotion, the instance would be a replica beside a resource that must avoid replicas.
+bool clashes_while_waiting(const problem& p, const rule_index& index, grid placement, grid& startable, position at) {
+  if (!would_wait(p, index, startable, at, promoted)) return false;
+  placement[at] = unpromoted;
+  std::vector<check> open;
+  index.add_checks(at, open);
+  return std::ranges::any_of(open, [&](check c) {
+    const auto* r = p.rules.relation_at(c.rule);
+    return r != nullptr && r->apart && is_broken(p.rules, c, placement);
+  });
+}
+
 // A colocation would have only a failed instance here, although its target serves on another node.
 bool lacks_target(const problem& p, const rule_index& index, grid& startable, const quotas& served, position at) {
   const auto before = std::exchange(startable[at], unpromoted);
@@ -42,7 +54,10 @@ grid without_stuck_instances(const problem& p, const rule_index& index, const gr
   const auto served = counts_in(serving);
   auto domain = p.grid_of(&option::allowed);
   domain.for_each_position([&](position at) {
-    if (serving[at] != absent)
+    if (placement[at] == promoted && serving[at] != promoted &&
+        waiting_detail::clashes_while_waiting(p, index, placement, startable, at))
+      domain[at] = serving[at];
+    else if (serving[at] != absent)
       domain[at] = placement[at] | serving[at];
     else if (placement[at] != absent && served[at.resource].instances > 0 &&
              waiting_detail::would_wait(p, index, startable, at, unpromoted))

@@ -80,6 +80,7 @@ draft drafter::run() {
   alerts();
   unsaid(cib::cib_element(from_.owner->xml).child("configuration"), "");
   mend();
+  priorities();
   return std::move(out_);
 }
 

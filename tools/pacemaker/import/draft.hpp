@@ -105,6 +105,9 @@ private:
   [[nodiscard]] const sched::resource& known(cib::text id) const;
   std::optional<std::string> name_for(const cib::resource& from, std::set<std::string>& taken);
 
+  // draft_priorities.cpp
+  void priorities();
+
   // draft_operations.cpp
   void operations(const cib::resource& from, config::resource& to);
   void monitor(const cib::resource& from, const cib::operation& op, config::resource& to);

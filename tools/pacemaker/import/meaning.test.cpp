@@ -192,6 +192,24 @@ TEST_CASE("what is said alike of all containers of a bundle holds anywhere") {
   CHECK(tells(drafted(cib_with(bundle, in("0"))), "differs: missing dependency: l0"));
 }
 
+TEST_CASE("an anti-colocation differs if Troupe would not stop the resource that must give way") {
+  auto differs = [](const std::string& subject, const std::string& name, const std::string& value) {
+    auto primitive = [&](const std::string& id) {
+      return R"(<primitive class="ocf" provider="heartbeat" type="Dummy" id=")" + id + R"("><meta_attributes id="m)" +
+             id + R"(">)" + (id == subject ? option(name, value) : "") + "</meta_attributes></primitive>";
+    };
+    const auto* apart = R"(<rsc_colocation id="apart" rsc="test" with-rsc="vip" score="-INFINITY"/>
+        <rsc_colocation id="beside" rsc="ui" with-rsc="test" score="INFINITY"/>)";
+    return tells(drafted(cib_with(primitive("test") + primitive("ui") + primitive("vip"), apart)),
+                 "differs: priority: test must avoid vip");
+  };
+  CHECK(differs("test", "priority", "100"));
+  CHECK(differs("ui", "priority", "100"));
+  CHECK(differs("vip", "critical", "false"));
+  CHECK_FALSE(differs("vip", "priority", "100"));
+  CHECK_FALSE(differs("test", "critical", "false"));
+}
+
 TEST_CASE("of Pacemaker 3 a score that is not set forbids nothing, and a rule may name the role Started") {
   auto of = [](cib::text features) {
     auto from = cib_with(db, R"(

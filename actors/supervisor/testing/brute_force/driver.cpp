@@ -64,7 +64,9 @@ observation driver::observe() const {
       where.active |= only(position_of(place.node));
       if (place.role == config::role::promoted) where.promoted |= only(position_of(place.node));
     }
-  return {before_, since_, running(), assigned};
+  const auto is_fault = [](event_kind kind) { return kind >= event_kind::negative_promotion_score; };
+  return {before_, since_, running(), assigned,
+          is_fault(last_event_) || std::ranges::any_of(in_effect_, is_fault, &event::kind)};
 }
 
 unsigned driver::failed_starts(const std::string& resource) const {
@@ -187,6 +189,7 @@ std::optional<event> driver::apply(event e) {
     std::erase_if(in_effect_, [&](const event& earlier) { return undoes(e, earlier); });
   else
     in_effect_.push_back(e);
+  last_event_ = e.kind;
   carry_out(e);
   fence_unclean_nodes();
   pass_time();

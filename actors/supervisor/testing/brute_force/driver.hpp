@@ -55,6 +55,7 @@ private:
   cluster::test::script log_;
   readiness ready_;
   std::vector<event> in_effect_;
+  event_kind last_event_{};
   layout before_, since_;
   std::map<std::string, unsigned> failed_starts_;
   unsigned boots_ = 1;

@@ -60,6 +60,7 @@ private:
     c_.name = "test";
     c_.mass_loss = config::mass_loss_policy::fence;
     c_.stickiness = score{one_of({0, 1, 1, 100, 1000})};
+    if (rarely(8)) c_.stickiness = score::infinity();
     const int count = one_of({2, 2, 3, 3, 4});
     has_racks_ = count > 2 && rarely(30);
     for (int i = 1; i <= count; ++i) {
@@ -80,7 +81,7 @@ private:
     r.accepts = conf::accepted_proofs(c_.fencing);
     if (has_capacity_ && percent(70)) r.uses["cpu"] = cloned ? one_of({1, 1, 2}) : one_of({1, 2, 3, 4});
     if (has_priorities_) r.priority = one_of({0, 0, 10, 20});
-    if (rarely(10)) r.stickiness = score{one_of({0, 500})};
+    if (rarely(10)) r.stickiness = score{one_of({0, 500, score::limit})};
     if (rarely(30)) r.failure_threshold = between(1, 2);
     r.critical = !rarely(6);
     return r;
@@ -150,7 +151,8 @@ private:
   void add_locations(const std::string& unit) {
     const auto first = any_node(), second = (first + between(1, c_.nodes.size() - 1)) % c_.nodes.size();
     if (percent(22)) add_location(part_of(unit), first, score::minus_infinity());
-    if (percent(30)) add_location(part_of(unit), second, score{rarely(10) ? -50 : one_of({50, 100, 200})});
+    if (percent(30))
+      add_location(part_of(unit), second, score{rarely(10) ? -50 : rarely(10) ? score::limit : one_of({50, 100, 200})});
   }
 
   void add_location(const std::string& name, std::size_t node, score weight) {

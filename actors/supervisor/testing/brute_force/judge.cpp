@@ -1,5 +1,6 @@
 #include "actors/supervisor/testing/brute_force/judge.hpp"
 
+#include "actors/supervisor/testing/brute_force/protection.hpp"
 #include "actors/supervisor/testing/brute_force/search.hpp"
 
 #include <fmt/format.h>
@@ -10,8 +11,8 @@
 namespace troupe::supervisor::brute_force {
 
 std::string_view name_of(defect_kind kind) {
-  static constexpr std::string_view names[] = {"broken rule", "outage",           "wrong priority", "missing instance",
-                                               "endless",     "disruptive retry", "error"};
+  static constexpr std::string_view names[] = {"broken rule", "outage",  "wrong priority",   "missing instance",
+                                               "harm",        "endless", "disruptive retry", "error"};
   return names[static_cast<std::size_t>(kind)];
 }
 
@@ -23,20 +24,66 @@ public:
     , seen_(seen)
     , lenient_(c, in_effect, seen.before, reading::lenient)
     , strict_(c, in_effect, seen.before, reading::strict)
+    , held_back_(held_back())
     , unyielding_(unyielding())
     , serving_(serving())
-    , pinned_(pinned()) {}
+    , pinned_(pinned()) {
+    for (std::size_t r = 0; r < serving_.size(); ++r) // it waits for its node in maintenance
+      if (auto& own = strict_.resources[r]; own.max == 1 && (seen.assigned[r].active & own.frozen) != 0)
+        own.allowed = 0;
+  }
 
   std::optional<defect> verdict() const {
     if (const auto rule = broken_rule()) return defect{defect_kind::broken_rule, *rule};
+    if (!held_back_.empty()) return std::nullopt; // the placement cannot be carried out
     for (const auto kind : {defect_kind::outage, defect_kind::wrong_priority, defect_kind::missing_instance})
       for (std::size_t r = 0; r < serving_.size(); ++r)
         if (const auto better = improve(r, kind))
           return defect{kind, fmt::format("{} gains from {}", c_.resources[r].name.text, text_of(c_, *better))};
-    return std::nullopt;
+    return harm();
   }
 
 private:
+  // Failures and promotion scores have their own reasons to move resources.
+  std::optional<defect> harm() const {
+    if (seen_.has_had_faults) return std::nullopt;
+    for (std::size_t r = 0; r < serving_.size(); ++r)
+      if (!serving_[r].includes(seen_.before[r]))
+        if (const auto better = without_disturbance(c_, in_effect_, strict_, r, seen_.before, serving_))
+          return defect{defect_kind::harm,
+                        fmt::format("{} stays in {}", c_.resources[r].name.text, text_of(c_, *better))};
+    return std::nullopt;
+  }
+
+  // The resources that should stop or be demoted, and must wait for an instance in maintenance that is ordered after
+  // them. They stay as they are.
+  std::set<std::size_t> held_back() {
+    const auto& running = seen_.running;
+    std::set<std::size_t> needed;
+    const auto holds = [&](std::size_t r) {
+      return needed.contains(r) || (running[r].active & lenient_.resources[r].frozen) != 0;
+    };
+    const auto follow = [&](const std::vector<std::size_t>& then, const std::vector<std::size_t>& first) {
+      if (std::ranges::any_of(then, holds)) needed.insert(first.begin(), first.end());
+    };
+    for (std::size_t round = 0; round < running.size(); ++round) {
+      for (const auto& g : c_.groups)
+        for (std::size_t i = 1; i < g.members.size() && !g.numbered; ++i)
+          follow(members_of(c_, g.members[i].text), members_of(c_, g.members[i - 1].text));
+      for (const auto& o : c_.orders) {
+        if (o.kind != config::order_kind::mandatory || !o.symmetrical) continue;
+        follow(members_of(c_, o.then), members_of(c_, o.first));
+        for (const auto& other : o.or_first) follow(members_of(c_, o.then), members_of(c_, other));
+      }
+    }
+    if (std::ranges::all_of(needed, [&](std::size_t r) { return seen_.assigned[r].includes(running[r]); })) return {};
+    for (const auto r : needed) {
+      lenient_.resources[r].frozen |= running[r].active;
+      lenient_.resources[r].kept = running[r].on(lenient_.resources[r].frozen);
+    }
+    return needed;
+  }
+
   node_set offenders(const relation& rule, const layout& others) const {
     if (!rule.only_to_start) return lenient_.offenders(rule, seen_.running, others);
     return lenient_.offenders(rule, seen_.running, seen_.since) & ~rule.dependent.nodes_in(seen_.before);
@@ -49,7 +96,8 @@ private:
     auto expected = running; // a colocated resource may run while its `with` retries a start
     for (const auto r : lenient_.delayed()) expected[r] = seen_.assigned[r];
     for (const auto& rule : lenient_.relations)
-      if (offenders(rule, running) & (rule.kind == relation_kind::with ? offenders(rule, expected) : ~0U))
+      if (std::ranges::none_of(rule.others, [&](term t) { return held_back_.contains(t.resource); }) &&
+          offenders(rule, running) & (rule.kind == relation_kind::with ? offenders(rule, expected) : ~0U))
         return rule.text;
     for (const auto& rule : lenient_.limits)
       if (lenient_.exceeds(rule, running)) return rule.text;
@@ -133,12 +181,7 @@ private:
     return pins;
   }
 
-  bool is_optional(std::size_t r) const {
-    return !c_.resources[r].critical || std::ranges::any_of(c_.colocations, [&](const config::colocation& k) {
-      return k.weight.must() && k.influence == false && std::ranges::count(members_of(c_, k.what), r) > 0;
-    });
-  }
-  std::pair<std::int32_t, bool> rank(std::size_t r) const { return {c_.resources[r].priority, !is_optional(r)}; }
+  std::pair<std::int32_t, bool> rank(std::size_t r) const { return {c_.resources[r].priority, !is_optional(c_, r)}; }
 
   bool is_down(std::size_t r) const {
     if (!c_.resources[r].numbered) return serving_[r].active == 0;
@@ -164,9 +207,12 @@ private:
     std::vector<bool> yields;
     for (std::size_t r = 0; r < serving_.size(); ++r)
       yields.push_back(kind == defect_kind::wrong_priority && rank(r) < rank(gaining) && !unyielding_.contains(r));
+    auto pins = pinned_;
+    for (const auto r : spared_for(c_, lenient_, gaining, unyielding_))
+      pins[r] = pins[r] | (lenient_.failing.empty() ? serving_[r] & seen_.before[r] : serving_[r]);
     const auto comes_up = [&](std::size_t r, instances where) {
       if (r == gaining && (down ? where.active : where.promoted) == 0) return false;
-      return where.includes(pinned_[r]) && (yields[r] || is_no_less(r, where));
+      return where.includes(pins[r]) && (yields[r] || is_no_less(r, where));
     };
     return find_layout(strict_, comes_up, gaining, serving_);
   }
@@ -175,7 +221,7 @@ private:
   const std::vector<event>& in_effect_;
   const observation& seen_;
   rules lenient_, strict_;
-  std::set<std::size_t> unyielding_;
+  std::set<std::size_t> held_back_, unyielding_;
   layout serving_, pinned_;
 };
 

@@ -10,6 +10,7 @@ enum class defect_kind : std::uint8_t {
   outage,           // a resource or primary is down, although it could run together with everything that runs
   wrong_priority,   // the same, at the cost of lower priorities or optional resources
   missing_instance, // a clone could have one more instance or primary without any move
+  harm,             // a healthy instance was disturbed needlessly, or for a resource that must not disturb it
   endless,          // the actions or the placements do not end
   disruptive_retry, // retries of a failing start stop healthy resources too often
   error,            // the kernel refused a command, or an assertion failed
@@ -22,10 +23,11 @@ struct defect {
 };
 
 struct observation {
-  layout before;   // when the last event happened
-  layout since;    // every instance that has run since then
-  layout running;  // now
-  layout assigned; // used only to tell where a failing start is retried
+  layout before;               // when the last event happened
+  layout since;                // every instance that has run since then
+  layout running;              // now
+  layout assigned;             // used only to tell where a failing start is retried
+  bool has_had_faults = false; // the last event was a failure or a promotion score, or one is in effect
 };
 
 // The most serious defect.

@@ -35,6 +35,7 @@ void count_resources(const config::cluster& c, feature_counts& count) {
     count["priority"] += r.priority != 0;
     count["critical"] += !r.critical;
     count["stickiness"] += r.stickiness.has_value();
+    count["stickiness of infinity"] += r.stickiness.value_or(c.stickiness).must();
   }
 }
 
@@ -42,6 +43,7 @@ void count_constraints(const config::cluster& c, feature_counts& count) {
   for (const auto& l : c.locations) {
     count["ban"] += l.weight.must_not() && !l.promoted;
     count["ban of a promotion"] += l.weight.must_not() && l.promoted;
+    count["location of infinity"] += l.weight.must();
     count["preference"] += !l.weight.must_not() && !l.promoted;
     count["preference of a promotion"] += !l.weight.must_not() && l.promoted;
   }

@@ -87,7 +87,8 @@ private:
     return caused;
   }
 
-  // The only demotion moves one primary to a node that its locations prefer, and that the failing resource has left.
+  // The only demotion moves one primary, because a resource fails back to a node that the failing one has left.
+  // Or it makes room for more primaries.
   bool is_failback(const disruptions& caused, const observation& before) const {
     if (caused.demoted.size() != 1) return false;
     const auto r = *caused.demoted.begin(), failing = members_of(c_, *failing_resources().begin()).front();
@@ -103,6 +104,14 @@ private:
           sum += l.weight;
       return sum;
     };
+    const auto fails_back = [&](const config::location& l) {
+      const auto other = members_of(c_, l.what).front();
+      const bool by_node = std::ranges::all_of(c_.colocations, [](const auto& k) { return k.by.empty(); });
+      const auto reached = after.running[other].active & ~before.running[other].active & (by_node ? vacated : ~0U);
+      return !l.promoted && l.weight > score{} && reached != 0 &&
+             l.node == c_.nodes[static_cast<std::size_t>(std::countr_zero(reached))].name;
+    };
+    if (std::ranges::any_of(c_.locations, fails_back) || size_of(to) > size_of(from)) return true;
     return size_of(from) == 1 && size_of(to) == 1 && is_subset(to, vacated) && preference(to) > preference(from);
   }
 

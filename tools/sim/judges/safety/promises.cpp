@@ -154,7 +154,7 @@ class failure_observer final : public log_observer {
       for (auto& [key, f] : known_) {
         auto timeout = timeout_of(key.resource);
         if (timeout && !now.contains(key)) count_case();
-        if (now.contains(key) ||
+        if (now.contains(key) || f.count == 0 ||
             (timeout && f.last + std::chrono::floor<std::chrono::milliseconds>(*timeout) <= after.now()))
           continue;
         report(at, "I14",
@@ -177,7 +177,8 @@ class failure_observer final : public log_observer {
       if (f.count < found.value.count) f = {found.value.count, after.now(), {}};
       if (f.count > found.value.count) f.count = found.value.count; // a lost start was taken back
       auto timeout = timeout_of(key.resource);
-      bool due = timeout && f.last + std::chrono::ceil<std::chrono::milliseconds>(*timeout) <= after.now() &&
+      bool due = f.count > 0 && timeout &&
+                 f.last + std::chrono::ceil<std::chrono::milliseconds>(*timeout) <= after.now() &&
                  !kept_on_purpose(after, key, found.value);
       f.overdue = due ? f.overdue + std::min(at - last_fact_, most_between_commands) : duration{};
       if (f.overdue < for_a_tick) continue;

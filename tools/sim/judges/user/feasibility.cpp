@@ -41,10 +41,16 @@ struct component {
   // The manual's exceptions are per resource. Here one of them keeps the whole component in place.
   [[nodiscard]] bool may_move(const situation& w) const {
     const auto yields = [&](const config::resource& r) {
-      return r.critical && directive_for(w, command::directive_kind::move, r.name.text) == nullptr;
+      return r.critical && r.priority == c.resources.front().priority &&
+             !r.stickiness.value_or(w.config().stickiness).must() &&
+             directive_for(w, command::directive_kind::move, r.name.text) == nullptr;
+    };
+    const auto holds = [](const config::colocation& k) {
+      return k.influence == false || (k.weight > score{} && !k.weight.must());
     };
     return has(w.log().level(), feature::placement_repair) && std::ranges::all_of(c.resources, yields) &&
-           std::ranges::none_of(c.colocations, [](const auto& k) { return k.influence == false; });
+           std::ranges::none_of(c.colocations, holds) &&
+           std::ranges::none_of(c.locations, [](const auto& l) { return l.weight.must(); });
   }
 
   // A placement outside of `excluded` in which the service has `more` additional instances, and no other has fewer.
