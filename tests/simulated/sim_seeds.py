@@ -236,7 +236,7 @@ PLANTED = {
     "skip-power-cycle": "2",
     "trust-wrong-plug": "5",
     "trust-swapped-plug": "2",
-    "distrust-idle-supply": "3",
+    "distrust-idle-supply": "10",
     "forget-lost-starts": "1",
     "one-proof-for-all": "37",
     "watchdog-for-death": "1",

@@ -45,15 +45,14 @@ int note(const options& o) {
                       ", with a unit and without --until-reboot. Example: troupe attribute set " + first + " " +
                       o.name + " 45s");
   }
-  const auto now =
-      sets ? " is " + printable(o.value) : std::string(" is unset; the configured value applies, if there is one");
+  const auto now = sets ? " is " + o.value : std::string(" is unset; the configured value applies, if there is one");
   // Orders, as they are in the operator's name; what agents note is in that of their node.
   std::vector<named_order> orders;
   for (const auto& node : o.nodes) {
     command::attribute_item item{
         node_name{node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};
     if (sets) item.value = o.value;
-    orders.push_back({node, command::attributes{{std::move(item)}}, o.name + " of " + node + now});
+    orders.push_back({node, command::attributes{{std::move(item)}}, printable(o.name + " of " + node + now)});
   }
   if (o.json || o.dry_run) return give_orders(o, orders);
   if (orders.size() > 1)
