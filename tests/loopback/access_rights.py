@@ -87,13 +87,13 @@ def test_a_viewer_looks_and_changes_nothing(c):
 
 
 def test_a_viewer_sees_no_password_of_the_past(c):
-    path = formed(c, POWER.format("hunter2") + '[alert.chat]\nurl = "http://127.0.0.1:1/Zx9"\nevents = ["fencing"]\n')
-    path.write_text(path.read_text().replace("hunter2", "other", 1).replace("/Zx9", "/Qq7"))
+    path = formed(c, POWER.format("hunter2") + '[alert.chat]\nurl = "http://127.0.0.1:1/Z-9"\nevents = ["fencing"]\n')
+    path.write_text(path.read_text().replace("hunter2", "other", 1).replace("/Z-9", "/Q-7"))
     assert c["n1"].troupe("apply", path, "--no-agents", "-m", "it was hunter2").status == 0
     for question, shown in ((["history"], "it was (secret)"), (["history", "--versions"], "url changed"),
                             (["history", "--json"], "it was (secret)"), (["config"], "127.0.0.1:1/(secret)")):
         told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
-        assert shown in told and not any(word in told for word in ("hunter2", "Zx9", "Qq7")), told
+        assert shown in told and not any(word in told for word in ("hunter2", "Z-9", "Q-7")), told
     tried = as_nobody(c["n1"], "alert", "test")
     assert tried.status == 1 and "chat: not sent" in tried.out, tried
 
