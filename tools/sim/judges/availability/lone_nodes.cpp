@@ -145,6 +145,16 @@ private:
   }
   void reached(machine_index who, log_index index) override { machines_[who].read = index; }
 
+  // The manual's exceptions: these stop without quorum although an unmanaged resource depends on them.
+  [[nodiscard]] bool stops_below_unmanaged(const std::string& name) const {
+    auto& c = *configuration();
+    auto r = std::ranges::find(c.resources, resource_name{name}, &config::resource::name);
+    auto names_it = [&](const config::ticket& t) { return std::ranges::count(members_of(c, t.what), name) > 0; };
+    return r != c.resources.end() &&
+           (config::is_address(*r) || r->accepts.contains(config::proof_kind::watchdog) ||
+            r->accepts.contains(config::proof_kind::assumed) || std::ranges::any_of(c.tickets, names_it));
+  }
+
   void fact(instant at, const command::command&, const cluster::state& after) override {
     auto before = std::exchange(voters_, {});
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
@@ -161,7 +171,9 @@ private:
       resource_names hands_off; // the stops of their dependencies wait for them
       for (auto& slice : m.runs)
         if (is_hands_off(after, slice, name_of(who))) hands_off.insert(slice);
-      if (!hands_off.empty()) hands_off.merge(ordered_before(*configuration(), hands_off));
+      if (!hands_off.empty())
+        for (auto& slice : ordered_before(*configuration(), hands_off))
+          if (!stops_below_unmanaged(slice)) hands_off.insert(slice);
       for (auto& slice : m.runs)
         if (hands_off.contains(slice) || is_released(slice)) m.kept_until[slice] = log_index{UINT64_MAX};
     }

@@ -39,10 +39,11 @@ struct component {
   }
 
   // The manual's exceptions are per resource. Here one of them keeps the whole component in place.
-  [[nodiscard]] bool may_move(const situation& w) const {
+  [[nodiscard]] bool may_move(const situation& w, const service& gaining) const {
+    const auto priority = w.log().resource(gaining.resource)->priority;
     const auto yields = [&](const config::resource& r) {
-      return r.critical && r.priority == c.resources.front().priority &&
-             !r.stickiness.value_or(w.config().stickiness).must() &&
+      return r.critical && r.priority <= priority &&
+             (r.priority < priority || !r.stickiness.value_or(w.config().stickiness).must()) &&
              directive_for(w, command::directive_kind::move, r.name.text) == nullptr;
     };
     const auto holds = [](const config::colocation& k) {
@@ -87,7 +88,7 @@ bool could_grow(const situation& w, const service& s) {
   if (w.config().nodes.size() > max_model_nodes) return hosts_for(w, s).size() > serving_count(w, s);
   const component tied(w, s.resource);
   const bool is_down = serving_count(w, s) == 0 && !w.log().resource(s.resource)->numbered;
-  return tied.has_placement(w, s, 1, is_down && tied.may_move(w));
+  return tied.has_placement(w, s, 1, is_down && tied.may_move(w, s));
 }
 
 bool could_do_without(const situation& w, const service& s, const node_name& node) {
@@ -97,7 +98,7 @@ bool could_do_without(const situation& w, const service& s, const node_name& nod
   const auto leaving = tied.set_of({node});
   for (auto& each : tied.serving)
     if (size_of(each.active) > 1 && (each.promoted & leaving) == 0) each = each.on(~leaving);
-  return tied.has_placement(w, s, 0, tied.may_move(w), leaving);
+  return tied.has_placement(w, s, 0, tied.may_move(w, s), leaving);
 }
 
 std::string broken_rule(const situation& w, const std::string& resource) {
