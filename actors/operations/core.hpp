@@ -4,7 +4,8 @@
 // It returns the next step, or what the operation waits for. The step is committed only if the record is unchanged, and
 // operations take turns, so each sees the steps of the others. A decision without a change costs no log entry.
 //
-// preview() answers a dry run, in whichever daemon is asked. Its state already has the effects of the request.
+// preview() answers a dry run, in whichever daemon is asked. Its state already has the effects of the request. The
+// steps of a dry run come from decide() (playthrough.hpp).
 #pragma once
 
 #include "actors/cluster/operations/votes.hpp"
@@ -54,7 +55,6 @@ struct forecast {
   std::optional<cause> refusal{};
   std::vector<cause> warnings{};
   std::optional<progress> step{}; // the first one, for display
-  std::vector<effect> effects{};  // the answer has the plan of the state with these effects
   std::vector<check_request> checks{};
 };
 

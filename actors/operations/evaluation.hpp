@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/operations/core.hpp"
+#include "actors/operations/playthrough.hpp"
 #include "messages/operations/summary.hpp"
 
 namespace troupe::operations {
@@ -17,7 +18,8 @@ evaluation evaluate(const cluster::state& s, log_index id, const observations& s
 
 struct dry_run {
   verdict judged{};
-  std::optional<cluster::state> supposed{}; // with the effects of the first step
+  std::optional<cluster::state> supposed{}; // after `course`
+  operation_course course{};
   std::vector<check_request> missing_checks{};
 };
 dry_run rehearse(cluster::state s, const request& what, const command::principal& by, const observations& seen);

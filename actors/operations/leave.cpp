@@ -108,7 +108,7 @@ forecast preview(const context& c, const leave& what, const leave::progress& p) 
   std::vector<cause> warnings;
   auto first = leave_detail::begin(c, what, p, &warnings).next;
   if (first.result) return {first.result->why, std::move(warnings)}; // for --force
-  return {.warnings = std::move(warnings), .step = first.step, .effects = std::move(first.effects)};
+  return {.warnings = std::move(warnings), .step = first.step};
 }
 
 } // namespace troupe::operations

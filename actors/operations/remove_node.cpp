@@ -165,7 +165,7 @@ forecast preview(const context& c, const remove_node& what, const remove_node::p
   std::vector<cause> warnings;
   auto first = removal_detail::begin(c, what.node, &warnings).next;
   if (first.result) return {first.result->why};
-  return {.warnings = std::move(warnings), .step = first.step, .effects = std::move(first.effects)};
+  return {.warnings = std::move(warnings), .step = first.step};
 }
 
 } // namespace troupe::operations

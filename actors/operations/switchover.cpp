@@ -225,7 +225,6 @@ forecast preview(const context& c, const switchover& what, const switchover::pro
   forecast out{.checks = std::move(found.checks)};
   if (found.obstacles.empty()) {
     out.warnings = found.progress.warnings;
-    out.effects = switching::outward_claims(c.state, found.progress.route);
     out.step = std::move(found.progress);
     return out;
   }

@@ -12,6 +12,7 @@ import subprocess
 import pytest
 
 from catalog import add, append_to_config, form, ok, runs_on
+from dry_runs import causing
 from lab.cluster import Answer
 from project import TROUPE
 from real_nodes import DEADLINE, cluster_run
@@ -162,6 +163,7 @@ def assert_dry_run(c, words, changes):
     answer = dry_run(c, words)
     assert answer.status == 0, (words, answer)
     assert [answer.json[key] for key in ("changed", "dry_run", "would_change")] == [False, True, changes], words
+    return answer.json
 
 
 def assert_refused(c, words, status=1):
@@ -186,11 +188,12 @@ def walk(c, step):
         before = trace(c)
         assert_refused(c, step.words(c, more="nx"))
         assert trace(c) == before, f"{step.line}: a name was acted on before all were checked"
-    assert_dry_run(c, words, changes=True)
+    tried = assert_dry_run(c, words, changes=True)
     if not step.real:
         return
-    answer = run(c, *words, "--yes")
-    assert (answer.status, answer.json["changed"]) == (0, True), (words, answer)
+    with causing(c, tried, words):
+        answer = run(c, *words, "--yes")
+        assert (answer.status, answer.json["changed"]) == (0, True), (words, answer)
     if step.then:
         ok(c, step.then)
     if step.again is not None:

@@ -6,7 +6,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
-#include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
 #include "conf/cluster/difference.hpp"
@@ -37,7 +36,7 @@ bool waits_for_its_agent(const cluster::state& s, const config::resource& r, con
 
 // A plan ends where it depends on what an agent will say; that more follows is part of the answer.
 void promotions_to_come(plan_answer& out, const supervisor::plan& made) {
-  auto wave = made.steps.empty() ? 1 : made.steps.back().wave + 1;
+  auto wave = out.steps.empty() ? 1 : out.steps.back().wave + 1;
   for (auto& r : made.after.config().value.resources) {
     if (!waits_for_its_agent(made.after, r, cluster::group_of(made.after, r.name))) continue;
     bool starts = std::any_of(made.steps.begin(), made.steps.end(), [&](auto& step) {
@@ -109,6 +108,14 @@ void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const co
   }
 }
 
+void add_steps(plan_answer& out, std::vector<supervisor::planned_step> steps) {
+  std::ranges::stable_sort(steps, {}, &supervisor::planned_step::wave);
+  for (auto& step : steps)
+    append(out.steps, out.left_out,
+           {step.wave, step.kind, step.resource, step.node, cut(step.text, max_shown),
+            cut(step.because, max_noted), step.kind == step_kind::act ? std::optional(step.action) : std::nullopt});
+}
+
 plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,
                         supervisor::known_faults faults, stamp now) {
   using namespace plan_detail;
@@ -126,11 +133,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
           true, asked.reloadable, asked.failing_sites, asked.restored, asked.after_maintenance}, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
-  std::ranges::stable_sort(made.steps, {}, &supervisor::planned_step::wave);
-  for (auto& step : made.steps)
-    append(out.steps, out.left_out,
-           {step.wave, step.kind, step.resource, step.node, cut(step.text, max_shown),
-            cut(step.because, max_noted), step.kind == step_kind::act ? std::optional(step.action) : std::nullopt});
+  add_steps(out, made.steps);
   if (made.refused.empty()) promotions_to_come(out, made);
   for (auto& w : made.waits)
     append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});

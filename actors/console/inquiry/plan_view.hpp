@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 #include "messages/console/console.hpp"
 
@@ -10,6 +11,8 @@ namespace troupe::console {
 // What is different between two configurations, a line each.
 void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const config::cluster& before,
                  const config::cluster& after, const std::vector<resource_name>& reloadable = {});
+
+void add_steps(plan_answer& out, std::vector<supervisor::planned_step> steps);
 
 // `self`: the node that is asked.
 plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,

@@ -4,6 +4,7 @@
 #include "actors/console/compat/level_9/leave_by_mark.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
+#include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "messages/operations/text.hpp"
 
@@ -83,14 +84,26 @@ void if_spare(const request_channel& to, const operations::request& what, const 
   });
 }
 
-void add_plan(const request_channel& to, const operations::verdict& judged, const cluster::state_ptr& supposed) {
+// `rest` is the plan of the state after the course. It has steps only if the course is cut, or was refused.
+plan_answer whole_plan(const operations::operation_course& course, plan_answer rest) {
+  if (!course.steps.empty()) rest.steps.clear();
+  add_steps(rest, course.steps);
+  rest.cut = rest.cut || course.cut;
+  if (course.obstacle)
+    append(rest.others, rest.left_out,
+           cut("the operation cannot continue: " + operations::cause_text(*course.obstacle), max_shown));
+  return rest;
+}
+
+void add_plan(const request_channel& to, operations::dry_run run) {
+  const auto supposed = std::make_shared<const cluster::state>(std::move(run.supposed).value());
   const auto worker = to.self->spawn(plan_inquiry, to.evaluator.directory, to.evaluator.path + "/inquiry");
   to.self
       ->request(worker, inquiry_patience,
                 inquire_plan{supposed, {}, {to.evaluator.self, false, {}, {}}, supposed->now()})
       .then(
-          [to, judged](const worked_out& plan) {
-            to.reply(operation_preview{judged, std::get<plan_answer>(plan.what)});
+          [to, judged = std::move(run.judged), course = std::move(run.course)](const worked_out& plan) {
+            to.reply(operation_preview{judged, whole_plan(course, std::get<plan_answer>(plan.what))});
           },
           fail(to));
 }
@@ -108,8 +121,7 @@ void answer_preview(const request_channel& to, const ask_preview& asked) {
     if (!run) return to.reply(failed{run.error().text});
     if (auto& shown = run->judged.supposed) shown = for_clients(*shown);
     if (!run->supposed) return to.reply(operation_preview{std::move(run->judged)});
-    operation_request_detail::add_plan(to, run->judged,
-                                       std::make_shared<const cluster::state>(std::move(*run->supposed)));
+    operation_request_detail::add_plan(to, std::move(*run));
   });
 }
 

@@ -84,13 +84,16 @@ int follow_removal(const options& o, log_index id, const console::cluster_status
 int remove_configured(const options& o, const console::node_status& status, const config::cluster& present) {
   const auto& before = *status.cluster;
   const auto next = conf::without_node(present, o.node);
-  const nlohmann::ordered_json fields{{"node", o.node.text}, {"removed_references", next.references}};
+  nlohmann::ordered_json fields{{"node", o.node.text}, {"removed_references", next.references}};
   if (const auto id = running_removal(o, before))
     return o.dry_run ? end_dry_run(o, true, fields) : follow_removal(o, *id, before, next);
   if (config::find_node(present, o.node) == nullptr)
     return o.if_needed ? unchanged(o, o.node.text + " is not in the cluster", fields)
                        : fail_request(o, unknown_node(o, present));
-  const auto text = preview(o, status).and_then([&](const auto& plan) { return consequences(o, present, next, plan); });
+  const auto text = preview(o, status).and_then([&](const auto& plan) {
+    fields["plan"] = plan_json(plan);
+    return consequences(o, present, next, plan);
+  });
   if (!text) return fail_request(o, text.error());
   fmt::print(o.json ? stderr : stdout, "{}", *text);
   if (o.dry_run) return end_dry_run(o, true, fields);

@@ -1,0 +1,131 @@
+"""The steps of a dry run are those that the real command then causes. all_commands.py checks that for every command."""
+import collections
+import contextlib
+import os
+import random
+
+import pytest
+
+from catalog import agents_of, append_to_config, form, ok
+from secret_values import executable
+
+AGENT = """#!/bin/sh
+state=${0%/*}/${OCF_RESOURCE_INSTANCE%:*}.state
+case $1 in
+meta-data) echo '<resource-agent name="roles"><parameters><parameter name="port"/></parameters><actions>
+<action name="promote"/><action name="demote"/></actions></resource-agent>' ;;
+start | demote) echo 0 > "$state" ;;
+promote) echo 8 > "$state" ;;
+stop) rm -f "$state" ;;
+monitor) read -r code < "$state" || exit 7; exit "$code" ;;
+esac
+"""
+RESOURCES = {"fs": "", "app": "", "cache": "clone = {}", "db": "promotable = { score = 1 }", "vip": "", "mail": ""}
+CONSTRAINTS = """
+[group.web]
+members = ["fs", "app"]
+[[colocation]]
+resource = "vip"
+with = { promoted = "db" }
+[[order]]
+first = { promote = "db" }
+then = "vip"
+[[order]]
+first = "cache"
+then = "app"
+[[ticket]]
+name = "post"
+resource = "mail"
+"""
+NODES = ["n1", "n2", "n3"]
+# S is a resource or group, R a resource, N a node, and # a number.
+REQUESTS = ["restart S", "restart S --node N", "switchover S", "switchover S --to N", "stop S", "start S", "start S",
+            "move S N", "unmove S", "ban S N", "unban S", "standby N", "unstandby N", "unstandby N", "cleanup R",
+            "maintenance on S", "maintenance off S", "set resource.R.params.port #", "set cluster.stickiness #",
+            "rollback", "ticket grant post", "ticket revoke post"]
+
+
+def by_instance(actions):
+    """Independent instances can act in any order."""
+    out = collections.defaultdict(list)
+    for each in actions:
+        out[each["resource"], each["node"]].append(each["action"])
+    return dict(out)
+
+
+def planned_actions(answer):
+    plans = [each.get("plan", {}) for each in answer.get("results", [answer])]
+    return by_instance(step for plan in plans for step in plan.get("steps", []) if step["kind"] == "act")
+
+
+def wait_until_idle(c):
+    def is_idle():
+        operations = ok(c, "operation", "list", "--json").json["operations"]
+        return (all(each["state"] != "running" for each in operations)
+                and not c["n1"].troupe("plan", "--json").json["steps"])
+    c.wait("nothing remains to be done", is_idle)
+
+
+@contextlib.contextmanager
+def causing(c, dry_run, request):
+    """The body makes the real request."""
+    def history():
+        return ok(c, "history", "--json", "--last", 500).json
+    before = history()[-1]["index"]
+    yield
+    wait_until_idle(c)
+    happened = by_instance(e["subjects"] for e in history()
+                           if e["index"] > before and (e["kind"], e["outcome"]) == ("action_requested", "applied"))
+    assert happened == planned_actions(dry_run), request
+
+
+def form_services(c):
+    for n in c:
+        executable(agents_of(n) / "roles", AGENT)
+    form(c)
+    append_to_config(c, "".join(f'[resource.{name}]\nagent = "ocf:test:roles"\nmonitor.interval = "1s"\n{more}\n'
+                                for name, more in RESOURCES.items()) + CONSTRAINTS)
+    ok(c, "ticket", "grant", "post")
+    ok(c, "wait")
+    wait_until_idle(c)
+
+
+def compare(c, *words, node="n1"):
+    """Returns the actions, or None if the request is refused."""
+    tried = c[node].troupe(*words, "--dry-run", "--yes", "--json")
+    if tried.status != 0:
+        return None
+    with causing(c, tried.json, words):
+        real = c[node].troupe(*words, "--yes", "--json")
+        assert real.status == 0, (words, real)
+    return planned_actions(tried.json)
+
+
+def test_a_restart_lists_dependents_and_every_instance(c):
+    form_services(c)
+    actions = compare(c, "restart", "fs")
+    assert {name: each for (name, _), each in actions.items()} == {"fs": ["stop", "start"], "app": ["stop", "start"]}
+    actions = compare(c, "restart", "db")
+    assert sorted(node for (name, node), each in actions.items() if name == "db" and "start" in each) == NODES
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("words, node", [(["leave"], "n3"), (["node", "remove", "n3"], "n1")])
+def test_a_node_goes(c, words, node):
+    form_services(c)
+    assert compare(c, *words, node=node)["cache", "n3"] == ["stop"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", os.environ.get("TROUPE_DRY_RUN_SEEDS", "1 2").split())
+def test_generated_requests(c, seed):
+    form_services(c)
+    dice = random.Random(int(seed))
+    with_actions = 0
+    for _ in range(60):
+        values = {"S": dice.choice([*RESOURCES, "web"]), "R": dice.choice([*RESOURCES]), "N": dice.choice(NODES),
+                  "#": str(dice.randrange(3))}
+        words = dice.choice(REQUESTS).translate(str.maketrans(values)).split()
+        print(*words)
+        with_actions += bool(compare(c, *words))
+    assert with_actions >= 5
