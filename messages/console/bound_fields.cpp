@@ -46,6 +46,10 @@ void fields(wire_fields& w, settle_answer& x) {
   if (w.reads()) x.verdict.reason = printable(x.verdict.reason);
 }
 
+void fields(wire_fields& w, failure_tally& x) {
+  bound_parts::convert<wire::console_parts::FailureTally>(w, x);
+}
+
 void fields(wire_fields& w, site_confirmation& x) {
   bound_parts::convert<wire::console_parts::SiteConfirmation>(w, x);
 }

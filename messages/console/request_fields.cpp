@@ -58,6 +58,7 @@ static bool is(wire_fields& w, ask_status& x) {
   w("withSurvival", x.with_survival);
   w("upToDate", x.up_to_date);
   w.maybe("hasSettling", "settling", x.settling);
+  w.maybe("hasTally", "tally", x.tally);
   w("scope", x.scope);
   if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
   return w.member("status");

@@ -28,7 +28,8 @@ struct ask_status {
   bool up_to_date = false;    // includes all that was committed before the request; costs a log entry and needs quorum
   std::optional<settle_question> settling{}; // costs one plan; daemons up to level 9 ignore it
   status_scope scope = status_scope::whole;
-  std::string resource{}; // limits status_scope::records as in ask_config
+  std::string resource{};               // limits status_scope::records as in ask_config
+  std::optional<failure_tally> tally{}; // with `settling`; daemons up to level 11 ignore it
   bool operator==(const ask_status&) const = default;
 };
 struct ask_actors {

@@ -46,6 +46,29 @@ struct failure_count {
   bool operator==(const failure_count&) const = default;
 };
 
+struct failed_action {
+  resource_name resource{};
+  node_name node{};
+  bool promotion = false;  // otherwise a start
+  stamp last{};            // identifies the newest failure that was seen
+  std::uint32_t count = 0; // since the wait began, or since the action last succeeded
+  bool operator==(const failed_action&) const = default;
+};
+
+struct failed_fencing {
+  node_name node{};
+  std::uint32_t count = 0; // when the wait began
+  bool operator==(const failed_fencing&) const = default;
+};
+
+// The failures that one wait has seen. The state forgets them after `failure-timeout`, so each answer returns them, and
+// the client passes them on with its next question.
+struct failure_tally {
+  std::vector<failed_action> actions{};
+  std::vector<failed_fencing> earlier_fencing{};
+  bool operator==(const failure_tally&) const = default;
+};
+
 // What a later question needs to know about the present.
 struct settle_baseline {
   std::vector<earlier_resource> resources{};

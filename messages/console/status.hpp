@@ -252,6 +252,7 @@ struct node_status {
   std::optional<health_report> health{}; // judged before the lists were cut; not sent by daemons up to level 9
   std::optional<failover_summary> last_failover{}; // only sent with the survival forecast
   std::optional<settle_answer> settling{};         // see ask_status
+  std::optional<failure_tally> tally{};            // likewise
   bool operator==(const node_status&) const = default;
 };
 

@@ -275,6 +275,7 @@ void fields(wire_fields& w, node_status& x) {
   w.maybe("hasHealth", "health", x.health);
   w.maybe("hasLastFailover", "lastFailover", x.last_failover);
   w.maybe("hasSettling", "settling", x.settling);
+  w.maybe("hasTally", "tally", x.tally);
 }
 
 } // namespace troupe::console

@@ -59,6 +59,8 @@ struct Request @0xc3a58e2f70d1964b {
   until @46 :Int64;
   before @47 :UInt64;       # of history
   withoutRoutine @48 :Bool; # of history
+  hasTally @49 :Bool;       # of status
+  tally @50 :Parts.FailureTally;
 }
 
 struct ChangeTerms {
@@ -435,6 +437,8 @@ struct Status @0x8f614aeb3c9d5207 {
   lastFailover @24 :FailoverSummary;
   hasSettling @25 :Bool;
   settling @26 :Parts.SettleAnswer;
+  hasTally @27 :Bool;
+  tally @28 :Parts.FailureTally;
 }
 
 struct Problem @0xd7a3c91e5b48f026 {

@@ -56,6 +56,24 @@ struct FailureCount {
   count @2 :UInt32;
 }
 
+struct FailedAction {
+  resource @0 :Text $max(Config.maxName);
+  node @1 :Text $max(Config.maxName);
+  promotion @2 :Bool;
+  last @3 :Int64;
+  count @4 :UInt32;
+}
+
+struct FailedFencing {
+  node @0 :Text $max(Config.maxName);
+  count @1 :UInt32;
+}
+
+struct FailureTally {
+  actions @0 :List(FailedAction) $maxItems(.maxRows);
+  earlierFencing @1 :List(FailedFencing) $maxItems(.maxRows);
+}
+
 struct SettleBaseline {
   resources @0 :List(EarlierResource) $maxItems(.maxRows);
   failures @1 :List(FailureCount) $maxItems(.maxRows);

@@ -173,7 +173,7 @@ int with_settle(const talk_options& o, settle::goal wanted, const work& change) 
   }
   const auto wait = [&] {
     const auto v = wait_after_change(o, question, holders);
-    return v.reached() ? fenced_as_requested(o, wanted.requests, members) : v;
+    return v.reached() && !wanted.confirms_off ? fenced_as_requested(o, wanted.requests, members) : v;
   };
   return change_and_wait(o, change, wait, wanted.requests);
 }

@@ -3,6 +3,7 @@ status_sources += files(
   'assessment.cpp',
   'dependents.cpp',
   'fencing_findings.cpp',
+  'failure_tally.cpp',
   'local_findings.cpp',
   'node_findings.cpp',
   'problems.cpp',

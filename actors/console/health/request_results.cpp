@@ -158,8 +158,8 @@ settle_verdict assess_request(const cluster_status& c, const command::directive&
   }
   if (asked.kind == directive_kind::fence) {
     const auto goes_on = [&](const attempt_line& a) { return a.target == node && !(a.failed && is_online(c, node)); };
-    const bool open =
-        find_directive(c, asked.kind, asked.subject) != nullptr || std::ranges::any_of(c.attempts, goes_on);
+    const bool open = find_directive(c, asked.kind, asked.subject) != nullptr ||
+                      (needs_fencing(c, node) && std::ranges::any_of(c.attempts, goes_on));
     return open ? settle_verdict{settle_result::pending, node.text + " is not yet fenced"} : settle_verdict{};
   }
   for (const auto& s : c.services)

@@ -8,6 +8,7 @@
 #include "actors/console/health/sites.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -123,6 +124,12 @@ public:
     for (const auto& step : plan_.steps)
       if (auto*& first = steps_[step.resource]; first == nullptr || first->kind == step_kind::place) first = &step;
     for (const auto& step : plan_.steps)
+      if (step.action == step_action::start || step.action == step_action::promote)
+        next_attempts_[step.resource].push_back(&step);
+    if (status.tally)
+      for (const auto& each : status.tally->actions)
+        if (each.count > 0) new_failures_[each.resource].push_back(&each);
+    for (const auto& step : plan_.steps)
       if (names_.contains(step.node.text)) on_named_nodes_.insert(step.resource);
     for (const auto& was : goal_.before) {
       earlier_[was.resource] = was.state;
@@ -208,7 +215,7 @@ private:
   settle_verdict consider_requests() {
     settle_verdict idle;
     for (const auto& d : goal_.requests) {
-      if (d.kind == directive_kind::fence) note(failed_fencing(node_name{d.subject}));
+      if (d.kind == directive_kind::fence && !d.lifted) note(hopeless_fencing(node_name{d.subject}));
       auto v = assess_request(
           c_, {.kind = d.kind, .subject = d.subject, .lifted = d.lifted, .role = d.role, .to = d.to, .node = d.node});
       if (v.kind == settle_result::pending)
@@ -248,7 +255,7 @@ private:
   }
 
   void consider_fencing(const node_name& node) {
-    note(failed_fencing(node));
+    note(hopeless_fencing(node));
     if (is_online(node)) note({settle_result::pending, node.text + " is not yet fenced"});
   }
 
@@ -341,7 +348,8 @@ private:
 
   [[nodiscard]] settle_verdict keeps_failing(const service_line& s) const {
     for (const auto* w : rows_of(waits_, s))
-      if (auto v = failed_fencing(w->blocking_node.empty() ? w->node : w->blocking_node); !v.reached()) return v;
+      if (auto v = hopeless_fencing(w->blocking_node.empty() ? w->node : w->blocking_node); !v.reached()) return v;
+    if (auto v = has_failed_everywhere(s); !v.reached()) return v;
     const auto* current = s.again ? failure_of(s) : nullptr;
     const auto moves = [&](const auto& step) { return step.resource == s.resource && step.kind == step_kind::place; };
     if (current == nullptr) return {};
@@ -355,11 +363,39 @@ private:
     return {};
   }
 
-  [[nodiscard]] settle_verdict failed_fencing(const node_name& node) const {
+  // The plan only repeats attempts that have failed during this wait.
+  [[nodiscard]] settle_verdict has_failed_everywhere(const service_line& s) const {
+    const auto& failed = rows_of(new_failures_, s);
+    const auto& next = rows_of(next_attempts_, s);
+    std::uint64_t attempts = 0;
+    std::set<node_name> nodes;
+    for (const auto* each : failed) {
+      attempts += each->count;
+      nodes.insert(each->node);
+    }
+    // The promotion of an instance that cannot start is no new attempt, and it may not have a node yet.
+    const auto is_repeated = [&](const step_line* step) { return step->node.empty() || nodes.contains(step->node); };
+    if (attempts < hopeless_attempts || next.empty() || !std::ranges::all_of(next, is_repeated)) return {};
+    if (failure_of(s) != nullptr) return {settle_result::blocked, explain(s)};
+    return {settle_result::blocked,
+            fmt::format("{0} has failed {1} times, on {2}. The cluster keeps trying. Run `troupe why {0}`.",
+                        s.resource.text, attempts, join_names(std::vector(nodes.begin(), nodes.end())))};
+  }
+
+  // The operator may have fixed the device before repeating the request.
+  [[nodiscard]] bool deserves_another_attempt(const attempt_line& a) const {
+    const auto is_request = [&](const awaited_request& d) {
+      return d.kind == directive_kind::fence && !d.lifted && d.subject == a.target.text;
+    };
+    return status_.tally && std::ranges::any_of(goal_.requests, is_request) &&
+           std::ranges::count(status_.tally->earlier_fencing, failed_fencing{a.target, a.failures}) > 0;
+  }
+
+  [[nodiscard]] settle_verdict hopeless_fencing(const node_name& node) const {
     const auto a = std::ranges::find(c_.attempts, node, &attempt_line::target);
     // Each node and each fencing level gets its turn.
-    if (a == c_.attempts.end() || a->failures < 2 * hopeless_attempts ||
-        std::ranges::count(plan_.self_fencing, node) > 0)
+    if (a == c_.attempts.end() || a->failures < 2 * hopeless_attempts || !needs_fencing(c_, node) ||
+        deserves_another_attempt(*a) || std::ranges::count(plan_.self_fencing, node) > 0)
       return {};
     return {settle_result::blocked, fmt::format("fencing of {} has failed {} times: {}. Run `troupe status`.",
                                                 node.text, a->failures, a->last_error)};
@@ -368,7 +404,7 @@ private:
   [[nodiscard]] bool may_resolve_itself(const member_line& m) const {
     if (m.here == presence::lost)
       return !m.witness && !m.unprovable && std::ranges::count(c_.proofs, m.node, &proof_line::node) > 0;
-    // A node that is fenced on request stays online until its device has acted. failed_fencing() limits the retries.
+    // A node that is fenced on request stays online until its device has acted. hopeless_fencing() limits the retries.
     if (const auto a = std::ranges::find(c_.attempts, m.node, &attempt_line::target); a != c_.attempts.end())
       if (!a->failed || find_directive(c_, directive_kind::fence, m.node.text) != nullptr) return true;
     const bool boots = !m.runs_in.empty() && m.here != presence::joined &&
@@ -424,6 +460,8 @@ private:
   mutable std::size_t explained_ = 0;
   by_resource<wait_line> waits_;
   by_resource<finding> facts_of_;
+  by_resource<step_line> next_attempts_;    // the starts and promotions of the plan
+  by_resource<failed_action> new_failures_; // during this wait
   finding_list facts_;
   std::map<resource_name, const service_line*> services_;
   std::map<resource_name, const step_line*> steps_; // the next one of each resource

@@ -12,6 +12,7 @@ namespace troupe::console {
 inline constexpr std::size_t max_baseline_rows = 32'768; // of each list; later ones count as new
 
 // `plan` is not newer than `status`. Without `configuration`, any resource may depend on one that the change stops.
+// `status.tally` is up to date, if it is set.
 [[nodiscard]] settle_answer assess_goal(const settle_question& asked, const plan_answer& plan,
                                         const node_status& status, const config::cluster* configuration = nullptr);
 

@@ -1,5 +1,6 @@
 #include "actors/console/health/settled.hpp"
 
+#include "actors/console/health/failure_tally.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <doctest/doctest.h>
@@ -132,6 +133,61 @@ TEST_CASE("settle: an older problem of another resource does not fail a change, 
   CHECK(assess({.scope = settle_scope::idle}, seen).reached());
   c.holders.front().open = config::action::stop;
   CHECK(assess({.scope = settle_scope::idle}, seen).kind == settle_result::pending);
+}
+
+TEST_CASE("settle: failed fence attempts count only while the node still has to be fenced") {
+  auto seen = running_db();
+  auto& c = *seen.status.cluster;
+  const node_name n2{"n2"};
+  c.members.push_back({.node = n2, .here = presence::lost});
+  c.attempts = {{.target = n2, .failed = true, .failures = 8}};
+  c.proofs = {{.node = n2}};
+  const settle_question fenced{.requests = {{command::directive_kind::fence, "n2"}}};
+  REQUIRE(assess(fenced, seen).kind == settle_result::blocked);
+  SUBCASE("an operator confirms that it is off") {
+    c.proofs.clear();
+    c.members[1].here = presence::down;
+    CHECK(assess(fenced, seen).reached());
+  }
+  SUBCASE("the request is cancelled") {
+    CHECK(assess({.requests = {{command::directive_kind::fence, "n2", true}}}, seen).reached());
+  }
+  SUBCASE("a new request gets a new attempt") {
+    seen.status.tally = updated_tally({}, c, true);
+    CHECK(assess(fenced, seen).kind == settle_result::pending);
+    ++c.attempts[0].failures;
+    seen.status.tally = updated_tally(*seen.status.tally, c, false);
+    CHECK(assess(fenced, seen).kind == settle_result::blocked);
+  }
+}
+
+TEST_CASE("settle: a wait ends when the plan only repeats what has failed, although the fail counts have expired") {
+  for (const bool promotion : {false, true}) {
+    auto seen = running_db();
+    auto& c = *seen.status.cluster;
+    c.holders.clear();
+    c.services[0].now = service_state::under_way;
+    auto now = stamp{};
+    const auto after_failure = [&](const char* failed, const char* next, bool begins = false) {
+      now += std::chrono::seconds{10};
+      c.failures = {{db, node_name{failed}, 1, now, 1, "", promotion ? 0U : 1U, promotion ? 1U : 0U}};
+      seen.plan.steps = {{.kind = step_kind::act,
+                          .resource = db,
+                          .node = node_name{next},
+                          .action = promotion ? step_action::promote : step_action::start}};
+      auto& tally = seen.status.tally;
+      tally = updated_tally(updated_tally(tally.value_or(failure_tally{}), c, begins), c, false);
+      return assess({}, seen).kind;
+    };
+    CHECK(after_failure("n4", "n1", true) == settle_result::pending); // before the wait
+    CHECK(after_failure("n1", "n1") == settle_result::pending);
+    CHECK(after_failure("n2", "n1") == settle_result::pending);
+    CHECK(after_failure("n3", "n4") == settle_result::pending);
+    CHECK(after_failure("n4", "n1") == settle_result::blocked);
+    for (const auto* node : {"n1", "n2", "n3"}) // the instances of a clone
+      c.holders.push_back({db, 0, node_name{node}, phase::running, config::role::promoted});
+    CHECK(after_failure("n4", "n4") == settle_result::pending);
+  }
 }
 
 } // namespace troupe::console::settled_test

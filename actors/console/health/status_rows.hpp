@@ -43,6 +43,12 @@ inline bool is_waited_for(const cluster_status& c, const node_name& node) {
          std::ranges::count(c.proofs, node, &proof_line::node) > 0;
 }
 
+// An operator has requested it, or something waits for it. The record of a failed attempt outlasts both.
+inline bool needs_fencing(const cluster_status& c, const node_name& node) {
+  return find_directive(c, command::directive_kind::fence, node.text) != nullptr ||
+         std::ranges::count(c.proofs, node, &proof_line::node) > 0;
+}
+
 // It has the phase of a failed stop because of its on-fail setting, although no stop was tried.
 inline bool is_blocked_by_on_fail(const cluster_status& c, const holder_line& h) {
   return std::ranges::any_of(c.waits, [&](auto& w) {

@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/console/health/failure_tally.hpp"
 #include "actors/console/health/settled.hpp"
 #include "actors/console/health/status_answer.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
@@ -28,6 +29,8 @@ node_status status(const inquire_status& asked) {
   cluster::show_dates(out, *s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   auto whole = joined_status(asked.local, std::move(out));
+  if (asked.settling && asked.tally)
+    whole.tally = updated_tally(*asked.tally, *whole.cluster, asked.settling->with_baseline);
   if (asked.settling)
     whole.settling = assess_goal(*asked.settling, answer_plan(asked.whole, {}, asked.known, asked.now), whole,
                                  &s->config().value);

@@ -28,6 +28,7 @@ struct inquire_status { // answered with worked_out
   std::optional<settle_question> settling{};
   std::shared_ptr<status_cache> cache{}; // may be null
   query_place place{};
+  std::optional<failure_tally> tally{};
 };
 
 struct inquire_why { // answered with worked_out

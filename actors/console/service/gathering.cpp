@@ -73,8 +73,8 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
       .then(
           [self, g, silent, place](const cluster::state_is& s) {
             inquire_status question{
-                s.whole,       s.halted,          s.now,          g->known, g->local, g->where.survives,
-                g->where.rows, g->where.settling, g->where.cache, place};
+                s.whole,       s.halted,          s.now,          g->known, g->local,      g->where.survives,
+                g->where.rows, g->where.settling, g->where.cache, place,    g->where.tally};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, std::move(question))
                 .then([g](worked_out& told) { g->then(std::move(told.what)); }, silent);

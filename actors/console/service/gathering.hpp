@@ -36,6 +36,7 @@ struct status_place {
   query_limit queries{max_pending_queries};
   status_scope scope = status_scope::whole;
   std::string resource{}; // see ask_status
+  std::optional<failure_tally> tally{};
 };
 
 // Calls then() with a node_status, or `failed`.

@@ -34,6 +34,7 @@ void carry_out(caller_actor* self, const ask_actors&) {
 static void answer_status(caller_actor* self, const ask_status& asked) {
   auto where = status_place_of(self, asked.with_survival);
   where.settling = asked.settling;
+  where.tally = asked.tally;
   where.scope = asked.with_survival || asked.settling ? status_scope::whole : asked.scope;
   where.resource = asked.resource;
   gather_status(self, where, [self](answer told) { reply(self, std::move(told)); });

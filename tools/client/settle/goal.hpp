@@ -18,6 +18,7 @@ struct goal {
   std::optional<console::cluster_status> before{};
   bool repairs_all = false;           // older problems count too
   std::set<resource_name> may_stop{}; // it is no failure if these cannot run
+  bool confirms_off = false;          // a fence request is an operator's confirmation, which no device acts on
 };
 
 console::settle_question question_for(const goal& wanted);
@@ -25,8 +26,9 @@ console::settle_question question_for(const goal& wanted);
 // The status with the answer to the question. `status_for` and `plan` ask the daemon, and return its status and its
 // plan_answer. A daemon up to level 9 ignores the question, so its lists are judged here by the same rules.
 template <class AskStatus, class AskPlan>
-console::node_status judged_status(const console::settle_question& question, AskStatus status_for, AskPlan plan) {
-  auto status = status_for(console::ask_status{.settling = question});
+console::node_status judged_status(const console::settle_question& question, AskStatus status_for, AskPlan plan,
+                                   const std::optional<console::failure_tally>& tally = {}) {
+  auto status = status_for(console::ask_status{.settling = question, .tally = tally});
   if (status.settling) return status;
   const auto steps = status.cluster ? plan() : console::plan_answer{};
   status = status_for(console::ask_status{});

@@ -30,7 +30,8 @@ console::settle_question question_for(const goal& wanted) {
 }
 
 tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
-                                                          const console::settle_question& question) {
+                                                          const console::settle_question& question,
+                                                          const std::optional<console::failure_tally>& tally) {
   std::optional<verdict> error;
   const auto or_empty = [&]<class Answer>(tl::expected<Answer, verdict> heard) {
     if (!heard && !error) error = heard.error();
@@ -41,7 +42,7 @@ tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
       [&](const auto& asked) {
         return error ? console::node_status{} : or_empty(query<console::node_status>(o, asked));
       },
-      [&] { return or_empty(query<console::plan_answer>(o, console::ask_plan{})); });
+      [&] { return or_empty(query<console::plan_answer>(o, console::ask_plan{})); }, tally);
   if (error) return tl::unexpected(*error);
   return status;
 }
@@ -51,16 +52,18 @@ verdict wait_for_answer(const talk_options& o, console::settle_question question
   bool current = false; // this node has what was committed through other nodes
   std::optional<clock_time> first_silence;
   question.with_baseline = true;
+  console::failure_tally tally;
   const auto check = [&]() -> verdict {
     auto link = o;
     const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - clock_now()).count();
     link.wait = static_cast<unsigned>(std::min<std::int64_t>(std::max<std::int64_t>(left, 2), o.wait));
     if (!std::exchange(current, false))
       if (auto s = quorate_status(link, true); !s) return s.error();
-    auto s = judged_status(link, question);
+    auto s = judged_status(link, question, tally);
     if (!s) return s.error();
     if (auto v = assess_quorum(*s); !v.reached()) return v;
     current = true;
+    if (s->tally) tally = std::move(*s->tally);
     if (std::exchange(question.with_baseline, false)) question.known_failures = s->settling->baseline.failures;
     if (!s->settling->verdict.reached()) return s->settling->verdict;
     // By now the cluster would have noticed a failure. A daemon of the first release never answers.

@@ -23,7 +23,8 @@ tl::expected<Wanted, verdict> query(const talk_options& o, const console::reques
 
 // A status in which `settling` is set.
 tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
-                                                          const console::settle_question& question);
+                                                          const console::settle_question& question,
+                                                          const std::optional<console::failure_tally>& tally = {});
 
 // The nodes that do not answer a query now. The status shows a crashed node as online until `tolerate` has passed.
 std::vector<node_name> silent_nodes(const talk_options& o);

@@ -146,7 +146,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
   sub.callback([o, &chosen] {
     chosen = [o] {
       command::directive request{command::directive_kind::fence, o->what.target.text, o->take_back};
-      return with_settle(*o, {.requests = {request}}, [&] { return fence_detail::run(*o); });
+      return with_settle(*o, {.requests = {request}, .confirms_off = o->confirmed}, [&] { return fence_detail::run(*o); });
     };
   });
 }
