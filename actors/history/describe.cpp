@@ -8,6 +8,8 @@
 #include "messages/operations/text.hpp"
 #include "messages/promotion.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
@@ -141,6 +143,26 @@ event_data of_directive(const command::directive& c, bool subject_is_node) {
   return {};
 }
 
+event_data of_change(const conf::change& c) {
+  static constexpr std::array words{"added", "removed", "changed"};
+  const auto name = cut(c.name, config::max_name);
+  return {.kind = kind::config_changed,
+          .node = node_name{c.section == "node" ? name : ""},
+          .resource = resource_name{c.section == "resource" || c.section == "group" ? name : ""},
+          .devices = c.section == "fence" ? std::vector{device_name{name}} : std::vector<device_name>{},
+          .name = cut(c.subject, command::max_attribute_name),
+          .value = words.at(static_cast<std::size_t>(c.kind)),
+          .cause = fmt::format("{}", fmt::join(c.details, ", "))};
+}
+
+// Only the first join of a daemon has the reason `daemon_away`, and none from a daemon up to level 11.
+event_result result_of(absence away, reason why) {
+  if (away == absence::none) return event_result::none;
+  if (away == absence::reboot) return event_result::reboot;
+  if (away == absence::planned) return event_result::started;
+  return why == reason::daemon_away ? event_result::failed : event_result::ok;
+}
+
 event_data of_cell(kind is, const command::cell& at) {
   return {.kind = is, .instance = at.ordinal, .node = at.node, .resource = at.resource};
 }
@@ -161,7 +183,9 @@ struct of_command {
       out.parts.push_back(std::move(part));
   }
 
-  event_data operator()(const command::node_joined& c) { return {.kind = kind::node_joined, .node = c.node}; }
+  event_data operator()(const command::node_joined& c) {
+    return {.kind = kind::node_joined, .result = result_of(context.away, out.why), .node = c.node};
+  }
   event_data operator()(const command::node_left& c) { return {.kind = kind::node_left, .node = c.node}; }
   event_data operator()(const command::detach& c) { return {.kind = kind::node_restarting, .node = c.node}; }
   event_data operator()(const command::suspected& c) {
@@ -381,7 +405,9 @@ event event_of(log_index at, const command::command& c, refusal refused, const c
           .user = cut(c.from.by.user.value_or(""), max_noted),
           .why = c.from.why,
           .refused = refused};
-  e.data = std::visit(typed::of_command{e, context}, c.what);
+  typed::of_command describer{e, context};
+  e.data = std::visit(describer, c.what);
+  for (const auto& change : context.changes) describer.add(typed::of_change(change));
   if (context.is_clean) e.data.result = event_result::clean;
   e.data.devices = context.devices;
   e.data.cause = cut(std::move(e.data.cause), max_shown);

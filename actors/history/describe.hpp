@@ -1,6 +1,7 @@
 // Turns a command of the log into a history entry. Pure.
 #pragma once
 
+#include "conf/cluster/difference.hpp"
 #include "messages/console/console.hpp"
 
 #include <memory>
@@ -21,6 +22,9 @@ struct failed_condition {
   node_name node{}; // empty: the one that reports
 };
 
+// How a node was away before it joined.
+enum class absence : std::uint8_t { none, reboot, planned, unplanned }; // none: it joins for the first time
+
 // Subjects that only the cluster state can tell.
 struct command_context {
   std::vector<device_name> devices{}; // of a fencing attempt
@@ -30,6 +34,8 @@ struct command_context {
   std::optional<lease_expiry> expiry{};                  // that an address report has proved
   bool is_clean = false; // the node of a loss or an expiry holds nothing, and will not be fenced
   std::vector<failed_condition> failed_conditions{}; // among tracking results, which name no resources
+  std::vector<conf::change> changes{};               // of the configuration
+  absence away = absence::none;
 };
 
 console::event event_of(log_index at, const command::command& c, refusal refused, const command_context& context = {});

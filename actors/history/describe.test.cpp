@@ -124,4 +124,25 @@ TEST_CASE("who stands behind it") {
                    {.kind = event_kind::cleanup}});
 }
 
+TEST_CASE("history: a configuration change has a part for each section") {
+  command_context context;
+  context.changes = {{conf::change::what::changed, "resource", "db", {}, false, "resource db", {"a: 1 -> 2", "b: 3 -> 4"}},
+                     {conf::change::what::added, "node", "n4", {}, false, "node n4"}};
+  const auto e = event_of({}, {{}, config_set{{}, {}, "why"}}, refusal::none, context);
+  CHECK(text_of(e) == "configuration changed: why; resource db changed: a: 1 -> 2, b: 3 -> 4; node n4 added");
+  CHECK(e.parts.at(0).resource.text == "db");
+  CHECK(e.parts.at(1).node.text == "n4");
+}
+
+TEST_CASE("history: a join says how the node was away") {
+  const auto text = [](absence away, reason why) {
+    return text_of(event_of({}, {{.why = why}, node_joined{node_name{"n1"}}}, refusal::none, {.away = away}));
+  };
+  CHECK(text(absence::none, reason::node_joined) == "n1 joined the cluster");
+  CHECK(text(absence::reboot, reason::node_joined) == "n1 rejoined after a reboot");
+  CHECK(text(absence::planned, reason::daemon_away) == "n1 rejoined after a planned stop of trouped");
+  CHECK(text(absence::unplanned, reason::daemon_away) == "trouped on n1 restarted unexpectedly");
+  CHECK(text(absence::unplanned, reason::node_joined) == "n1 rejoined the cluster");
+}
+
 } // namespace troupe::describe_test

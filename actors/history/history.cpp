@@ -5,6 +5,7 @@
 #include "actors/history/log_entry.hpp"
 #include "actors/threads/thinker.hpp"
 #include "messages/console/failovers.hpp"
+#include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
 
@@ -20,6 +21,7 @@ struct history_read {
 struct history_written {
   env::disk_result result;
 };
+struct retry_disk {};
 struct read_for_search {
   env::disk_result result;
 };
@@ -33,6 +35,7 @@ struct search_task { // answered with event_list
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_read)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_written)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::retry_disk)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::read_for_search)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::search_task)
 
@@ -49,19 +52,52 @@ void ask_history_disk(history_actor* self, env::disk_request request) {
   });
 }
 
-bool history_failed(history_actor* self, const env::disk_result& result) {
-  auto* failure = std::get_if<env::disk_failure>(&result);
-  if (!failure) return false;
-  self->state.failed = failure->what;
-  self->state.env->log.write(env::log_level::error, "history",
-                             "cannot write the history: " + failure->what + ". Fix the disk, then restart trouped.");
-  return true;
+void retry_later(history_actor* self, const env::disk_failure& failure) {
+  constexpr duration first_pause = std::chrono::seconds{1}, longest_pause = std::chrono::seconds{10};
+  auto& state = self->state;
+  if (std::exchange(state.failed, failure.what).empty())
+    state.env->log.write(env::log_level::error, "history",
+                         "cannot write the history: " + failure.what + ". Fix the disk. The write is retried.");
+  state.pausing = true;
+  self->delayed_send(self, backoff_delay(first_pause, state.failures++, longest_pause), retry_disk{});
+}
+
+void note_disk_works(history_state& state) {
+  if (!std::exchange(state.failed, {}).empty())
+    state.env->log.write(env::log_level::info, "history", "the history is written again");
+  state.failures = 0;
 }
 
 void write_history(history_actor* self) {
   auto& state = self->state;
-  if (!state.failed.empty()) return;
+  if (state.pausing || !state.is_read) return;
   if (auto request = state.book.next_write()) ask_history_disk<history_written>(self, std::move(*request));
+}
+
+void on_history_written(history_actor* self, const env::disk_result& result) {
+  if (const auto* failure = std::get_if<env::disk_failure>(&result)) {
+    self->state.book.write_failed(failure->step);
+    return retry_later(self, *failure);
+  }
+  note_disk_works(self->state);
+  self->state.book.written();
+  write_history(self);
+}
+
+// After a failed read, entries have been kept in memory. They follow those of the files.
+void on_history_read(history_actor* self, const env::disk_result& result) {
+  if (const auto* failure = std::get_if<env::disk_failure>(&result)) return retry_later(self, *failure);
+  auto& state = self->state;
+  const auto meanwhile = std::exchange(state.book, {});
+  state.book.opened(std::get<env::disk_answer>(result));
+  if (meanwhile.kept_from()) state.book.skip_to(meanwhile.kept().front().index);
+  for (const auto& e : meanwhile.kept()) state.book.note(e);
+  if (state.book.damaged() > 0)
+    state.env->log.write(env::log_level::warning, "history",
+                         fmt::format("skipped {} damaged lines in the history file", state.book.damaged()));
+  state.is_read = true;
+  note_disk_works(state);
+  write_history(self);
 }
 
 std::size_t wanted_count(const ask_history& asked) {
@@ -141,10 +177,11 @@ caf::behavior keeping(history_actor* self) {
                 .data = {.kind = event_kind::cluster_recovered, .cause = cut(n.story, max_shown)}};
         if (self->state.book.note(std::move(e))) write_history(self);
       },
-      [=](const history_written& w) {
-        if (history_failed(self, w.result)) return;
-        self->state.book.written();
-        write_history(self);
+      [=](const history_read& r) { on_history_read(self, r.result); },
+      [=](const history_written& w) { on_history_written(self, w.result); },
+      [=](retry_disk) {
+        self->state.pausing = false;
+        self->state.is_read ? write_history(self) : ask_history_disk<history_read>(self, history_book::read());
       },
       [=](ask_history_trouble) { return history_trouble{self->state.failed}; },
       [=](ask_kept_events) {
@@ -172,11 +209,7 @@ caf::behavior history(history_actor* self, env::environment* env, const watching
   self->set_default_handler(caf::skip); // until the files are read
   ask_history_disk<history_read>(self, history_book::read());
   return {[=](const history_read& r) {
-    auto& s = self->state;
-    if (!history_failed(self, r.result)) s.book.opened(std::get<env::disk_answer>(r.result));
-    if (s.book.damaged() > 0)
-      s.env->log.write(env::log_level::warning, "history",
-                       fmt::format("skipped {} damaged lines in the history file", s.book.damaged()));
+    on_history_read(self, r.result);
     self->set_default_handler(caf::print_and_drop);
     self->become(keeping(self));
   }};

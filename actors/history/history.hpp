@@ -1,6 +1,6 @@
 // The history: what happened, when, by whom and why, for people. An actor beside the ledger: it writes what it is
 // told to files of its own and answers from memory; only a search reads
-// them again. A disk that fails it costs the history and nothing else.
+// them again. A disk that fails it costs nothing else, and the request is retried.
 #pragma once
 
 #include "actors/env/env.hpp"
@@ -23,7 +23,10 @@ struct history_state {
   watching::directory_ptr directory;
   std::deque<waiting_search> searches; // the first one is in progress, so the files are in memory only once
   history_book book;
-  std::string failed; // why nothing is written any more; empty: it is
+  bool is_read = false;       // nothing is written before that, because it would overwrite the file
+  std::string failed;         // the last error of the disk; empty: the last request has succeeded
+  std::uint32_t failures = 0; // in a row
+  bool pausing = false;       // before the next attempt
 };
 using history_actor = caf::stateful_actor<history_state, watching::observed<caf::event_based_actor>>;
 

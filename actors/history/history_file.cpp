@@ -85,22 +85,27 @@ bool history_book::note(event e) {
   if (!keep(std::move(e))) return false;
   if (gap_open_) gap_end_ = tail_.back().at;
   auto line = std::exchange(gap_open_, false) ? line_after_gap(tail_.back()) : line_of(tail_.back());
-  if (waiting_.size() + line.size() <= max_unwritten)
+  if (waiting_.size() + line.size() <= max_unwritten) {
     waiting_ += line;
-  else
+  } else {
     ++lost_;
+    gap_open_ = true;
+  }
   return true;
 }
 
 std::optional<env::disk_request> history_book::next_write() {
   if (writing_ || waiting_.empty()) return std::nullopt;
   env::disk_request out;
-  if (size_ >= max_history_file) {
+  open_write begun{.offset = size_, .rotates = size_ >= max_history_file};
+  if (begun.rotates) {
     out = {env::sync_file{history_file}, env::rename_to{history_file, history_older}, env::sync_folder{}};
     size_ = 0;
     unsynced_ = history_sync_every; // the incidents may now be in no other file
     torn_ = false;
-    waiting_.insert(0, heading_ + carried_lines());
+    const auto heading = heading_ + carried_lines();
+    begun.heading_size = heading.size();
+    waiting_.insert(0, heading);
   }
   if (lineage_) heading_ = line_of(*lineage_);
   if (std::exchange(torn_, false)) out.push_back(env::set_size{history_file, size_});
@@ -108,13 +113,24 @@ std::optional<env::disk_request> history_book::next_write() {
   out.push_back(env::write_at{history_file, size_, {bytes.begin(), bytes.end()}});
   size_ += waiting_.size();
   unsynced_ += waiting_.size();
-  waiting_.clear();
+  begun.lines = std::exchange(waiting_, {});
   if (unsynced_ >= history_sync_every) {
     out.push_back(env::sync_file{history_file});
     unsynced_ = 0;
   }
-  writing_ = true;
+  writing_ = std::move(begun);
   return out;
+}
+
+void history_book::write_failed(std::size_t step) {
+  constexpr std::size_t rename_step = 1;
+  auto failed = std::exchange(writing_, std::nullopt).value();
+  const bool has_new_file = failed.rotates && step > rename_step;
+  if (!has_new_file) failed.lines.erase(0, failed.heading_size);
+  waiting_.insert(0, failed.lines);
+  size_ = has_new_file ? 0 : failed.offset;
+  torn_ = true;
+  unsynced_ = history_sync_every; // some filesystems report a lack of space only at the sync
 }
 
 std::optional<stamp> history_book::kept_from() const {

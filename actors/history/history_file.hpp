@@ -45,7 +45,9 @@ public:
   bool note(console::event e);
   // What is to be written now; nullopt: nothing, or the last request is not answered yet.
   std::optional<env::disk_request> next_write();
-  void written() { writing_ = false; }
+  void written() { writing_.reset(); }
+  // The request has failed at this step. The next one repeats its lines.
+  void write_failed(std::size_t step);
 
   [[nodiscard]] std::vector<console::event>
   newest(std::size_t count, const console::event_filter& filter = {}) const; // oldest first; with their text, for an answer
@@ -64,7 +66,7 @@ public:
   // The date of the oldest entry in memory, if older ones were dropped.
   [[nodiscard]] std::optional<stamp> kept_from() const;
   [[nodiscard]] std::uint64_t damaged() const { return damaged_; }
-  [[nodiscard]] std::uint64_t lost() const { return lost_; } // lines that the disk was too slow for
+  [[nodiscard]] std::uint64_t lost() const { return lost_; } // lines that did not fit while the disk was slow or failing
 
 private:
   std::uint64_t read_lines(byte_view content); // the length of its whole lines
@@ -87,7 +89,13 @@ private:
   std::size_t unsynced_ = 0;
   bool torn_ = false;
   bool dropped_ = false; // from tail_
-  bool writing_ = false;
+  struct open_write {
+    std::string lines{};           // from waiting_
+    std::uint64_t offset = 0;    // size_ before it
+    std::size_t heading_size = 0; // of a new file, at the front of `lines`
+    bool rotates = false;
+  };
+  std::optional<open_write> writing_;
   std::uint64_t damaged_ = 0;
   std::uint64_t lost_ = 0;
 };

@@ -430,4 +430,31 @@ TEST_CASE("a search warns of entries that a snapshot has skipped, also after a r
   CHECK(search_files(begin_search(reopened, 10, {}), f.read()).searched_from == numbered(9).at);
 }
 
+TEST_CASE("history: a write that fails at any step is repeated, and no line is lost or damaged") {
+  for (const bool rotates : {false, true})
+    for (std::size_t failing = 0; failing < (rotates ? 5 : 1); ++failing) {
+      folder disk;
+      auto book = disk.open();
+      std::uint64_t last = 0;
+      do {
+        book.note(numbered(++last, std::string(4000, 'x')));
+        disk.write(book);
+      } while (rotates && disk.files[history_file].size() < max_history_file);
+      book.note(numbered(++last));
+      auto request = book.next_write().value();
+      if (auto* partial = std::get_if<env::write_at>(&request.at(failing))) {
+        partial->data.resize(10);
+        disk.one(*partial);
+      }
+      request.resize(failing);
+      disk.run(request);
+      book.write_failed(failing);
+      book.note(numbered(++last));
+      disk.write(book);
+      const auto reopened = disk.open();
+      CHECK(reopened.damaged() == 0);
+      CHECK(reopened.kept().size() == last);
+    }
+}
+
 } // namespace troupe::history_test

@@ -53,7 +53,7 @@ struct search_history {
 
 struct ask_history_trouble {}; // answered with history_trouble
 struct history_trouble {
-  std::string why; // nothing is written any more; empty: all is
+  std::string why; // the entries cannot be written now; empty: they can
 };
 
 // ask_history (messages/console/console.hpp) is answered with event_list, from memory.

@@ -136,6 +136,7 @@ struct root_state {
   bool stands = false;                 // see consensus/tie.hpp; as told to the replica
   std::vector<public_key> tokens;      // as told to the links
   bool join_sent = false;
+  bool has_joined = false; // since this daemon started
   instant join_at{};
   duration join_pause = join_again;
   std::optional<session_id> superseded_by; // of another life under our name, as the detector has heard

@@ -70,7 +70,8 @@ std::string never_taken_in(const root_actor* self) {
 void join(root_actor* self) {
   auto& state = self->state;
   command::command c;
-  c.from.why = reason::node_joined;
+  const bool has_restarted = !state.has_joined && state.self->boot_mark == state.env->host.boot;
+  c.from.why = has_restarted ? reason::daemon_away : reason::node_joined;
   c.from.by.node = state.options.name;
   c.what = command::node_joined{state.options.name, state.env->host.machine, state.env->host.boot, state.self->session,
                                 known_level};
@@ -85,6 +86,7 @@ void join(root_actor* self) {
             s.join_sent = false;
             if (told.answer.refused == refusal::none) {
               s.session = session_id{told.answer.index.value};
+              s.has_joined = true;
               s.join_pause = join_again;
               s.kept_out.clear();
               s.fork_check_at = env::now_of(self);

@@ -18,7 +18,9 @@ struct row {
 
 constexpr row entries[] = {
     // Nodes
-    {kind::node_joined, "node_joined", "node", "the node came online"},
+    {kind::node_joined, "node_joined", "node, result",
+     "the node came online. `reboot`: after a reboot. `started`: after a planned stop of `trouped`. `failed`: after an "
+     "unexpected end of it. `ok`: otherwise, if it has joined before"},
     {kind::node_left, "node_left", "node", "the node left gracefully"},
     {kind::node_restarting, "node_restarting", "node", "the node goes offline for a planned restart"},
     {kind::node_suspected, "node_suspected", "node", "the node is unreachable, but not declared lost"},
@@ -101,8 +103,10 @@ constexpr row entries[] = {
     {kind::notify_actions_done, "notify_actions_done", "resource, request", "the actions have ended"},
     {kind::notify_post_done, "notify_post_done", "resource, request", "the notifications after the actions have ended"},
     // Requests
-    {kind::config_changed, "config_changed", "request",
-     "a new configuration. The `index` is its version. `request`: the operation that made it"},
+    {kind::config_changed, "config_changed", "request, name, value, node, resource, devices",
+     "a new configuration. The `index` is its version. `request`: the operation that made it. Each part has a section "
+     "in "
+     "`name`, `added`, `removed` or `changed` in `value`, and the changed keys in `cause`"},
     {kind::standby_on, "standby_on", "node, name", "standby was requested for the node, or for the site in `name`"},
     {kind::standby_off, "standby_off", "node, name", "that standby ended"},
     {kind::maintenance_on, "maintenance_on", "name, node, resource",

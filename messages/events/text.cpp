@@ -95,6 +95,16 @@ std::string_view fenced_how(event_result how) {
   }
 }
 
+std::string joined(const event_data& d) {
+  switch (d.result) {
+  case event_result::reboot: return d.node.text + " rejoined after a reboot";
+  case event_result::started: return d.node.text + " rejoined after a planned stop of trouped";
+  case event_result::failed: return "trouped on " + d.node.text + " restarted unexpectedly";
+  case event_result::ok: return d.node.text + " rejoined the cluster";
+  default: return d.node.text + " joined the cluster";
+  }
+}
+
 std::string attribute_of(const event_data& d) {
   return d.node.empty() ? "cluster attribute " + d.name : "attribute " + d.name + " of " + d.node.text;
 }
@@ -114,13 +124,13 @@ std::string without_cause(const event_data& d) {
   switch (d.kind) {
   case kind::other:
   case kind::request_denied: return {};
-  case kind::node_joined: return node + " joined the cluster";
+  case kind::node_joined: return joined(d);
   case kind::node_left: return node + " left the cluster";
   case kind::node_restarting: return node + " is going offline for a planned restart";
   case kind::node_suspected: return node + " is suspected to have failed";
   case kind::node_responding: return node + " is no longer suspected";
   case kind::node_lost: return node + " is lost";
-  case kind::config_changed: return "configuration changed";
+  case kind::config_changed: return d.name.empty() ? "configuration changed" : d.name + " " + d.value;
   case kind::standby_on: return "standby requested for " + (d.name.empty() ? node : "site " + d.name);
   case kind::standby_off: return "standby ended for " + (d.name.empty() ? node : "site " + d.name);
   case kind::maintenance_on: return "maintenance on for " + (d.name.empty() ? "the whole cluster" : d.name);
@@ -236,7 +246,8 @@ std::string text_of(const event& e, const std::string& subject) {
   constexpr std::size_t first_few = 3, room = max_shown - 32; // the rest is for "and N more"
   auto is_asked = [&](const event_data& part) { return part.resource.text == subject; };
   bool filter = !subject.empty() && std::ranges::any_of(e.parts, is_asked);
-  bool has_heading = e.data.kind == event_kind::clocks_measured || e.data.kind == event_kind::address_lease_expired;
+  bool has_heading = e.data.kind == event_kind::clocks_measured || e.data.kind == event_kind::address_lease_expired ||
+                     e.data.kind == event_kind::config_changed;
   auto text = e.parts.empty() || has_heading ? text_of(e.data) : std::string();
   std::size_t shown = 0, left_out = filter ? 0 : e.parts_left_out;
   bool full = false;

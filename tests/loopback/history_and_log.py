@@ -80,3 +80,23 @@ def test_fencing_that_fails_and_then_succeeds(c):
         wait_for_line(n, rf"warning .*fencing of {lost} started by n\d using kvm")
         wait_for_line(n, rf"error .*fencing of {lost} failed: .*wrong password")
         wait_for_line(n, rf"warning .*{lost} fenced: kvm confirmed power off")
+
+
+def test_changes_requests_and_restarts_of_daemons(c):
+    c.form(tolerate="20s")
+    n1 = c["n1"]
+    assert n1.troupe("resource", "add", "site", "ocf:troupe:nameplate", f"file={c.folder / 'site'}").status == 0
+    assert n1.troupe("set", "resource.site.priority", 5, "--settle").status == 0
+    changes = [e["subjects"] for e in events(n1, "config_changed", resource="site")]
+    assert [(each["value"], "priority" in each.get("cause", "")) for each in changes] == [
+        ("added", False), ("changed", True)]
+
+    assert n1.troupe("unstandby", "n2").status == 1
+    for end, result in ((c["n3"].kill, "failed"), (c["n3"].end, "started")):
+        end()
+        c["n3"].start()
+        c.wait(f"n3 joins with the result {result}", lambda: events(n1, "node_joined", node="n3", result=result))
+        c.settled()
+    assert [e["subjects"].get("result") for e in events(n1, "node_joined", node="n3")] == [None, "failed", "started"]
+    requests = n1.troupe("history", "--requests", "--last", 3, "--json").json
+    assert [e["kind"] for e in requests] == ["config_changed", "config_changed", "standby_off"]

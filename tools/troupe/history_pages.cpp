@@ -23,16 +23,19 @@ std::optional<console::event> matching(const console::event& e, console::event_f
 tl::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query) {
   auto& filter = query.filter;
   // The daemon searches its files only for a request with a filter.
-  if (query.last > console::max_history && filter.before == log_index{}) filter.before = log_index{UINT64_MAX};
+  const bool needs_pages = query.last > console::max_history || query.only_requests;
+  if (needs_pages && filter.before == log_index{}) filter.before = log_index{UINT64_MAX};
   auto count =
       std::min(query.last, query.after == log_index{} ? console::max_history : history_paging::first_page_after_index);
+  if (query.only_requests) count = console::max_history;
   history_pages out;
   for (;; count = console::max_history) {
     const auto page =
         answer_to<console::event_list>(o, console::ask_history{static_cast<std::uint32_t>(count), filter});
     if (!page) return tl::unexpected(page.error());
     for (auto e = page->events.rbegin(); e != page->events.rend() && out.events.size() < query.last; ++e)
-      if (auto match = history_paging::matching(*e, filter); match && e->index > query.after)
+      if (auto match = history_paging::matching(*e, filter);
+          match && e->index > query.after && !(query.only_requests && e->user.empty()))
         out.events.push_back(std::move(*match));
     if (out.events.size() == query.last) break;
     if (page->events.size() < count) {

@@ -11,6 +11,7 @@ struct history_query {
   console::event_filter filter{};
   std::size_t last = all_entries; // the newest matches
   log_index after{};              // only newer entries
+  bool only_requests = false;     // of users, including refused ones
 };
 
 struct history_pages {

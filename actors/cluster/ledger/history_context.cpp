@@ -74,6 +74,23 @@ history::command_context context_of_expiry(const state& after, const std::vector
 
 } // namespace
 
+std::vector<conf::change> changes_since(const config::cluster& before, const state& after) {
+  try {
+    return conf::difference(before, after.config().value);
+  } catch (const std::exception&) {
+    return {};
+  }
+}
+
+history::absence absence_of(const state& before, const command::body& what) {
+  const auto* join = std::get_if<command::node_joined>(&what);
+  const auto* m = join != nullptr ? member_of(before, join->node) : nullptr;
+  if (m == nullptr || m->session == session_id{}) return history::absence::none;
+  if (m->boot_mark != join->boot) return history::absence::reboot;
+  const bool planned = std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here);
+  return planned ? history::absence::planned : history::absence::unplanned;
+}
+
 history::command_context history_context(const state& after, const command::body& what,
                                          const std::vector<record_key>& touched) {
   if (const auto* report = std::get_if<command::address_report>(&what))

@@ -141,6 +141,8 @@ struct command_run {
   applied done{};
   bool unchanged = false;
   std::optional<std::string> broken{}; // a bug of ours, before level 6, and so on every node; the state is as before
+  std::vector<conf::change> changes{}; // of the configuration, for the history
+  history::absence away{};
 };
 
 // Whether the kernel reads the whole configuration for it, or the whole state.
@@ -162,7 +164,11 @@ static void run_kernel(state& content, const env::plant_hooks* plants, command_r
   if (plants) plants->before_apply(c);
   try {
     expand_change(content, c.what);
+    const auto configured = content.shared_config();
+    const auto away = absence_of(content, c.what);
     auto effect = apply_request(content, c);
+    if (effect.done.answer.refused == refusal::none) run.away = away;
+    if (content.version_of(configuration_key{}) == content.index()) run.changes = changes_since(*configured, content);
     run.done = std::move(effect.done);
     run.unchanged = effect.unchanged;
     if (plants) plants->after_apply(content, c, run.done);
@@ -215,6 +221,8 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   read->from.at = date_of(state.content, read->from.at); // the history is for people
   if (!state.set.history || everyday) return true;
   auto context = history_context(state.content, read->what, done.touched);
+  context.changes = std::move(run.changes);
+  context.away = run.away;
   self->send(state.set.history, history::note_command{at, std::move(*read), done.answer.refused, std::move(context)});
   return true;
 }

@@ -36,7 +36,7 @@ struct veil {
   void hide_texts(event& e) const {
     bool masked = false;
     for (auto& part : e.parts) {
-      if (part.value.empty()) continue;
+      if (part.value.empty() || part.kind == event_kind::config_changed) continue;
       auto shown = cut(cluster::masked_attribute(part.name, part.value), std::max(part.value.size(), max_noted));
       masked |= std::exchange(part.value, shown) != shown;
     }

@@ -21,6 +21,7 @@ struct options : talk_options {
   std::optional<stamp> since, until;
   bool all = false;
   bool verbose = false;
+  bool requests = false;
 };
 
 int show(const options& o, const history_pages& list) {
@@ -63,7 +64,7 @@ int search(const options& o) {
                                      .since = o.since,
                                      .until = o.until,
                                      .without_routine = !o.json && !o.verbose};
-  const auto found = read_history(o, {filter, o.all ? all_entries : std::size_t{o.last}});
+  const auto found = read_history(o, {filter, o.all ? all_entries : std::size_t{o.last}, {}, o.requests});
   if (!found) return fail(o, found.error());
   for (auto& name : o.names) // a removed resource still has its history
     if (now && found->events.empty() && !is_configured(*now, name))
@@ -102,6 +103,7 @@ void add_history(CLI::App& troupe, work& chosen) {
                       "  troupe history db --since 2h\n"
                       "  troupe history n2 --since '2026-01-31 14:00' --until '2026-01-31 14:30'\n"
                       "  troupe history --all --verbose\n"
+                      "  troupe history --requests --since 1d\n"
                       "  troupe history --last 200 --json\n"
                       "  troupe history --versions\n\n"
                       "The text omits clone notifications, and probes that found nothing, unless you\n"
@@ -119,9 +121,10 @@ void add_history(CLI::App& troupe, work& chosen) {
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
   auto* all = sub.add_flag("--all", o->all, "Show all entries that this node has")->excludes(last);
+  auto* requests = sub.add_flag("--requests", o->requests, "Only the requests of users, including refused ones");
   sub.add_flag("-v,--verbose", o->verbose, "Also show notifications, and probes that found nothing");
   sub.add_flag("--versions", o->versions, "List the stored configuration versions and their changes")
-      ->excludes(names, since, until, all);
+      ->excludes(names, since, until, all, requests);
   add_talk_options(sub, *o);
   sub.callback([o, last, &chosen] {
     o->all = o->all || (o->since && last->count() == 0);
