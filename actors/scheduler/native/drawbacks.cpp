@@ -32,17 +32,17 @@ public:
 private:
   struct outcome { // by node
     std::vector<condition> is;
-    std::vector<std::size_t> because; // which of its needs
+    std::vector<config::companion> because; // which of its needs
   };
 
   outcome worst_of(const config::follower& f) {
-    outcome all{std::vector(c_.nodes.size(), condition::up), std::vector<std::size_t>(c_.nodes.size(), 0)};
+    outcome all{std::vector(c_.nodes.size(), condition::up), std::vector<config::companion>(c_.nodes.size())};
     for (auto& need : f.needs) {
       auto& one = instances_of(need);
       for (std::size_t n = 0; n < one.size(); ++n)
         if (one[n] < all.is[n]) {
           all.is[n] = one[n];
-          all.because[n] = need.resource;
+          all.because[n] = need;
         }
     }
     return all;
@@ -84,7 +84,7 @@ private:
     if (how_ == outlook::all_goes_well && (!here || there.is[*here] == condition::coming)) least = condition::coming;
     if (here && there.is[*here] < least && !may_leave(f, *here)) return;
     for (std::size_t n = 0; n < there.is.size(); ++n)
-      if (there.is[n] < least) out_.push_back({f.who, n, there.because[n]});
+      if (there.is[n] < least) out_.push_back({f.who, n, there.because[n].resource, there.because[n].promoted});
   }
 
   [[nodiscard]] std::optional<std::size_t> place_of(std::size_t r) const {

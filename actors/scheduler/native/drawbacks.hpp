@@ -26,6 +26,7 @@ enum class outlook : std::uint8_t { as_it_is, all_goes_well };
 
 struct down_there {                               // what a resource needs there, though it is up elsewhere
   std::size_t resource = 0, node = 0, needed = 0; // positions in the configuration
+  bool promoted = false;                          // the needed instance must be promoted
 };
 std::vector<down_there> find_down(const cluster::state& s, const situation& now, outlook how);
 

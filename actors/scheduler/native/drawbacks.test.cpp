@@ -101,4 +101,18 @@ TEST_CASE(
   }
 }
 
+TEST_CASE("an address that needs a primary is told that a replica is not promoted") {
+  auto c = brokers();
+  auto& broker = *std::ranges::find(c.resources, resource_name{"broker"}, &config::resource::name);
+  broker.promotable = {.score = 1};
+  broker.target = config::role::promoted;
+  c.colocations[0].with_role = config::role::promoted;
+  world w(c);
+  w.commit();
+  for (const auto* n : {"n1", "n2", "n3"}) w.log.run("broker", n);
+  REQUIRE(w.log.act(config::action::promote, "broker", "n1") == refusal::none);
+  w.log.done("broker", "n1");
+  CHECK(lines_of(w.why("address")).at(3).find(", broker is not promoted there") != std::string::npos);
+}
+
 } // namespace troupe::scheduler::native_drawbacks_test

@@ -64,7 +64,8 @@ public:
     storage();
     unfit_nodes();
     for (auto& d : down_)
-      f_.drawbacks.push_back({.origin = origin(c_.resources[d.needed].name.text + " is not running there"),
+      f_.drawbacks.push_back({.origin = origin(c_.resources[d.needed].name.text +
+                                               (d.promoted ? " is not promoted there" : " is not running there")),
                               .where = node_id{d.node},
                               .what = resource_id{d.resource},
                               .why = drawback::needed_is_down});
