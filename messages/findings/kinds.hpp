@@ -83,6 +83,7 @@ enum class finding_kind : std::uint8_t {
   witness_without_vote,
   power_on_failing,
   node_fenced,
+  node_booting,
   node_assumed_down,
   node_left,
   node_left_in_standby,
@@ -106,6 +107,7 @@ enum class finding_kind : std::uint8_t {
   probes_pending,
   shutdown_locked,
   connection_rejected,
+  newer_members_rejected,
   second_cluster,
   quorum_at_risk,
 

@@ -69,6 +69,7 @@ def test_a_node_whose_known_peers_are_gone_returns_without_its_list_of_members(c
     n4.write_config()
     n4.start()
     c.wait("n4 ignores its new seeds", lambda: "ignoring seed n5" in n4.log.read_text())
+    c.wait("its status names the remedy", lambda: n4.findings("newer-members-rejected", node="n4"))
     n4.kill()
     (n4.folder / "data/members").unlink()
     n4.start()

@@ -63,6 +63,18 @@ void replace_futile_advice(const node_status& s, finding& f) {
   }
 }
 
+// Nobody has to boot a node that its fence device powers on.
+void replace_boot_advice(const node_status& s, finding& f) {
+  const bool asks_for_boot =
+      f.kind == finding_kind::node_fenced || (f.kind == finding_kind::quorum_at_risk && f.nodes.size() == 1);
+  const auto is_booting = [&](const finding& each) {
+    return each.kind == finding_kind::node_booting && each.node == f.node;
+  };
+  if (!asks_for_boot || !s.cluster || std::ranges::none_of(s.cluster->findings, is_booting)) return;
+  f.way_out = "Wait for " + f.node.text + " to rejoin";
+  if (!f.next_command.empty()) f.way_out += ". Run `" + f.next_command + "` for the cause";
+}
+
 finding_list collect_findings(const node_status& s) {
   auto found = s.findings;
   add_local_findings(s, found);
@@ -78,6 +90,7 @@ finding_list collect_findings(const node_status& s) {
   for (auto& f : found) {
     f = describe(std::move(f));
     replace_futile_advice(s, f);
+    replace_boot_advice(s, f);
   }
   return found;
 }

@@ -72,12 +72,15 @@ void add_quorum_risk(const cluster_status& c, quorum_view q, finding_list& out) 
     for (const auto& m : c.members)
       if (m.configured && m.here != presence::joined && m.here != presence::never_seen) q.missing = {m.node};
   if (q.missing.empty() || q.votes > q.needed) return;
-  out.push_back({.kind = finding_kind::quorum_at_risk,
-                 .node = q.missing.front(),
-                 .nodes = q.missing,
-                 .count = q.votes,
-                 .votes_needed = q.needed,
-                 .votes_total = q.total});
+  auto f = describe({.kind = finding_kind::quorum_at_risk,
+                     .node = q.missing.front(),
+                     .nodes = q.missing,
+                     .count = q.votes,
+                     .votes_needed = q.needed,
+                     .votes_total = q.total});
+  if (q.total == 1 && c.voters.front().node != f.node)
+    f.what = "Quorum at risk: " + c.voters.front().node.text + " has the only vote until " + f.node.text + " rejoins";
+  out.push_back(std::move(f));
 }
 
 void add_quorum(const node_status& s, const quorum_view& q, finding_list& out) {
@@ -123,6 +126,21 @@ void add_rejections(const node_status& s, finding_list& out) {
                    .node = who,
                    .cause = r.why + ", from " + r.last_from});
   }
+}
+
+// A node learns of new members and keys only from a peer that it knows. Anybody can claim a name, so this is reported
+// only while there is no such peer.
+void add_newer_members(const node_status& s, finding_list& out) {
+  if (std::ranges::any_of(s.links, [](const auto& l) { return l.datagrams || l.stream; })) return;
+  finding f{.kind = finding_kind::newer_members_rejected, .node = s.node};
+  for (const auto& r : s.refused) {
+    const bool is_unknown =
+        r.why == to_text(transport::refusal::unknown_node) || r.why == to_text(transport::refusal::wrong_key);
+    if (!is_unknown || r.age > rejection_is_current || r.last_who.empty()) continue;
+    f.nodes.emplace_back(r.last_who);
+    f.cause += (f.cause.empty() ? "" : "; ") + r.why + ", from " + r.last_from;
+  }
+  if (!f.nodes.empty()) out.push_back(std::move(f));
 }
 
 // A node also publishes these for the other nodes. Published ones are not shown twice.
@@ -171,6 +189,7 @@ void add_local_findings(const node_status& s, finding_list& out) {
   else if (!s.session && !has_presence(*s.cluster, s.node, presence::never_seen))
     out.push_back({.kind = finding_kind::node_joining, .node = s.node});
   add_rejections(s, out);
+  if (quorum.state == quorum_state::no) add_newer_members(s, out);
   add_unpublished(s, out);
 }
 

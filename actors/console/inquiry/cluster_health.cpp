@@ -5,6 +5,7 @@
 #include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
+#include "actors/console/inquiry/plug_findings.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
@@ -21,6 +22,7 @@ cluster_status whole_status(const cluster::state& s, stamp now, const state_anal
   auto out = cluster::status_of(s, all_rows);
   add_services(out, s, now, analysis.services);
   add_weaknesses(out, s, now);
+  for (auto& f : booting_nodes(s, now)) add(out.findings, std::move(f));
   add_address_findings(out, s, now);
   add_service_advice(out, s, now);
   add_unreadable_secrets(out, s);

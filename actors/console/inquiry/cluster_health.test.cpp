@@ -290,4 +290,24 @@ TEST_CASE("health: the check of further losses admits its limit") {
   CHECK(signature_of(out.findings.at(out.findings.size() - 1)) == "failover-check-incomplete");
 }
 
+TEST_CASE("health: a fenced node is restarting while its device powers it on") {
+  for (const bool reboot : {true, false}) {
+    auto configuration = with_devices();
+    configuration.devices[0].reboot = reboot;
+    shop c(configuration);
+    const auto advises_boot = [&] {
+      const auto all = cluster_findings(c.s, c.clock);
+      const auto fenced = std::ranges::find(all, finding_kind::node_fenced, &finding::kind);
+      REQUIRE(fenced != all.end());
+      return fenced->way_out == describe({.kind = fenced->kind, .node = n3}).way_out;
+    };
+    c.lose("n3"), c.attempt("n3"), c.prove("n3");
+    CHECK(c.has("node-booting n3") == reboot);
+    CHECK(advises_boot() == !reboot);
+    c.clock += 121s;
+    CHECK_FALSE(c.has("node-booting n3"));
+    CHECK(advises_boot());
+  }
+}
+
 } // namespace troupe::cluster_health_test

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/plug_trust.hpp"
+#include "messages/config/storage_fencing.hpp"
 #include "messages/findings/kinds.hpp"
 
 namespace troupe::console {
@@ -26,6 +27,35 @@ std::vector<finding> plug_findings(const cluster::state& s) {
     f.count = pending->failures;
     f.cause = pending->last_error;
     out.push_back(std::move(f));
+  }
+  return out;
+}
+
+// nullptr: a device keeps the node off, or cannot power it on.
+static const config::fence_device* device_that_powers_on(const cluster::state& s, const node_name& node,
+                                                         std::uint32_t level) {
+  const config::fence_device* found = nullptr;
+  for (const auto& d : s.config().value.devices) {
+    if (d.level != level || !config::switches_power_of(d, node)) continue;
+    const auto* plug = s.find(cluster::plug_key{node, d.name});
+    if (!d.reboot || (plug != nullptr && plug->value.power_on && plug->value.power_on->failures > 0)) return nullptr;
+    if (found == nullptr) found = &d;
+  }
+  return found;
+}
+
+std::vector<finding> booting_nodes(const cluster::state& s, stamp now) {
+  std::vector<finding> out;
+  for (const auto& [key, row] : s.all<cluster::attempt_key>()) {
+    const auto& a = row.value;
+    const auto* m = cluster::member_of(s, key.target);
+    const auto* off = m != nullptr && m->boot == a.boot ? std::get_if<cluster::down>(&m->here) : nullptr;
+    if (off == nullptr || a.ended != cluster::attempt::end::proved || a.by_operator) continue;
+    // Maintenance of the node cancels a power-on.
+    const cluster::directive_key maintenance{command::directive_kind::maintenance, key.target.text};
+    if (span(off->since, now) > s.config().value.boot_grace || s.find(maintenance) != nullptr) continue;
+    if (const auto* device = device_that_powers_on(s, key.target, a.level))
+      out.push_back({.kind = finding_kind::node_booting, .node = key.target, .device = device->name});
   }
   return out;
 }

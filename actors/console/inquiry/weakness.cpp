@@ -271,13 +271,16 @@ private:
 
   [[nodiscard]] bool is_weakened() const {
     auto& directives = s_.all<cluster::directive_key>();
-    return !s_.all<failure_key>().empty() || std::ranges::any_of(s_.config().value.nodes, [&](auto& n) {
-      return !is_joined(n.name) || s_.now() < cluster::member_of(s_, n.name)->acts_from;
-    }) || std::ranges::any_of(directives, [](auto& d) { return own_standby(d.first, d.second.value); });
+    return !s_.all<failure_key>().empty() ||
+           std::ranges::any_of(s_.config().value.nodes, [&](auto& n) { return !is_joined(n.name); }) ||
+           std::ranges::any_of(directives, [](auto& d) { return own_standby(d.first, d.second.value); });
   }
 
-  // As if its death were proved.
+  // As if its death were proved. A node that a late power-off may still hit only delays the failover, as in a plan.
   static void lose(cluster::transaction& t, const node_name& gone) {
+    for (auto& n : t.now().config().value.nodes)
+      if (t.now().now() < cluster::member_of(t.now(), n.name)->acts_from)
+        t.update(member_key{n.name}, [](cluster::member& m) { m.acts_from = {}; });
     t.update(member_key{gone}, [&](cluster::member& m) { m.here = cluster::down{}; });
   }
 
@@ -285,7 +288,7 @@ private:
   static void mend_all(cluster::transaction& t) {
     auto& s = t.now();
     for (auto& n : s.config().value.nodes)
-      t.update(member_key{n.name}, [](cluster::member& m) { m.here = cluster::joined{}, m.acts_from = {}; });
+      t.update(member_key{n.name}, [](cluster::member& m) { m.here = cluster::joined{}; });
     for (auto& [key, f] : std::map(s.all<failure_key>())) t.erase(key);
     for (auto& [key, a] : std::map(s.all<cluster::attempt_key>())) t.erase(key);
     for (auto& [key, h] : std::map(s.all<cluster::holder_key>()))

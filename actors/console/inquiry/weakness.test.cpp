@@ -108,6 +108,9 @@ const std::vector<situation> situations{
        CHECK(c.found().at(0).time == 8s);
      },
      {"late-fencing-possible n3"}},
+    {"a node that a late power-off may hit can still take over",
+     [](shop& c) { c.lose("n3"), c.attempt("n3"), c.prove("n3"), c.join("n3", 2), c.probe("n3", "db"), c.leave("n2"); },
+     {"late-fencing-possible n3"}},
     {"an agent has said that it can do nothing there", [](shop& c) { c.fails_to_start_on("n2", 5); }, {cannot("n2")}},
     {"a start has failed, and is tried there last",
      [](shop& c) { c.fails_to_start_on("n2", 1); },

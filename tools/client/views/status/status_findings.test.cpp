@@ -106,6 +106,17 @@ TEST_CASE("status: a rejection matters while an offline member retries") {
   CHECK_FALSE(find_kind(s, finding_kind::connection_rejected));
 }
 
+TEST_CASE("status: a node that reaches no known member may be rejecting newer ones") {
+  auto s = healthy();
+  s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4"}};
+  s.replica.leader = {};
+  s.unled = 30s;
+  s.links = {{.peer = n3, .datagrams = true}};
+  CHECK_FALSE(find_kind(s, finding_kind::newer_members_rejected));
+  s.links[0].datagrams = false;
+  CHECK(find_kind(s, finding_kind::newer_members_rejected));
+}
+
 TEST_CASE("status: a rejected node that was given up may be a second cluster") {
   auto s = healthy();
   auto& c = *s.cluster;
