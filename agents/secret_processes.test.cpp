@@ -7,6 +7,7 @@
 namespace troupe::secret_processes_test {
 
 using namespace agents;
+using agents::command;
 
 // Starts nothing: it keeps what it is told, and answers as an agent that repeats all it knows.
 struct talkative final : processes {

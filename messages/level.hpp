@@ -162,6 +162,7 @@ enum class feature : std::uint32_t {
   required_tracks = 11, // track keys `required` and `nodes`; a check must leave no process behind
 
   lasting_failed_starts = 12, // failed starts outlast `failure-timeout` until the resource runs again
+  outages = 12, // outages are recorded; alerts announce the end of each fault, and note each delivery
 };
 
 constexpr std::uint32_t level_for(feature f) {

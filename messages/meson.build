@@ -50,6 +50,7 @@ log_codec_sources += files(
   'config/config_codec.cpp',
   'operations/codec.cpp',
   'address/codec.cpp',
+  'outages/codec.cpp',
 )
 codec_sources += files(
   'console/console.cpp',
@@ -59,6 +60,8 @@ codec_sources += files(
   'console/status_fields.cpp',
   'console/bound_fields.cpp',
   'console/failovers.cpp',
+  'console/compat/level_11/guessed_failovers.cpp',
+  'outages/text.cpp',
   'console/forecast.cpp',
   'console/health.cpp',
   'console/wait_reason.cpp',

@@ -1,5 +1,6 @@
 #include "actors/alerts/delivery_queue.hpp"
 
+#include "actors/alerts/fault_ends.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/backoff.hpp"
 
@@ -36,7 +37,15 @@ event_ptr delivery_queue::next(instant now) {
   if (chosen == nullptr && now < retry_at_) return nullptr;
   round_begins_ = chosen == nullptr;
   open_ = round_begins_ ? entries_.front().what : chosen->what;
+  if (auto fault = fault_before(open_)) open_ = std::move(fault);
   return open_;
+}
+
+event_ptr delivery_queue::fault_before(const event_ptr& end) {
+  if (!end->ends_fault) return nullptr;
+  for (auto& e : entries_)
+    if (ends(*end, *e.what) && !std::exchange(e.had_last_try, true)) return e.what;
+  return nullptr;
 }
 
 void delivery_queue::ended(instant now, const call_result& result) {
@@ -45,12 +54,15 @@ void delivery_queue::ended(instant now, const call_result& result) {
   if (sent == entries_.end()) return; // dropped or forgotten during the call
   if (!result.failure.empty()) return failed(now, *sent, result);
   for (auto earlier = entries_.begin(); earlier != sent; ++earlier) earlier->overtaken = true;
-  entries_.erase(sent);
+  const auto accepted = sent->what;
+  std::erase_if(entries_, [&](const entry& e) { return e.what == accepted || ends(*accepted, *e.what); });
   retry_now();
 }
 
 void delivery_queue::failed(instant now, entry& e, const call_result& result) {
   failure_ = result.failure;
+  for (auto& earlier : entries_)
+    if (ends(*e.what, *earlier.what)) earlier.had_last_try = false;
   oldest_first_ = e.due = false;
   if (e.expires && &e == &entries_.front()) ++rounds_;
   retry_at_ = now + backoff_delay(first_pause, rounds_, longest_pause);
@@ -89,6 +101,14 @@ std::optional<event_position> delivery_queue::first_logged() const {
   for (const auto& e : entries_)
     if (!traits_of(e.what->type).local && (!first || e.what->position() < *first)) first = e.what->position();
   return first;
+}
+
+std::vector<event_position> delivery_queue::logged() const {
+  std::vector<event_position> out;
+  for (const auto& e : entries_)
+    if (!traits_of(e.what->type).local) out.push_back(e.what->position());
+  std::ranges::sort(out);
+  return out;
 }
 
 bool delivery_queue::has_failed() const {

@@ -7,6 +7,8 @@
 //   - While calls fail, only the oldest and the most severe event are retried, with growing pauses.
 //   - Any success makes all failed events due again, oldest first.
 //   - An event that is still refused after later ones were accepted is dropped soon. Others are kept for retry_for.
+//   - No fault follows its all-clear: it is tried once more just before that, and is dropped if only the all-clear is
+//   accepted.
 #pragma once
 
 #include "agents/alert/call.hpp"
@@ -34,12 +36,14 @@ public:
   // The event to send now, or null. No other is returned until ended().
   event_ptr next(instant now);
   void ended(instant now, const call_result& result);
+  [[nodiscard]] const event_ptr& open_call() const { return open_; }
   void retry_now();                  // the alert's configuration has changed
   void forget_up_to(event_position); // local events stay
 
   std::uint64_t take_dropped(); // since the last call
   [[nodiscard]] std::optional<instant> next_deadline() const;
   [[nodiscard]] std::optional<event_position> first_logged() const; // of those that are not local
+  [[nodiscard]] std::vector<event_position> logged() const;         // likewise; sorted
   [[nodiscard]] bool has_failed() const;
   [[nodiscard]] std::string lasting_failure() const; // empty unless several rounds have failed
 
@@ -51,8 +55,10 @@ private:
     bool overtaken = false;           // a later event was accepted since the last try
     bool failed_alone = false;        // it has failed after being overtaken
     std::uint32_t refusals = 0;
+    bool had_last_try = false; // before its all-clear
   };
   [[nodiscard]] const entry* choose() const;
+  event_ptr fault_before(const event_ptr& end);
   void failed(instant now, entry& e, const call_result& result);
 
   std::deque<entry> entries_;

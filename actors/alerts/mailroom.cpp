@@ -11,8 +11,40 @@ namespace troupe::alerts {
 
 static constexpr std::uint64_t last_part = ~std::uint64_t{0};
 
+static bool is_told_by_outage(const config::alert& a, const event& e) {
+  return e.repeats_outage && a.events.contains(config::alert_event::node);
+}
+
 static bool is_severe_enough(const config::alert& a, const event& e) {
-  return traits_of(e.type).severity >= a.min_severity;
+  return std::max(traits_of(e.type).severity, e.ends_fault.value_or(config::alert_severity::info)) >= a.min_severity;
+}
+
+static bool is_folded_into_outage(const config::alert& a, const event& e) {
+  return e.type == agents::alert::event_type::action_failed && is_told_by_outage(a, e) && a.fold_repeats != duration{};
+}
+
+// One all-clear is enough.
+static event_ptr as_wanted_by(const config::alert& a, const event_ptr& e) {
+  if (!e->ends_fault || !is_told_by_outage(a, *e)) return e;
+  auto plain = *e;
+  plain.ends_fault.reset();
+  return std::make_shared<const event>(std::move(plain));
+}
+
+void mailroom::resume(lane& l, const mark& noted) {
+  const auto sent = noted.sent.find(key_of(l.recipient));
+  l.resumed = sent != noted.sent.end() ? sent->second : command::sent_events{};
+  l.last_sent = std::max(l.last_sent, l.resumed.up_to);
+}
+
+// With too many exceptions, the record ends earlier.
+command::sent_events mailroom::sent_events_of(const lane& l) {
+  command::sent_events out{std::max(l.last_sent, l.done), l.queue.logged(), l.repeats.held()};
+  for (const auto* list : {&out.unsent, &out.held})
+    if (list->size() > command::max_sent_exceptions)
+      out.up_to = std::min(out.up_to, (*list)[command::max_sent_exceptions - 1]);
+  for (auto* list : {&out.unsent, &out.held}) std::erase_if(*list, [&](position each) { return each > out.up_to; });
+  return out;
 }
 
 void mailroom::skip_to(lane& l, position last) {
@@ -41,6 +73,7 @@ void mailroom::configure(const std::vector<config::alert>& alerts, log_index sin
       else
         next = *known;
       next.recipient = name;
+      if (fresh) resume(next, told);
       next.queue.retry_now();
       lanes.push_back(std::move(next));
     }
@@ -62,7 +95,12 @@ void mailroom::progress(const std::string& alert, const std::optional<mark>& to)
   auto found = desks_.find(alert);
   if (found == desks_.end()) return;
   auto& d = found->second;
-  for (auto& l : d.lanes) skip_to(l, {position_of(*to, l.recipient), last_part});
+  const bool was_asked = d.asked == to;
+  for (auto& l : d.lanes) {
+    skip_to(l, {position_of(*to, l.recipient), last_part});
+    resume(l, *to);
+    if (was_asked && std::exchange(l.note_asked, false)) l.unnoted_since.reset();
+  }
   if (!leads_ && d.last_dropped.at <= to->all) d.dropped = 0; // somebody else has told them
   forget_done(d);
 }
@@ -82,6 +120,8 @@ void mailroom::lead(bool ours) {
       for (auto& l : d.lanes) { // the next leader sends these
         l.queue.forget_up_to(std::exchange(l.taken, l.done));
         l.repeats = {};
+        l.unnoted_since.reset();
+        l.note_asked = false;
       }
     }
     auto noted = noted_.find(name);
@@ -112,7 +152,7 @@ void mailroom::take(const event& e) {
     auto begin = noted == noted_.end() ? d.since : std::max(d.since, noted->second.all);
     if (e.at <= begin) continue;
     if (!d.waits.empty() && e.position() <= d.waits.back()->position()) continue; // the log is read anew
-    d.waits.push_back(shared);
+    d.waits.push_back(as_wanted_by(d.how, shared));
     if (d.waits.size() > max_kept) drop(d, d.waits.front()->position());
   }
 }
@@ -145,6 +185,7 @@ mark mailroom::mark_of(const std::string& alert, const desk& d) const {
   for (const auto& l : d.lanes) {
     auto at = up_to(d, l);
     if (at > out.all) out.ahead.emplace(key_of(l.recipient), at);
+    if (notes_each_call_ && l.last_sent.at > at) out.sent.emplace(key_of(l.recipient), sent_events_of(l));
     if (at == out.all && next_of(d, l)) out.waits = out.waits || waited || l.queue.has_failed();
   }
   return out;
@@ -160,6 +201,11 @@ void mailroom::ended(instant now, std::uint64_t number, const call_result& resul
     for (auto& l : d.lanes) {
       if (l.open != number) continue;
       l.open = 0;
+      if (const auto& sent = *l.queue.open_call(); result.failure.empty() && !traits_of(sent.type).local) {
+        l.last_sent = std::max(l.last_sent, sent.position());
+        l.note_asked = false;
+        if (notes_each_call_ && leads_) l.unnoted_since = now;
+      }
       l.queue.ended(now, result);
     }
 }
@@ -172,14 +218,20 @@ void mailroom::feed(instant now, const desk& d, lane& l) {
   auto fresh = std::ranges::upper_bound(d.waits, l.taken, {}, [](const event_ptr& e) { return e->position(); });
   for (; fresh != d.waits.end(); ++fresh) {
     l.taken = (*fresh)->position();
-    if (!is_severe_enough(d.how, **fresh)) continue;
+    if (!is_severe_enough(d.how, **fresh) || is_folded_into_outage(d.how, **fresh)) continue;
+    if (l.taken <= l.resumed.up_to && !std::ranges::binary_search(l.resumed.unsent, l.taken)) {
+      if (std::ranges::binary_search(l.resumed.held, l.taken)) l.repeats.hold(now, *fresh);
+      continue;
+    }
     for (auto& e : l.repeats.take(now, d.how.fold_repeats, *fresh)) l.queue.push(std::move(e));
   }
 }
 
 void mailroom::call_next(instant now, desk& d, lane& l, outputs& out) {
   if (leads_) feed(now, d, l);
-  if (auto next = l.queue.next(now)) out.emplace_back(call{l.open = ++calls_, d.how, l.recipient, next});
+  if (l.unnoted_since && now >= *l.unnoted_since + longest_note_wait) l.unnoted_since.reset();
+  if (auto next = l.unnoted_since ? nullptr : l.queue.next(now))
+    out.emplace_back(call{l.open = ++calls_, d.how, l.recipient, next});
   if (auto dropped = l.queue.take_dropped(); dropped > 0) {
     d.dropped += dropped;
     d.last_dropped = l.taken;
@@ -198,7 +250,13 @@ std::optional<instant> mailroom::note_due(const std::string& alert, const desk& 
   auto noted = noted_.find(alert);
   auto to = mark_of(alert, d);
   if (noted != noted_.end() && noted->second == to) return std::nullopt;
-  return d.asked == to ? d.may_note - note_every + note_again : d.may_note;
+  if (d.asked == to) return d.may_note - note_every + note_again;
+  // One note at a time, or a lane could wait for a note that a newer one has replaced.
+  const auto awaits = [&](bool asked) {
+    return std::ranges::any_of(d.lanes, [&](const lane& l) { return l.unnoted_since && l.note_asked == asked; });
+  };
+  if (awaits(true)) return std::nullopt;
+  return awaits(false) ? instant{} : d.may_note;
 }
 
 std::string mailroom::failure_of(const desk& d) {
@@ -261,6 +319,7 @@ mailroom::outputs mailroom::step(instant now) {
     if (auto due = note_due(name, d); !due || *due > now) continue;
     d.asked = mark_of(name, d);
     d.may_note = now + note_every;
+    for (auto& l : d.lanes) l.note_asked = l.unnoted_since.has_value();
     out.emplace_back(note{name, d.asked});
   }
   return out;
@@ -271,7 +330,8 @@ std::optional<instant> mailroom::next_deadline() const {
   auto at = [&](instant when) { out = out ? std::min(*out, when) : when; };
   for (const auto& [name, d] : desks_) {
     for (const auto& l : d.lanes)
-      for (auto due : {l.queue.next_deadline(), l.repeats.next_deadline(d.how.fold_repeats)})
+      for (auto due : {l.unnoted_since ? *l.unnoted_since + longest_note_wait : l.queue.next_deadline(),
+                       l.repeats.next_deadline(d.how.fold_repeats)})
         if (due) at(*due);
     if (d.tells_later) at(d.may_tell);
     if (!leads_) continue;

@@ -1,9 +1,9 @@
 // Who has been told what, and who is next. Pure.
 //
-// Every node keeps what is to be told, and only the leader tells it. How far each alert has come stands in the log (an
-// attribute of the cluster), so a new leader begins there: every event reaches every recipient at least once, and once
-// more those that were told and not noted when the leader died. Where the state has dropped older news for its limits
-// before this node began, and somebody still waits for those, it says so.
+// Every node keeps what is to be told, and only the leader tells it. How far each alert has come stands in the log, so
+// a new leader begins there: every event reaches every recipient at least once. With feature::outages, a recipient's
+// next call waits until the log has the last one, so a new leader repeats only the call that was under way. Where the
+// state has dropped older news for its limits before this node began, and somebody still waits for those, it says so.
 //
 // Each recipient has its own lane, so a slow one does not delay the others. On the leader, events pass the severity
 // filter and the repeat filter into the lane's delivery queue. Local events, which are not in the log, go straight into
@@ -26,8 +26,9 @@ namespace troupe::alerts {
 inline constexpr duration report_losses_for = std::chrono::hours{24};
 inline constexpr duration note_every =
     std::chrono::seconds{1}; // how far an alert has come: each is a command in the log
-inline constexpr duration note_again = std::chrono::seconds{10};    // what the log has not taken
-inline constexpr duration trouble_every = std::chrono::seconds{10}; // a trouble that goes on, in other words
+inline constexpr duration note_again = std::chrono::seconds{10};       // what the log has not taken
+inline constexpr duration longest_note_wait = std::chrono::seconds{2}; // then the next call is made anyway
+inline constexpr duration trouble_every = std::chrono::seconds{10};    // a trouble that goes on, in other words
 
 class mailroom {
 public:
@@ -54,7 +55,8 @@ public:
   void progress(const std::string& alert, const std::optional<mark>& up_to); // as the log says; what it says first
   // `since`: the configuration's version. An alert of which the log says nothing yet begins there.
   void configure(const std::vector<config::alert>& alerts, log_index since);
-  void hears_from(log_index first); // all events from this command on are taken
+  void hears_from(log_index first);                                   // all events from this command on are taken
+  void note_each_call(bool possible) { notes_each_call_ = possible; } // feature::outages
   void lead(bool ours);
   void take(const event& e);
   void ended(instant now, std::uint64_t number, const call_result& result);
@@ -70,7 +72,11 @@ private:
     position taken{}; // events up to here have entered the filters
     repeat_filter repeats;
     delivery_queue queue;
-    std::uint64_t open = 0; // the running call; 0: none
+    std::uint64_t open = 0;                 // the running call; 0: none
+    position last_sent{};                   // the highest that the recipient has accepted
+    command::sent_events resumed{};         // as the log says
+    std::optional<instant> unnoted_since{}; // of a call that the log does not have yet
+    bool note_asked = false;                // `desk::asked` includes that call
   };
   struct desk {
     config::alert how;
@@ -89,6 +95,8 @@ private:
   };
 
   static void skip_to(lane& l, position last);
+  static void resume(lane& l, const mark& noted);
+  [[nodiscard]] static command::sent_events sent_events_of(const lane& l);
   static void feed(instant now, const desk& d, lane& l);
   [[nodiscard]] static event_ptr next_of(const desk& d, const lane& l);
   [[nodiscard]] static log_index up_to(const desk& d, const lane& l);
@@ -107,6 +115,7 @@ private:
   log_index hears_from_{};
   std::uint64_t calls_ = 0;
   bool leads_ = false;
+  bool notes_each_call_ = false;
 };
 
 } // namespace troupe::alerts

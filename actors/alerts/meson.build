@@ -1,5 +1,5 @@
 # Who is told of what happens.
-core_sources += files('delivery_queue.cpp', 'repeat_filter.cpp', 'mark.cpp', 'masked_event.cpp')
+core_sources += files('delivery_queue.cpp', 'fault_ends.cpp', 'repeat_filter.cpp', 'mark.cpp', 'masked_event.cpp')
 status_sources += files('mailroom.cpp', 'news.cpp')
 console_sources += files('alerts.cpp')
 
@@ -8,5 +8,6 @@ unit_tests += [['actors', files(
   'repeat_filter.test.cpp',
   'mailroom.test.cpp',
   'mark.test.cpp',
+  'all_clear.test.cpp',
   'news.test.cpp',
 )]]

@@ -5,10 +5,13 @@
 #include "actors/cluster/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"
+#include "messages/outages/text.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -52,6 +55,7 @@ struct news::maker {
   log_index at;
   const command::command& from;
   const cluster::kept_news& kept;
+  outages::news effects;
   std::size_t acts_ended = 0;
   std::vector<event> out{};
 
@@ -59,6 +63,7 @@ struct news::maker {
     e.at = at;
     e.part = out.size();
     e.when = from.from.at;
+    if (traits_of(e.type).ends_fault) e.ends_fault = traits_of(e.type).severity;
     out.push_back(std::move(e));
   }
   void add(config::alert_event kind, event_type type, const node_name& node, std::string text, facts more) {
@@ -116,9 +121,52 @@ struct news::maker {
     auto text = fmt::format("{} of {} {} on {}", r.task, r.resource.text, good ? "succeeded" : "failed", node.text);
     text = with_note(text, good || !r.note.empty() ? r.note : all.at("desc"));
     add(config::alert_event::resource, r.type, node, std::move(text), std::move(all));
+    out.back().repeats_outage = effects.lease_expired;
+    if (good) mark_recovery(r, out.back());
+  }
+  void mark_recovery(const action_result& r, event& success) const {
+    const auto found = std::ranges::find(effects.recoveries, r.resource, &outages::recovery::resource);
+    if (found == effects.recoveries.end() || found->from_failed_stop != (r.task == name_of(config::action::stop)))
+      return;
+    success.ends_fault =
+        traits_of(found->from_failed_stop ? event_type::stop_failed : event_type::action_failed).severity;
+    success.repeats_outage = found->in_outage;
+    success.of_one_instance = to.cloned_.contains(r.resource);
   }
 
-  void operator()(const command::node_joined& c) { add_node(event_type::node_joined, c.node, "member", "is online"); }
+  // An outage is a critical problem. If it begins with the loss of a node, one message says both.
+  void add_outage(const outages::notice& n) {
+    const auto& o = n.about.what;
+    const bool ended = n.kind == outages::notice_kind::ended;
+    if (o.alert == outages::alert_state::node_loss && !out.empty() && out.front().outage == 0 &&
+        out.front().type == event_type::node_lost) {
+      out.front().text += ". " + outages::notice_text(n);
+      return describe_outage(n, out.front());
+    }
+    add(to.about_node(ended ? event_type::problem_cleared : event_type::problem_raised, o.why.node,
+                      ended ? "warning cleared" : "warning", outages::notice_text(n)));
+    out.back().facts.insert({{"finding", std::string(entry_of(console::finding_kind::resource_not_running).name)},
+                             {"rsc", o.resources.front().resource.text},
+                             {"device", ""},
+                             {"name", ""}});
+    describe_outage(n, out.back());
+  }
+  static void describe_outage(const outages::notice& n, event& e) {
+    constexpr std::array states{"began", "overdue", "ended"};
+    const auto& o = n.about.what;
+    e.outage = o.id;
+    for (const auto& each : o.resources) e.resources.push_back(each.resource.text);
+    e.facts.insert({{"outage", std::to_string(o.id)},
+                    {"outage_state", states.at(static_cast<std::size_t>(n.kind))},
+                    {"outage_cause", std::string(name_of(o.why.kind))},
+                    {"resources", join_names(e.resources, " ")},
+                    {"downtime", std::to_string(n.about.downtime().count())}});
+  }
+
+  void operator()(const command::node_joined& c) {
+    add_node(event_type::node_joined, c.node, "member", effects.node_returned ? "is online again" : "is online");
+    if (effects.node_returned) out.back().ends_fault = traits_of(event_type::node_lost).severity;
+  }
   void operator()(const command::node_left& c) { add_node(event_type::node_left, c.node, "lost", "left gracefully"); }
   void operator()(const command::node_lost& c) {
     auto text = with_note("is lost", c.evidence);
@@ -182,6 +230,10 @@ struct news::maker {
 void news::configure(const config::cluster& c) {
   numbers_.clear();
   for (const auto& n : c.nodes) numbers_.emplace(n.name, numbers_.size() + 1);
+  cloned_.clear();
+  const config::model m(c);
+  for (const auto& r : m.resources())
+    if (r.clone != nullptr) cloned_.insert(r.as_resource->name);
   stay_off_.clear();
   for (const auto& d : c.devices)
     if (!d.reboot && !config::shuts_out(d)) stay_off_.insert(d.targets.begin(), d.targets.end());
@@ -199,8 +251,9 @@ event news::about_node(event_type type, const node_name& node, const char* desc,
 std::vector<event> news::of(log_index at, const cluster::kept_news& kept) const {
   auto c = command::decode(kept.what);
   TROUPE_ASSERT(c, "the kernel keeps only what it can read");
-  maker make{*this, at, *c, kept};
+  maker make{*this, at, *c, kept, cluster::effects_of(kept)};
   std::visit(make, c->what);
+  for (const auto& notice : make.effects.notices) make.add_outage(notice);
   return std::move(make.out);
 }
 

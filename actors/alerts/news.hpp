@@ -27,6 +27,7 @@ private:
   struct maker;
 
   std::map<node_name, std::size_t> numbers_;
+  std::set<resource_name> cloned_;
   std::set<node_name> stay_off_; // after they are fenced
 };
 

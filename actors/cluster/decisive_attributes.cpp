@@ -32,8 +32,7 @@ digest digest_for_plans(const state& s) {
   const decisive_attributes decisive(s);
   digest all{};
   s.for_each([&]<class Key>(const Key& key, const auto& entry) {
-    bool counts =
-        !std::is_same_v<Key, client_key> && !std::is_same_v<Key, news_key> && !std::is_same_v<Key, alert_progress_key>;
+    bool counts = !std::is_same_v<Key, client_key> && !is_account_key<Key> && !std::is_same_v<Key, alert_progress_key>;
     if constexpr (std::is_same_v<Key, attribute_key>) counts = decisive.contains(key.name);
     for (std::size_t i = 0; counts && i < all.size(); ++i) all[i] ^= entry.hash[i];
   });

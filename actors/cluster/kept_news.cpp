@@ -12,6 +12,7 @@
 #include "actors/cluster/stop_retries.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
+#include "messages/outages/codec.hpp"
 
 #include <algorithm>
 
@@ -31,16 +32,12 @@ bool is_new_fork(const state& s, const command::body& what) {
   return before == nullptr || before->value.journal != *report->journal;
 }
 
-bool is_wanted(const state& s, alert_event kind) {
-  return std::ranges::any_of(s.config().value.alerts, [&](const config::alert& a) { return a.events.contains(kind); });
-}
-
 // A node can no longer use a fence device, or can again. A different error from the same device is not news.
 bool is_device_news(const state& s, const command::attribute_item& i) {
   if (!i.name.starts_with(fence_trouble_attribute) || !s.has(feature::device_alerts)) return false;
   auto device = finding_from_attribute({i.node, i.lasts, i.name}, {}).device;
   bool had_failed = s.find(attribute_key{i.node, i.lasts, i.name}) != nullptr;
-  return had_failed != i.value.has_value() && !s.has(feature::node_findings) && is_wanted(s, alert_event::fencing) &&
+  return had_failed != i.value.has_value() && !s.has(feature::node_findings) && alerts_want(s, alert_event::fencing) &&
          std::ranges::count(s.config().value.devices, device, &config::fence_device::name) > 0;
 }
 
@@ -50,8 +47,7 @@ std::optional<alert_event> kind_of(const state& s, const command::body& what) {
     return alert_event::node;
   if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
     return alert_event::fencing;
-  if (const auto* found = std::get_if<command::findings_changed>(&what))
-    return found->source == command::finding_source::devices ? alert_event::fencing : alert_event::node;
+  if (const auto* found = std::get_if<command::findings_changed>(&what)) return alert_kind_of(found->source);
   const auto* noted = std::get_if<command::attributes>(&what);
   if (noted != nullptr && std::ranges::any_of(noted->items, [&](const auto& i) { return is_device_news(s, i); }))
     return alert_event::fencing;
@@ -96,29 +92,119 @@ std::vector<config::action> sift(const state& s, command::report& r) {
   return actions;
 }
 
+bool has_unrecovered_failure(const state& s, const resource_name& resource, const node_name& node) {
+  const auto* configured = standing_of(s, resource);
+  const auto& all = s.all<failure_key>();
+  for (auto at = all.lower_bound({resource, {}}); at != all.end() && at->first.resource == resource; ++at)
+    if (at->second.value.unrecovered && (at->first.node == node || (configured != nullptr && configured->may.max == 1)))
+      return true;
+  return false;
+}
+
+bool is_in_announced_outage(const state& s, const resource_name& resource) {
+  const auto* known = s.find(availability_key{resource});
+  const auto* outage = known != nullptr ? s.find(outage_key{known->value.outage}) : nullptr;
+  return outage != nullptr && outage->value.alert != outages::alert_state::none;
+}
+
+// The faults that a success in this report would end.
+std::vector<outages::recovery> recoveries_of(const state& s, const command::report& r) {
+  std::vector<outages::recovery> out;
+  for (const auto& item : r.items) {
+    const auto [resource, ordinal] = std::visit([](const auto& i) { return std::pair(i.resource, i.ordinal); }, item);
+    const auto* held = s.find(holder_key{resource, ordinal, r.node, member_of(s, r.node)->boot});
+    const bool unstopped = held != nullptr && std::holds_alternative<stop_failed>(held->value.now);
+    if (unstopped || has_unrecovered_failure(s, resource, r.node))
+      out.push_back({resource, unstopped, !unstopped && is_in_announced_outage(s, resource)});
+  }
+  return out;
+}
+
+// Before the effect of the command.
+outages::news ended_faults(const state& s, const command::body& what) {
+  outages::news out;
+  if (const auto* r = std::get_if<command::report>(&what)) out.recoveries = recoveries_of(s, *r);
+  if (const auto* joined = std::get_if<command::node_joined>(&what)) {
+    const auto& m = *member_of(s, joined->node);
+    const auto* attempt = s.find(attempt_key{joined->node});
+    out.node_returned = is_lost_or_dead(m) || std::holds_alternative<under_suspicion>(m.here) ||
+                        (attempt != nullptr && attempt->value.id.value > m.session.value);
+  }
+  return out;
+}
+
+std::size_t size_of(const kept_news& kept) {
+  return kept.what.size() + kept.effects.size();
+}
+
+command::command dated(const state& s, const command::command& c, command::body what) {
+  command::command out;
+  out.from.level = c.from.level; // and not that of this program
+  out.from.at = date_of(s, c.from.at);
+  out.what = std::move(what);
+  return out;
+}
+
 void drop_beyond_limits(transaction& t, bool count_bytes) {
   const auto& all = t.now().all<news_key>();
   std::size_t bytes = 0;
   if (count_bytes)
-    for (const auto& [key, found] : all) bytes += found.value.what.size();
+    for (const auto& [key, found] : all) bytes += size_of(found.value);
   while (all.size() > 1 && (all.size() > max_kept_news || bytes > max_kept_news_bytes / 2)) {
     auto oldest = all.begin()->first;
-    bytes -= std::min(bytes, all.begin()->second.value.what.size());
+    bytes -= std::min(bytes, size_of(all.begin()->second.value));
     t.erase(oldest);
     t.update(all.begin()->first, [](kept_news& n) { n.after_gap = true; });
   }
 }
 
+void put(transaction& t, kept_news kept) {
+  const bool large = size_of(kept) > small_news;
+  t.put(news_key{t.at()}, std::move(kept));
+  drop_beyond_limits(t, large);
+}
+
 } // namespace news_detail
+
+bool alerts_want(const state& s, config::alert_event kind) {
+  return std::ranges::any_of(s.config().value.alerts, [&](const config::alert& a) { return a.events.contains(kind); });
+}
+
+config::alert_event alert_kind_of(command::finding_source source) {
+  return source == command::finding_source::devices ? config::alert_event::fencing : config::alert_event::node;
+}
+
+outages::news effects_of(const kept_news& kept) {
+  if (kept.effects.empty()) return {};
+  auto read = outages::decode<outages::news>(kept.effects);
+  TROUPE_ASSERT(read, "the kernel keeps only what it can read");
+  return std::move(*read);
+}
+
+void keep_notices(transaction& t, const command::command& c, std::vector<outages::notice> notices) {
+  if (notices.empty()) return;
+  const auto& s = t.now();
+  const auto* own = s.find(news_key{t.at()});
+  auto kept = own != nullptr
+                  ? own->value
+                  : kept_news{config::alert_event::node, command::encode(news_detail::dated(s, c, command::tick{}))};
+  auto effects = effects_of(kept);
+  effects.notices = std::move(notices);
+  kept.effects = outages::encode(effects);
+  news_detail::put(t, std::move(kept));
+}
+
+void keep_cleared_findings(transaction& t, const command::command& c, command::findings_changed cleared) {
+  const auto kind = alert_kind_of(cleared.source);
+  if (alerts_want(t.now(), kind))
+    news_detail::put(t, {kind, command::encode(news_detail::dated(t.now(), c, std::move(cleared)))});
+}
 
 void keep_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
   auto kind = news_detail::kind_of(s, c.what);
-  if (!kind || !news_detail::is_wanted(s, *kind)) return;
-  command::command told;
-  told.from.level = c.from.level; // and not that of this program
-  told.from.at = date_of(s, c.from.at);
-  told.what = c.what;
+  if (!kind || !alerts_want(s, *kind)) return;
+  auto told = news_detail::dated(s, c, c.what);
   kept_news kept{.kind = *kind};
   if (auto* r = std::get_if<command::report>(&told.what)) {
     kept.actions = news_detail::sift(s, *r);
@@ -133,9 +219,10 @@ void keep_news(transaction& t, const command::command& c) {
     if (f->raised.empty() && f->cleared.empty()) return;
   }
   kept.what = command::encode(told);
-  bool large = kept.what.size() > news_detail::small_news;
-  t.put(news_key{t.at()}, std::move(kept));
-  news_detail::drop_beyond_limits(t, large);
+  if (s.has(feature::outages))
+    if (const auto ended = news_detail::ended_faults(s, told.what); ended != outages::news{})
+      kept.effects = outages::encode(ended);
+  news_detail::put(t, std::move(kept));
 }
 
 void note_rest(transaction& t, const command::command& c) {
@@ -156,6 +243,8 @@ void keep_expiry_news(transaction& t, const command::command& c) {
     if (ended.items.size() < command::max_report_items)
       ended.items.emplace_back(command::monitored{key.resource, 0, false, not_running, "the address lease expired"});
   keep_news(t, {c.from, std::move(ended)});
+  if (t.now().has(feature::outages) && t.now().find(news_key{t.at()}) != nullptr)
+    t.update(news_key{t.at()}, [](kept_news& n) { n.effects = outages::encode(outages::news{.lease_expired = true}); });
 }
 
 void forget_told_news(transaction& t, const command::command& c) {
@@ -173,8 +262,13 @@ void forget_told_news(transaction& t, const command::command& c) {
       least = std::min(least, up_to);
     }
   std::vector<news_key> gone;
-  for (const auto& [key, found] : s.all<news_key>())
-    if (auto up_to = told.find(found.value.kind); up_to == told.end() || key.at <= up_to->second) gone.push_back(key);
+  const auto is_told = [&](const news_key& key, config::alert_event kind) {
+    return !told.contains(kind) || key.at <= told.at(kind);
+  };
+  for (const auto& [key, found] : s.all<news_key>()) // the notices of outages have the kind `node`
+    if (is_told(key, found.value.kind) && (found.value.effects.empty() || is_told(key, config::alert_event::node) ||
+                                           effects_of(found.value).notices.empty()))
+      gone.push_back(key);
   for (const auto& key : gone) t.erase(key);
 }
 

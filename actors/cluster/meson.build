@@ -90,6 +90,14 @@ kernel_sources += files(
   'plug_trust.cpp',
   'power_cycle.cpp',
   'record_text.cpp',
+  'former_findings.cpp',
+  'outages/accounts.cpp',
+  'outages/notices.cpp',
+  'outages/onset.cpp',
+  'outages/outage_book.cpp',
+  'outages/outages.cpp',
+  'outages/serving.cpp',
+  'outages/steps.cpp',
 )
 operation_sources += files(
   'operations/records.cpp',
@@ -147,6 +155,8 @@ unit_tests += [['cluster', files(
   'testing/one_node.test.cpp',
   'testing/orders.test.cpp',
   'testing/outdated_failures.test.cpp',
+  'outages/outages.test.cpp',
+  'ledger/contact_gap.test.cpp',
   'ledger/proposer.test.cpp',
   'testing/raise_level.test.cpp',
   'testing/refusals.test.cpp',

@@ -60,7 +60,7 @@ hashed_record record_hash(const Key& key, const entry<record_of_t<Key>>& e, std:
 template <class Key>
 void recount(state_bytes& sum, std::size_t before, std::size_t after) {
   constexpr bool counts =
-      !std::is_same_v<Key, kept_version_key> && !std::is_same_v<Key, news_key> && !std::is_same_v<Key, client_key>;
+      !std::is_same_v<Key, kept_version_key> && !is_account_key<Key> && !std::is_same_v<Key, client_key>;
   constexpr bool is_attribute = std::is_same_v<Key, attribute_key> || std::is_same_v<Key, delayed_key>;
   if (counts) sum.total = sum.total - before + after;
   if (is_attribute) sum.attributes = sum.attributes - before + after;

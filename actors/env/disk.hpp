@@ -7,6 +7,7 @@
 #pragma once
 
 #include "messages/types/bytes.hpp"
+#include "messages/types/time.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -73,6 +74,8 @@ public:
 
   virtual ~disk() = default;
   virtual void submit(disk_request request, done on_end) = 0;
+  // When a file was last written before this daemon started. 0: unknown.
+  [[nodiscard]] virtual stamp last_written() const { return {}; }
 };
 
 } // namespace troupe::env

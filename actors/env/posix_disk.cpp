@@ -11,7 +11,8 @@ result<std::unique_ptr<posix_disk>> posix_disk::open(const std::string& path) {
 }
 
 posix_disk::posix_disk(std::unique_ptr<posix_folder> folder)
-  : folder_(std::move(folder)) {
+  : folder_(std::move(folder))
+  , last_written_(folder_->last_written()) {
   // The thread takes no signal: they are the event loop's; and a file above RLIMIT_FSIZE must fail, not kill.
   sigset_t all;
   sigset_t before;

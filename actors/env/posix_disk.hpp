@@ -21,6 +21,7 @@ public:
   static result<std::unique_ptr<posix_disk>> open(const std::string& path);
   ~posix_disk() override;
   void submit(disk_request request, done on_end) override;
+  [[nodiscard]] stamp last_written() const override { return last_written_; }
 
 private:
   explicit posix_disk(std::unique_ptr<posix_folder> folder);
@@ -31,6 +32,7 @@ private:
     done on_end;
   };
   std::unique_ptr<posix_folder> folder_; // the thread's alone
+  stamp last_written_;
   std::mutex guard_;
   std::condition_variable changed_;
   std::deque<job> queue_;

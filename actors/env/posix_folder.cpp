@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <sstream>
 #include <cerrno>
 #include <cstring>
 #include <dirent.h>
@@ -201,6 +202,20 @@ int posix_folder::step(const remove_file& s, disk_answer&) {
   if (::unlinkat(fd_, s.file.c_str(), 0) != 0 && errno != ENOENT) return errno;
   close_handle(s.file);
   return 0;
+}
+
+stamp posix_folder::last_written() {
+  disk_answer listed;
+  stamp newest{};
+  if (step(list_files{}, listed) != 0) return newest;
+  std::istringstream names(std::string(reinterpret_cast<const char*>(listed.results[0].data()), listed.results[0].size()));
+  for (std::string name; std::getline(names, name);) {
+    struct stat about {};
+    if (::fstatat(fd_, name.c_str(), &about, 0) != 0 || !S_ISREG(about.st_mode)) continue;
+    const auto fraction = std::chrono::floor<stamp::duration>(duration{about.st_mtim.tv_nsec});
+    newest = std::max(newest, stamp{std::chrono::seconds{about.st_mtim.tv_sec}} + fraction);
+  }
+  return newest;
 }
 
 int posix_folder::step(const list_files&, disk_answer& out) {

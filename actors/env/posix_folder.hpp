@@ -32,6 +32,7 @@ public:
   posix_folder& operator=(const posix_folder&) = delete;
 
   disk_result run(const disk_request& request);
+  stamp last_written(); // of the newest file; 0: there is none
 
 private:
   struct handle {

@@ -4,7 +4,7 @@
 #include "actors/history/file_search.hpp"
 #include "actors/history/log_entry.hpp"
 #include "actors/threads/thinker.hpp"
-#include "messages/console/failovers.hpp"
+#include "messages/console/compat/level_11/guessed_failovers.hpp"
 #include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>

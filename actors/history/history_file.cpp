@@ -1,6 +1,6 @@
 #include "actors/history/history_file.hpp"
 
-#include "messages/console/failovers.hpp"
+#include "messages/console/compat/level_11/guessed_failovers.hpp"
 
 #include <algorithm>
 #include <utility>

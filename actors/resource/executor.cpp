@@ -242,6 +242,9 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       [=](happened& h) {
         note(self, h);
         if (self->state.report_filter && !self->state.report_filter(h)) return then();
+        if (auto* probe = std::get_if<command::probed>(&h.item))
+          if (const auto stopped = self->state.stopped_alone_at.extract({probe->resource, probe->ordinal}))
+            probe->call.served_until = stopped.mapped();
         self->state.reports->add(h.session, std::move(h.item));
         then();
       },

@@ -135,6 +135,7 @@ struct executor_state {
   std::vector<instance> in_sample;
   host_watch host;
   std::map<instance, std::uint64_t> overdue_monitors; // with the life of the actor that reported it
+  std::map<instance, stamp> stopped_alone_at; // until the next probe reports it
   command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;

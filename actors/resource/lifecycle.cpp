@@ -59,11 +59,19 @@ void lifecycle::stop_alone(blueprint how, instant now, effects& out, bool if_fou
 
 // Monitors begin anew when what they watch is another thing than before; that our own report has changed its health is
 // no such thing.
+void lifecycle::note_alive(instant now) {
+  if (!is_ailing_) served_until_ = now;
+}
+
 void lifecycle::watch_again(instant now) {
   if (!wanted_.watch) return listens_ = {}, checks_.end();
   bool as_before = checks_.running() && checks_.definition() == wanted_.how->definition.get() &&
                    checks_.role() == wanted_.watch->role && checks_.maintained() == wanted_.watch->maintained;
   if (as_before) return;
+  if (!checks_.running()) {
+    is_ailing_ = !wanted_.watch->healthy;
+    note_alive(now);
+  }
   checks_.begin(wanted_.how->definition, *wanted_.watch, now);
   pulse_.watched(*wanted_.how->definition, *wanted_.watch);
   listens_ = {};
@@ -169,6 +177,7 @@ void lifecycle::process_ended(std::uint64_t number, agents::generation of, insta
   bool awaited = number == last_heard_ && listens_.to != checks::ends::none;
   if (!awaited && !(listens_.begun && of == agents::generation::original)) return;
   if (awaited) listens_.to = checks::ends::none;
+  if (of == agents::generation::original && !listens_.ended && !checks_.suspects_crash()) note_alive(now);
   listens_.ended = std::max(listens_.ended.value_or(of), of);
   proceed(now, out);
 }

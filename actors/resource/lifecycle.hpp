@@ -86,6 +86,7 @@ struct list_processes {
 };
 struct tell { // into the next report
   command::report_item item;
+  std::optional<instant> served_until{}; // for its call_details
 };
 struct hear_of_ends { // of processes, once; answered with process_ended(number)
   std::uint64_t number = 0;
@@ -224,6 +225,7 @@ private:
   [[nodiscard]] std::optional<claim> pending(instant now) const;
   [[nodiscard]] std::string name_of(const job& j) const;
 
+  void note_alive(instant now); // it ran until now, unless a monitor has said otherwise
   void watch_again(instant now);
   void answer_withdrawal(effects& out);
   void drop_what_is_not_wanted(bool other_session, instant now, effects& out);
@@ -312,6 +314,8 @@ private:
   std::vector<std::string> units_; // cgroups of systemd in which it runs
   bool hangs_ = false;             // and has not been killed for it yet
   pulse pulse_;
+  std::optional<instant> served_until_; // the last sign of health
+  bool is_ailing_ = false;              // a monitor has failed since
   log_index done_up_to_;                                   // of acts
   bool not_started_ = false;                               // the agent would not do it
   std::optional<std::pair<session_id, log_index>> probed_; // in which session, under which definition

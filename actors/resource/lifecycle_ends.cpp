@@ -79,9 +79,12 @@ void lifecycle::started_nothing(const act_job& j, const verdict& v, effects& out
 void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out) {
   auto v = of_monitor(how, c.call.agent, c.call.call.timeout, checks_.role());
   if (c.health && v.good) ready_invocations_ = invocations_;
+  is_ailing_ = !v.good;
+  note_alive(now);
   if (is_warming_after_restart(c, v)) {
     out.push_back(tell{command::checked{what_.resource, what_.ordinal, {}, command::check_after::unit_restart,
-                                        command::check_result::pending, 0, v.note}});
+                                        command::check_result::pending, 0, v.note},
+                       served_until_});
     v = {true, true, 0, {}};
   }
   if (auto told = checks_.answered(j.index, v, now)) {
@@ -91,7 +94,8 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
     if (checks_.role() == config::role::promoted)
       details.expected_exit_code = static_cast<std::int32_t>(agents::ocf::code::running_promoted);
     out.push_back(tell{command::monitored{what_.resource, what_.ordinal, told->good, told->exit_code, told->note,
-                                          monitor.on_fail, std::move(details)}});
+                                          monitor.on_fail, std::move(details)},
+                       told->good ? std::nullopt : served_until_});
   }
   hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || is_late(how));
   if (is_late(how))
@@ -180,6 +184,7 @@ void lifecycle::act_is_done(const act_job& j, act_end end, const verdict& v, eff
   bool withdrawn = end == act_end::not_run && v.exit_code == 0;
   if (!withdrawn) done.call = details_;
   if (end == act_end::ok) done.call.output.clear();
+  if (!withdrawn) served_until_.reset();
   out.push_back(tell{std::move(done)});
 }
 
@@ -188,7 +193,7 @@ void lifecycle::probe_is_done(finding found, std::int32_t exit_code, effects& ou
   probed_ = {wanted_.session, wanted_.how ? wanted_.how->defined_at : log_index{}};
   command::probed probe{what_.resource, what_.ordinal, found, exit_code};
   if (found == finding::failed) probe.call = details_;
-  out.push_back(tell{std::move(probe)});
+  out.push_back(tell{std::move(probe), found == finding::promoted ? std::nullopt : std::exchange(served_until_, {})});
 }
 
 void lifecycle::lone_stop_is_done(bool stopped, std::string note, effects& out) {

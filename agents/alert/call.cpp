@@ -28,7 +28,9 @@ std::int64_t microseconds_of(stamp when) {
 }
 
 std::string full_text(const event& e) {
-  return e.repeats == 0 ? e.text : fmt::format("{} (repeated {} time{})", e.text, e.repeats, e.repeats == 1 ? "" : "s");
+  if (e.repeats == 0) return e.text;
+  return fmt::format("{} ({} {} time{})", e.text, e.ends_fault ? "the fault returned and ended" : "repeated", e.repeats,
+                     e.repeats == 1 ? "" : "s");
 }
 
 std::map<std::string, std::string> told(const config::alert& a, const std::string& recipient, const event& e) {

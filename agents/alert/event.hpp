@@ -1,6 +1,7 @@
 // One event that alerts report. docs/reference/alerts.md lists the types.
 #pragma once
 
+#include "messages/command/updates.hpp"
 #include "messages/config/config.hpp"
 
 #include <map>
@@ -38,14 +39,11 @@ struct event_traits {
   config::alert_severity severity;
   bool folds = false; // repeats may be held back and counted
   bool local = false; // not in the cluster's log: the node that observes it sends it
+  bool ends_fault = false;
 };
 event_traits traits_of(event_type type);
 
-struct event_position {
-  log_index at{};
-  std::uint64_t part = 0;
-  auto operator<=>(const event_position&) const = default;
-};
+using event_position = troupe::command::event_position;
 
 struct event {
   config::alert_event kind{};
@@ -57,7 +55,14 @@ struct event {
   std::map<std::string, std::string> facts{}; // by the names of Pacemaker's contract: "desc", "rc", "task" ...
   event_type type{};
   std::uint64_t repeats = 0; // of a summary: how many folded events it stands for, including itself
+  // It is an all-clear, and reaches whoever gets faults of this severity.
+  std::optional<config::alert_severity> ends_fault{};
+  bool of_one_instance = false;         // of a success: the resource has others, whose failures it does not end
+  bool repeats_outage = false;          // the messages about an outage say the same
+  std::uint64_t outage = 0;             // that it begins, continues or ends
+  std::vector<std::string> resources{}; // of that outage
 
+  [[nodiscard]] std::string fact(const char* name) const { return facts.contains(name) ? facts.at(name) : ""; }
   [[nodiscard]] event_position position() const { return {at, part}; }
   bool operator==(const event&) const = default;
 };

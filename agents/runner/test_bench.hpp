@@ -16,6 +16,7 @@
 namespace troupe::runner_test {
 
 using namespace agents;
+using agents::command;
 using namespace std::chrono_literals;
 
 inline constexpr auto generous = 60s; // only ends a test that has failed

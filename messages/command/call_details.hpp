@@ -1,6 +1,8 @@
 // What a report says about one agent call, in addition to its exit code (feature::call_details).
 #pragma once
 
+#include "messages/types/time.hpp"
+
 #include <chrono>
 #include <cstdint>
 #include <string>
@@ -17,6 +19,7 @@ struct call_details {
   std::chrono::milliseconds interval{}; // of a monitor
   std::int32_t expected_exit_code = 0;
   std::string output{}; // the last lines; only of a failed call
+  stamp served_until{}; // the last sign of health of an instance that has failed or is gone (feature::outages)
   bool operator==(const call_details&) const = default;
 };
 

@@ -70,6 +70,7 @@ struct node_joined {
   boot_id boot{};
   session_id replaces{};               // its session before, 0 for none: compare-and-set
   std::uint32_t max_level = known_level; // what its program knows
+  stamp last_contact{};                  // with a quorum, if it had lost that; 0: unknown (feature::outages)
   bool operator==(const node_joined&) const = default;
 };
 struct node_left { // it drained and holds nothing
@@ -278,6 +279,15 @@ struct checked { // the health check of an instance that is not ready (feature::
   bool operator==(const checked&) const = default;
 };
 using report_item = std::variant<act_done, probed, monitored, notified, reloaded, checked>;
+// Null for an item that does not come from a call.
+template <class Item>
+auto* details_in(Item& item) {
+  using result = std::conditional_t<std::is_const_v<Item>, const call_details*, call_details*>;
+  return std::visit([]<class One>(One& one) -> result {
+    if constexpr (std::is_same_v<std::remove_const_t<One>, notified>) return nullptr;
+    else return &one.call;
+  }, item);
+}
 struct report {
   node_name node{};
   session_id session{};

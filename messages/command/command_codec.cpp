@@ -32,6 +32,7 @@ void fill(wire_command::Builder b, const node_joined& c) {
   set_bytes(j.initBoot(static_cast<unsigned>(c.boot.bytes.size())), c.boot.bytes);
   j.setReplaces(c.replaces.value);
   j.setMaxLevel(c.max_level);
+  j.setLastContact(c.last_contact.time_since_epoch().count());
 }
 void fill(wire_command::Builder b, const node_left& c) {
   auto w = b.initNodeLeft();
@@ -156,6 +157,7 @@ void fill_call(wire::command::ReportItem::Builder item, const call_details& c) {
   w.setInterval(saturated(c.interval));
   w.setExpectedExitCode(c.expected_exit_code);
   if (!c.output.empty()) w.setOutput(c.output);
+  w.setServedUntil(c.served_until.time_since_epoch().count());
 }
 void fill_item(wire::command::ReportItem::Builder w, const act_done& c) {
   w.setResource(c.resource.text);
@@ -387,7 +389,7 @@ act act_from(wire::command::Act::Reader r) {
 call_details call_from(wire::command::CallDetails::Reader r) {
   return {enum_from(r.getEnd(), call_end::error, "end of a call"), std::chrono::milliseconds{r.getElapsed()},
           std::chrono::milliseconds{r.getInterval()}, r.getExpectedExitCode(),
-          text_from(r.getOutput(), max_agent_output, "agent output")};
+          text_from(r.getOutput(), max_agent_output, "agent output"), stamp_from(r.getServedUntil())};
 }
 
 report_item item_from(wire::command::ReportItem::Reader r) {
@@ -467,7 +469,8 @@ body membership_from(wire_command::Reader r) {
   case wire_command::NODE_JOINED: {
     auto j = r.getNodeJoined();
     return node_joined{name_from<node_name>(j.getNode(), "node"), machine_id{bytes_from<16>(j.getMachine(), "machine")},
-                       boot_id{bytes_from<16>(j.getBoot(), "boot")}, session_id{j.getReplaces()}, j.getMaxLevel()};
+                       boot_id{bytes_from<16>(j.getBoot(), "boot")}, session_id{j.getReplaces()}, j.getMaxLevel(),
+                       stamp_from(j.getLastContact())};
   }
   case wire_command::NODE_LEFT:
     return node_left{name_from<node_name>(r.getNodeLeft().getNode(), "node"), session_id{r.getNodeLeft().getSession()}};

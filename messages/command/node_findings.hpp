@@ -69,6 +69,18 @@ struct findings_record {
   bool operator==(const findings_record&) const = default;
 };
 
+// See actors/cluster/former_findings.hpp.
+struct former_findings_key {
+  node_name node{};
+  command::finding_source source{};
+  auto operator<=>(const former_findings_key&) const = default;
+};
+struct former_findings {
+  std::vector<command::published_finding> items{}; // not empty
+  stamp due{};                                     // 0: the node is offline
+  bool operator==(const former_findings&) const = default;
+};
+
 inline findings_key findings_key_of(const node_name& author, command::finding_source source) {
   return {source == command::finding_source::cluster ? node_name{} : author, source};
 }

@@ -7,6 +7,7 @@
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/operations/wire.hpp"
+#include "messages/outages/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <state.capnp.h>
@@ -225,6 +226,8 @@ kept_news news_from(wire::state::News::Reader r) {
               {},
               r.getAfterGap()};
   n.rests = r.getRests();
+  const auto effects = std::as_bytes(std::span(r.getEffects().begin(), r.getEffects().size()));
+  n.effects.assign(effects.begin(), effects.end());
   bounded(r.getActions().size(), command::max_report_items, "actions");
   for (auto a : r.getActions()) n.actions.push_back(enum_from(a, config::action::demote, "action"));
   return n;
@@ -279,6 +282,23 @@ void read_entry(wire_entry::Reader e, Put put) {
   case wire_entry::TRACKING:
     return put(tracking_key{node_from(e.getTracking().getNode())},
                address::from_data<address::tracking_results>(e.getTracking().getValue()));
+  case wire_entry::OUTAGE: {
+    auto record = outages::from_data<outages::record>(e.getOutage());
+    return put(outage_key{record.id}, record);
+  }
+  case wire_entry::AVAILABILITY: {
+    auto record = outages::from_data<outages::availability>(e.getAvailability());
+    return put(availability_key{record.resource}, record);
+  }
+  case wire_entry::ABSENCE: {
+    auto record = outages::from_data<outages::absence>(e.getAbsence());
+    return put(absence_key{record.node}, record);
+  }
+  case wire_entry::FORMER_FINDINGS: {
+    auto found = findings_wire::read(e.getFormerFindings().getFindings());
+    return put(former_findings_key{found.node, found.source},
+               former_findings{found.raised, stamp_from(e.getFormerFindings().getDue())});
+  }
   case wire_entry::OPERATION: {
     auto record = operations::from_data<operations::record>(e.getOperation());
     if (record.step.index() != record.what.index()) throw malformed{"an operation has the step of another kind"};

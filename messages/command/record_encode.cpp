@@ -7,6 +7,7 @@
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/operations/wire.hpp"
+#include "messages/outages/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <state.capnp.h>
@@ -286,6 +287,7 @@ void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
   for (unsigned i = 0; i < actions.size(); ++i) actions.set(i, to_wire(n.actions[i]));
   w.setAfterGap(n.after_gap);
   w.setRests(n.rests);
+  if (!n.effects.empty()) w.setEffects(operations::data_field{n.effects});
 }
 
 void fill(wire_entry::Builder e, const storage_key& key, const storage_record& record) {
@@ -313,6 +315,20 @@ void fill(wire_entry::Builder e, const tracking_key& key, const address::trackin
   auto w = e.initTracking();
   w.setNode(key.node.text);
   w.setValue(address::as_data(record));
+}
+void fill(wire_entry::Builder e, const outage_key&, const outages::record& record) {
+  e.setOutage(outages::as_data(record));
+}
+void fill(wire_entry::Builder e, const availability_key&, const outages::availability& record) {
+  e.setAvailability(outages::as_data(record));
+}
+void fill(wire_entry::Builder e, const absence_key&, const outages::absence& record) {
+  e.setAbsence(outages::as_data(record));
+}
+void fill(wire_entry::Builder e, const former_findings_key& key, const former_findings& record) {
+  auto w = e.initFormerFindings();
+  findings_wire::write(w.initFindings(), {key.node, {}, key.source, record.items});
+  w.setDue(record.due.time_since_epoch().count());
 }
 void fill(wire_entry::Builder e, const operation_key&, const operations::record& record) {
   e.setOperation(operations::as_data(record));

@@ -7,6 +7,7 @@
 #include "messages/command/directive_origin.hpp"
 #include "messages/command/genesis.hpp"
 #include "messages/command/update_records.hpp"
+#include "messages/outages/outage.hpp"
 
 #include <compare>
 #include <map>
@@ -380,6 +381,7 @@ struct kept_news {
   std::vector<config::action> actions{}; // of the acts whose ends it reports, in their order
   bool after_gap = false;                // older ones were dropped untold
   bool rests = false;                    // it tells of a loss after which its node does (rests_until)
+  byte_buffer effects{};                 // an encoded outages::news, if the command has any (feature::outages)
   bool operator==(const kept_news&) const = default;
 };
 
@@ -429,7 +431,9 @@ struct charter { // what makes it this cluster
   each(recovery_key, recovery_record) each(clock_history_key, clock_history) each(evacuation_key, command::evacuation) \
   each(token_key, token_record) each(findings_key, findings_record) each(delayed_key, command::delayed_value) \
   each(plug_key, plug_record) each(operation_key, operations::record) \
-  each(address_lease_key, address::lease_record) each(tracking_key, address::tracking_results)
+  each(address_lease_key, address::lease_record) each(tracking_key, address::tracking_results) \
+  each(outage_key, outages::record) each(availability_key, outages::availability) each(absence_key, outages::absence) \
+  each(former_findings_key, former_findings)
 
 template <class Key>
 struct record_of;
@@ -446,6 +450,12 @@ using of_keys = Whole<Part<Keys>...>;
 template <template <class...> class Whole, template <class> class Part>
 using of_all_records = of_keys<Whole, Part, void TROUPE_RECORDS(TROUPE_AND_KEY)>;
 #undef TROUPE_AND_KEY
+
+// Records that only tell people what has happened. No plan reads them, and they do not count for the size of the state.
+template <class Key>
+inline constexpr bool is_account_key =
+    std::is_same_v<Key, news_key> || std::is_same_v<Key, outage_key> || std::is_same_v<Key, availability_key> ||
+    std::is_same_v<Key, absence_key> || std::is_same_v<Key, former_findings_key>;
 
 using record_key = of_all_records<std::variant, std::type_identity_t>;
 

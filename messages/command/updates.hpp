@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace troupe::command {
 
@@ -38,11 +39,27 @@ struct fork_report {
   bool operator==(const fork_report&) const = default;
 };
 
+struct event_position {
+  log_index at{};
+  std::uint64_t part = 0;
+  auto operator<=>(const event_position&) const = default;
+};
+
+inline constexpr std::size_t max_sent_exceptions = 64; // of each list below
+// What a recipient has received although an earlier event is still waiting (feature::outages).
+struct sent_events {
+  event_position up_to{};
+  std::vector<event_position> unsent{}; // exceptions: their calls have failed
+  std::vector<event_position> held{};   // exceptions: they are folded repeats
+  bool operator==(const sent_events&) const = default;
+};
+
 // Recipients that are ahead of the slowest one have their own positions, so that a new leader does not repeat events.
 struct alert_position {
-  log_index all{};                          // every recipient has received all events up to this command
-  bool waits = false;                       // delivery of the next event has failed
-  std::map<std::string, log_index> ahead{}; // by a digest of the recipient
+  log_index all{};                           // every recipient has received all events up to this command
+  bool waits = false;                        // delivery of the next event has failed
+  std::map<std::string, log_index> ahead{};  // by a digest of the recipient
+  std::map<std::string, sent_events> sent{}; // likewise
   bool operator==(const alert_position&) const = default;
 };
 struct alert_progress {

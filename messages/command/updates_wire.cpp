@@ -136,6 +136,24 @@ command::fork_report read(wire::command::ForkReport::Reader r) {
   return c;
 }
 
+static void write(wire::command::EventPosition::Builder w, const command::event_position& position) {
+  w.setAt(position.at.value);
+  w.setPart(position.part);
+}
+static void write(capnp::List<wire::command::EventPosition>::Builder w,
+                  const std::vector<command::event_position>& all) {
+  for (unsigned i = 0; i < w.size(); ++i) write(w[i], all[i]);
+}
+static command::event_position read(wire::command::EventPosition::Reader r) {
+  return {log_index{r.getAt()}, r.getPart()};
+}
+static std::vector<command::event_position> read(capnp::List<wire::command::EventPosition>::Reader r) {
+  bounded(r.size(), command::max_sent_exceptions, "events");
+  std::vector<command::event_position> out;
+  for (auto each : r) out.push_back(read(each));
+  return out;
+}
+
 void write(wire::command::AlertProgress::Builder w, const command::alert_progress& c) {
   w.setAlert(c.alert);
   if (!c.position) return;
@@ -148,6 +166,15 @@ void write(wire::command::AlertProgress::Builder w, const command::alert_progres
     ahead[i].setRecipient(recipient);
     ahead[i++].setAt(at.value);
   }
+  if (c.position->sent.empty()) return;
+  auto sent = position.initSent(list_size(c.position->sent));
+  i = 0;
+  for (const auto& [recipient, events] : c.position->sent) {
+    sent[i].setRecipient(recipient);
+    write(sent[i].initUpTo(), events.up_to);
+    write(sent[i].initUnsent(list_size(events.unsent)), events.unsent);
+    write(sent[i++].initHeld(list_size(events.held)), events.held);
+  }
 }
 command::alert_progress read(wire::command::AlertProgress::Reader r) {
   command::alert_progress c{text_from(r.getAlert(), command::max_attribute_name, "alert")};
@@ -157,6 +184,10 @@ command::alert_progress read(wire::command::AlertProgress::Reader r) {
   bounded(position.getAhead().size(), max_text, "recipients");
   for (auto each : position.getAhead())
     c.position->ahead[text_from(each.getRecipient(), max_text, "recipient")] = log_index{each.getAt()};
+  bounded(position.getSent().size(), max_text, "recipients");
+  for (auto each : position.getSent())
+    c.position->sent[text_from(each.getRecipient(), max_text, "recipient")] = {
+        read(each.getUpTo()), read(each.getUnsent()), read(each.getHeld())};
   return c;
 }
 

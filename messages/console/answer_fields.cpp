@@ -314,6 +314,14 @@ static bool is(wire_fields& w, operation_list& x) {
 static bool is(wire_fields& w, operation_preview& x) {
   return w.member("operationPreview", x);
 }
+static void fields(wire_fields& w, outage_list& x) {
+  outage_list_field(w, "outages", x.outages);
+  outage_list_field(w, "resources", x.resources);
+  w("hasQuorum", x.has_quorum);
+}
+static bool is(wire_fields& w, outage_list& x) {
+  return w.member("outages", x);
+}
 static bool is(wire_fields& w, token_list& x) {
   return w.member("tokens", x.tokens);
 }

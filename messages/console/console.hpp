@@ -49,6 +49,13 @@ struct event_list {
   bool operator==(const event_list&) const = default;
 };
 
+struct outage_list {
+  std::vector<outages::account> outages{};        // oldest first
+  std::vector<outages::availability> resources{}; // all that are configured
+  bool has_quorum = true;
+  bool operator==(const outage_list&) const = default;
+};
+
 // --- config: what is in force ---
 struct version_line { // a configuration that was in force, or is
   log_index version{};
@@ -122,7 +129,7 @@ struct waiting {
 using any_answer =
     std::variant<failed, formed, ordered, actor_list, event_list, node_status, explanation, plan_answer,
                  attribute_value, noted, attribute_list, config_answer, waiting, node_facts, version_list,
-                 evacuation_list, token_list, backup_data, operation_list, operation_preview>;
+                 evacuation_list, token_list, backup_data, operation_list, operation_preview, outage_list>;
 struct answer : any_answer {
   using any_answer::any_answer;
   TROUPE_DECLARE_SPECIAL_MEMBERS(answer);

@@ -92,6 +92,7 @@ static bool is(wire_fields& w, ask_history& x) {
   w("before", x.filter.before);
   w("withoutRoutine", x.filter.without_routine);
   w("onlyFencing", x.only_fencing);
+  w("ofOutages", x.of_outages);
   return w.member("history", x.last);
 }
 static bool is(wire_fields& w, init& x) {

@@ -39,6 +39,7 @@ struct ask_history {
   std::uint32_t last = 20;   // how many lines, the newest; at most max_history
   event_filter filter{};     // daemons up to level 8 ignore it
   bool only_fencing = false; // the retained fencing entries, without the filter; daemons up to level 9 ignore it
+  bool of_outages = false;   // answered with the whole outage_list instead; daemons up to level 11 ignore it
   bool operator==(const ask_history&) const = default;
 };
 struct init { // form a cluster

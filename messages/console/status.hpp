@@ -9,6 +9,7 @@
 #include "messages/console/wait_reason.hpp"
 #include "messages/findings/finding.hpp"
 #include "messages/operations/summary.hpp"
+#include "messages/outages/outage.hpp"
 #include "messages/types/compiled_once.hpp"
 
 #include <string>
@@ -204,6 +205,7 @@ struct cluster_status { // from the state
   std::optional<config::no_quorum_policy> no_quorum{}; // not sent by daemons up to level 8
   std::vector<operations::summary> operations{};       // those that are open or need attention
   bool fails_over_by_lease = false;                    // no failover needs fencing
+  std::vector<outages::account> outages{};             // the newest unplanned ones, oldest first
   TROUPE_DECLARE_SPECIAL_MEMBERS(cluster_status);
   bool operator==(const cluster_status&) const = default;
 };

@@ -220,6 +220,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   w.maybe("hasNoQuorum", "noQuorum", x.no_quorum);
   embedded_list(w, "operations", x.operations);
   w("failsOverByLease", x.fails_over_by_lease);
+  outage_list_field(w, "outages", x.outages);
 }
 static void fields(wire_fields& w, link_line& x) {
   w("peer", x.peer);
@@ -251,6 +252,7 @@ static void fields(wire_fields& w, failover_summary& x) {
   w("recovered", x.recovered);
   w("notRecovered", x.not_recovered);
   w("resource", x.resource);
+  w("outage", x.outage);
 }
 void fields(wire_fields& w, node_status& x) {
   w("node", x.node);

@@ -254,7 +254,8 @@ TEST_CASE("level 10: the bytes of every kind of record") {
     for (const auto pin : {pin_configuration, pin_membership, pin_instances, pin_failures, pin_fencing, pin_requests,
                            pin_alerts_and_clocks, pin_operations, pin_addresses})
       pin(p, r);
-  p.check(std::variant_size_v<record_view>);
+  constexpr std::size_t kinds_of_level_12 = 4;
+  p.check(std::variant_size_v<record_view> - kinds_of_level_12);
 }
 
 TEST_CASE("level 11: the bytes of the new members of records") {
@@ -274,6 +275,47 @@ TEST_CASE("level 11: the bytes of the new members of records") {
            .what = operations::rolling_update{},
            .step = operations::rolling_update_progress{.history = r.maybe(operations::rolling_history{})}});
   }
+  p.check_digests();
+}
+
+TEST_CASE("level 12: the bytes of the records of outages") {
+  using namespace outages;
+  record_pins p;
+  const step failed_start{
+      step_kind::action,           n2, db,     config::action::promote, stamp{1s}, stamp{2s}, step_result::failed,
+      config::proof_kind::storage, 3,  "error"};
+  p.pin("00000001", outage_key{1},
+        {.id = 1,
+         .entry = log_index{2},
+         .why = {outages::cause_kind::resource_failed, n1, db, "error", "user", log_index{3}},
+         .other_nodes = {n2},
+         .has_other_causes = true,
+         .doubt = uncertainty::estimated_begin,
+         .began = stamp{4s},
+         .changed = stamp{5s},
+         .downtime = 6s,
+         .relapses = 7,
+         .longest_uptime = 8s,
+         .resources = {{db, n1, n2, service_state::serving}},
+         .affected = 9,
+         .down = 10,
+         .given_up = 11,
+         .moved = true,
+         .has_failures = true,
+         .steps = {failed_start},
+         .omitted_steps = 12,
+         .alert = alert_state::raised,
+         .opened = stamp{13s},
+         .opened_at = stamp{14s},
+         .active_at = stamp{15s},
+         .due_at = stamp{16s}});
+  p.pin("00000002", availability_key{db}, {db, service_state::down, n1, true, stamp{1s}, 2, {3, 4s}, {5, 6s}});
+  p.pin("00000003", absence_key{n1}, {n1, stamp{1s}, stamp{2s}});
+  p.pin("00000004", former_findings_key{n1, command::finding_source::links},
+        {{{.kind = "kind", .node = n2}}, stamp{1s}});
+  p.pin("00000005", news_key{log_index{1}}, {.what = {std::byte{1}}, .effects = {std::byte{2}}});
+  const command::sent_events sent{{log_index{5}, 6}, {{log_index{2}, 1}}, {{log_index{3}, 4}}};
+  p.pin("00000006", alert_progress_key{"alert"}, {.all = log_index{1}, .sent = {{"recipient", sent}}});
   p.check_digests();
 }
 

@@ -260,6 +260,12 @@ void fill(wire_entry::Builder, const address_lease_key&, const address::lease_re
 void fill(wire_entry::Builder, const tracking_key&, const address::tracking_results&) {
   TROUPE_ASSERT(false, "the record needs feature::addresses");
 }
+template <class Key>
+requires std::is_same_v<Key, outage_key> || std::is_same_v<Key, availability_key> || std::is_same_v<Key, absence_key> ||
+    std::is_same_v<Key, former_findings_key>
+void fill(wire_entry::Builder, const Key&, const record_of_t<Key>&) {
+  TROUPE_ASSERT(false, "the record needs feature::outages");
+}
 void fill(wire_entry::Builder, const operation_key&, const operations::record&) {
   TROUPE_ASSERT(false, "the record needs feature::operations");
 }

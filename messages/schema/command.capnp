@@ -45,6 +45,7 @@ struct Command {
       boot @3 :Data;
       replaces @4 :UInt64;
       maxLevel @5 :UInt32;
+      lastContact @48 :Int64;
     }
     nodeLeft @6 :NodeLeft;
     detach @7 :Detach;
@@ -369,6 +370,7 @@ struct CallDetails {
   interval @2 :UInt32;      # milliseconds
   expectedExitCode @3 :Int32;
   output @4 :Text;
+  servedUntil @5 :Int64;
 }
 
 struct StorageReport {
@@ -418,6 +420,19 @@ struct AlertPosition {
   all @0 :UInt64;
   waits @1 :Bool;
   ahead @2 :List(RecipientPosition);
+  sent @3 :List(SentEvents);
+}
+
+struct EventPosition {
+  at @0 :UInt64;
+  part @1 :UInt64;
+}
+
+struct SentEvents {
+  recipient @0 :Text;
+  upTo @1 :EventPosition;
+  unsent @2 :List(EventPosition);
+  held @3 :List(EventPosition);
 }
 
 struct AlertProgress {

@@ -61,6 +61,7 @@ struct Request @0xc3a58e2f70d1964b {
   withoutRoutine @48 :Bool; # of history
   hasTally @49 :Bool;       # of status
   tally @50 :Parts.FailureTally;
+  ofOutages @51 :Bool;      # of history
 }
 
 struct ChangeTerms {
@@ -72,6 +73,13 @@ struct ChangeTerms {
 struct PreviewQuestion {
   what @0 :Data;
   run @1 :UInt64;
+}
+
+# Data holds a value of messages/outages/codec.hpp.
+struct OutageList {
+  outages @0 :List(Data);
+  resources @1 :List(Data);
+  hasQuorum @2 :Bool;
 }
 
 struct OperationList {
@@ -365,6 +373,7 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   newerDirectives @29 :List(Directive); # of kinds that clients up to level 8 would reject
   operations @30 :List(Data);
   failsOverByLease @31 :Bool;
+  outages @32 :List(Data);
 }
 
 struct Finding @0xb6f04d1e93a8c572 {
@@ -460,6 +469,7 @@ struct FailoverSummary @0xf92c70a5d1e6b348 {
   recovered @4 :UInt32;
   notRecovered @5 :UInt32;
   resource @6 :Text;
+  outage @7 :UInt64;
 }
 
 struct ActorList @0xa0725bfc4dae6318 {
@@ -725,6 +735,7 @@ struct Answer @0xb1836c0d5ebf7429 {
     tokens @22 :List(TokenLine);
     operations @25 :OperationList;
     operationPreview @26 :OperationPreview;
+    outages @33 :OutageList;
   }
   hasSearchedFrom @23 :Bool; # of history
   searchedFrom @24 :Int64;

@@ -25,6 +25,7 @@ schemas = [
   'operation_revoke_ticket',
   'operation_rolling_update',
   'operation_switchover',
+  'outage',     # messages/outages
   'state',      # the cluster's records and snapshots
 ]
 

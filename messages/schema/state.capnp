@@ -47,7 +47,16 @@ struct Entry {
     operation @34 :Data;    # see messages/operations/codec.hpp
     addressLease @35 :OfNode;
     tracking @36 :OfNode;
+    outage @37 :Data;       # these three: see messages/outages/codec.hpp
+    availability @38 :Data;
+    absence @39 :Data;
+    formerFindings @40 :FormerFindings;
   }
+}
+
+struct FormerFindings {
+  findings @0 :Command.FindingsChanged;
+  due @1 :Int64;
 }
 
 struct OfNode {
@@ -255,6 +264,7 @@ struct News {
   actions @3 :List(UInt8);
   afterGap @4 :Bool;
   rests @5 :Bool;
+  effects @6 :Data; # see messages/outages/codec.hpp
 }
 
 struct Attribute {

@@ -76,7 +76,7 @@ def test_the_first_failed_fence_call_and_the_last_failover_are_shown(make_lab):
     last = c["n2"].says()["last_failover"]
     assert (last["node"], last["recovered"], last["complete"]) == ("n1", 1, True)
     assert_documented("status.last_failover", last)
-    assert ", from n1: 1 resource recovered in " in c["n2"].troupe("status").out
+    assert "n1 stopped responding and was fenced" in c["n2"].troupe("status").out
 
 
 @pytest.mark.slow

@@ -16,6 +16,7 @@ client_sources += files(
   'views/event_json.cpp',
   'views/facts_text.cpp',
   'views/failovers.cpp',
+  'views/outages.cpp',
   'views/names.cpp',
   'views/progress_text.cpp',
   'views/forecast/obstacle_text.cpp',

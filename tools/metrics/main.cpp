@@ -55,14 +55,17 @@ private:
     if (now.status && now.status->cluster) { // else there is neither
       now.config = asked<console::config_answer>(socket_, console::ask_config{});
       now.attributes = asked<console::attribute_list>(socket_, console::ask_attributes{});
+      if (has(now.status->cluster->level, feature::outages))
+        now.outages = asked<console::outage_list>(socket_, console::ask_history{.of_outages = true});
     }
     std::vector<prometheus::MetricFamily> out;
     for (const auto& from : families(now)) {
       prometheus::MetricFamily to{from.name, from.help, prometheus::MetricType::Gauge, {}};
+      if (from.is_counter()) to.type = prometheus::MetricType::Counter;
       for (const auto& each : from.samples) {
         prometheus::ClientMetric sample;
         for (const auto& [name, value] : each.of) sample.label.push_back({name, printable(value)});
-        sample.gauge.value = each.value;
+        sample.gauge.value = sample.counter.value = each.value;
         to.metric.push_back(std::move(sample));
       }
       out.push_back(std::move(to));

@@ -25,6 +25,8 @@ struct family {
   std::string name{};
   std::string help{};
   std::vector<sample> samples{};
+
+  [[nodiscard]] bool is_counter() const { return name.ends_with("_total"); } // by the convention of Prometheus
 };
 
 // What the daemon has answered; a part that it has not is left out.
@@ -32,6 +34,7 @@ struct answers {
   std::optional<console::node_status> status{};
   std::optional<console::config_answer> config{};
   std::optional<console::attribute_list> attributes{};
+  std::optional<console::outage_list> outages{};
 };
 
 std::vector<family> families(answers of); // by name

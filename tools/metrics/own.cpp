@@ -34,6 +34,20 @@ void add_services(const console::cluster_status& c, collector& to) {
   }
 }
 
+void add_outages(const console::outage_list& all, collector& to) {
+  for (const auto& r : all.resources) {
+    to.add("troupe_resource_down", "1 during an outage of the resource, planned or not",
+           {{"resource", r.resource.text}}, r.is == outages::service_state::down ? 1 : 0);
+    for (const auto& [planned, totals] : {std::pair{"false", r.unplanned}, std::pair{"true", r.planned}}) {
+      const labels of{{"planned", planned}, {"resource", r.resource.text}};
+      to.add("troupe_resource_outages_total", "Number of outages of the resource since it was added", of,
+             static_cast<double>(totals.count));
+      to.add("troupe_resource_downtime_seconds_total", "Their downtime, including that of an outage in progress", of,
+             std::chrono::duration<double>(totals.downtime).count());
+    }
+  }
+}
+
 void add_fencing(const answers& of, const console::cluster_status& c, collector& to) {
   auto open = std::ranges::count_if(c.attempts, [](const auto& a) { return !a.failed; });
   to.add("troupe_fence_attempts_open", "Number of fencing attempts in progress", {}, static_cast<double>(open));
@@ -95,6 +109,7 @@ void add_own(const answers& of, collector& to) {
          {{"cluster", c.name}, {"level", std::to_string(c.level)}, {"node", s.node.text}}, 1);
   to.add("troupe_log_index", "The last log entry that this node has applied", {}, static_cast<double>(c.index.value));
   add_services(c, to);
+  if (of.outages) add_outages(*of.outages, to);
   add_fencing(of, c, to);
   add_rests(c, to);
   add_directives(c, to);

@@ -37,6 +37,7 @@ command_sources += files(
   'commands/evacuation.cpp',
   'commands/fence.cpp',
   'commands/history.cpp',
+  'outage_history.cpp',
   'commands/import_cib.cpp',
   'commands/import_keepalived.cpp',
   'commands/init.cpp',

@@ -48,6 +48,7 @@ bool feed::ask(const std::string& socket, log_index newest) {
   auto trouble = talk_.open(socket, request_of(what_), /*read_only=*/true);
   if (trouble.empty()) { // it may be another cluster by now, whose history begins anew
     known_.events.clear();
+    failovers_.clear();
     if (is_of_cluster()) tell(event_text("events", events_json({}, true)));
     return true;
   }
@@ -75,6 +76,8 @@ void feed::hear(const console::answer& a) {
   }
   auto before = known_.events.empty() ? log_index{} : known_.events.back().index;
   known_.hear(a);
+  if (!std::holds_alternative<console::noted>(a))
+    tell_if_new(event_text("failovers", failovers_json(known_)), failovers_);
   if (!std::holds_alternative<console::event_list>(a))
     return tell_if_new(event_text("cluster", cluster_json(known_)), now_);
   std::deque<console::event> fresh;
@@ -82,7 +85,6 @@ void feed::hear(const console::answer& a) {
     if (before < e.index) fresh.push_back(e);
   if (fresh.empty()) return;
   tell(event_text("events", events_json(fresh, false)));
-  tell_if_new(event_text("failovers", failovers_json(known_.events)), failovers_);
 }
 
 // The page is updated once, when both the explanation and the definition have come.

@@ -2,6 +2,7 @@
 
 #include "tools/client/screens/page.hpp"
 #include "tools/client/views/failovers.hpp"
+#include "tools/client/views/outages.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/view.hpp"
@@ -93,21 +94,29 @@ nlohmann::ordered_json events_json(const std::deque<console::event>& events, boo
   return {{"anew", anew}, {"events", list_of(events, one_event)}};
 }
 
-nlohmann::ordered_json failovers_json(const std::deque<console::event>& events) {
-  return list_of(cli::failovers_of(events), [](const cli::failover& f) {
-    auto since = [&](stamp at) { return span(f.from, at).count(); }; // milliseconds
-    return ordered_json{{"node", f.node},
-                        {"told", cli::failover_text(f)},
-                        {"lost", f.lost.value},
-                        {"at", cli::text_of(f.from)},
-                        {"lasts", since(f.to)},
-                        {"steps", list_of(f.steps, [&](const cli::failover_step& s) {
-                           return ordered_json{{"what", s.what},
-                                               {"from", since(s.from)},
-                                               {"to", since(s.to)},
-                                               {"is", word_of(health_of(s.end))}};
-                         })}};
-  });
+static nlohmann::ordered_json chart_json(const cli::failover& f, const std::string& caption, bool is_failover) {
+  auto since = [&](stamp at) { return span(f.from, at).count(); }; // milliseconds
+  return {{"node", f.node},
+          {"told", caption},
+          {"failover", is_failover},
+          {"lost", f.lost.value},
+          {"at", cli::text_of(f.from)},
+          {"lasts", since(f.to)},
+          {"steps", list_of(f.steps, [&](const cli::failover_step& s) {
+             return ordered_json{
+                 {"what", s.what}, {"from", since(s.from)}, {"to", since(s.to)}, {"is", word_of(health_of(s.end))}};
+           })}};
+}
+
+nlohmann::ordered_json failovers_json(const screens::known& k) {
+  auto out = ordered_json::array();
+  if (!k.status || !k.status->cluster) return out;
+  const auto& c = *k.status->cluster;
+  for (auto a = c.outages.rbegin(); a != c.outages.rend(); ++a)
+    out.push_back(chart_json(console::chart_of(*a), cli::outage_text(*a), a->what.is_failover()));
+  if (!has(c.level, feature::outages))
+    for (const auto& f : cli::failovers_of(k.events)) out.push_back(chart_json(f, cli::failover_text(f), true));
+  return out;
 }
 
 nlohmann::ordered_json why_json(const screens::known& k, const std::string& definition) {

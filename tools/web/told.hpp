@@ -13,7 +13,7 @@ namespace troupe::web {
 
 nlohmann::ordered_json cluster_json(const screens::known& k);
 nlohmann::ordered_json events_json(const std::deque<console::event>& events, bool anew); // anew: forget older ones
-nlohmann::ordered_json failovers_json(const std::deque<console::event>& events);
+nlohmann::ordered_json failovers_json(const screens::known& k);                          // newest first
 // `definition`: the subject's sections of cluster.toml; empty for a node.
 nlohmann::ordered_json why_json(const screens::known& k, const std::string& definition = {});
 nlohmann::ordered_json facts_json(const screens::known& k, const console::ask_node& asked);

@@ -13,6 +13,19 @@ stamp from_date(stamp date, stamp calendar, stamp cluster_time) {
   return cluster_time + span(calendar, date);
 }
 
+template <class Visit>
+static void for_each_outage_date(command::command& c, Visit visit) {
+  if (auto* joined = std::get_if<command::node_joined>(&c.what)) visit(joined->last_contact);
+  auto* report = std::get_if<command::report>(&c.what);
+  if (report == nullptr) return;
+  for (auto& item : report->items)
+    if (auto* call = command::details_in(item)) visit(call->served_until);
+}
+
+void remove_outage_dates(command::command& c) {
+  for_each_outage_date(c, [](stamp& date) { date = {}; });
+}
+
 void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time) {
   auto theirs = c.from.at == stamp{} ? ours : c.from.at;
   auto turn = [&](stamp& date) { date = from_date(date, theirs, cluster_time); };
@@ -21,6 +34,9 @@ void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time) 
     for (auto& d : set->restored.directives)
       if (d.expires) turn(*d.expires);
   if (auto* d = std::get_if<command::detach>(&c.what)) turn(d->until);
+  for_each_outage_date(c, [&](stamp& date) {
+    if (date != stamp{}) turn(date);
+  });
 }
 
 } // namespace troupe::cluster

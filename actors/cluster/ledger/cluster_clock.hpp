@@ -43,5 +43,7 @@ stamp from_date(stamp date, stamp calendar, stamp cluster_time);
 // Puts cluster time in the place of the dates that a command says, by the calendar of who says it: from.at, else
 // `ours`.
 void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time);
+// Below feature::outages, older replicas would drop these dates and keep other news than newer ones.
+void remove_outage_dates(command::command& c);
 
 } // namespace troupe::cluster

@@ -12,6 +12,7 @@
 #include "actors/history/messages.hpp"
 #include "actors/threads/offload.hpp"
 #include "messages/command/command_codec.hpp"
+#include "messages/config/node_kinds.hpp"
 
 namespace troupe::cluster {
 
@@ -133,6 +134,8 @@ static void take_in(ledger_actor* self, submit& s, caf::response_promise promise
   // mean what they meant when it was said, whatever becomes of our calendar until there is a leader.
   s.what.from.at = state.env->calendar.now() -
                    std::chrono::floor<stamp::duration>(env::now_of(self).time_since_epoch());
+  if (auto* joins = std::get_if<command::node_joined>(&s.what.what))
+    joins->last_contact = state.gap.last_contact(env::now_of(self), config::is_light(state.content.config().value, state.set.self));
   std::optional<instant> until;
   if (s.patience) until = env::now_of(self) + *s.patience;
   const auto* change = std::get_if<command::config_set>(&s.what.what);
@@ -153,6 +156,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   self->publish(directory, "node/ledger", "ledger");
   state.env = env;
   state.content = form(set.formed);
+  state.gap = contact_gap(env->disk.last_written());
   note_time(self);
   state.desk = std::make_unique<front_desk>(conf::timers_of(set.formed.configuration).forward_retry);
   state.to_log = std::make_unique<proposer>(set.batch_bytes);

@@ -13,6 +13,7 @@
 
 #include "actors/cluster/ledger/arrivals.hpp"
 #include "actors/cluster/ledger/cluster_clock.hpp"
+#include "actors/cluster/ledger/contact_gap.hpp"
 #include "actors/cluster/ledger/front_desk.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/cluster/ledger/proposer.hpp"
@@ -77,6 +78,8 @@ struct ledger_state {
   std::vector<watcher> watchers;
   std::optional<secret_holders> secrets;
   std::optional<ticket> copying; // a secret_copies command at the desk
+
+  contact_gap gap;
 
   // on the leader
   bool leads = false;

@@ -44,6 +44,7 @@ bool add_to_batch(ledger_actor* self, command::command c) {
   if (!may_propose(self, c) || !state.to_log->wants(c.from.client, c.from.sequence)) return false;
   auto now = time_now(self);
   if (counts_cluster_time(state)) dates_to_cluster_time(c, state.env->calendar.now(), now);
+  if (!state.content.has(feature::outages)) remove_outage_dates(c);
   c.from.patience = {};
   c.from.read_to = {};
   c.from.at = now;
@@ -179,6 +180,7 @@ static void log_leader(ledger_actor* self, const consensus::leadership& l) {
 void change_leader(ledger_actor* self, const consensus::leadership& l) {
   auto& state = self->state;
   if (l.ours != state.leads || l.leader != state.leader) log_leader(self, l);
+  state.gap.note(!l.leader.empty(), env::now_of(self), state.env->calendar.now());
   state.leader = l.leader;
   if (!l.ours || !state.leads) {
     state.to_log->forget();

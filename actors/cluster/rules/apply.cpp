@@ -3,8 +3,11 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/failure_pauses.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/former_findings.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
+#include "actors/cluster/outages/notices.hpp"
+#include "actors/cluster/outages/outages.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/growth.hpp"
 #include "actors/cluster/rules/lease_coverage.hpp"
@@ -58,7 +61,7 @@ refusal check(const state& s, const command::command& c) {
 // `refused`: whatever the rules would say.
 // If the effects exceed a size limit, the state stays as it was, and the error is the refusal.
 static tl::expected<applied, refusal> try_apply(state& s, log_index at, const command::command& c,
-                                                std::optional<refusal> refused) {
+                                                std::optional<refusal> refused, log_kind log) {
   const auto size_before = s.bytes();
   auto& from = c.from;
   applied result{.answer = {at, refusal::none}, .repeated = false, .touched = {}};
@@ -87,6 +90,8 @@ static tl::expected<applied, refusal> try_apply(state& s, log_index at, const co
     rules::follow_addresses(t);
     keep_expiry_news(t, c);
     leases.carry_over(t);
+    follow_former_findings(t, c);
+    if (log == log_kind::real) outage_rules::follow_outages(t, c);
     if (s.has(feature::size_limits))
       if (auto full = rules::check_growth(t, c, size_before); full != refusal::none) return tl::unexpected(full);
   }
@@ -95,21 +100,22 @@ static tl::expected<applied, refusal> try_apply(state& s, log_index at, const co
   return result;
 }
 
-static applied apply_one(state& s, log_index at, const command::command& c, std::optional<refusal> refused = {}) {
-  auto done = try_apply(s, at, c, refused);
-  if (!done) done = try_apply(s, at, c, done.error());
+static applied apply_one(state& s, log_index at, const command::command& c, log_kind log,
+                         std::optional<refusal> refused = {}) {
+  auto done = try_apply(s, at, c, refused, log);
+  if (!done) done = try_apply(s, at, c, done.error(), log);
   return std::move(done).value();
 }
 
-applied apply(state& s, log_index at, const command::command& c) {
+applied apply(state& s, log_index at, const command::command& c, log_kind log) {
   TROUPE_ASSERT(at == s.index().next(), "commands are applied one after the other");
-  if (!s.has(feature::broken_command_refusal)) return apply_one(s, at, c);
+  if (!s.has(feature::broken_command_refusal)) return apply_one(s, at, c, log);
   try {
-    return apply_one(s, at, c);
+    return apply_one(s, at, c, log);
   } catch (const std::bad_alloc&) { // a matter of this node alone
     throw;
   } catch (const std::exception& e) { // the state is as before, here as on every node
-    auto done = apply_one(s, at, c, refusal::broken);
+    auto done = apply_one(s, at, c, log, refusal::broken);
     done.bug = e.what();
     return done;
   }
@@ -131,6 +137,8 @@ std::optional<stamp> next_deadline(const state& s) {
     if (auto ends = watchdog_proves_at(s, key.node); ends && *ends > s.now()) due(*ends);
   if (auto at = next_power_cycle_retry(s)) due(*at);
   if (auto at = next_vote_release(s)) due(*at);
+  if (auto at = outage_rules::next_notice(s)) due(*at);
+  if (auto at = next_former_findings(s)) due(*at);
   if (auto at = next_failure_pause_end(s)) due(*at);
   if (auto at = locations_change_at(s); at && *at > s.now()) due(*at);
   return first;

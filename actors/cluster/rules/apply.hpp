@@ -22,8 +22,11 @@ struct applied {
   std::string bug{};               // the assertion that it breaks; empty: none
 };
 
+// A plan applies thousands of commands to a copy, and nobody reads the outages of that copy.
+enum class log_kind : std::uint8_t { real, planned };
+
 // `at` is the index after s.index().
-applied apply(state& s, log_index at, const command::command& c);
+applied apply(state& s, log_index at, const command::command& c, log_kind log = log_kind::real);
 
 // What apply() would say now.
 refusal check(const state& s, const command::command& c);

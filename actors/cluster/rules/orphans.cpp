@@ -41,6 +41,8 @@ public:
   bool is_orphan(const lease_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const address_lease_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const tracking_key& key, const auto&) const { return !exists(key.node); }
+  bool is_orphan(const absence_key& key, const auto&) const { return !exists(key.node); }
+  bool is_orphan(const former_findings_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const storage_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const fork_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const evacuation_key& key, const auto&) const { return !exists(key.node); }
@@ -100,9 +102,12 @@ public:
   bool is_orphan(const token_key&, const auto&) const { return false; }
   // The leader's alerts actor removes it with its alert.
   bool is_orphan(const alert_progress_key&, const auto&) const { return false; }
+  // follow_outages() removes it with its resource, after it has left its outage.
+  bool is_orphan(const availability_key&, const auto&) const { return false; }
   // History, which has its own limits. An open operation ends by its own rules when its subject is removed.
   bool is_orphan(const operation_key&, const auto&) const { return false; }
   bool is_orphan(const kept_version_key&, const auto&) const { return false; }
+  bool is_orphan(const outage_key&, const auto&) const { return false; }
   bool is_orphan(const news_key&, const auto&) const { return false; }
   bool is_orphan(const cleanup_key&, const auto&) const { return false; }
   bool is_orphan(const recovery_key&, const auto&) const { return false; }

@@ -25,8 +25,8 @@ directive_values directives_at_stake(const state& s, const command::body& what) 
 bool is_bookkeeping(const record_key& key, const command::body& what) {
   if (std::holds_alternative<charter_key>(key))
     return !std::holds_alternative<command::level_set>(what) && !std::holds_alternative<command::cleanup>(what);
-  return std::holds_alternative<client_key>(key) || std::holds_alternative<news_key>(key) ||
-         std::holds_alternative<cleanup_key>(key);
+  return std::holds_alternative<client_key>(key) || std::holds_alternative<cleanup_key>(key) ||
+         std::visit([]<class Key>(const Key&) { return is_account_key<Key>; }, key);
 }
 
 bool is_same_directive(const record_key& key, const directive_values& before, const state& after) {

@@ -1,5 +1,6 @@
 // Published findings and delayed attributes. Only their number is limited; no safety rule depends on them.
 #include "actors/cluster/attributes.hpp"
+#include "actors/cluster/former_findings.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
 #include "actors/cluster/rules/delayed_deletions.hpp"
@@ -76,7 +77,10 @@ void finish_delayed_deletions(transaction& t, const node_name& node) {
 
 void forget_published(transaction& t, const node_name& node) {
   using enum command::finding_source;
-  for (auto source : {host, devices, links, alerts}) t.erase(findings_key{node, source});
+  for (auto source : {host, devices, links, alerts}) {
+    remember_findings(t, {node, source});
+    t.erase(findings_key{node, source});
+  }
   t.erase(tracking_key{node});
   for (const auto& key : delayed_keys_of(t.now(), node)) t.erase(key);
 }

@@ -1,6 +1,7 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/cluster/outages/accounts.hpp"
 #include "actors/console/health/failure_tally.hpp"
 #include "actors/console/health/settled.hpp"
 #include "actors/console/health/status_answer.hpp"
@@ -27,6 +28,7 @@ node_status status(const inquire_status& asked) {
   const auto losses = cache->next_losses(*s);
   out.findings.insert(out.findings.end(), losses->begin(), losses->end());
   cluster::show_dates(out, *s, now);
+  if (asked.survives) out.outages = cluster::recent_outages(*s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   auto whole = joined_status(asked.local, std::move(out));
   if (asked.settling && asked.tally)

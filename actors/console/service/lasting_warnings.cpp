@@ -1,6 +1,8 @@
 #include "actors/console/service/lasting_warnings.hpp"
 
 #include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/outages/accounts.hpp"
+#include "actors/console/compat/level_11/moving_failures.hpp"
 #include "actors/console/health/finders.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
@@ -40,6 +42,38 @@ static std::vector<finding> forecast_warnings(const cluster::state& s, stamp now
   return out;
 }
 
+static bool repeats_outage(const cluster::state& s, const finding& f) {
+  using enum finding_kind;
+  const bool says_down = is_failure(f.kind) || f.kind == not_promoted || f.kind == no_eligible_node ||
+                         f.kind == resource_not_running || f.kind == resources_blocked || f.kind == shutdown_locked ||
+                         f.kind == stopped_after_failure;
+  const auto is_down = [&](const resource_name& r) { return cluster::is_in_outage(s, r); };
+  return says_down && (is_down(f.resource) || std::ranges::any_of(f.resources, is_down));
+}
+
+// A fenced node costs a vote, replicas and the next failover until it has booted. That is part of an ordinary failover.
+static bool awaits_reboot(const cluster::state& s, stamp now) {
+  return std::ranges::any_of(s.all<cluster::member_key>(), [&](const auto& row) {
+    const auto* fenced = std::get_if<cluster::down>(&row.second.value.here);
+    return fenced != nullptr && now < fenced->since + ordinary_reboot;
+  });
+}
+
+// Nothing new is raised for what alerts know already, and nothing is cleared while its resource is down.
+static void leave_to_outages(const cluster::state& s, stamp now, found_warnings& found) {
+  const bool reboots = awaits_reboot(s, now);
+  std::erase_if(found.current, [&](const finding& f) {
+    const auto identity = to_published(f);
+    const auto is_same = [&](const auto& sent) { return sent.identity() == identity.identity(); };
+    return repeats_outage(s, f) ||
+           (reboots && urgency_of(f) == urgency::warning && std::ranges::none_of(found.published, is_same));
+  });
+  for (const auto& sent : found.published)
+    if (auto f = from_published(cluster::findings_key_of({}, command::finding_source::cluster), sent);
+        repeats_outage(s, f))
+      found.current.push_back(std::move(f));
+}
+
 found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowledge& known) {
   found_warnings out;
   if (const auto* record = s.find(cluster::findings_key_of({}, command::finding_source::cluster)))
@@ -54,26 +88,19 @@ found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowl
     if (urgency_of(f) <= urgency::warning && !sent_by_nodes.contains(f.kind) &&
         out.current.size() < command::max_published_findings)
       out.current.push_back(std::move(f));
+  out.records_outages = s.has(feature::outages);
+  if (out.records_outages) leave_to_outages(s, now, out);
   return out;
 }
 
-static bool is_same_problem(const command::published_finding& a, const command::published_finding& b) {
-  return a.identity() == b.identity() ||
-         (a.resource == b.resource && is_failure(finding_kind_named(a.kind)) && is_failure(finding_kind_named(b.kind)));
-}
-
 std::vector<finding> lasting_warnings(const found_warnings& found, const std::vector<finding>& before) {
-  std::vector<command::published_finding> seen;
-  std::ranges::transform(before, std::back_inserter(seen), to_published);
+  auto known = found.published;
+  std::ranges::transform(before, std::back_inserter(known), to_published);
   std::vector<finding> lasting;
-  for (const auto& f : found.current) {
+  for (const auto& each : found.current) {
+    const auto f = found.records_outages ? each : compat::as_first_reported(each, known);
     const auto now = to_published(f);
-    auto is_same = [&](const auto& old) { return is_same_problem(old, now); };
-    const auto sent = std::ranges::find_if(found.published, is_same);
-    // A new identity would send a `cleared` event for a resource that is still down.
-    if (sent != found.published.end() && sent->identity() != now.identity())
-      lasting.push_back(from_published(cluster::findings_key_of({}, command::finding_source::cluster), *sent));
-    else if (sent != found.published.end() || std::ranges::any_of(seen, is_same))
+    if (std::ranges::any_of(known, [&](const auto& old) { return old.identity() == now.identity(); }))
       lasting.push_back(f);
   }
   return lasting;

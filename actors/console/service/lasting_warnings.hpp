@@ -1,5 +1,6 @@
 // Selects the findings about the whole cluster that the leader sends as alerts. A finding must be present at two
-// consecutive looks, so an ordinary failover sends only its own events.
+// consecutive looks, so an ordinary failover sends only its own events. What the alerts about an outage or a lost node
+// have said is not sent again as a finding.
 #pragma once
 
 #include "actors/cluster/ledger/messages.hpp"
@@ -10,10 +11,13 @@
 
 namespace troupe::console {
 
+inline constexpr std::chrono::minutes ordinary_reboot{10}; // of a fenced server
+
 struct found_warnings {
   std::vector<finding> current;                      // without those that a node publishes itself
   std::vector<command::published_finding> published; // by this or an earlier leader
   bool are_wanted = false;                           // by an alert
+  bool records_outages = false;
 };
 
 // `current` is empty if no alert would report them. It includes the failover forecast. `now` is cluster time.

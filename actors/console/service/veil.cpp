@@ -65,6 +65,11 @@ struct veil {
     if (r.result) hide(r.result->why.detail);
   }
 
+  void hide(outages::account& a) const {
+    hide(a.what.why.error);
+    for (auto& step : a.what.steps) hide(step.error);
+  }
+
   // These have no free text.
   void operator()(formed&) const {}
   void operator()(noted&) const {}
@@ -94,6 +99,9 @@ struct veil {
     for (auto& warning : a.judged.warnings) hide(warning);
     if (a.judged.supposed) hide(*a.judged.supposed);
     (*this)(a.plan);
+  }
+  void operator()(outage_list& a) const {
+    for (auto& each : a.outages) hide(each);
   }
   void operator()(evacuation_list& a) const {
     for (auto& e : a.items) hide(e.problem);
@@ -137,6 +145,7 @@ struct veil {
       }
     if (!a.cluster) return;
     hide(a.cluster->halted);
+    for (auto& each : a.cluster->outages) hide(each);
     for (auto& m : a.cluster->members) hide(m.evidence);
     for (auto& f : a.cluster->failures) hide(f.note);
     for (auto& d : a.cluster->directives) {

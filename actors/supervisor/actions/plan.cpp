@@ -93,7 +93,7 @@ private:
     c.from.level = s_.constitution().level;
     c.from.by = {by, std::move(user)};
     c.what = std::move(what);
-    auto done = cluster::apply(s_, s_.index().next(), c);
+    auto done = cluster::apply(s_, s_.index().next(), c, cluster::log_kind::planned);
     cluster::delta d{s_.index(), s_.now(), cluster::changes_of(s_, done.touched), {}};
     moved_ = moved_ || done.answer.refused == refusal::none;
     if (begun_) {

@@ -1,6 +1,7 @@
 #include "tools/client/views/failovers.hpp"
 
 #include "conf/timers.hpp"
+#include "tools/client/views/outages.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -26,6 +27,15 @@ std::string origin_and_result(const console::failover_summary& f) {
 
 std::string failover_text(const failover& f) {
   return "Failover " + failovers_detail::origin_and_result(summary_of(f));
+}
+
+std::string last_failover_text(const console::node_status& s) {
+  if (!s.last_failover) return {};
+  if (s.cluster)
+    for (const auto& a : s.cluster->outages)
+      if (a.what.id == s.last_failover->outage)
+        return "Last failover: " + text_of(a.what.began) + ", " + outage_text(a);
+  return last_failover_text(*s.last_failover);
 }
 
 std::string last_failover_text(const console::failover_summary& f) {

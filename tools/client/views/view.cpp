@@ -225,7 +225,7 @@ cluster_view view_of(const console::node_status& s) {
   v.name = s.cluster->name;
   v.no_quorum = quorum_of(s).state == console::quorum_state::no;
   v.summary = summary_text(s, judged.fencing);
-  if (s.last_failover) v.last_failover = last_failover_text(*s.last_failover);
+  v.last_failover = last_failover_text(s);
   v.survives = v.no_quorum ? "NO QUORUM: the data shown may be out of date" : failover_line(s);
   v.bans = ban_lines(*s.cluster);
   v.services = service_rows(*current.cluster);

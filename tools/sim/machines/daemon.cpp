@@ -88,7 +88,8 @@ daemon::daemon(place where, const node_factory& make, const node::node_options& 
   , log_(std::make_unique<sim_log>(where.k, where.machine))
   , plants_(make_plant_hooks(where.plants, *calendar_))
   , card_(where.network, where.machine)
-  , disk_(where.k, where.machine, where.disk, where.k.random_for("disk", life_number(where.k, where.machine)))
+  , disk_(where.k, where.machine, where.disk, where.k.random_for("disk", life_number(where.k, where.machine)),
+          [this] { return calendar_->now(); })
   , processes_(where.k, where.machine, where.processes)
   , env_{card_, disk_, processes_, *entropy_, *calendar_, *log_, identity_of(where.k, where.machine), where.watchdog} {
   env_.addresses = where.addresses;

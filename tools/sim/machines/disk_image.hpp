@@ -39,6 +39,8 @@ public:
   disk_loss lose_power(random_source& random);
   bool flip_bit(random_source& random); // false: nothing there to flip
   void replace() { *this = {}; }
+  void touch(stamp date) { last_written_ = date; }
+  [[nodiscard]] stamp last_written() const { return last_written_; }
 
   [[nodiscard]] std::vector<std::string> names() const; // of files, as the machine sees them
   [[nodiscard]] std::optional<byte_buffer> cached(const std::string& file) const;
@@ -63,6 +65,7 @@ private:
     file_ptr which;
   };
   using folder = std::map<std::string, file_ptr>;
+  stamp last_written_{};
 
   static void apply(sparse_bytes& to, const change& c);
   static void sync(contents& c);

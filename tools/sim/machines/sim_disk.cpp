@@ -39,6 +39,9 @@ void sim_disk::finish() {
     if (failed->no_room) kernel_.effects().add(effect::disk_was_full);
     kernel_.record().story(kernel_.now(), kernel_.name(machine_), "disk: " + failed->what);
   }
+  const auto writes = [](const env::disk_step& each) { return std::holds_alternative<env::write_at>(each); };
+  if (date_ && std::holds_alternative<env::disk_answer>(result) && std::ranges::any_of(jobs_.front().request, writes))
+    image_.touch(date_());
   auto on_end = std::move(jobs_.front().on_end);
   jobs_.pop_front();
   if (!jobs_.empty()) next();

@@ -16,13 +16,17 @@ inline constexpr std::size_t max_disk_queue = 10'000; // requests; a node that q
 
 class sim_disk final : public env::disk {
 public:
-  sim_disk(kernel& k, machine_index machine, disk_image& image, random_source random)
+  sim_disk(kernel& k, machine_index machine, disk_image& image, random_source random,
+           std::function<stamp()> date = {})
     : kernel_(k)
     , machine_(machine)
     , image_(image)
-    , random_(random) {}
+    , random_(random)
+    , date_(std::move(date))
+    , last_written_(image.last_written()) {}
 
   void submit(env::disk_request request, done on_end) override;
+  [[nodiscard]] stamp last_written() const override { return last_written_; }
   // The daemon is gone. The request under way stops after any of its steps, the others never happen, nobody is told.
   void shut();
 
@@ -38,6 +42,8 @@ private:
   machine_index machine_;
   disk_image& image_;
   random_source random_;
+  std::function<stamp()> date_; // by the clock of the machine
+  stamp last_written_;
   std::deque<job> jobs_;
   bool shut_ = false;
 };

@@ -9,6 +9,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/history_pages.hpp"
+#include "tools/troupe/outage_history.hpp"
 
 namespace troupe::cli {
 
@@ -17,6 +18,7 @@ namespace history_detail {
 struct options : talk_options {
   std::uint32_t last = 20;
   bool versions = false;
+  bool outages = false;
   std::vector<std::string> names;
   std::optional<stamp> since, until;
   bool all = false;
@@ -60,6 +62,12 @@ int search(const options& o) {
   std::optional<config::cluster> now;
   if (!o.names.empty())
     if (auto read = settle::query<console::config_answer>(o, console::ask_config{})) now = std::move(read->configuration);
+  if (o.outages) {
+    for (auto& name : o.names) // its outages stay, so it is only a warning
+      if (now && !is_configured(*now, name)) fail("warning: there is no resource, group or node '" + name + "'.");
+    return show_outages(o, {now ? subjects_of(o, *now) : o.names, o.since, o.until,
+                            o.all ? all_entries : std::size_t{o.last}, o.verbose});
+  }
   const console::event_filter filter{.subjects = now ? subjects_of(o, *now) : o.names,
                                      .since = o.since,
                                      .until = o.until,
@@ -100,6 +108,7 @@ int show_versions(const options& o) {
 void add_history(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "history", "Show past events: failures, failovers, fencing and changes",
                       "  troupe history\n"
+                      "  troupe history --outages\n"
                       "  troupe history db --since 2h\n"
                       "  troupe history n2 --since '2026-01-31 14:00' --until '2026-01-31 14:30'\n"
                       "  troupe history --all --verbose\n"
@@ -123,8 +132,10 @@ void add_history(CLI::App& troupe, work& chosen) {
   auto* all = sub.add_flag("--all", o->all, "Show all entries that this node has")->excludes(last);
   auto* requests = sub.add_flag("--requests", o->requests, "Only the requests of users, including refused ones");
   sub.add_flag("-v,--verbose", o->verbose, "Also show notifications, and probes that found nothing");
+  auto* outages = sub.add_flag("--outages", o->outages, "One line for each outage, with its downtime; -v adds its steps");
   sub.add_flag("--versions", o->versions, "List the stored configuration versions and their changes")
-      ->excludes(names, since, until, all, requests);
+      ->excludes(names, since, until, all, requests, outages);
+  outages->excludes(requests);
   add_talk_options(sub, *o);
   sub.callback([o, last, &chosen] {
     o->all = o->all || (o->since && last->count() == 0);

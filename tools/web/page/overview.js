@@ -47,8 +47,9 @@ export function overview(known, view, width) {
   const wide = width >= WIDE, side = wide ? Math.floor((width - APART) * 0.46) : width;
   const left = wide && (cluster.folded ?? cluster.services).length <= FEW;
   const remarks = cluster.findings.filter((finding) => !finding.wrong);
-  const last = known.failovers[0]
-    && section("Last failover", picture(known.failovers[0], left ? width - APART - side : side));
+  const failover = known.failovers.find((each) => each.failover);
+  const last = failover
+    && section("Last failover", picture(failover, left ? width - APART - side : side));
   return el("div", { class: "overview" },
     el("div", { "data-key": "left" }, services(cluster, view), left && last),
     el("div", { "data-key": "right" },

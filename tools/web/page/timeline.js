@@ -18,7 +18,7 @@ export function timeline(known, view, width) {
     .slice(-MOST).reverse();
   const days = [...new Set(shown.map((event) => day(event.at)))];
   return [
-    known.failovers.length > 0 && section("Failovers", known.failovers.map((failover) => picture(failover, width))),
+    known.failovers.length > 0 && section("Outages", known.failovers.map((failover) => picture(failover, width))),
     section("History",
       el("div", { class: "tools" },
         el("input", { type: "search", id: "filter", placeholder: "Filter", "aria-label": "Filter events" })),

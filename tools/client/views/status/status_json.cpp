@@ -222,7 +222,8 @@ ordered_json failover_json(const console::failover_summary& f) {
           {"complete", f.over},
           {"recovered", f.recovered},
           {"not_recovered", f.not_recovered},
-          {"resource", f.resource.empty() ? ordered_json() : ordered_json(f.resource.text)}};
+          {"resource", f.resource.empty() ? ordered_json() : ordered_json(f.resource.text)},
+          {"outage", f.outage == 0 ? ordered_json() : ordered_json(f.outage)}};
 }
 
 ordered_json quorum_json(const console::quorum_view& q) {

@@ -1,0 +1,106 @@
+#include "actors/cluster/outages/notices.hpp"
+
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/kept_news.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::outage_rules {
+
+namespace notices_detail {
+
+using outages::alert_state;
+using outages::notice_kind;
+using outages::record;
+
+constexpr std::chrono::seconds check_progress_every{10};
+
+bool awaits_notice(const record& o) {
+  return o.is_over() ? o.alert != alert_state::none : o.alert != alert_state::raised;
+}
+
+// Each step is limited by its timeout, and fails after that.
+bool makes_progress(const state& s, const record& o) {
+  if (o.has_failures) return false;
+  if (o.why.kind == outages::cause_kind::cluster_shutdown &&
+      (s.find(directive_key{command::directive_kind::shutdown, ""}) != nullptr || !s.all<inventory_key>().empty()))
+    return true;
+  return s.now() < o.active_at + overdue_after || std::ranges::any_of(o.steps, [&](const outages::step& each) {
+           if (each.result != outages::step_result::in_progress) return false;
+           const auto* fencing = s.find(attempt_key{each.node});
+           return each.kind == outages::step_kind::action ||
+                  (fencing != nullptr && fencing->value.ended == attempt::end::open);
+         });
+}
+
+// A resource that has failed must stay up for a while, or each round of a crash loop would send two messages.
+outages::span hold_of(const record& o) {
+  if (o.is_planned() || outages::is_of_node(o.why.kind) || o.given_up == o.affected) return {};
+  return std::clamp<outages::span>(2 * o.longest_uptime, shortest_hold, relapse_within);
+}
+
+notice_kind announce(const state& s, const command::command& c, record& o) {
+  const bool with_loss = std::holds_alternative<command::node_lost>(c.what) && outages::is_of_node(o.why.kind);
+  o.alert = with_loss ? alert_state::node_loss : alert_state::raised;
+  o.due_at = s.now() + (o.is_over() ? hold_of(o) : overdue_after);
+  return notice_kind::began;
+}
+
+std::optional<notice_kind> decide(const state& s, const command::command& c, record& o) {
+  const bool only_lease = o.why.kind == outages::cause_kind::lease_expired;
+  if (o.alert == alert_state::deferred)
+    return only_lease && s.now() < o.due_at ? std::nullopt : std::optional(announce(s, c, o));
+  const auto* stored = s.find(outage_key{o.id});
+  const bool was_over = stored == nullptr || stored->value.is_over();
+  if (was_over != o.is_over()) o.due_at = s.now() + (o.is_over() ? hold_of(o) : overdue_after);
+  if (was_over && !o.is_over() && !o.is_planned() && o.alert == alert_state::none) {
+    if (!only_lease) return announce(s, c, o);
+    o.alert = alert_state::deferred;
+    o.due_at = s.now() + std::chrono::ceil<outages::span>(s.config().value.tolerate);
+  }
+  if (!awaits_notice(o) || s.now() < o.due_at) return std::nullopt;
+  if (!o.is_over() && makes_progress(s, o)) {
+    o.due_at = s.now() + check_progress_every;
+    return std::nullopt;
+  }
+  o.alert = o.is_over() ? alert_state::none : alert_state::raised;
+  return o.is_over() ? notice_kind::ended : notice_kind::overdue;
+}
+
+} // namespace notices_detail
+
+outages::notice notice_of(const state& s, outages::notice_kind kind, const outages::record& o) {
+  outages::notice out{kind, {o, date_for(s, o, s.now())}};
+  auto& steps = out.about.what.steps;
+  const auto last_failure =
+      std::ranges::find(steps.rbegin(), steps.rend(), outages::step_result::failed, &outages::step::result);
+  const auto failure = last_failure != steps.rend() ? std::optional(*last_failure) : std::nullopt;
+  std::erase_if(steps, [&](const outages::step& each) { return !each.resource.empty() && each != failure; });
+  return out;
+}
+
+std::vector<outages::notice> decide_notices(const state& s, const command::command& c, outage_book& book) {
+  std::vector<outages::notice> out;
+  if (!alerts_want(s, config::alert_event::node)) {
+    if (s.version_of(configuration_key{}) != s.index()) return out;
+    for (const auto& [key, stored] : s.all<outage_key>()) // the last alert may have been removed
+      if (stored.value.alert != outages::alert_state::none) book.edit(key.id).alert = {};
+    return out;
+  }
+  for (const auto& [key, stored] : s.all<outage_key>())
+    if (notices_detail::awaits_notice(stored.value) && stored.value.due_at <= s.now()) book.edit(key.id);
+  for (auto& [id, o] : book.edited())
+    if (const auto kind = notices_detail::decide(s, c, o)) out.push_back(notice_of(s, *kind, o));
+  return out;
+}
+
+std::optional<stamp> next_notice(const state& s) {
+  std::optional<stamp> first;
+  if (!alerts_want(s, config::alert_event::node)) return first;
+  for (const auto& [key, stored] : s.all<outage_key>())
+    if (const auto& o = stored.value; notices_detail::awaits_notice(o))
+      first = std::min(first.value_or(stamp::max()), std::max(o.due_at, s.now()));
+  return first;
+}
+
+} // namespace troupe::cluster::outage_rules

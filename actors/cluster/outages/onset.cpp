@@ -1,0 +1,246 @@
+#include "actors/cluster/outages/onset.hpp"
+
+#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/calendars.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/restarts.hpp"
+#include "messages/config/model.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::outage_rules {
+
+namespace onset_detail {
+
+using command::directive_kind;
+using outages::cause;
+using outages::cause_kind;
+using outages::uncertainty;
+
+// Longer is taken for a wrong clock.
+constexpr outages::span longest_age = std::chrono::days{365};
+
+outages::span tolerate(const state& s) {
+  return std::chrono::ceil<outages::span>(s.config().value.tolerate);
+}
+
+cause requested(cause_kind kind, const node_name& node, const resource_name& resource, const entry<directive>& by) {
+  return {kind, node, resource, {}, by.value.owner, by.version};
+}
+
+std::optional<cause> drain_of(const state& s, const node_name& node) {
+  if (const auto* all = s.find(directive_key{directive_kind::shutdown, ""}))
+    return requested(cause_kind::cluster_shutdown, {}, {}, *all);
+  const auto* standby = s.find(directive_key{directive_kind::standby, node.text});
+  if (standby == nullptr || standby->value.origin.kind == command::origin_kind::failure_policy) return std::nullopt;
+  const bool leaves = standby->value.origin.kind == command::origin_kind::node_shutdown;
+  return requested(leaves ? cause_kind::node_shutdown : cause_kind::standby, node, {}, *standby);
+}
+
+// Collects what could explain a stop. The newest explanation wins, because requests and failures can be old.
+class explanations {
+public:
+  explanations(const state& s, const node_name& node)
+    : s_(s)
+    , node_(node) {}
+
+  void add_failures(const resource_name& r) {
+    for_each_holder_of(s_, r, [&](const holder_key& key, const holder& h) {
+      if (has_failed(h)) add_failure({r, key.node}, s_.version_of(key));
+      if (const auto* m = member_of(s_, key.node); m != nullptr && !is_trusted(*m))
+        add(s_.version_of(member_key{key.node}), {cause_kind::node_lost, key.node});
+    });
+    if (is_unfit(s_, r, node_)) add(s_.version_of(tracking_key{node_}), {cause_kind::address_unfit, node_, r});
+  }
+
+  // `on-fail = "standby"` stops resources that are not related to the failed one.
+  void add_failure_policy() {
+    const auto* standby = s_.find(directive_key{directive_kind::standby, node_.text});
+    if (standby == nullptr) return;
+    for (const auto& [key, found] : s_.all<failure_key>())
+      if (key.node == node_) add_failure(key, found.version);
+  }
+
+  void add_requests(const resource_name& r) {
+    for (const auto& subject : {r.text, group_of(s_, r)}) {
+      if (subject.empty()) continue;
+      const auto* move = s_.find(directive_key{directive_kind::move, subject});
+      if (move != nullptr && move->value.to != node_) add_request(cause_kind::move, subject, *move);
+      if (const auto* ban = s_.find(directive_key{directive_kind::ban, subject, node_}))
+        add_request(cause_kind::move, subject, *ban);
+    }
+    if (const auto due = restart_due(s_, r, node_)) add(*due, {cause_kind::restart, node_, r, {}, {}, *due});
+    const auto version = s_.version_of(configuration_key{});
+    const auto* assigned = s_.find(assignment_key{r});
+    bool reconfigured = assigned != nullptr && assigned->origin.cause == version;
+    for_each_holder_of(s_, r, [&](const holder_key&, const holder& h) {
+      reconfigured = reconfigured || h.definition != standing_of(s_, r)->defined_at;
+    });
+    const auto* kept = s_.find(kept_version_key{version});
+    if (reconfigured)
+      add(version, {cause_kind::configuration, {}, {}, {}, kept != nullptr ? kept->value.user : "", version});
+  }
+
+  void add_operations(const std::set<resource_name>& related) {
+    for (const auto* open : open_operations(s_)) {
+      const auto* restart = std::get_if<operations::restart>(&open->what);
+      const auto* switchover = std::get_if<operations::switchover>(&open->what);
+      if ((restart == nullptr && switchover == nullptr) || !open->admitted) continue;
+      const auto& subject = restart != nullptr ? restart->subject : switchover->subject;
+      if (std::ranges::none_of(s_.model().members(subject), [&](const auto& r) { return related.contains(r); }))
+        continue;
+      add(s_.version_of(operation_key{open->id}), {restart != nullptr ? cause_kind::restart : cause_kind::switchover,
+                                                   node_,
+                                                   resource_name{subject},
+                                                   {},
+                                                   open->owner,
+                                                   open->id});
+    }
+  }
+
+  [[nodiscard]] const std::optional<cause>& newest() const { return newest_; }
+
+private:
+  void add(log_index at, cause why) {
+    if (newest_ && at < at_) return;
+    at_ = at;
+    newest_ = std::move(why);
+  }
+  void add_request(cause_kind kind, const std::string& subject, const entry<directive>& by) {
+    if (by.value.origin.kind != command::origin_kind::operation)
+      add(by.version, requested(kind, node_, resource_name{subject}, by));
+  }
+  void add_failure(const failure_key& key, log_index at) {
+    const auto* found = s_.find(key);
+    add(found != nullptr ? found->version : at,
+        {cause_kind::resource_failed, key.node, key.resource, found != nullptr ? short_error(found->value.note) : ""});
+  }
+
+  const state& s_;
+  const node_name& node_;
+  log_index at_{};
+  std::optional<cause> newest_;
+};
+
+} // namespace onset_detail
+
+using onset_detail::cause_kind;
+using onset_detail::uncertainty;
+
+std::string short_error(const std::string& note) {
+  if (note.size() <= outages::max_error) return note;
+  const auto end = note.find_last_of(" \n", outages::max_error);
+  return note.substr(0, end == std::string::npos ? 0 : end) + " ...";
+}
+
+const relatives& onset_finder::relatives_of(const resource_name& resource) {
+  if (!relatives_ || relatives_->first != resource)
+    relatives_.emplace(resource, outage_rules::relatives_of(s_, resource));
+  return relatives_->second;
+}
+
+outages::span onset_finder::age_of(stamp cluster_time) const {
+  return std::clamp(span(cluster_time, s_.now()), outages::span{}, onset_detail::longest_age);
+}
+
+std::optional<outages::span> onset_finder::age_of_absence(const node_name& node) const {
+  const auto* found = s_.find(absence_key{node});
+  if (found == nullptr) return std::nullopt;
+  return std::clamp(span(found->value.from, date_of(s_, s_.now())), outages::span{}, onset_detail::longest_age);
+}
+
+onset onset_finder::of_loss(const command::node_lost& c) const {
+  const bool only_daemon = c_.from.why == reason::daemon_away;
+  onset out{{only_daemon ? cause_kind::daemon_lost : cause_kind::node_lost, c.node},
+            std::clamp(c.silence, outages::span{}, onset_detail::longest_age),
+            only_daemon ? uncertainty::served_until_fenced : uncertainty::not_fenced};
+  // A leader that was down itself has not heard the node since before that.
+  const auto* own = s_.find(absence_key{c_.from.by.node});
+  if (own == nullptr || member_of(s_, c.node)->session.value > own->version.value) return out;
+  const auto since_return = span(own->value.to, date_of(s_, s_.now()));
+  if (since_return <= out.age + onset_detail::tolerate(s_))
+    out.age = std::max(out.age, *age_of_absence(c_.from.by.node));
+  return out;
+}
+
+std::optional<onset> onset_finder::of_node(const node_name& node) const {
+  if (const auto* c = std::get_if<command::node_lost>(&c_.what); c != nullptr && c->node == node) return of_loss(*c);
+  if (const auto* c = std::get_if<command::suspected>(&c_.what); c != nullptr && c->node == node && !c->lifted)
+    return onset{{cause_kind::node_lost, node}, onset_detail::tolerate(s_), uncertainty::not_fenced};
+  if (const auto* c = std::get_if<command::fence_proof>(&c_.what); c != nullptr && c->target == node) {
+    const auto* attempt = s_.find(attempt_key{node});
+    const bool timed = attempt != nullptr && attempt->value.id == c->attempt;
+    return onset{{cause_kind::node_fenced, node},
+                 timed ? age_of(attempt->value.opened_at) : outages::span{},
+                 timed ? uncertainty::none : uncertainty::estimated_begin};
+  }
+  const auto* c = std::get_if<command::node_joined>(&c_.what);
+  if (c == nullptr || c->node != node || member_of(s_, node)->boot != s_.index()) return std::nullopt;
+  return onset{{cause_kind::node_rebooted, node},
+               age_of_absence(node).value_or(onset_detail::tolerate(s_)),
+               uncertainty::estimated_begin};
+}
+
+onset onset_finder::of_probe(const node_name& node, const command::probed& p) const {
+  const auto absent_for = age_of_absence(node);
+  if (p.call.served_until == stamp{})
+    return {{cause_kind::found_stopped, node, p.resource},
+            absent_for.value_or(outages::span{}),
+            uncertainty::estimated_begin};
+  const auto age = age_of(p.call.served_until);
+  if (absent_for && age <= *absent_for && p.found == command::finding::not_held)
+    return {{cause_kind::no_quorum, node}, age};
+  return {{cause_kind::found_stopped, node, p.resource}, age};
+}
+
+onset onset_finder::of_report(const command::report& r, const resource_name& resource) {
+  if (items_.empty())
+    for (const auto& item : r.items)
+      if (!std::holds_alternative<command::notified>(item))
+        items_[std::visit([](const auto& i) { return i.resource; }, item)] = &item;
+  const auto* item = items_.contains(resource) ? items_.at(resource) : nullptr;
+  onset out{{cause_kind::resource_failed, r.node, resource}};
+  const auto take = [&](const auto& result) {
+    out.why.error = short_error(result.note);
+    out.age = result.call.served_until != stamp{} ? age_of(result.call.served_until) : result.call.elapsed;
+  };
+  if (const auto* probe = std::get_if<command::probed>(item)) out = of_probe(r.node, *probe);
+  if (const auto* monitor = std::get_if<command::monitored>(item)) take(*monitor);
+  if (const auto* done = std::get_if<command::act_done>(item)) take(*done);
+  if (const auto* reload = std::get_if<command::reloaded>(item)) take(*reload);
+  if (const auto* check = std::get_if<command::checked>(item)) {
+    take(*check);
+    if (check->result == command::check_result::pending) out.why.kind = cause_kind::unit_restarted;
+  }
+  if (!outages::is_of_node(out.why.kind) && in_maintenance(s_, resource, r.node, group_of(s_, resource)))
+    out.why.kind = cause_kind::maintenance;
+  return out;
+}
+
+outages::cause onset_finder::of_stop(const resource_name& resource, const node_name& node) {
+  if (auto drain = onset_detail::drain_of(s_, node)) return std::move(*drain);
+  const auto& related = relatives_of(resource).all;
+  onset_detail::explanations found(s_, node);
+  found.add_failure_policy();
+  for (const auto& each : related) {
+    found.add_failures(each);
+    found.add_requests(each);
+  }
+  found.add_operations(related);
+  return found.newest().value_or(
+      outages::cause{.kind = cause_kind::placement, .request = s_.version_of(assignment_key{resource})});
+}
+
+onset onset_finder::of(const outages::availability& before) {
+  if (auto whole = of_node(before.node)) return std::move(*whole);
+  if (const auto* r = std::get_if<command::report>(&c_.what)) return of_report(*r, before.resource);
+  if (std::holds_alternative<command::address_report>(c_.what)) {
+    const auto* lease = s_.find(address_lease_key{before.node});
+    const auto lapsed = lease != nullptr && lease->value.lapsed_since != stamp{} ? lease->value.lapsed_since : s_.now();
+    return {{cause_kind::lease_expired, before.node}, age_of(lapsed) + onset_detail::tolerate(s_)};
+  }
+  return {.why = of_stop(before.resource, before.node), .is_own_fault = false};
+}
+
+} // namespace troupe::cluster::outage_rules

@@ -1,0 +1,45 @@
+// Why a resource has stopped serving, and since when.
+#pragma once
+
+#include "actors/cluster/outages/serving.hpp"
+
+namespace troupe::cluster::outage_rules {
+
+struct onset {
+  outages::cause why{};
+  outages::span age{}; // how long before this command
+  outages::uncertainty doubt{};
+  bool is_own_fault = true; // false: the cluster stops a healthy instance
+};
+
+// Reads the state after the command.
+class onset_finder {
+public:
+  onset_finder(const state& s, const command::command& c)
+    : s_(s)
+    , c_(c) {}
+
+  // `before` served until this command.
+  [[nodiscard]] onset of(const outages::availability& before);
+  // Of the resources on a node that this command declares lost, fenced or rebooted.
+  [[nodiscard]] std::optional<onset> of_node(const node_name& node) const;
+  [[nodiscard]] const relatives& relatives_of(const resource_name& resource);
+
+private:
+  [[nodiscard]] outages::span age_of(stamp cluster_time) const;
+  [[nodiscard]] std::optional<outages::span> age_of_absence(const node_name& node) const;
+  [[nodiscard]] onset of_loss(const command::node_lost& c) const;
+  [[nodiscard]] onset of_report(const command::report& r, const resource_name& resource);
+  [[nodiscard]] onset of_probe(const node_name& node, const command::probed& p) const;
+  [[nodiscard]] outages::cause of_stop(const resource_name& resource, const node_name& node);
+
+  const state& s_;
+  const command::command& c_;
+  std::map<resource_name, const command::report_item*> items_;
+  std::optional<std::pair<resource_name, relatives>> relatives_; // of the resource that was asked about last
+};
+
+// Cuts between words, so that no part of a password escapes the masks.
+[[nodiscard]] std::string short_error(const std::string& note);
+
+} // namespace troupe::cluster::outage_rules

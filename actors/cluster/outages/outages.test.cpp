@@ -1,0 +1,391 @@
+// The promises of docs/reference/outages.md, and those of alerts.md that the kernel decides.
+#include "actors/cluster/kept_news.hpp"
+#include "actors/cluster/outages/accounts.hpp"
+#include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/address_steps.hpp"
+#include "actors/cluster/testing/script.hpp"
+#include "messages/outages/text.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::outages_test {
+
+using namespace cluster;
+using namespace std::chrono_literals;
+using command::act_end;
+using command::directive_kind;
+using outages::cause_kind;
+using outages::uncertainty;
+using words = std::vector<std::string>;
+
+// db, then app in one group; solo stands alone; redis is promotable.
+config::cluster shop(bool with_alert = true) {
+  auto c = test::three_nodes();
+  c.tolerate = 3s;
+  c.late_margin = 0s;
+  c.resources[1].target = config::role::promoted;
+  for (const auto* name : {"app", "solo"}) c.resources.emplace_back(config::resource(c.resources[0])).name.text = name;
+  c.resources.push_back(test::address_resource());
+  auto& web = c.groups.emplace_back();
+  web.name.text = "web";
+  web.members = {resource_name{"db"}, resource_name{"app"}};
+  if (!with_alert) return c;
+  auto& alert = c.alerts.emplace_back();
+  alert.name.text = "pager";
+  alert.program = "/a";
+  alert.events = {config::alert_event::node};
+  return c;
+}
+
+struct site : test::script {
+  explicit site(config::cluster c = shop(), std::uint32_t level = known_level)
+    : script(std::move(c), level) {
+    for (const auto* name : {"n1", "n2", "n3"}) boot(name, 1);
+    run("db", "n1");
+    run("app", "n1");
+    pass(1h);
+  }
+  void boot(const char* name, unsigned number, stamp last_contact = {}) {
+    REQUIRE(say(command::node_joined{node_name{name}, machine_id{test::mark(unsigned(name[1]))},
+                                     boot_id{test::mark(number)}, session(name), known_level, last_contact},
+                name) == refusal::none);
+    std::vector<command::report_item> items;
+    for (const auto& [resource, configured] : s.config().resources) {
+      const bool runs = held(resource.text.c_str(), name) != nullptr;
+      items.emplace_back(command::probed{resource, 0, runs ? command::finding::started : command::finding::not_held});
+    }
+    report(name, items);
+  }
+  // As the leader does: one tick for each deadline.
+  void pass(stamp::duration time) {
+    const auto end = clock + time;
+    for (int ticks = 0; next_deadline(s) && *next_deadline(s) <= end; ++ticks) {
+      REQUIRE(ticks < 1000);
+      clock = std::max(clock, *next_deadline(s));
+      say(command::tick{});
+    }
+    clock = end;
+  }
+  void crash(const char* resource, const char* name, stamp::duration ago = 0s) {
+    report(name, {command::monitored{resource_name{resource}, 0, false, 7, "gone", {}, {.served_until = clock - ago}}});
+  }
+  void halt(const char* resource, const char* name) {
+    stop(resource, name);
+    done(resource, name);
+  }
+  void silence(const char* name, stamp::duration time) {
+    say(command::node_lost{node_name{name}, session(name), "silent", time}, "n2");
+  }
+  void fence(const char* name) {
+    attempt(name, "n3");
+    REQUIRE(prove(name, "n3") == refusal::none);
+  }
+  void request(directive_kind kind, const char* subject, config::role role = {}) {
+    REQUIRE(operator_says(command::directive{kind, subject, false, role}) == refusal::none);
+  }
+  [[nodiscard]] std::vector<outages::account> all() const { return all_outages(s, clock); }
+  [[nodiscard]] outages::account only() const {
+    REQUIRE(all().size() == 1);
+    return all().front();
+  }
+  [[nodiscard]] words notices() const {
+    constexpr std::array kinds{"began ", "overdue ", "ended "};
+    words out;
+    for (const auto& [key, kept] : s.all<news_key>())
+      for (const auto& n : effects_of(kept.value).notices)
+        out.push_back(kinds.at(static_cast<std::size_t>(n.kind)) + std::to_string(n.about.what.id));
+    return out;
+  }
+  [[nodiscard]] outages::availability of(const char* resource) const {
+    const auto found = availabilities(s, clock);
+    return *std::ranges::find(found, resource_name{resource}, &outages::availability::resource);
+  }
+};
+
+TEST_CASE("outages: a lost node is one outage, from the last contact until the last resource serves") {
+  site c;
+  c.run("solo", "n1");
+  c.pass(1min);
+  CHECK(c.all().empty());
+  c.silence("n1", 4s);
+  CHECK(c.only().what.doubt == uncertainty::not_fenced);
+  c.pass(2s);
+  c.fence("n1");
+  c.run("db", "n2");
+  c.run("solo", "n3");
+  c.start("app", "n2");
+  c.pass(3s);
+  CHECK_FALSE(c.only().what.is_over());
+  CHECK(c.of("app").unplanned.downtime == 9s);
+  c.done("app", "n2");
+  c.pass(1min);
+  const auto a = c.only();
+  CHECK(a.downtime() == 9s);
+  CHECK(outages::resources_text(a.what) == "app, db, solo");
+  CHECK(outages::story_text(a.what) == "n1 stopped responding and was fenced; now on n2, n3");
+  CHECK(a.what.steps.size() == 5);
+  CHECK(c.of("db").unplanned == outages::totals{1, 6s});
+  CHECK(c.notices() == words{"began 1", "ended 1"});
+  CHECK(decode_snapshot(encode_snapshot(c.s)).value().content() == c.s.content());
+}
+
+TEST_CASE("outages: a node that rejoins leaves an uncertain one, which ends with its probe") {
+  site c;
+  c.silence("n1", 4s);
+  c.pass(5s);
+  c.join("n1");
+  CHECK_FALSE(c.only().what.is_over());
+  c.probe("n1", "db", command::finding::started);
+  c.probe("n1", "app", command::finding::started);
+  CHECK(c.only().downtime() == 9s);
+  CHECK(c.only().what.doubt == uncertainty::not_fenced);
+}
+
+TEST_CASE("outages: a power cut of all nodes counts although cluster time stood still") {
+  site c;
+  c.run("solo", "n3");
+  c.pass(1min);
+  c.say(command::calendars{2h});
+  for (const auto* name : {"n2", "n1"}) c.boot(name, 2, c.clock - 20min);
+  c.pass(1min);
+  c.silence("n3", 1min); // as long as the leader has listened
+  c.fence("n3");
+  for (const auto* resource : {"db", "app", "solo"}) c.run(resource, "n1");
+  CHECK(c.only().downtime() == 21min);
+  CHECK(c.only().what.doubt == uncertainty::estimated_begin);
+  CHECK(c.of("solo").unplanned.downtime == 21min);
+}
+
+TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
+  site c;
+  const auto lost = c.clock;
+  c.pass(5min);
+  c.say(command::node_joined{node_name{"n1"}, c.node("n1").machine, c.node("n1").boot_mark, c.session("n1"), known_level, lost});
+  c.report("n1", {command::probed{resource_name{"db"}, 0, command::finding::not_held, 7, {.served_until = lost + 6s}}});
+  CHECK(c.only().what.why.kind == cause_kind::no_quorum);
+  CHECK(c.only().downtime() == 5min - 6s);
+}
+
+TEST_CASE("outages: a clock that is set back shortens none") {
+  site c;
+  c.crash("app", "n1");
+  c.pass(5s);
+  c.say(command::calendars{-2h});
+  c.pass(5s);
+  c.halt("app", "n1");
+  c.run("app", "n1");
+  CHECK(c.only().downtime() == 10s);
+}
+
+TEST_CASE("outages: a failure and what it stops are one, and an unrelated failure is another") {
+  site c;
+  c.run("solo", "n1");
+  c.crash("db", "n1", 2s);
+  c.stop("app", "n1");
+  CHECK(c.only().what.affected == 2);
+  CHECK(c.only().downtime() == 2s);
+  c.crash("solo", "n1");
+  CHECK(c.all().size() == 2);
+}
+
+TEST_CASE("outages: a crash loop is one, and its all-clear waits") {
+  site c;
+  const auto round = [&](stamp::duration uptime) {
+    c.crash("app", "n1");
+    c.pass(1s);
+    c.halt("app", "n1");
+    c.run("app", "n1");
+    c.pass(uptime);
+  };
+  for (int i = 0; i < 30; ++i) round(3s);
+  CHECK(c.notices() == words{"began 1"});
+  CHECK(c.only().downtime() == 30s);
+  CHECK(c.only().what.steps.size() == outages::max_steps);
+  c.pass(40s);
+  for (int i = 0; i < 5; ++i) round(50s);
+  c.pass(3min);
+  CHECK(c.notices() == words{"began 1", "ended 1", "began 1", "ended 1"});
+  CHECK(c.of("app").unplanned == outages::totals{1, 35s});
+  round(1min);
+  CHECK(c.all().size() == 2);
+}
+
+TEST_CASE("outages: a start counts after its health check, and a primary after its promotion") {
+  auto checked = shop();
+  checked.resources[1].check.emplace().command = {"/check"};
+  site c(checked);
+  const auto pass_check = [&](const char* name) {
+    const auto wait = *std::get<running>(c.held("redis", name)->now).unready;
+    c.report(name, {command::checked{resource_name{"redis"}, 0, wait.id, wait.after, command::check_result::passed}});
+  };
+  const auto promote = [&](const char* name) {
+    c.act(config::action::promote, "redis", name);
+    c.done("redis", name);
+  };
+  for (const auto* name : {"n1", "n2", "n3"}) c.run("redis", name), pass_check(name);
+  promote("n1"), pass_check("n1");
+  c.crash("redis", "n3");
+  CHECK(c.all().empty());
+  c.crash("redis", "n1");
+  c.halt("redis", "n1");
+  promote("n2");
+  CHECK_FALSE(c.only().what.is_over());
+  pass_check("n2");
+  CHECK(c.only().what.is_over());
+  CHECK(c.only().what.is_failover());
+}
+
+TEST_CASE("outages: a planned move alerts only when it is overdue") {
+  site c;
+  c.request(directive_kind::standby, "n1");
+  c.halt("app", "n1");
+  c.halt("db", "n1");
+  CHECK(c.only().what.why.kind == cause_kind::standby);
+  SUBCASE("a slow start is progress") {
+    c.start("db", "n2");
+    c.pass(5min);
+    c.done("db", "n2");
+    c.run("app", "n2");
+    c.pass(5min);
+    CHECK(c.notices().empty());
+    CHECK(c.of("app").planned == outages::totals{1, 5min});
+    CHECK(c.of("app").unplanned == outages::totals{});
+  }
+  SUBCASE("nothing starts") {
+    c.pass(29s);
+    CHECK(c.notices().empty());
+    c.pass(5min);
+    c.request(directive_kind::target_role, "web", config::role::stopped);
+    CHECK(c.notices() == words{"overdue 1", "ended 1"});
+    CHECK(c.only().what.given_up == 2);
+  }
+}
+
+TEST_CASE("outages: a requested stop is none, also for what depends on it") {
+  site c;
+  c.request(directive_kind::target_role, "db", config::role::stopped);
+  c.halt("app", "n1");
+  c.halt("db", "n1");
+  c.request(directive_kind::target_role, "db", config::role::started);
+  c.run("db", "n1");
+  CHECK(c.all().empty());
+  c.start("app", "n1");
+  c.done("app", "n1", act_end::failed, 1);
+  c.pass(31s);
+  CHECK(c.only().what.why.kind == cause_kind::first_start);
+  CHECK(c.notices() == words{"overdue 1"});
+}
+
+TEST_CASE("outages: on-fail = stop gives no all-clear") {
+  site c;
+  c.report("n1", {command::monitored{resource_name{"app"}, 0, false, 7, "", config::consequence::stop}});
+  c.halt("app", "n1");
+  c.pass(1h);
+  CHECK(c.notices() == words{"began 1"});
+}
+
+TEST_CASE("outages: an expired lease and the loss of its node are one") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  test::lapse(c, "n1", "n2");
+  test::lapse(c, "n1", "n3");
+  c.run("vip", "n2");
+  CHECK(c.only().downtime() == 3s);
+  SUBCASE("the node is lost") {
+    c.pass(1s);
+    c.silence("n1", 4s);
+    CHECK(c.only().what.affected == 3);
+    CHECK(c.only().downtime() == 4s);
+    CHECK(c.notices() == words{"began 1"});
+  }
+  SUBCASE("it is not") {
+    c.pass(1min);
+    CHECK(c.notices() == words{"began 1", "ended 1"});
+  }
+}
+
+TEST_CASE("outages: the records are bounded, and the totals outlast them") {
+  site c(shop(false));
+  c.crash("app", "n1");
+  c.halt("app", "n1");
+  c.run("solo", "n1");
+  const auto size = c.s.bytes();
+  for (std::size_t i = 0; i < outages::max_kept + 10; ++i) {
+    c.halt("solo", "n1");
+    c.pass(1s);
+    c.run("solo", "n1");
+    c.pass(5min);
+  }
+  CHECK(c.all().size() == outages::max_kept + 1);
+  CHECK_FALSE(c.all().front().what.is_over());
+  CHECK(c.of("solo").planned.count == outages::max_kept + 10);
+  CHECK(c.s.bytes() == size);
+  CHECK_FALSE(next_deadline(c.s)); // without an alert
+}
+
+TEST_CASE("outages: recording begins when the level is raised, and ends with the resource") {
+  site c(shop(), 11);
+  CHECK(c.s.all<availability_key>().empty());
+  REQUIRE(c.operator_says(command::level_set{12}) == refusal::none);
+  c.crash("app", "n1");
+  CHECK_FALSE(c.only().what.is_over());
+  auto without = shop();
+  without.groups.clear();
+  std::erase_if(without.resources, [](const auto& r) { return r.name.text == "app"; });
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), without}) == refusal::none);
+  CHECK(c.only().what.is_over());
+  CHECK(c.s.find(availability_key{resource_name{"app"}}) == nullptr);
+}
+
+// Every sequence of these events, each one second after the last, against a count of the seconds without service.
+TEST_CASE("outages: the downtime of every short history is exact") {
+  constexpr unsigned kinds = 6, length = 5;
+  const site fresh;
+  unsigned histories = 1;
+  for (unsigned i = 0; i < length; ++i) histories *= kinds;
+  for (unsigned history = 0; history < histories; ++history) {
+    auto c = fresh;
+    bool serves = true, possible = true;
+    stamp::duration down{};
+    for (unsigned i = 0, rest = history; i < length && possible; ++i, rest /= kinds) {
+      const auto* h = c.held("app", "n1");
+      const auto open = h != nullptr && h->open ? std::optional(h->open->action) : std::nullopt;
+      const auto kind = rest % kinds;
+      possible = kind == 0 ? h != nullptr && !open && serves : kind == 1 ? h != nullptr && !open
+                 : kind == 2 ? h == nullptr : kind == 3 ? open.has_value() : kind == 4 ? open == config::action::start : true;
+      if (!possible) break;
+      if (kind == 0) c.crash("app", "n1");
+      if (kind == 1) c.stop("app", "n1");
+      if (kind == 2) c.start("app", "n1");
+      if (kind == 3 || kind == 4) c.done("app", "n1", kind == 3 ? act_end::ok : act_end::failed, kind == 3 ? 0 : 1);
+      if (kind == 5) c.boot("n1", 2 + i, c.clock);
+      serves = kind == 3 && open == config::action::start;
+      c.pass(1s);
+      if (!serves) down += 1s;
+      CAPTURE(history);
+      REQUIRE(c.of("app").planned.downtime + c.of("app").unplanned.downtime == down);
+      REQUIRE(is_in_outage(c.s, resource_name{"app"}) == !serves);
+    }
+  }
+}
+
+TEST_CASE("outages: a warning of a node that reboots is cleared only if it does not return") {
+  site c;
+  const command::published_finding full{.kind = "disk-full", .node = node_name{"n3"}, .level = command::finding_level::warning};
+  const auto publish = [&] { c.say(command::findings_changed{node_name{"n3"}, c.session("n3"), {}, {full}}, "n3"); };
+  publish();
+  c.silence("n3", 4s);
+  c.pass(1h);
+  c.boot("n3", 2);
+  bool persists = false;
+  SUBCASE("it has ended") {}
+  SUBCASE("it persists") { persists = true; }
+  if (persists) publish();
+  const auto before = c.s.all<news_key>().size();
+  c.pass(1h);
+  CHECK(c.s.all<news_key>().size() - before == (persists ? 0 : 1));
+  CHECK(c.s.all<former_findings_key>().empty());
+}
+
+} // namespace troupe::outages_test

@@ -1,0 +1,123 @@
+#include "actors/cluster/outages/serving.hpp"
+
+#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "messages/config/model.hpp"
+
+#include <algorithm>
+
+namespace troupe::cluster::outage_rules {
+
+namespace serving_detail {
+
+using config::role;
+
+role requested_role(const state& s, const config::subject& r) {
+  for (const auto* named : {&r, r.parent}) {
+    const auto* request = named != nullptr
+                              ? s.find(directive_key{command::directive_kind::target_role, std::string(named->name)})
+                              : nullptr;
+    if (request == nullptr) continue;
+    for (const auto* claim : claims_of(request->value))
+      if (claim->origin.kind != command::origin_kind::failure_policy &&
+          claim->origin.kind != command::origin_kind::shutdown_lock)
+        return claim->role;
+  }
+  return r.as_resource->target;
+}
+
+role allowed_role(const state& s, const config::subject& r) {
+  auto out = requested_role(s, r);
+  for (const auto& t : s.config().value.tickets) {
+    const bool applies = t.what == r.name || (r.parent != nullptr && t.what == r.parent->name);
+    if (applies && !is_granted(s, t.name)) out = t.promoted && out != role::stopped ? role::started : role::stopped;
+  }
+  return out;
+}
+
+bool is_kept_unpromoted(const state& s, const config::subject& named) {
+  return std::ranges::any_of(named.members_in(true),
+                             [&](const auto* member) { return allowed_role(s, *member) != role::promoted; });
+}
+
+bool binds(const config::resolved_order& o) {
+  return o.is_mandatory() && o.rule.symmetrical && !o.has_alternatives();
+}
+
+bool lacks_primary_on_purpose(const state& s, const config::subject& r) {
+  for (const auto* k : r.colocations())
+    if (k->rule.weight.must() && k->rule.with_role == role::promoted && is_kept_unpromoted(s, k->with)) return true;
+  for (const auto* named : {&r, r.parent}) {
+    if (named == nullptr) continue;
+    for (const auto* o : named->as_then)
+      if (binds(*o) && o->rule.first_action == config::action::promote && is_kept_unpromoted(s, o->first()))
+        return true;
+  }
+  return false;
+}
+
+bool serves(const state& s, const holder_key& key, const holder& h, bool as_primary) {
+  const auto* m = member_of(s, key.node);
+  if (m == nullptr || !is_trusted(*m) || m->boot != key.boot) return false;
+  if (arrives(h)) return !is_held_elsewhere(s, key); // until then it serves at the source of its migration
+  const auto* up = std::get_if<running>(&h.now);
+  if (up == nullptr || !up->healthy) return false;
+  const auto unfinished = unfinished_action(h);
+  if (unfinished == config::action::stop) return arrival_of(s, key.resource).has_value();
+  if (as_primary && (h.role != role::promoted || unfinished)) return false;
+  return !up->unready || up->unready->after == command::check_after::reload ||
+         up->unready->after == command::check_after::promote;
+}
+
+} // namespace serving_detail
+
+bool needs_primary(const state& s, const resource_name& resource) {
+  const auto& r = s.model().named(resource.text);
+  return r.promotable() && serving_detail::allowed_role(s, r) == config::role::promoted;
+}
+
+std::optional<node_name> serving_node(const state& s, const outages::availability& before) {
+  std::optional<node_name> found;
+  for_each_holder_of(s, before.resource, [&](const holder_key& key, const holder& h) {
+    if ((found && key.node != before.node) || !serving_detail::serves(s, key, h, before.as_primary)) return;
+    if (before.is == outages::service_state::serving || !not_inventoried(s, key.resource, key.node)) found = key.node;
+  });
+  return found;
+}
+
+bool is_wanted(const state& s, const resource_name& resource) {
+  config::dependency_walk walk(
+      config::dependency_walk::to_dependencies,
+      {.order = serving_detail::binds, .colocation = [](const config::colocation& k) { return k.weight.must(); }});
+  return std::ranges::none_of(walk.add(s.model().named(resource.text)), [&](const config::subject* r) {
+    return serving_detail::allowed_role(s, *r) == config::role::stopped ||
+           serving_detail::lacks_primary_on_purpose(s, *r);
+  });
+}
+
+relatives relatives_of(const state& s, const resource_name& resource) {
+  const config::dependency_rules rules{.order = [](const config::resolved_order& o) { return o.is_mandatory(); },
+                                       .colocation = [](const config::colocation&) { return true; },
+                                       .promotions = true};
+  config::dependency_walk up(config::dependency_walk::to_dependencies, rules);
+  config::dependency_walk down(config::dependency_walk::to_dependents, rules);
+  relatives out;
+  for (const auto* needed : up.add(s.model().named(resource.text))) {
+    out.dependencies.insert(needed->as_resource->name);
+    // A plain clone does not move, so those that depend on it have nothing to do with each other.
+    if (needed->clone != nullptr && !needed->promotable() && needed->name != resource.text) continue;
+    for (const auto* dependent : down.add(*needed)) out.all.insert(dependent->as_resource->name);
+  }
+  out.all.insert(out.dependencies.begin(), out.dependencies.end());
+  return out;
+}
+
+bool has_failed(const holder& h) {
+  const auto* up = std::get_if<running>(&h.now);
+  return up != nullptr ? !up->healthy
+                       : std::holds_alternative<failed>(h.now) || std::holds_alternative<stop_failed>(h.now);
+}
+
+} // namespace troupe::cluster::outage_rules

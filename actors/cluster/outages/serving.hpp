@@ -1,0 +1,27 @@
+// Whether a resource serves, and whether it is meant to. Pure readings of the state.
+#pragma once
+
+#include "actors/cluster/state.hpp"
+
+namespace troupe::cluster::outage_rules {
+
+// Only a promoted instance counts.
+[[nodiscard]] bool needs_primary(const state& s, const resource_name& resource);
+
+// A node on which the resource serves: that of `before` if it still does. After an outage, an instance counts only when
+// its node has probed it in the current session.
+[[nodiscard]] std::optional<node_name> serving_node(const state& s, const outages::availability& before);
+
+// False if an operator, the configuration or a ticket stops the resource or something that it depends on. A stop by a
+// failure policy or a shutdown lock is an outage.
+[[nodiscard]] bool is_wanted(const state& s, const resource_name& resource);
+
+struct relatives {
+  std::set<resource_name> dependencies; // including the resource itself
+  std::set<resource_name> all;          // also what can make the resource move
+};
+[[nodiscard]] relatives relatives_of(const state& s, const resource_name& resource);
+
+[[nodiscard]] bool has_failed(const holder& h);
+
+} // namespace troupe::cluster::outage_rules

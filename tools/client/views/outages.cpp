@@ -1,0 +1,98 @@
+#include "tools/client/views/outages.hpp"
+
+#include "messages/outages/text.hpp"
+#include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
+#include "tools/client/views/show.hpp"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+namespace troupe::cli {
+
+namespace outage_views {
+
+using nlohmann::ordered_json;
+
+ordered_json or_null(std::string_view text) {
+  return text.empty() ? ordered_json() : ordered_json(text);
+}
+
+std::string to_the_second(stamp at) {
+  const auto text = text_of(at);
+  return text.substr(0, text.find('.'));
+}
+
+ordered_json step_json(const outages::step& s) {
+  const bool is_open = s.result == outages::step_result::in_progress;
+  return {{"kind", name_of(s.kind)},
+          {"node", s.node.text},
+          {"resource", or_null(s.resource.text)},
+          {"action", or_null(s.kind == outages::step_kind::action ? config::name_of(s.action) : "")},
+          {"began", text_of(s.from)},
+          {"ended", is_open ? ordered_json() : ordered_json(text_of(s.to))},
+          {"result", name_of(s.result)},
+          {"error", or_null(s.error)},
+          {"text", outages::step_text(s)}};
+}
+
+} // namespace outage_views
+
+std::string outages_text(const std::vector<outages::account>& all) {
+  std::vector<table_row> rows;
+  for (const auto& a : all)
+    rows.push_back({outage_views::to_the_second(a.what.began), outages::resources_text(a.what),
+                    outages::downtime_text(a), printable(outages::story_text(a.what))});
+  return table_of(rows);
+}
+
+std::string outage_steps_text(const outages::account& a) {
+  std::vector<table_row> rows;
+  for (const auto& s : a.what.steps) {
+    const auto end = s.result == outages::step_result::in_progress ? a.as_of : s.to;
+    rows.push_back({"+" + outages::length_text(span(a.what.began, s.from)), outages::length_text(span(s.from, end)),
+                    printable(outages::step_text(s) + (s.error.empty() ? "" : ": " + s.error))});
+  }
+  const auto omitted = a.what.omitted_steps;
+  return table_of(rows, "    ") + (omitted > 0 ? fmt::format("    ({} steps omitted)\n", omitted) : "");
+}
+
+std::string outage_text(const outages::account& a) {
+  return printable(outages::resources_text(a.what) + " " + outages::downtime_text(a) + ": " +
+                   outages::story_text(a.what));
+}
+
+nlohmann::ordered_json outage_json(const outages::account& a) {
+  using outage_views::or_null, nlohmann::ordered_json;
+  const auto& o = a.what;
+  auto nodes = texts_of(o.other_nodes);
+  if (!o.why.node.empty()) nodes.insert(nodes.begin(), o.why.node.text);
+  auto resources = ordered_json::array();
+  for (const auto& r : o.resources)
+    resources.push_back({{"name", r.resource.text},
+                         {"from", or_null(r.from.text)},
+                         {"to", or_null(r.to.text)},
+                         {"state", name_of(r.is)}});
+  auto steps = ordered_json::array();
+  for (const auto& s : o.steps) steps.push_back(outage_views::step_json(s));
+  return {{"id", o.id},
+          {"entry", o.entry.value},
+          {"planned", o.is_planned()},
+          {"cause", name_of(o.why.kind)},
+          {"nodes", nodes},
+          {"resource", or_null(o.why.resource.text)},
+          {"error", or_null(o.why.error)},
+          {"user", or_null(o.why.user)},
+          {"began", text_of(o.began)},
+          {"ended", o.is_over() ? ordered_json(text_of(o.changed)) : ordered_json()},
+          {"downtime_ms", a.downtime().count()},
+          {"uncertain", or_null(o.doubt == outages::uncertainty::none ? "" : name_of(o.doubt))},
+          {"relapses", o.relapses},
+          {"resource_count", o.affected},
+          {"resources", resources},
+          {"steps", steps},
+          {"omitted_steps", o.omitted_steps},
+          {"text", outages::story_text(o)}};
+}
+
+} // namespace troupe::cli

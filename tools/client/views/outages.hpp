@@ -1,0 +1,15 @@
+// Outages for `troupe history --outages`, `status` and the web page. Pure.
+#pragma once
+
+#include "messages/outages/outage.hpp"
+
+#include <nlohmann/json_fwd.hpp>
+
+namespace troupe::cli {
+
+std::string outages_text(const std::vector<outages::account>& all); // one line each
+std::string outage_steps_text(const outages::account& a);           // indented lines
+std::string outage_text(const outages::account& a);                 // "db, vip down 41s: n1 ..."
+nlohmann::ordered_json outage_json(const outages::account& a);
+
+} // namespace troupe::cli
