@@ -82,6 +82,7 @@ std::unique_ptr<observer> addresses_resist_meddling(const situation& w);
 std::unique_ptr<observer> addresses_are_announced(const situation& w);
 std::unique_ptr<observer> addresses_follow_tracks(const situation& w);
 std::unique_ptr<observer> it_serves(const situation& w);
+std::unique_ptr<observer> outages_are_recorded(const situation& w);
 std::unique_ptr<observer> ok_is_true(const situation& w);
 std::unique_ptr<observer> plug_alarms_are_true(const situation& w);
 std::unique_ptr<observer> supplies_are_restored(const situation& w);

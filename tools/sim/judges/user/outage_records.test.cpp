@@ -1,0 +1,41 @@
+#include "actors/cluster/outages/accounts.hpp"
+#include "tools/sim/judges/judges.hpp"
+#include "tools/sim/judges/testing/running_cluster.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::sim::user_judges_test {
+
+TEST_CASE("outage records: one that is missing, too short or never closed is found") {
+  running c(outages_are_recorded);
+  c.stop("db", n1);
+  c.objects_after(20s);
+  c.log.clock += 20s;
+  c.start("db", n2);
+  const auto falsify = [&](auto change) {
+    c.log.say(command::tick{});
+    cluster::transaction t(c.log.s, c.log.s.index(), c.log.s.now(), {});
+    t.update(cluster::availability_key{resource_name{"db"}}, change);
+    t.update(cluster::outage_key{1}, [&](outages::record& o) { o.down = is_in_outage(t.now(), resource_name{"db"}); });
+    t.commit();
+    c.tell();
+  };
+  std::string expected;
+  SUBCASE("the true record") {}
+  SUBCASE("missing") {
+    falsify([](outages::availability& a) { a.planned = {}; });
+    expected = "no outage is recorded";
+  }
+  SUBCASE("too short") {
+    falsify([](outages::availability& a) { a.planned.downtime = 15s; });
+    expected = "only 15.0 s are recorded";
+  }
+  SUBCASE("never closed") {
+    falsify([](outages::availability& a) { a.is = outages::service_state::down; });
+    expected = "its outage was never closed";
+  }
+  REQUIRE(c.objects_after(1s) == !expected.empty());
+  if (!expected.empty()) CHECK(c.first().text.ends_with(expected));
+}
+
+} // namespace troupe::sim::user_judges_test
