@@ -140,22 +140,35 @@ void drafter::migration(const cib::resource& from, config::resource& to) {
                                           conf::text_of(to.migrate), conf::text_of(longest)));
 }
 
-// Probes and notices have no time of their own here. It matters only where the CIB gives them more.
+// Probes, notifications and reloads have no timeout of their own here. A shorter one fails calls that passed before. A
+// longer one lets a call that hangs delay a failover.
 void drafter::borrowed_timeouts(const cib::resource& from, const config::resource& to) {
-  auto own = [&](cib::text name) {
-    auto op = single(from, name);
-    // Without any monitor, Pacemaker takes the timeout of a probe from op_defaults.
-    const bool has_own = !op.attributes.empty() || (name == "monitor" && to.monitors.empty());
-    return !has_own ? duration{} : settings_of{from_, from, op, in_.now}.timeout().value_or(duration{});
-  };
-  duration of_monitors = to.monitors.empty() ? 20s : duration{};
+  constexpr duration pacemaker_default = 20s;
+  const auto is_configured = [&](cib::text name) { return !single(from, name).attributes.empty(); };
+  const auto timeout = [&](cib::text name) { return settings_of{from_, from, single(from, name), in_.now}.timeout(); };
+  duration of_monitors = to.monitors.empty() ? pacemaker_default : duration{};
   for (auto& m : to.monitors) of_monitors = std::max(of_monitors, m.timeout);
-  if (own("monitor") > of_monitors)
-    differs("probe timeout", fmt::format("{}: probes use the longest monitor timeout: {} instead of {}", from.id,
-                                         conf::text_of(of_monitors), conf::text_of(own("monitor"))));
-  if (own("notify") > to.start_timeout)
-    remark("notify timeout", fmt::format("{}: notifications use the start timeout: {} instead of {}", from.id,
-                                         conf::text_of(to.start_timeout), conf::text_of(own("notify"))));
+  // Without any monitor, Pacemaker takes the timeout of a probe from op_defaults.
+  const auto of_probe = is_configured("monitor") || to.monitors.empty() ? timeout("monitor") : std::nullopt;
+  if (of_probe && *of_probe != of_monitors) {
+    const auto text = fmt::format("{}: probes use the longest monitor timeout: {} instead of {}", from.id,
+                                  conf::text_of(of_monitors), conf::text_of(*of_probe));
+    *of_probe > of_monitors ? differs("probe timeout", text) : remark("probe timeout", text);
+  }
+  const auto compare_with_start = [&](const char* feature, const char* calls, std::optional<duration> own) {
+    if (own && *own != to.start_timeout)
+      remark(feature, fmt::format("{}: {} use the start timeout: {} instead of {}", from.id, calls,
+                                  conf::text_of(to.start_timeout), conf::text_of(*own)));
+  };
+  bool is_notified = false;
+  if (auto id = ids_.find(from.id); id != ids_.end() && to.agent.standard == "ocf")
+    for (auto r = id->second; r.valid(); r = in_.resources[r].parent)
+      is_notified = is_notified || in_.resources[r].notify;
+  if (is_notified)
+    compare_with_start("notify timeout", "notifications", timeout("notify").value_or(pacemaker_default));
+  else if (is_configured("notify") && timeout("notify") > to.start_timeout)
+    compare_with_start("notify timeout", "notifications", timeout("notify"));
+  if (is_configured("reload-agent")) compare_with_start("reload timeout", "reloads", timeout("reload-agent"));
 }
 
 } // namespace troupe::pacemaker::import_cib

@@ -233,6 +233,7 @@ void drafter::bundle(const cib::resource& from) {
   to.agent = {"ocf", "troupe", "container"};
   to.params = std::move(is.params);
   operations(inner ? *inner : from, to);
+  if (inner) borrowed_timeouts(*inner, to);
   if (to.monitors.empty()) to.monitors.push_back({60s, 20s, {}, 0});        // as often as there
   meta(known(inner && ids_.contains(inner->id) ? inner->id : from.id), to); // which has those of its bundle
   to.priority = known(from.id).priority;

@@ -64,6 +64,24 @@ TEST_CASE("times and answers of operations that have none here are told") {
   CHECK(tells(d, "note: notify timeout: vm:"));
 }
 
+TEST_CASE("a borrowed timeout that is longer than the call's own is reported") {
+  const auto with = [](const std::string& notify, const std::string& operations) {
+    const auto start = R"(<operations><op id="a" name="start" interval="0" timeout="120s"/>)";
+    return drafted(cib_with(set_of("clone", "c",
+                                   set_of("meta_attributes", "m", option("notify", notify)) +
+                                       agent_with("db", "Stateful", start + operations + "</operations>"))));
+  };
+  const auto op = [](const std::string& name, const std::string& timeout) {
+    return R"(<op id="b" name=")" + name + R"(" interval="0" timeout=")" + timeout + R"("/>)";
+  };
+  CHECK(tells(with("true", op("notify", "5s")), "db: notifications use the start timeout: 2m instead of 5s"));
+  CHECK(tells(with("true", ""), "db: notifications use the start timeout: 2m instead of 20s"));
+  CHECK(!tells(with("true", op("notify", "120s")), "notify timeout"));
+  CHECK(!tells(with("false", op("notify", "5s")), "notify timeout"));
+  CHECK(tells(with("false", op("monitor", "5s")), "note: probe timeout: db:"));
+  CHECK(tells(with("false", op("reload-agent", "5s")), "db: reloads use the start timeout: 2m instead of 5s"));
+}
+
 TEST_CASE("a management board fences its own machine and no other") {
   auto boards = fence("b1", "fence_ipmilan", {{"ip", "a"}}) + fence("b2", "fence_ipmilan", {{"ip", "b"}});
   auto d = drafted(cib_with(boards, R"(<rsc_location id="l" rsc="b1" node="n1" score="-INFINITY"/>)"));
