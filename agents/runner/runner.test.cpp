@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <poll.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 
 namespace troupe::runner_test {
 
@@ -334,6 +336,19 @@ TEST_CASE("whoever watches a service hears when one of its processes ends, and w
   auto again = watch();
   CHECK(not_yet(again));
   CHECK(not_yet(replaced));
+}
+
+TEST_CASE("a service that ends between its start and the first watch is reported") {
+  if (skipped_without_cgroups()) return;
+  bench b{confinement::cgroups};
+  b.run({"db", "start"}, b.script("sleep 1000 & echo $! > $T/one"));
+  const agents::descriptor service{static_cast<int>(::syscall(SYS_pidfd_open, std::stoi(b.content("one")), 0))};
+  ::kill(std::stoi(b.content("one")), SIGKILL);
+  pollfd ended{service.get(), POLLIN, 0};
+  REQUIRE(::poll(&ended, 1, -1) == 1);
+  auto told = std::make_shared<std::promise<void>>();
+  b.runner->watch({.slice = "db", .anew = true}, [told](generation) { told->set_value(); });
+  CHECK(told->get_future().wait_for(generous) == std::future_status::ready);
 }
 
 TEST_CASE("who was there at the start is told from who came later, also when it ends while nobody watches") {

@@ -68,7 +68,10 @@ void process_runner::begin_watch(const watched& what, gone on_end) {
   // After the pidfds are open, so that none ends in between.
   if (drop_the_dead(one.originals)) return tell_of_end(one, generation::original);
   if (what.originals_only) return;
-  bool had_some = std::exchange(one.had_some, !one.processes.empty());
+  // What its start has left running may have ended before this first watch.
+  const auto left = leftovers_.lower_bound({what.slice, {}});
+  const bool was_started = what.anew && enclosure_->exact() && left != leftovers_.end() && left->slice == what.slice;
+  bool had_some = std::exchange(one.had_some, !one.processes.empty()) || was_started;
   if (one.had_some) return;
   if (had_some) tell_of_end(one, generation::later);
   watched_.erase(what.slice);
