@@ -119,6 +119,9 @@ const parameter* metadata::called(std::string_view parameter_name) const {
   if (const auto* own = find(parameter_name)) return own;
   for (const auto& p : parameters)
     if (std::find(p.replaces.begin(), p.replaces.end(), parameter_name) != p.replaces.end()) return &p;
+  for (const auto& p : parameters) // "env_*" stands for all names that begin with "env_"
+    if (p.name.ends_with('*') && parameter_name.starts_with(std::string_view(p.name).substr(0, p.name.size() - 1)))
+      return &p;
   return nullptr;
 }
 

@@ -119,7 +119,7 @@ std::vector<conf::finding> check_parameters(const parameter_question& q) {
             conf::suggestion(name, names_of(q.agent), "its parameters"));
       continue;
     }
-    if (p->deprecated || p->name != name)
+    if (p->deprecated || (p->name != name && !p->name.ends_with('*')))
       add(conf::severity::warning, q.key / name, q.agent_name + " has deprecated this parameter",
           instead_of(q.agent, name, p->summary));
     bool honest = !p->usual || p->usual->empty() || fits(*p, *p->usual);

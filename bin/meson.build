@@ -47,6 +47,8 @@ foreach name : agent_command_names
   run_command('ln', '-sfn', '../troupe-agent-commands', meson.current_build_dir() / 'agent-commands' / name, check: true)
   install_symlink(name, pointing_to: 'troupe-agent-commands', install_dir: own_folder)
 endforeach
+# ocf:troupe:command looks for its program in the same directory.
+run_command('ln', '-sfn', '../troupe-run-command', meson.current_build_dir() / 'agent-commands/troupe-run-command', check: true)
 # Where the daemon was in the first release: units that were written by hand still name it.
 if get_option('prefix') != '/usr'
   install_symlink('trouped', pointing_to: '../sbin/trouped', install_dir: get_option('bindir'))
@@ -62,7 +64,7 @@ endforeach
 # Where node.toml looks for agents if it does not say: a folder of the OCF's, whatever the prefix is called.
 install_data('../agents/resource.d/troupe/container', '../agents/resource.d/troupe/.container-command',
   '../agents/resource.d/troupe/dlm', '../agents/resource.d/troupe/galera-evict',
-  '../agents/resource.d/troupe/nova-evacuate',
+  '../agents/resource.d/troupe/command', '../agents/resource.d/troupe/nova-evacuate',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
   install_mode: 'rwxr-xr-x')
 install_data('../agents/resource.d/troupe/.dlm/dlm_stonith',

@@ -8,6 +8,7 @@ subdir('metrics')
 subdir('web')
 subdir('agent_commands')
 subdir('fence_sbd')
+subdir('run_command')
 subdir('sim')
 subdir('trouped')
 

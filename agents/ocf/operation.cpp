@@ -1,5 +1,7 @@
 #include "agents/ocf/operation.hpp"
 
+#include "agents/ocf/secret_parameters.hpp"
+#include "messages/config/secret_reference.hpp"
 #include "messages/types/text.hpp"
 
 #include <algorithm>
@@ -101,7 +103,12 @@ using namespace operation_detail;
 
 std::map<std::string, std::string> environment(const installation& where, const operation& op) {
   auto out = base_environment(where.variables, where.commands);
-  for (const auto& [name, value] : op.params) out["OCF_RESKEY_" + name] = value;
+  std::vector<std::string> secrets;
+  for (const auto& [name, value] : op.params) {
+    out["OCF_RESKEY_" + name] = value;
+    if (!config::secret_in(value).empty()) secrets.push_back(name);
+  }
+  if (!secrets.empty()) out[secret_parameters_variable] = join_names(secrets, " ");
   set_agent(out, where, op);
   set_meta(out, "timeout", milliseconds(op.timeout));
   set_meta(out, "name", op.action);

@@ -37,6 +37,9 @@ def test_it_is_complete(root):
     for name in ("crm_attribute", "crm_master", "cibadmin"):
         command, = top.glob(f"**/libexec/troupe/{name}")
         assert os.access(command, os.X_OK) and command.resolve().name == "troupe-agent-commands", command.resolve()
+    agent, = top.glob("**/ocf/resource.d/troupe/command")
+    state = {"OCF_RESOURCE_INSTANCE": "job", "TROUPE_CONTROL": str(top / "control.sock")}
+    assert subprocess.run([agent, "monitor"], env=state).returncode == 7
     folder = (top / daemon).parents[1] / "bin"
     assert subprocess.run([folder / "troupe", "--version"], capture_output=True).returncode == 0
     assert (folder / "trouped").resolve() == top / daemon  # where the first release had it

@@ -9,7 +9,8 @@ from collections.abc import Sequence
 from .cluster import SOURCE
 
 BASE = ("systemd", "systemd-sysv", "dbus", "iproute2", "procps")
-PROGRAMS = {"troupe": "usr/bin", "trouped": "usr/sbin", "troupe-agent-commands": "usr/libexec/troupe"}
+PROGRAMS = {"troupe": "usr/bin", "trouped": "usr/sbin", "troupe-agent-commands": "usr/libexec/troupe",
+            "troupe-run-command": "usr/libexec/troupe"}
 
 
 def write(root: pathlib.Path, name: str, text: str, mode: int = 0o644) -> None:
@@ -54,6 +55,8 @@ def install_troupe(build: pathlib.Path, root: pathlib.Path) -> None:
             if not (root / library).exists():
                 shutil.copy(f"/{library}", root / library)
     for command in (build / "bin/agent-commands").iterdir():
+        if command.name in PROGRAMS:
+            continue
         link = root / PROGRAMS["troupe-agent-commands"] / command.name
         link.unlink(missing_ok=True)
         link.symlink_to("troupe-agent-commands")

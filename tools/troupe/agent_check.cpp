@@ -5,9 +5,11 @@
 #include "agents/fence/proof.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/fence/shutting_out.hpp"
+#include "agents/needs.hpp"
 #include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
+#include "agents/plain_command/settings.hpp"
 #include "agents/traits.hpp"
 #include "conf/agent_environment.hpp"
 #include "conf/conflicts/conflicts.hpp"
@@ -251,17 +253,27 @@ void check_address(const config::resource& r, std::vector<conf::finding>& found)
                               : "write an address such as 192.0.2.10 or 2001:db8::10"});
 }
 
+// A missing `command` is reported with the other required parameters.
+void check_command(const config::resource& r, std::vector<conf::finding>& found) {
+  if (conf::text_of(r.agent) != agents::plain_command::agent_name || !r.params.contains("command")) return;
+  if (const auto read = agents::plain_command::read_settings(r.params); !read)
+    found.push_back({conf::severity::error, conf::key_path{"resource", r.name.text, "params", read.error().parameter},
+                     read.error().what, read.error().fix});
+}
+
 } // namespace agent_detail
 
 agent_check check_agents(const config::cluster& c, const console::agent_folders& folders,
                          const config::cluster* in_force) {
   agent_detail::asker all(folders);
   std::map<config::agent_ref, std::vector<conf::finding>> scanned;
+  const config::model resolved(c);
   for (auto& r : c.resources) {
     auto name = conf::text_of(r.agent);
     if (r.agent.standard == "systemd") check_unit(r, all.out);
     if (r.agent.standard != "ocf" || r.agent.type.empty()) continue;
     agent_detail::check_address(r, all.out.found);
+    agent_detail::check_command(r, all.out.found);
     auto [scan, fresh] = scanned.try_emplace(r.agent);
     if (fresh) scan->second = agent_detail::scan_agent(c, r.agent, folders);
     for (auto found : scan->second) {
@@ -269,6 +281,8 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
       all.out.found.push_back(std::move(found));
     }
     auto* m = all.metadata_of(r.agent, name, conf::key_path{"resource", r.name.text, "agent"});
+    const auto& subject = resolved.resources().at(static_cast<std::size_t>(&r - c.resources.data()));
+    for (auto& unmet : agents::unmet_needs(subject, m)) all.out.found.push_back(std::move(unmet));
     if (!m) continue;
     all.judge({*m, name, r.params, conf::key_path{"resource", r.name.text, "params"}, {}});
     all.judge_promotion(r, *m, name);

@@ -45,8 +45,6 @@ void follow_advice(config::resource& r, const agents::metadata& agent) {
                 advised_monitor(agent, {"Promoted", "Master", ""})};
   r.monitors[0].only_in = config::role::started;
   r.monitors[1].only_in = config::role::promoted;
-  // Replicas of Redis, PostgreSQL and DRBD learn of a new primary through notifications.
-  if (r.clone) r.clone->notify = agent.can("notify");
 }
 
 } // namespace troupe::cli::catalog

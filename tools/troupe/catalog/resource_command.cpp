@@ -1,12 +1,15 @@
 // troupe resource add, list, show and remove.
 #include "tools/troupe/catalog/resource_command.hpp"
 
+#include "agents/needs.hpp"
+#include "agents/plain_command/settings.hpp"
 #include "conf/cluster/defaults.hpp"
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/numbered.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/advice.hpp"
+#include "tools/troupe/catalog/key_arguments.hpp"
 #include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/commands.hpp"
 
@@ -37,7 +40,9 @@ result<void> join_group(config::cluster& c, const options& o) {
   return {};
 }
 
-result<config::resource> new_resource(const options& o, const console::agent_folders& folders) {
+// `group` is the one that the resource has joined, or null.
+result<config::resource> new_resource(const options& o, config::parameters params, config::group* group,
+                                      const console::agent_folders& folders) {
   auto agent = agent_to_add(o, folders, false);
   if (!agent) return tl::unexpected(agent.error());
   auto full_name = conf::parse_agent(agent->name);
@@ -47,9 +52,12 @@ result<config::resource> new_resource(const options& o, const console::agent_fol
   r.agent = *full_name;
   if ((o.clone || o.promotable) && o.group.empty()) r.clone.emplace();
   if (o.promotable) r.promotable.emplace();
-  r.target = o.stopped ? config::role::stopped : o.promotable ? config::role::promoted : config::role::started;
+  r.params = std::move(params);
   // Unreadable metadata is reported when the parameters are checked.
-  follow_advice(r, describe_agent(*agent, folders).value_or(agents::metadata{}));
+  const auto described = describe_agent(*agent, folders).value_or(agents::metadata{});
+  agents::meet_needs(r, group, described);
+  r.target = o.stopped ? config::role::stopped : r.promotable ? config::role::promoted : config::role::started;
+  follow_advice(r, described);
   if (o.monitor == "none") r.monitors.clear();
   for (auto& m : r.monitors) m.interval = conf::parse_duration(o.monitor).value_or(m.interval);
   return r;
@@ -74,14 +82,17 @@ int add(const options& o, const amendment& amend) {
     std::erase_if(next.resources, [&](const auto& old) { return config::written_name(old) == o.name; });
     std::erase_if(next.groups, [&](const auto& g) { return g.name.text == o.name; }); // of a numbered clone
     auto folders = daemon_agent_folders(o);
-    auto r = new_resource(o, folders);
-    if (!r) return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.arguments.front()}}), r.error().text);
-    r->params = *params;
-    r->accepts = conf::accepted_proofs(next.fencing);
-    if (amend) amend(*r, next);
-    next.resources.push_back(std::move(*r));
     if (auto joined = o.group.empty() ? result<void>{} : join_group(next, o); !joined)
       return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.group}}), joined.error().text);
+    const auto group = std::ranges::find(next.groups, config::group_name{o.group}, &config::group::name);
+    auto r = new_resource(o, *params, group == next.groups.end() ? nullptr : &*group, folders);
+    if (!r) return fail(o, because(refusal_kind::unknown_agent, {{"agent", o.arguments.front()}}), r.error().text);
+    r->accepts = conf::accepted_proofs(next.fencing);
+    if (amend) amend(*r, next);
+    if (o.group == o.name)
+      return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.group}}),
+                  "'" + o.group + "' is a resource, not a group. Choose another name for the group.");
+    next.resources.push_back(std::move(*r));
     warn_of_cloned_group(o, next);
     return submit_addition(o, now, conf::sections_of(next), "resource", folders);
   });
@@ -126,9 +137,54 @@ void declare_group_options(CLI::App& sub, options& o) {
       ->group(add_only);
 }
 
-int run(const options& o) {
+// The options that stand for the agent ocf:troupe:command and its parameters.
+struct command_options : options {
+  std::optional<std::string> command, user, directory;
+  std::vector<std::string> variables; // NAME=VALUE
+};
+
+static void declare_command_options(CLI::App& sub, command_options& o) {
+  auto* command =
+      sub.add_option("--command", o.command, "Run this program in the foreground, without an agent or shell")
+          ->type_name("'PROGRAM ARGS'")
+          ->group(add_only);
+  sub.add_option("--user", o.user, "Run the program as this user")->type_name("USER")->needs(command)->group(add_only);
+  sub.add_option("--directory", o.directory, "The working directory of the program")
+      ->type_name("DIR")
+      ->needs(command)
+      ->group(add_only);
+  sub.add_option("--env", o.variables, "Set a variable of the program; --secret NAME=SECRET does too")
+      ->type_name("NAME=VALUE")
+      ->allow_extra_args(false)
+      ->needs(command)
+      ->group(add_only);
+}
+
+static int add_command(const command_options& typed) {
+  if (!typed.arguments.empty())
+    return fail(typed,
+                "--command takes no agent or parameters. Put the program and its arguments in one pair of quotes.",
+                usage);
+  const std::string prefix(agents::plain_command::variable_prefix);
+  options o = typed;
+  o.arguments = {std::string(agents::plain_command::agent_name), "command=" + typed.command.value_or("")};
+  if (typed.user) o.arguments.push_back("user=" + *typed.user);
+  if (typed.directory) o.arguments.push_back("directory=" + *typed.directory);
+  for (const auto& text : typed.variables) {
+    if (auto given = split_assignment(text, "--env NAME=VALUE"); !given) return fail(o, given.error().text, usage);
+    o.arguments.push_back(prefix + text);
+  }
+  for (auto& text : o.secrets) {
+    if (auto given = split_assignment(text, "--secret NAME=SECRET"); !given) return fail(o, given.error().text, usage);
+    text.insert(0, prefix);
+  }
+  return add(o);
+}
+
+static int run(const command_options& o) {
   if (is_listing(o.action)) return list_sections(o, "resource", o.action, o.names());
-  return o.action == "add" ? add(o) : remove(o);
+  if (o.action != "add") return remove(o);
+  return o.command ? add_command(o) : add(o);
 }
 
 } // namespace catalog::resource_command
@@ -141,14 +197,16 @@ void add_resource(CLI::App& troupe, work& chosen) {
                       "  troupe resource add site systemd:nginx --group web --set failure-threshold=3\n"
                       "  troupe resource add cache ocf:heartbeat:redis --promotable\n"
                       "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
+                      "  troupe resource add worker --command '/usr/bin/worker -q mail' --user app\n"
                       "  troupe resource list\n"
                       "  troupe resource show site\n"
                       "  troupe resource remove site\n\n"
-                      "`add` checks the parameters and takes monitors and timeouts from the agent's\n"
-                      "metadata. `remove` also removes the resource's constraints, and the members of a\n"
-                      "group. Both show the plan and, on a terminal, ask for confirmation.\n"
+                      "`add` checks the parameters, takes monitors and timeouts from the agent's\n"
+                      "metadata, and sets the clone options that the agent needs. `remove` also removes\n"
+                      "the resource's constraints, and the members of a group. Both show the plan and,\n"
+                      "on a terminal, ask for confirmation.\n"
                       "`troupe rollback` undoes the change.");
-  auto o = std::make_shared<impl::options>();
+  auto o = std::make_shared<impl::command_options>();
   auto guesses = catalog::resource_guesses();
   guesses.insert({{"group", "troupe group add GROUP RESOURCE..."},
                   {"ungroup", "troupe group remove GROUP"},
@@ -156,6 +214,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
                   {"describe", "troupe agent describe AGENT"}});
   catalog::declare_action(sub, o->action, {"add", "list", "show", "remove"}, guesses);
   sub.add_option("RESOURCE", o->name, "The name of the resource");
+  impl::declare_command_options(sub, *o);
   impl::declare_group_options(sub, *o);
   sub.add_flag("--clone", o->clone, "Run it, or its new group, on every node")->group(add_only);
   sub.add_flag("--promotable", o->promotable, "Run it as a clone with one promoted instance")->group(add_only);

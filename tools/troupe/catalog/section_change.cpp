@@ -134,6 +134,8 @@ result<installed_agent> agent_to_add(const section_options& o, const console::ag
   const auto& name = o.arguments.at(0);
   auto found = find_agent(name, folders);
   if (!found && o.no_agents) return installed_agent{{}, name};
+  if (!found && !fence && (name.starts_with('/') || name.find(' ') != std::string::npos))
+    return failure("this is a command, not an agent. To run a program, put --command before it.");
   if (!found) return failure(found.error().text + " If only other nodes have the agent, add --no-agents.");
   if ((found->standard == "fence") == fence) return found;
   return failure(found->name + (fence ? " is a resource agent. Use `troupe resource add`."

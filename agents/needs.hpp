@@ -1,0 +1,19 @@
+// The options that a resource must have for its agent to work: a clone, promotion, notifications and so on. Pure.
+//
+// Metadata tells only that an agent has roles or takes notifications. The rest is a table of the agents in the recipes.
+// Unmet needs are warnings, so that a running configuration can still be changed.
+#pragma once
+
+#include "agents/metadata.hpp"
+#include "conf/toml/diagnostics.hpp"
+#include "messages/config/model.hpp"
+
+namespace troupe::agents {
+
+// `described` is null if the agent is not installed here.
+std::vector<conf::finding> unmet_needs(const config::subject& resource, const metadata* described);
+
+// Sets the needed options of a new resource, and of its group if that is cloned. `group` may be null.
+void meet_needs(config::resource& r, config::group* group, const metadata& described);
+
+} // namespace troupe::agents

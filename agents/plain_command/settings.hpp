@@ -1,0 +1,26 @@
+// The parameters of ocf:troupe:command. The agent and `troupe check` read them with the same code. Pure.
+#pragma once
+
+#include "messages/config/config.hpp"
+#include "messages/types/result.hpp"
+
+namespace troupe::agents::plain_command {
+
+inline constexpr std::string_view agent_name = "ocf:troupe:command";
+inline constexpr std::string_view variable_prefix = "env_";
+
+struct settings {
+  std::vector<std::string> arguments; // [0] is the program
+  std::string user;                   // empty: the user of the daemon
+  std::string directory = "/";
+  std::map<std::string, std::string> variables;
+};
+
+struct parameter_fault {
+  std::string parameter, what, fix;
+};
+
+// A secret is given as its reference. It is refused where other users could read its value.
+tl::expected<settings, parameter_fault> read_settings(const config::parameters& given);
+
+} // namespace troupe::agents::plain_command

@@ -1,0 +1,55 @@
+#include "tools/run_command/copies.hpp"
+
+#include "tools/run_command/stop.hpp"
+#include "tools/run_command/supervisor.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <sys/stat.h>
+
+namespace troupe::run_command {
+
+namespace copies_detail {
+
+namespace fs = std::filesystem;
+
+// The program may be named with or without its directory. A script follows its interpreter and one optional argument.
+bool has_arguments(const fs::path& process, const std::vector<std::string>& wanted, const std::string& title) {
+  std::vector<std::string> words;
+  std::ifstream file(process / "cmdline");
+  constexpr std::size_t interpreter_words = 2;
+  for (std::string word; words.size() <= wanted.size() + interpreter_words && std::getline(file, word, '\0');)
+    words.push_back(word);
+  if (words.size() < wanted.size() || words.size() > wanted.size() + interpreter_words) return false;
+  const auto program = words.end() - std::ssize(wanted);
+  const auto name = fs::path(wanted.front()).filename().string();
+  // Linux names a process after the script, and not after the interpreter. This leaves out an editor that has it open.
+  return fs::path(*program).filename() == name && (program == words.begin() || name.starts_with(title)) &&
+         std::equal(program + 1, words.end(), wanted.begin() + 1);
+}
+
+bool is_copy(const process_stat& p, const launch& how) {
+  const fs::path process = "/proc/" + std::to_string(p.pid);
+  struct stat owner {};
+  std::error_code unreadable;
+  return ::stat(process.c_str(), &owner) == 0 && owner.st_uid == how.runs_as.user &&
+         has_arguments(process, how.arguments, p.program) &&
+         fs::equivalent(process / "ns/pid", "/proc/self/ns/pid", unreadable);
+}
+
+} // namespace copies_detail
+
+std::optional<process_stat> find_copy(const launch& how) {
+  const auto all = agents::all_processes().value_or(std::vector<process_stat>{});
+  auto supervisors = all;
+  std::erase_if(supervisors, [](const auto& p) { return p.program != supervisor_name; });
+  const auto supervised = with_descendants(supervisors).value_or(all);
+  for (const auto& p : all)
+    if (copies_detail::is_copy(p, how) && std::ranges::count(supervised, p.pid, &process_stat::pid) == 0 &&
+        is_running(p))
+      return p;
+  return std::nullopt;
+}
+
+} // namespace troupe::run_command

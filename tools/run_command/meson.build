@@ -1,0 +1,12 @@
+# troupe-run-command: the actions of the agent ocf:troupe:command.
+run_command_sources += files(
+  'clock.cpp',
+  'copies.cpp',
+  'journal.cpp',
+  'launch.cpp',
+  'main.cpp',
+  'output.cpp',
+  'record.cpp',
+  'stop.cpp',
+  'supervisor.cpp',
+)

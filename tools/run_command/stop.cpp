@@ -1,0 +1,55 @@
+#include "tools/run_command/stop.hpp"
+
+#include "tools/run_command/clock.hpp"
+
+#include <algorithm>
+#include <csignal>
+#include <map>
+
+namespace troupe::run_command {
+
+result<std::vector<process_stat>> with_descendants(const std::vector<process_stat>& roots) {
+  const auto all = agents::all_processes();
+  if (!all) return all;
+  std::vector<process_stat> found;
+  std::multimap<int, const process_stat*> by_parent;
+  for (const auto& p : *all) {
+    if (std::ranges::any_of(roots, [&](const auto& root) { return root.same_process(p); }))
+      found.push_back(p);
+    else
+      by_parent.emplace(p.parent, &p);
+  }
+  for (std::size_t i = 0; i < found.size(); ++i)
+    for (auto [child, end] = by_parent.equal_range(found[i].pid); child != end; ++child)
+      found.push_back(*child->second);
+  std::erase_if(found, [](const auto& p) { return !is_running(p); });
+  return found;
+}
+
+// A round signals the processes that exist and waits for them. Helpers that they start meanwhile, to clean up, are
+// therefore left alone until the next round.
+result<void> end_processes(const processes& started, instant kill_at) {
+  constexpr std::chrono::seconds round_after_kill{1};
+  constexpr std::chrono::milliseconds round_for_supervisor{200};
+  std::vector known{started.supervisor, started.program};
+  while (true) {
+    auto left = with_descendants(known);
+    if (!left) return tl::unexpected(left.error());
+    if (left->empty()) return {};
+    known = *left;
+    const auto now = monotonic_now();
+    const bool kills = now >= kill_at;
+    // The supervisor blocks SIGTERM, and exits by itself when it has passed on the last output.
+    const bool only_supervisor = known.size() == 1 && known.front().same_process(started.supervisor);
+    if (!only_supervisor) std::erase_if(*left, [&](const auto& p) { return p.same_process(started.supervisor); });
+    const auto are_gone = [&] { return std::ranges::none_of(*left, is_running); };
+    if (only_supervisor && wait_until(now + round_for_supervisor, are_gone)) return {};
+    for (const auto& p : *left)
+      if (is_running(p)) ::kill(p.pid, kills ? SIGKILL : SIGTERM);
+    for (const auto& p : known)
+      if (is_running(p)) ::kill(p.pid, SIGCONT);
+    if (!only_supervisor) wait_until(kills ? now + round_after_kill : kill_at, are_gone);
+  }
+}
+
+} // namespace troupe::run_command
