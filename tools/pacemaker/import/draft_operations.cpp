@@ -164,7 +164,8 @@ void drafter::borrowed_timeouts(const cib::resource& from, const config::resourc
   if (auto id = ids_.find(from.id); id != ids_.end() && to.agent.standard == "ocf")
     for (auto r = id->second; r.valid(); r = in_.resources[r].parent)
       is_notified = is_notified || in_.resources[r].notify;
-  if (is_notified)
+  // If neither has a timeout, the note about default timeouts covers it.
+  if (is_notified && (timeout("notify") || timeout("start")))
     compare_with_start("notify timeout", "notifications", timeout("notify").value_or(pacemaker_default));
   else if (is_configured("notify") && timeout("notify") > to.start_timeout)
     compare_with_start("notify timeout", "notifications", timeout("notify"));
