@@ -189,7 +189,7 @@ std::vector<conf::finding> unmet_needs(const config::subject& resource, const me
   if (lacks_primary && out.empty() && !s.is_one_of("rep_mode", {"slave"}))
     out.push_back({conf::severity::warning,
                    {"resource", config::written_name(r), "promotable"},
-                   s.agent + " is cloned but not promotable, so the cluster chooses no primary",
+                   s.agent + " runs as a clone without promotion, so the cluster chooses no primary",
                    "set promotable = {} and clone.notify = true, unless the instances are independent"});
   if (described != nullptr && r.migrate > duration{} &&
       !(described->can("migrate_to") && described->can("migrate_from")))
