@@ -437,7 +437,7 @@ TEST_CASE("history: a write that fails at any step is repeated, and no line is l
       auto book = disk.open();
       std::uint64_t last = 0;
       do {
-        book.note(numbered(++last, std::string(4000, 'x')));
+        book.note(numbered(++last, std::string(max_shown, 'x')));
         disk.write(book);
       } while (rotates && disk.files[history_file].size() < max_history_file);
       book.note(numbered(++last));

@@ -32,7 +32,7 @@ public:
 
   operation_course run() {
     for (auto left = rounds_for(s_.config().value); left > 0 && !out_.cut; --left) {
-      const bool advanced = take_step();
+      const bool advanced = take_step() || begin_shutdown();
       const bool acted = follow_plan();
       if (!advanced && !acted) return std::move(out_);
     }
@@ -50,9 +50,21 @@ private:
     if (!advance) return false;
     const auto& result = advance->next.result;
     out_.obstacle = result && result->how != ending::succeeded ? result->why : advance->next.waits_for;
-    const command::command c{{.level = s_.constitution().level, .at = seen_.now, .by = {seen_.self}},
-                             std::move(*advance)};
-    return cluster::apply(s_, s_.index().next(), c).answer.refused == refusal::none;
+    return apply({.by = {seen_.self}}, std::move(*advance));
+  }
+
+  // A daemon that is told to shut down puts its node in standby. With `shutdown-lock`, nothing has stopped before.
+  bool begin_shutdown() {
+    const auto* r = cluster::find_operation(s_, id_);
+    if (r == nullptr || !r->shutdown || std::exchange(shutdown_begun_, true)) return false;
+    const auto node = r->shutdown->node;
+    return apply({.why = reason::drain, .by = {node}}, command::directive{.subject = node.text});
+  }
+
+  bool apply(command::provenance from, command::body what) {
+    from.level = s_.constitution().level;
+    from.at = std::max(seen_.now, s_.now());
+    return cluster::apply(s_, s_.index().next(), {std::move(from), std::move(what)}).answer.refused == refusal::none;
   }
 
   bool follow_plan() {
@@ -88,6 +100,7 @@ private:
   observations seen_;
   std::map<cluster::attribute_key, cluster::attribute> scores_; // before the first step
   std::uint32_t waves_ = 0;
+  bool shutdown_begun_ = false;
   operation_course out_;
 };
 

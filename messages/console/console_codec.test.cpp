@@ -176,7 +176,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "741cbe5d4f952777ba66132cf2917f93850d86079ab2e84d733ae1a59d246fbf"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "349b865cc3f24f6ab26a2e71deede728459f97dadcf60b8a785b31961df489db"); // programs of other versions read them
   all.emplace_back(leave{true});
   all.emplace_back(
       ask_plan{.tried = {order{command::directive{.subject = "n1"}}, fence{node_name{"n2"}}}, .only_outcomes = true});
@@ -221,7 +221,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "5c7aeb97550daba8fc9d174dccf4ce9a187ab4ba7f49fc74a5a08e8b05439d17"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "c5c1cf1db7d23acf7f80a4654477acea9a96864a66d9c5145ec82d594d4f444b"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

@@ -12,8 +12,8 @@ import subprocess
 import pytest
 
 from catalog import add, append_to_config, form, ok, runs_on
-from dry_runs import causing
 from lab.cluster import Answer
+from planned_steps import causing
 from project import TROUPE
 from real_nodes import DEADLINE, cluster_run
 

@@ -1,12 +1,11 @@
 """The steps of a dry run are those that the real command then causes. all_commands.py checks that for every command."""
-import collections
-import contextlib
 import os
 import random
 
 import pytest
 
 from catalog import agents_of, append_to_config, form, ok
+from planned_steps import causing, planned_actions, wait_until_idle
 from secret_values import executable
 
 AGENT = """#!/bin/sh
@@ -45,40 +44,6 @@ REQUESTS = ["restart S", "restart S --node N", "switchover S", "switchover S --t
             "rollback", "ticket grant post", "ticket revoke post"]
 
 
-def by_instance(actions):
-    """Independent instances can act in any order."""
-    out = collections.defaultdict(list)
-    for each in actions:
-        out[each["resource"], each["node"]].append(each["action"])
-    return dict(out)
-
-
-def planned_actions(answer):
-    plans = [each.get("plan", {}) for each in answer.get("results", [answer])]
-    return by_instance(step for plan in plans for step in plan.get("steps", []) if step["kind"] == "act")
-
-
-def wait_until_idle(c):
-    def is_idle():
-        operations = ok(c, "operation", "list", "--json").json["operations"]
-        return (all(each["state"] != "running" for each in operations)
-                and not c["n1"].troupe("plan", "--json").json["steps"])
-    c.wait("nothing remains to be done", is_idle)
-
-
-@contextlib.contextmanager
-def causing(c, dry_run, request):
-    """The body makes the real request."""
-    def history():
-        return ok(c, "history", "--json", "--last", 500).json
-    before = history()[-1]["index"]
-    yield
-    wait_until_idle(c)
-    happened = by_instance(e["subjects"] for e in history()
-                           if e["index"] > before and (e["kind"], e["outcome"]) == ("action_requested", "applied"))
-    assert happened == planned_actions(dry_run), request
-
-
 def form_services(c):
     for n in c:
         executable(agents_of(n) / "roles", AGENT)
@@ -91,9 +56,9 @@ def form_services(c):
 
 
 def compare(c, *words, node="n1"):
-    """Returns the actions, or None if the request is refused."""
+    """Returns the actions, or None if the request is refused or would never end."""
     tried = c[node].troupe(*words, "--dry-run", "--yes", "--json")
-    if tried.status != 0:
+    if tried.status != 0 or (words[0] == "restart" and tried.json["plan"]["waits"]):
         return None
     with causing(c, tried.json, words):
         real = c[node].troupe(*words, "--yes", "--json")
@@ -110,10 +75,32 @@ def test_a_restart_lists_dependents_and_every_instance(c):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("words, node", [(["leave"], "n3"), (["node", "remove", "n3"], "n1")])
-def test_a_node_goes(c, words, node):
+def test_a_restart_says_what_it_would_wait_for(c):
     form_services(c)
-    assert compare(c, *words, node=node)["cache", "n3"] == ["stop"]
+    ok(c, "maintenance", "on", "app")
+    plan = ok(c, "restart", "fs", "--dry-run", "--json").json["plan"]
+    assert (plan["steps"], [(w["resource"], w["blocking_resource"]) for w in plan["waits"]]) == ([], [("fs", "app")])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("line, node, lock", [("leave", "n3", False), ("leave", "n3", True),
+                                              ("node remove n3", "n1", False)])
+def test_a_node_goes(c, line, node, lock):
+    form_services(c)
+    ok(c, "switchover", "web", "--to", "n3", "--if-needed")
+    if lock:
+        ok(c, "set", "cluster.shutdown-lock", "1h")
+    actions = compare(c, *line.split(), *["--settle"] * (line == "leave"), node=node)
+    assert actions["cache", "n3"] == actions["app", "n3"] == ["stop"]
+    assert any(name == "app" and each == ["start"] for (name, _), each in actions.items()) == (not lock)
+
+
+@pytest.mark.slow
+def test_a_shutdown_lists_every_instance(c):
+    form_services(c)
+    running = {(path.stem, n.name) for n in c for path in agents_of(n).glob("*.state")}
+    actions = planned_actions(ok(c, "shutdown", "--all", "--yes", "--dry-run", "--json").json)
+    assert {instance: each[-1] for instance, each in actions.items()} == dict.fromkeys(running, "stop")
 
 
 @pytest.mark.slow

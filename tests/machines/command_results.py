@@ -5,11 +5,13 @@ import pytest
 
 from lab.cluster import toml
 from lab.events import events
+from planned_steps import causing
 from whole_cluster import fill_disk
 
 
 def db_on(lab, node):
-    return (f'[resource.db]\nagent = "ocf:troupe:service"\nparams = {{ log = {toml(lab.run_log.path)}, run = "/run" }}\n'
+    return (f'[resource.db]\nagent = "ocf:troupe:service"\n'
+            f'params = {{ log = {toml(lab.run_log.path)}, run = "/run" }}\n'
             f'[[location]]\nresource = "db"\nnode = "{node}"\nscore = 100\n')
 
 
@@ -42,6 +44,17 @@ def test_a_fenced_node_is_reported_as_restarting(make_lab, names):
     lab["n2"].machine.boot()
     lab.wait("n2 has rebooted", lambda: events(lab["n1"], "node_joined", node="n2", result="reboot"))
     assert not lab["n1"].findings("node-booting")
+
+
+@pytest.mark.slow
+def test_the_dry_run_of_a_fencing_has_the_real_steps(make_lab):
+    lab = make_lab()
+    lab.form(lab.config(db_on(lab, "n3"), stickiness=1000))
+    lab.wait("db runs", lambda: lab.holders() == {"db": ["n3"]})
+    tried = lab["n1"].troupe("fence", "n3", "--dry-run", "--json").json
+    with causing(lab, tried, "fence n3"):
+        lab["n1"].order("fence", "n3", "--yes", "--settle")
+    assert len(lab.run_log.starts("db")) == 2
 
 
 @pytest.mark.slow

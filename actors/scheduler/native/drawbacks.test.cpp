@@ -107,6 +107,7 @@ TEST_CASE("an address that needs a primary is told that a replica is not promote
   broker.promotable = {.score = 1};
   broker.target = config::role::promoted;
   c.colocations[0].with_role = config::role::promoted;
+  c.orders[0].first_action = config::action::promote;
   world w(c);
   w.commit();
   for (const auto* n : {"n1", "n2", "n3"}) w.log.run("broker", n);
