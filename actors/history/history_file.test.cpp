@@ -442,11 +442,9 @@ TEST_CASE("history: a write that fails at any step is repeated, and no line is l
       } while (rotates && disk.files[history_file].size() < max_history_file);
       book.note(numbered(++last));
       auto request = book.next_write().value();
-      if (auto* partial = std::get_if<env::write_at>(&request.at(failing))) {
-        partial->data.resize(10);
-        disk.one(*partial);
-      }
-      request.resize(failing);
+      auto* partial = std::get_if<env::write_at>(&request.at(failing));
+      if (partial != nullptr) partial->data.resize(10);
+      request.resize(failing + (partial != nullptr ? 1 : 0));
       disk.run(request);
       book.write_failed(failing);
       book.note(numbered(++last));

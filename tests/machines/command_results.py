@@ -49,7 +49,9 @@ def test_a_fenced_node_is_reported_as_restarting(make_lab, names):
 @pytest.mark.slow
 def test_the_dry_run_of_a_fencing_has_the_real_steps(make_lab):
     lab = make_lab()
-    lab.form(lab.config(db_on(lab, "n3"), stickiness=1000))
+    stays_off = (f'[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2", "n3"]\naction = "off"\n'
+                 f'params = {{ switch = {toml(lab.power.path)} }}\n')
+    lab.form(lab.config(db_on(lab, "n3"), fencing=stays_off))
     lab.wait("db runs", lambda: lab.holders() == {"db": ["n3"]})
     tried = lab["n1"].troupe("fence", "n3", "--dry-run", "--json").json
     with causing(lab, tried, "fence n3"):
