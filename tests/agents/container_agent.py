@@ -1,6 +1,7 @@
 """ocf:troupe:container against an engine that keeps containers in a folder, and runs what is inside on this machine.
 """
 import os
+import shutil
 import subprocess
 
 import pytest
@@ -23,6 +24,7 @@ run)
   [ ! -e "$at/refuses" ] || { echo "no such image" >&2; exit 125; }; echo "Up 1 second" > "$at/state" ;;
 stop) echo "Exited (0)" > "$at/state" ;;
 rm) [ -e "$at/sticks" ] || rm -f "$at/state" ;;
+container) [ ! -e "$at/process" ] || cat "$at/process" ;;
 logs) echo "last words" ;;
 exec)
   cat > "$at/input"
@@ -103,6 +105,29 @@ def test_silence_proves_nothing(c):
     (c.folder / "sticks").touch()
     assert c.call("stop") == 1
     assert "still exists" in c.said
+
+
+def test_a_container_without_its_process_has_failed(c):
+    assert c.call("start") == 0
+    (c.folder / "process").write_text(f"{'0' * 64} {os.getpid()}")  # the number now belongs to another process
+    assert c.call("monitor") == 1
+    assert "process has ended" in c.said
+    (c.folder / "process").unlink()
+    (c.folder / "state").write_text("Up 3 minutes (Paused)")
+    assert c.call("monitor") == 1
+
+
+def test_without_dockers_daemon_and_containers_it_is_stopped(c):
+    alone = ("unshare", "--user", "--map-root-user", "--pid", "--fork", "--mount-proc", "--cgroup")
+    if subprocess.run([*alone, "true"], capture_output=True).returncode != 0:
+        pytest.skip("needs namespaces, to hide this machine's processes")
+    c.params["engine"] = (c.folder / "engine").rename(c.folder / "docker")
+    (c.folder / "dumb").touch()
+    assert [c.call(action, alone) for action in ("monitor", "stop", "start")] == [7, 0, 1]
+    shutil.copy(shutil.which("sleep"), c.folder / "dockerd")
+    beside_daemon = (*alone, "sh", "-c",
+                     f'{c.folder}/dockerd 60 & until grep -q dockerd /proc/$!/comm; do :; done; "$@"', "sh")
+    assert [c.call(action, beside_daemon) for action in ("monitor", "stop")] == [1, 1]
 
 
 def test_without_an_agent_inside_the_container_is_the_service(c):
