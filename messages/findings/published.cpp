@@ -2,6 +2,7 @@
 
 #include "messages/console/console.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/findings/redundant_result.hpp"
 
 namespace troupe::console {
 
@@ -27,7 +28,7 @@ command::published_finding to_published(const finding& f) {
           .votes_needed = f.votes_needed,
           .votes_total = f.votes_total,
           .action = f.action ? std::string(name_of(*f.action)) : "",
-          .result = cut(f.result, command::max_note),
+          .result = cause_says_all(f) ? "" : cut(f.result, command::max_note),
           .cause = described.cause};
 }
 

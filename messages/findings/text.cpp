@@ -1,6 +1,7 @@
 // Turns a finding into text, by filling in the patterns of the catalog.
 #include "messages/console/console.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/findings/redundant_result.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
@@ -32,6 +33,7 @@ std::string resource_list(const finding& f) {
 
 std::string agent_error(const finding& f) {
   if (f.result.ends_with(f.cause)) return f.result;
+  if (cause_says_all(f)) return f.cause;
   return f.result.empty() ? f.cause : fmt::format("{} ({})", f.cause, f.result);
 }
 

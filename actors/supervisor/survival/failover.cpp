@@ -150,6 +150,7 @@ private:
 std::optional<console::failover_obstacle> present_outage(const cluster::state& s) {
   console::failover_obstacle down{console::obstacle_kind::resources_down};
   auto missed = cluster::missed_tickets(s);
+  std::vector<resource_name> names;
   for (const auto& r : s.config().value.resources) {
     auto role = failover_detail::served_role(s, r.name);
     if (role == (r.promotable ? config::role::promoted : config::role::started)) continue;
@@ -160,8 +161,15 @@ std::optional<console::failover_obstacle> present_outage(const cluster::state& s
     if (lacks_ticket(false) || (role != config::role::stopped && lacks_ticket(true))) continue;
     const auto* target = s.find(cluster::directive_key{command::directive_kind::target_role, r.name.text});
     const bool failed = target != nullptr && target->value.origin.kind == command::origin_kind::failure_policy;
-    if (failed || role < cluster::wanted_role(s, r, group)) failover_detail::name_resource(down, r.name);
+    if (failed || role < cluster::wanted_role(s, r, group)) names.push_back(r.name);
   }
+  // The advice names the first one, which should be a cause and not a resource that depends on it.
+  const auto& failures = s.all<cluster::failure_key>();
+  std::stable_partition(names.begin(), names.end(), [&](const resource_name& r) {
+    const auto first = failures.lower_bound({r, {}});
+    return first != failures.end() && first->first.resource == r;
+  });
+  for (const auto& r : names) failover_detail::name_resource(down, r);
   return down.resources.empty() ? std::nullopt : std::optional(down);
 }
 

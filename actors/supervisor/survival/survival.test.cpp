@@ -81,6 +81,17 @@ TEST_CASE("no promise while a resource is down, unless it was stopped on request
   CHECK(w.tolerated() == 1);
 }
 
+TEST_CASE("of the resources that are down, one that has failed is named first") {
+  settled w(fenced(1, {plain("app"), plain("db")}));
+  w.log.stop("app", "n1");
+  w.log.done("app", "n1");
+  w.log.stop("db", "n1");
+  w.log.done("db", "n1");
+  w.log.start("db", "n1");
+  w.log.done("db", "n1", command::act_end::failed);
+  CHECK(present_outage(w.log.s).value().resources == std::vector{resource_name{"db"}, resource_name{"app"}});
+}
+
 TEST_CASE("no promise when the only other node cannot take the resource") {
   settled w(fenced(2));
   SUBCASE("standby") {
