@@ -40,6 +40,16 @@ bool is_agent_part(std::string_view part) {
                      [](char c) { return is_word(c) || c == '-' || c == '_' || c == '.' || c == '@'; });
 }
 
+// systemd writes other characters as \xNN, such as a dash in the path of a mount.
+bool is_unit_name(std::string name) {
+  for (std::size_t at = 0; (at = name.find("\\x", at)) != std::string::npos;) {
+    const auto digits = name.substr(at + 2, 2);
+    if (digits.size() != 2 || digits.find_first_not_of("0123456789abcdef") != std::string::npos) return false;
+    name[at] = 'x';
+  }
+  return is_agent_part(name);
+}
+
 // An init script outside of /etc/init.d.
 result<config::agent_ref> script_at(std::string_view path) {
   if (path.size() > config::max_name)
@@ -107,6 +117,9 @@ bool is_wildcard(const config::address& a) {
 result<config::agent_ref> parse_agent(std::string_view text) {
   static constexpr auto how = "write STANDARD:PROVIDER:TYPE, such as \"ocf:heartbeat:IPaddr2\"";
   if (text.starts_with("lsb:/")) return units_detail::script_at(text.substr(text.find('/')));
+  if (constexpr std::string_view prefix = "systemd:"; text.starts_with(prefix))
+    if (std::string unit(text.substr(prefix.size())); units_detail::is_unit_name(unit))
+      return config::agent_ref{"systemd", "", std::move(unit)};
   std::vector<std::string> parts;
   for (std::size_t from = 0;;) {
     auto colon = text.find(':', from);

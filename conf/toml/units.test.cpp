@@ -44,11 +44,11 @@ TEST_CASE("addresses: literal, with a port, in one form") {
 TEST_CASE("agents") {
   CHECK(parse_agent("ocf:heartbeat:IPaddr2").value() == config::agent_ref{"ocf", "heartbeat", "IPaddr2"});
   CHECK(parse_agent("systemd:foo@bar.service").value() == config::agent_ref{"systemd", "", "foo@bar.service"});
-  for (const char* text : {"ocf:heartbeat:IPaddr2", "systemd:keystone", "lsb:/opt/shop/init.sh"})
+  for (const char* text : {"ocf:heartbeat:IPaddr2", "systemd:keystone", "lsb:/opt/shop/init.sh", R"(systemd:a\x2db.mount)"})
     CHECK(text_of(parse_agent(text).value()) == text);
   for (const char* text : {"", "ocf", "ocf:Dummy", "ocf:heartbeat:", "ocf::Dummy", "ocf:a:b:c", "systemd:a:b",
                            "ocf:../../bin:sh", "ocf:a:b/c", "ocf:a:.b", "ocf:a: b", "lsb:/", "lsb:/a/", "lsb:/a/../b",
-                           "lsb://a", "lsb:a/b"})
+                           "lsb://a", "lsb:a/b", R"(systemd:a\b)", R"(systemd:a\x2)", R"(lsb:a\x2db)"})
     CHECK_MESSAGE(!parse_agent(text), text);
 }
 
