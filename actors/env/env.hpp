@@ -68,6 +68,7 @@ struct environment {
   agents::address::host* addresses = nullptr; // none: this daemon cannot hold addresses
   const plant_hooks* plants = nullptr;        // null except in a simulation with planted bugs
   bool has_cgroups = true;                    // false: a process can escape from `processes`
+  bool has_systemd = false;                   // the machine was booted with it
 
   [[nodiscard]] bool planted(plant which) const;
 };

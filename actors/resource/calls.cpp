@@ -59,12 +59,13 @@ std::string name_of(const config::agent_ref& agent) {
 }
 
 // A unit is neither promoted nor told of others: conf refuses the one, and the other needs no program.
-std::optional<agents::systemd::operation> on_unit(const agents::ocf::operation& op) {
+std::optional<agents::systemd::operation> on_unit(const agents::ocf::operation& op, const blueprint& how) {
   using agents::systemd::action;
-  if (op.action == "start") return agents::systemd::operation{action::start, op.agent.type};
-  if (op.action == "stop") return agents::systemd::operation{action::stop, op.agent.type};
+  if (op.action == "start") return agents::systemd::operation{action::start, op.agent.type, how.units};
+  if (op.action == "stop") return agents::systemd::operation{action::stop, op.agent.type, how.units};
   if (op.action != "monitor") return {};
-  return agents::systemd::operation{op.interval == duration{} ? action::probe : action::monitor, op.agent.type};
+  const auto what = op.interval == duration{} ? action::probe : action::monitor;
+  return agents::systemd::operation{what, op.agent.type, how.units};
 }
 
 // Without the commands that it calls, an agent would act as if it were alone. What runs may still be looked at and
@@ -97,7 +98,7 @@ void set_address_call(agent_call& out, const agents::ocf::operation& op) {
   out.on_address = address::call{what, resource_name{op.resource}, *ip, op.timeout};
 }
 
-agent_call made(const agent_place& here, const agents::ocf::operation& op) {
+agent_call made(const agent_place& here, const blueprint& how, const agents::ocf::operation& op) {
   agent_call out;
   out.agent = name_of(op.agent);
   if (op.agent == config::address_agent()) {
@@ -105,7 +106,7 @@ agent_call made(const agent_place& here, const agents::ocf::operation& op) {
     return out;
   }
   if (op.agent.standard == "systemd") {
-    out.unit = on_unit(op);
+    out.unit = on_unit(op, how);
     out.call.timeout = op.timeout;
     return out;
   }
@@ -134,7 +135,7 @@ agent_call call_for(const agent_place& here, const instance& what, const bluepri
   auto op = operation_on(here, what, how, round);
   op.action = name_of(action); // OCF's own words
   op.timeout = timeout_of(*how.definition, action);
-  return made(here, op);
+  return made(here, how, op);
 }
 
 agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& source,
@@ -142,7 +143,7 @@ agent_call migration_of(const agent_place& here, const instance& what, const blu
   auto op = operation_on(here, what, how);
   op.action = source == here.self ? "migrate_to" : "migrate_from";
   op.timeout = how.definition->migrate;
-  auto out = made(here, op);
+  auto out = made(here, how, op);
   auto& said = out.call.environment;
   said["OCF_RESKEY_CRM_meta_migrate_target"] = target.text;
   if (!source.empty()) said["OCF_RESKEY_CRM_meta_migrate_source"] = source.text;
@@ -156,14 +157,14 @@ agent_call notice_of(const agent_place& here, const instance& what, const bluepr
   op.action = "notify";
   op.timeout = how.definition->start_timeout;
   op.notify = agents::ocf::notice{stage == command::notice_stage::after ? "post" : "pre", std::string(name_of(round.operation))};
-  return made(here, op);
+  return made(here, how, op);
 }
 
 agent_call reload_of(const agent_place& here, const instance& what, const blueprint& how) {
   auto op = operation_on(here, what, how);
   op.action = "reload-agent";
   op.timeout = how.definition->start_timeout;
-  return made(here, op);
+  return made(here, how, op);
 }
 
 agent_call probe_of(const agent_place& here, const instance& what, const blueprint& how) {
@@ -172,7 +173,7 @@ agent_call probe_of(const agent_place& here, const instance& what, const bluepri
   op.interval = duration{};
   for (auto& m : how.definition->monitors) op.timeout = std::max(op.timeout, m.timeout);
   if (op.timeout == duration{}) op.timeout = usual_probe_timeout;
-  return made(here, op);
+  return made(here, how, op);
 }
 
 agent_call monitor_of(const agent_place& here, const instance& what, const blueprint& how, const config::monitor& m) {
@@ -182,7 +183,7 @@ agent_call monitor_of(const agent_place& here, const instance& what, const bluep
   op.timeout = m.timeout;
   op.monitored_role = m.only_in;
   if (m.depth > 0) op.check_level = m.depth;
-  return made(here, op);
+  return made(here, how, op);
 }
 
 } // namespace troupe::resource

@@ -56,7 +56,8 @@ void give_pictures(executor_actor* self) {
 void glance_in_time(executor_actor* self) {
   auto& state = self->state;
   if (state.view->here() != standing::active || !state.view->has_looked()) return;
-  if (state.rounds.due(env::now_of(self))) state.view->glance_at_all();
+  // Units are watched (executor_systemd.cpp). The rare rounds find a part that the watch does not know.
+  if (state.rounds.due(env::now_of(self))) state.view->glance_at_all(!state.env->has_systemd || state.rounds.are_rare());
   state.alarm.set(self, state.rounds.next_deadline());
 }
 
@@ -176,6 +177,8 @@ void settle(executor_actor* self) {
   send_report(self);
   ask_for_contact(self);
   look_at_units(self);
+  watch_systemd(self);
+  self->state.duplicates.drop_outdated(*self->state.view, env::now_of(self));
   self->state.alarm.set(self, self->state.reports->next_deadline());
 }
 
@@ -241,6 +244,8 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](happened& h) {
         note(self, h);
+        if (auto* done = std::get_if<command::act_done>(&h.item)) on_action_ended(self, *done);
+        if (auto* probe = std::get_if<command::probed>(&h.item)) on_probe_ended(self, *probe);
         if (self->state.report_filter && !self->state.report_filter(h)) return then();
         self->state.reports->add(h.session, std::move(h.item));
         then();
@@ -258,6 +263,8 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       [=](const launch_tested& l) { self->state.host.test_ended(host_fault_in(l.how), env::now_of(self)), then(); },
       [=](const launch_failed& l) { self->state.host.launch_failed(l.error, env::now_of(self)), then(); },
       [=](const units_shown& u) { on_units_shown(self, u); },
+      [=](const units_listed& u) { on_units_listed(self, u), then(); },
+      [=](const order_copy_ended& o) { on_order_copy_ended(self, o), then(); },
       [=](env::wake w) {
         if (!self->state.alarm.rang(w)) return;
         if (std::holds_alternative<starting>(self->state.mode)) look_for_leftovers(self);
@@ -276,7 +283,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](debug_output& d) { self->state.debug_starts.add(std::move(d)); },
       [=](ask_debug_outputs) { return self->state.debug_starts; },
-      [=](ask_boot_units) { return told_of_units(self); },
+      [=](ask_boot_units a) { return told_of_units(self, a.refresh); },
   };
 }
 

@@ -25,6 +25,7 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/debug_output.hpp"
+#include "actors/resource/duplicates.hpp"
 #include "actors/resource/glances.hpp"
 #include "actors/resource/host_watch.hpp"
 #include "actors/resource/local_stop.hpp"
@@ -33,6 +34,9 @@
 #include "actors/resource/resource_actor.hpp"
 #include "actors/resource/turnstile.hpp"
 #include "agents/systemd/boot_units.hpp"
+#include "agents/systemd/shutdown_order.hpp"
+#include "agents/systemd/triggers.hpp"
+#include "agents/systemd/unit_watch.hpp"
 #include "conf/timers.hpp"
 
 namespace troupe::resource {
@@ -65,7 +69,7 @@ inline constexpr duration list_again = std::chrono::seconds{1};
 
 // Whether systemd starts at boot what the cluster manages (agents/systemd/boot_units.hpp). It is asked once after a join
 // and after a change of the configuration, when nothing is left to be probed; and again when an operator is told of
-// something found, so that he sees what he has mended.
+// something found, so that he sees what he has mended. A second call asks about the triggers of those units.
 struct unit_look {
   bool under_way = false;
   session_id session; // of the last one
@@ -73,6 +77,22 @@ struct unit_look {
   instant at{};
   std::uint64_t number = 0;
   std::vector<agents::systemd::unit_guess> asked, found;
+  struct trigger_of {
+    resource_name resource;
+    agents::systemd::unit_state unit;
+    agents::systemd::trigger trigger;
+  };
+  std::vector<trigger_of> asked_triggers, risky_triggers;
+  bool outdated = false; // a trigger has become active since
+};
+
+// See executor_systemd.cpp.
+struct systemd_upkeep {
+  instant next{};
+  agents::systemd::unit_watch watch;
+  bool listing = false;
+  bool orders_due = false; // a resource was started or found running
+  std::optional<agents::systemd::order_copy> order_copy;
 };
 inline constexpr const char* unit_looks = "units::boot"; // their slice; no resource is called so
 inline constexpr duration unit_look_timeout = std::chrono::seconds{20};
@@ -139,6 +159,8 @@ struct executor_state {
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
   unit_look units;
+  systemd_upkeep systemd;
+  resource::duplicates duplicates;
   glances rounds;
   stray_sweep strays;
   debug_outputs debug_starts;
@@ -179,6 +201,23 @@ void watch_host(executor_actor* self);
 // executor_units.cpp
 void look_at_units(executor_actor* self); // if that is due
 void on_units_shown(executor_actor* self, const units_shown& told);
-boot_units told_of_units(executor_actor* self);
+boot_units told_of_units(executor_actor* self, bool refresh);
+void note_duplicate(executor_actor* self, const command::probed& probe);
+
+// executor_systemd.cpp
+void run_for_systemd(executor_actor* self, agents::command call, agents::processes::done on_end);
+void watch_systemd(executor_actor* self); // if that is due
+void on_action_ended(executor_actor* self, const command::act_done& done);
+void on_probe_ended(executor_actor* self, const command::probed& probe);
+void on_units_listed(executor_actor* self, const units_listed& told);
+void on_order_copy_ended(executor_actor* self, const order_copy_ended& told);
+
+// A callback for any thread, which sends its argument to the executor as a Message.
+template <class Message>
+auto reply_to(executor_actor* self) {
+  return [here = caf::actor_cast<caf::actor_addr>(self)](auto answer) {
+    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(answer)});
+  };
+}
 
 } // namespace troupe::resource

@@ -3,13 +3,6 @@
 
 namespace troupe::resource {
 
-template <class Message>
-static auto reply_to(executor_actor* self) {
-  return [here = caf::actor_cast<caf::actor_addr>(self)](auto answer) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(answer)});
-  };
-}
-
 void sample_load(executor_actor* self) {
   auto& state = self->state;
   auto holders = state.turns->begin_sample(env::now_of(self));

@@ -28,6 +28,7 @@ public:
     next_ = now + pause_;
     return begun;
   }
+  [[nodiscard]] bool are_rare() const { return pause_ == longest_glance_pause; }
   [[nodiscard]] std::optional<instant> next_deadline() const { return next_; }
 
 private:

@@ -43,9 +43,10 @@ void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcom
   probe_is_done(v.found, v.exit_code, out);
 }
 
-void lifecycle::judge(const calling&, const glance_job&, const agents::outcome& how, instant, effects& out) {
+void lifecycle::judge(const calling& c, const glance_job&, const agents::outcome& how, instant, effects& out) {
   glanced_ = true;
   auto v = of_probe(how);
+  if (c.call.unit && c.call.unit->runs_in_part()) v = {finding::started, 0};
   if (v.found == finding::started || v.found == finding::promoted)
     out.push_back(tell{command::probed{what_.resource, what_.ordinal, v.found, v.exit_code}});
 }
@@ -125,7 +126,7 @@ void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome
 // There are agents that do not stop what is promoted.
 void lifecycle::judge(const calling& c, const lone_job& j, const agents::outcome& how, instant now, effects& out) {
   if (j.looks) {
-    auto found = of_probe(how).found;
+    auto found = c.call.unit && c.call.unit->runs_in_part() ? finding::started : of_probe(how).found;
     if (found == finding::started || found == finding::promoted)
       return begin(lone_job{found == finding::promoted}, now, out);
     lone_.reset();

@@ -70,7 +70,7 @@ std::optional<agents::outcome> lifecycle::checked_answer_of(calling& c, const ag
 // systemd may have restarted the unit while the check ran. Returns the failure if there is no unit to read.
 std::optional<agents::outcome> lifecycle::read_unit_again(calling& c, agents::exited failure, instant now) {
   if (!c.call.unit || !c.health || !wanted_.how) return failure;
-  c.call.unit.emplace(agents::systemd::action::monitor, wanted_.how->definition->agent.type);
+  c.call.unit.emplace(agents::systemd::action::monitor, wanted_.how->definition->agent.type, wanted_.how->units);
   c.scope = scope_of(c.what);
   c.until = std::max(c.until, now + c.health->check.timeout); // the check may have used the monitor's time
   c.health->failure = std::move(failure);

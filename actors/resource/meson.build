@@ -4,6 +4,7 @@ core_sources += files(
   'call_details.cpp',
   'calls.cpp',
   'checks.cpp',
+  'duplicates.cpp',
   'effect_text.cpp',
   'host_watch.cpp',
   'lifecycle.cpp',
@@ -23,6 +24,7 @@ actor_sources += files(
   'executor_addresses.cpp',
   'executor_host.cpp',
   'executor_modes.cpp',
+  'executor_systemd.cpp',
   'resource_actor.cpp',
 )
 console_sources += files('executor_units.cpp')

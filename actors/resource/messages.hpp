@@ -111,6 +111,12 @@ struct launch_tested { // to the executor
 struct units_shown { // to the executor: what systemd does at boot
   agents::outcome how;
 };
+struct units_listed { // to the executor: the watched units that are active
+  agents::outcome how;
+};
+struct order_copy_ended { // to the executor: one program of agents::systemd::order_copy
+  agents::outcome how;
+};
 
 // --- for the console ---
 struct ask_resource {}; // to an instance's actor; answered with resource_activity
@@ -139,9 +145,11 @@ struct executor_activity {
   bool holds = true; // something that may run, as far as is known
 };
 
-struct ask_boot_units {}; // answered with boot_units
+struct ask_boot_units { // answered with boot_units
+  bool refresh = true;  // ask systemd again whether the findings still apply
+};
 struct boot_units {
-  std::vector<console::finding> findings; // units that systemd starts at boot, although the cluster manages them
+  std::vector<console::finding> findings; // about what can start resources outside the cluster, or has done so
 };
 
 } // namespace troupe::resource
@@ -176,5 +184,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::load_sampled)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::launch_tested)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::launch_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::units_shown)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::units_listed)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::order_copy_ended)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_boot_units)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::boot_units)

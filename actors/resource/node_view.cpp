@@ -9,6 +9,7 @@
 #include "actors/cluster/storage_access.hpp"
 #include "actors/resource/lone_stop.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "agents/systemd/boot_units.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "messages/level.hpp"
@@ -40,6 +41,7 @@ void node_view::take(const cluster::state& whole) {
   present_.clear();
   rounds_.clear();
   secret_copies_.clear();
+  running_elsewhere_.clear();
   cluster::for_each_followed_row(whole, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = whole.index();
   all_dirty_ = true;
@@ -64,6 +66,7 @@ void node_view::take(const cluster::delta& news) {
 void node_view::session_is(session_id ours) {
   if (session_ == ours) return;
   session_ = ours;
+  first_probes_ = true;
   all_dirty_ = true;
 }
 
@@ -82,7 +85,14 @@ void node_view::row(const cluster::row_change<cluster::configuration_key>& c) {
   model_ = c.now->model;
   std::erase_if(failed_, [this](auto& name) { return !configuration_->resources.contains(name); });
   unsought_ = config::never_on(configuration_->value, self_);
+  find_units();
   all_dirty_ = true;
+}
+
+// An equal set keeps its identity, so that no picture changes.
+void node_view::find_units() {
+  auto all = agents::systemd::units_of(configuration());
+  if (!units_ || *units_ != all) units_ = std::make_shared<const std::set<std::string>>(std::move(all));
 }
 
 void node_view::row(const cluster::row_change<cluster::kept_version_key>& c) {
@@ -158,6 +168,10 @@ void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
 }
 
 void node_view::handed_over(const cluster::row_change<cluster::holder_key>& c) {
+  if (c.now && cluster::runs_well(c.now->value) && !c.now->value.open)
+    running_elsewhere_.emplace(c.key.resource, c.key.node);
+  else
+    running_elsewhere_.erase({c.key.resource, c.key.node});
   if (auto* h = c.now ? nullptr : held({c.key.resource, 0}); h && cluster::arrives(*h))
     comes_from_.try_emplace(c.key.resource, c.key.node);
   bool arrives = c.now && cluster::arrives(c.now->value) && !c.now->value.open; // not where it is being stopped
@@ -222,18 +236,41 @@ void node_view::row(const cluster::row_change<cluster::storage_key>& c) {
 
 void node_view::row(const cluster::row_change<cluster::cleanup_key>& c) {
   if (!c.now) return;
+  last_cleanup_ = c.now->value;
   if (c.now->value.resource.empty())
     glance_at_all();
   else
     unglanced_.insert(c.now->value.resource);
 }
 
-void node_view::glance_at_all() {
+void node_view::glance_at_all(bool with_units) {
   if (!configuration_) return;
-  for (auto& [name, standing] : configuration_->resources) unglanced_.insert(name);
+  for (const auto& r : configuration().resources)
+    if (with_units || r.agent.standard != "systemd") unglanced_.insert(r.name);
+}
+
+// While the last picture still asks for a glance, another request would be the same picture.
+void node_view::glance_now(const resource_name& resource) {
+  const auto told = last_.find({resource, 0});
+  if (!is_worth_a_glance(resource) || (told != last_.end() && told->second.glance)) return;
+  suspected_.insert(resource);
+  dirty_.insert({resource, 0});
+}
+
+std::vector<node_name> node_view::duplicated_on(const instance& found) const {
+  const auto& name = found.resource;
+  const auto configured = configuration_->resources.find(name);
+  if (configured == configuration_->resources.end() || held(found) || maintained(name)) return {};
+  if (!definitions_.at({name, configured->second.defined_at})->managed) return {};
+  if (pending_.contains(name) && !first_probes_) return {};
+  std::vector<node_name> out;
+  for (auto at = running_elsewhere_.lower_bound({name, {}}); at != running_elsewhere_.end() && at->first == name; ++at)
+    if (present_.contains(at->second) && !maintenance_.contains(at->second.text)) out.push_back(at->second);
+  return out.size() >= configured->second.may.max ? out : std::vector<node_name>{};
 }
 
 void node_view::rests(const instance& what) {
+  if (what.ordinal == 0 && suspected_.erase(what.resource) > 0) dirty_.insert(what);
   if (what != instance{glanced_at_, 0}) return;
   dirty_.insert({std::exchange(glanced_at_, {}), 0});
 }
@@ -264,6 +301,8 @@ bool node_view::is_worth_a_glance(const resource_name& resource) const {
 // The same one twice in a row would be the same picture: it waits until its glance is known to be over. A round goes
 // on behind the last one: cleanups that follow one another would else never let it come to the end of the alphabet.
 void node_view::choose_glance() {
+  for (const auto& name : std::set(suspected_))
+    if (!is_worth_a_glance(name)) rests({name, 0});
   if (!glanced_at_.empty() && !is_worth_a_glance(glanced_at_)) rests({glanced_at_, 0});
   auto next = unglanced_.upper_bound(last_glanced_at_);
   for (auto left = unglanced_.size(); glanced_at_.empty() && left > 0; --left) {
@@ -372,6 +411,7 @@ std::optional<blueprint> node_view::blueprint_of(const instance& what, const clu
   TROUPE_ASSERT(found != definitions_.end(), "a definition lives as long as somebody refers to it");
   bool told = notifies(*found->second, model_.get());
   blueprint out{defined_at, found->second, copies_of(*found->second, configured), told};
+  if (out.definition->agent.standard == "systemd") out.units = units_;
   if (out.definition->check && configuration_)
     for (const auto& n : configuration().nodes)
       if (n.name == self_ && !n.addresses.empty()) out.address = n.addresses.front().host;
@@ -438,7 +478,7 @@ wanted node_view::want(const instance& what) const {
   out.probe = not_probed && !is_being_let_in();
   if (auto again = asked_again_.find(what.resource); again != asked_again_.end()) out.looked = again->second;
   out.soon = out.probe && to_run(what.resource) && !kept_down_->contains(what.resource);
-  out.glance = what == instance{glanced_at_, 0};
+  out.glance = what.ordinal == 0 && (what.resource == glanced_at_ || suspected_.contains(what.resource));
   out.how = blueprint_of(what, h);
   out.level = level_;
   bool lacks_secret = out.how && awaits_secret(*out.how->definition);
@@ -483,6 +523,7 @@ std::vector<picture> node_view::changes() {
   find_kept_down();
   if (all_dirty_) dirty_ = known();
   all_dirty_ = false;
+  if (here() == standing::active && has_looked()) first_probes_ = false;
   find_asked_again();
   choose_glance();
   std::vector<picture> out;

@@ -53,7 +53,9 @@ public:
 
   // One after the other, each resource that is neither held here nor to be is glanced at (glances.hpp); a cleanup asks
   // for the same.
-  void glance_at_all();
+  void glance_at_all(bool with_units = true);
+  void glance_now(const resource_name& resource); // beside such a round, because something suggests that it runs
+  [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
   void rests(const instance& what); // if it was glanced at, that is over
 
   // What probes have found was reported, in the command `at`. One slot of the log may hold that report and the next
@@ -93,6 +95,12 @@ public:
   [[nodiscard]] std::int32_t priority_of(const resource_name& r) const;
   [[nodiscard]] bool has_looked() const { return pending_.empty(); } // for all that may be here
 
+  // This node has just found the resource running. Returns the other nodes that run it, if that is one instance too
+  // many. Empty also where the state may be out of date, as during and after maintenance.
+  [[nodiscard]] std::vector<node_name> duplicated_on(const instance& found) const;
+  [[nodiscard]] const std::optional<cluster::last_cleanup>& last_cleanup() const { return last_cleanup_; }
+  [[nodiscard]] const agents::systemd::resource_units& units() const { return units_; }
+
 private:
   void row(const cluster::row_change<cluster::configuration_key>& c);
   void row(const cluster::row_change<cluster::kept_version_key>& c);
@@ -123,8 +131,8 @@ private:
   [[nodiscard]] bool to_run(const resource_name& resource) const;
   [[nodiscard]] bool is_leaving(const instance& what, const cluster::holder& h) const;
   [[nodiscard]] std::optional<blueprint> reload_for(const instance& what, const cluster::holder& h) const;
-  [[nodiscard]] bool is_worth_a_glance(const resource_name& resource) const;
   void choose_glance();
+  void find_units();
   void find_asked_again();
   void find_awaited_secrets();
   void find_kept_down();
@@ -173,6 +181,11 @@ private:
   std::set<resource_name> unglanced_; // of this round
   resource_name glanced_at_;          // just now; empty: none
   resource_name last_glanced_at_;
+  std::set<resource_name> suspected_; // see glance_now()
+  agents::systemd::resource_units units_;
+  std::set<std::pair<resource_name, node_name>> running_elsewhere_;
+  std::optional<cluster::last_cleanup> last_cleanup_;
+  bool first_probes_ = true; // those of this session's join are not finished
 
   std::map<instance, wanted> last_; // as told; without those of which nothing is wanted
   std::set<instance> dirty_;

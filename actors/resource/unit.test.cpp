@@ -36,7 +36,7 @@ TEST_CASE("a start: several programs within one time, and one turn") {
   b.now += 1s;
   CHECK(b.ends(shown("inactive")) == "run 12 -D");
   CHECK(b.ends(exit_of(0)) == "run 12 show");
-  CHECK(b.ends(shown("inactive")) == "run 12 --no-ask-password");
+  CHECK(b.ends(shown("inactive")) == "run 12 start");
   CHECK(b.last_call.arguments.back() == "postgresql.service");
   CHECK(b.last_call.timeout == 59s);
   CHECK(b.ends(exit_of(0)) == "run 12 show");

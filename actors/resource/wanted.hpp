@@ -6,6 +6,7 @@
 // an act that was withdrawn further down the log.
 #pragma once
 
+#include "agents/systemd/unit_family.hpp"
 #include "messages/command/records.hpp"
 #include "messages/level.hpp"
 
@@ -33,6 +34,7 @@ struct blueprint {
   std::optional<cluster::allowance> copies;           // set: one of several alike
   bool notify = false;                                // its instances are told of what is done to the others
   std::string address{};                              // this node's first IP address, if there is a health check
+  agents::systemd::resource_units units{};            // only for a unit; compared by identity
   bool operator==(const blueprint&) const = default;
 };
 

@@ -1,7 +1,6 @@
 #include "agents/systemd/boot_units.hpp"
 
-#include "agents/systemd/operation.hpp"
-#include "agents/systemd/unit.hpp"
+#include "agents/systemd/commands.hpp"
 
 #include <algorithm>
 #include <array>
@@ -73,7 +72,7 @@ std::string_view unit_in(std::string_view parameter, std::string_view value) {
 bool is_name(std::string_view text) {
   auto fits = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           std::string_view("_-.@").find(c) != std::string_view::npos;
+           std::string_view("_-.@\\").find(c) != std::string_view::npos;
   };
   return !text.empty() && text.front() != '-' && text.size() < 200 && std::all_of(text.begin(), text.end(), fits);
 }
@@ -122,9 +121,17 @@ std::vector<unit_guess> units_like(const config::cluster& c) {
   return out;
 }
 
+std::set<std::string> units_of(const config::cluster& c) {
+  std::set<std::string> out;
+  for (const auto& r : c.resources)
+    if (r.agent.standard == "systemd") out.insert(unit_name(r.agent.type));
+  return out;
+}
+
 command ask_boot(const std::vector<unit_guess>& guesses) {
-  auto call = show("");
-  call.arguments = {systemctl, "show", "--property=Id,UnitFileState,WantedBy", "--"};
+  auto call = program(
+      {systemctl, "show",
+       "--property=Id,UnitFileState,WantedBy,ActiveState,TriggeredBy,UpheldBy,ConsistsOf,BoundBy,Triggers", "--"});
   for (const auto& g : guesses) call.arguments.push_back(g.unit);
   return call;
 }

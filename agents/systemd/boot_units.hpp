@@ -9,6 +9,7 @@
 #include "agents/processes.hpp"
 #include "messages/config/config.hpp"
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,8 +26,9 @@ struct unit_guess {
 };
 std::vector<unit_guess> units_like(const config::resource& r);
 std::vector<unit_guess> units_like(const config::cluster& c); // at most max_asked_units
+std::set<std::string> units_of(const config::cluster& c);     // of the resources that are units
 
-// One call that says of all of them what systemd does at boot.
+// One call that says of all of them what systemd does at boot, and which units are related to them.
 command ask_boot(const std::vector<unit_guess>& guesses);
 // Those that it starts then, under their real names and each once for a resource: `mysql` may be an alias.
 std::vector<unit_guess> started_at_boot(const std::vector<unit_guess>& guesses, std::string_view shown);

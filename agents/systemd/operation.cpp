@@ -3,6 +3,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/output_tail.hpp"
+#include "agents/systemd/shutdown_order.hpp"
 #include "agents/text.hpp"
 
 #include <algorithm>
@@ -11,12 +12,6 @@
 namespace troupe::agents::systemd {
 
 namespace operation_detail {
-
-const std::map<std::string, std::string> plain{{"LC_ALL", "C"}, {"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}};
-
-command program(std::vector<std::string> arguments, std::string input = {}) {
-  return {std::move(arguments), plain, std::move(input), {}, {}};
-}
 
 exited as_agent(ocf::code code, const std::string& reason = {}) {
   auto line = reason.empty() ? reason : std::string(ocf::exit_reason_prefix) + reason + "\n";
@@ -28,75 +23,102 @@ std::string words_of(const exited& said) {
   return sentence(std::string_view(said.error_output).substr(0, said.error_output.find("\nSee \"systemctl")));
 }
 
+// Without systemd's own messages about the unit. Two lines, because many programs print a summary after the cause.
+command read_own_output(const std::string& unit, const std::string& since) {
+  const auto seconds = std::chrono::ceil<std::chrono::seconds>(journal_timeout).count();
+  auto out = program({"/usr/bin/timeout", std::to_string(seconds), "/usr/bin/journalctl", "--since=" + since,
+                      "--lines=2", "--reverse", "--output=cat", "--quiet", "--no-pager", "_SYSTEMD_UNIT=" + unit});
+  out.output_is_prose = true;
+  return out;
+}
+
+// The newest line comes first in `printed`, and last in the result.
+std::string error_in(std::string_view printed) {
+  const auto end = std::min(printed.find('\n'), printed.size());
+  const auto last = headline(printed.substr(0, end)), before = headline(printed.substr(end));
+  if (before.empty() || before.size() + last.size() > max_quoted_error) return last;
+  return last.empty() ? before : before + "; " + last;
+}
+
+bool must_stop(const unit_family::member& m) {
+  return !holds_others(m.name) && !is_down(m.state);
+}
+
 } // namespace operation_detail
 
 using namespace operation_detail;
 
-command show(const std::vector<std::string>& units) {
-  std::vector<std::string> all{systemctl, "show", asked_properties};
-  all.insert(all.end(), units.begin(), units.end());
-  return program(std::move(all));
-}
-
-command show(const std::string& unit) {
-  return show(std::vector{unit});
-}
-
 const std::vector<operation::step>& operation::steps() const {
   using enum step;
-  static const std::vector<step> start{look, place, compare, reload, act, judge},
-      stop{look, act, judge, remove, compare, reload},
-      monitor{judge, place, reload}; // NeedDaemonReload misses a new drop-in directory of a loaded unit
+  // NeedDaemonReload misses a new drop-in directory of a loaded unit, so a `place` after `judge` is not compared.
+  static const std::vector<step> start{look, place, compare, reload, act, judge, place, reload},
+      stop{look, act, judge, remove, compare, reload}, monitor{judge, place, reload};
   return what_ == action::start ? start : what_ == action::stop ? stop : monitor;
 }
 
 std::string operation::drop_in() const {
-  return "/run/systemd/system/" + unit_ + ".d/" + drop_in_name;
+  return "/run/systemd/system/" + unit() + ".d/" + drop_in_name;
+}
+
+command operation::place_drop_in() const {
+  auto text = std::string("# The cluster runs this unit; trouped removes this file when it stops it.\n") +
+              "[Unit]\nBefore=" + daemon_unit + "\n";
+  if (unit().ends_with(".service")) text += "[Service]\nRestart=no\n";
+  return install_file(drop_in(), std::move(text));
 }
 
 // The unit first. Whether systemd stops the daemon matters to an order that is about to be given.
 std::vector<std::string> operation::asked() const {
-  std::vector<std::string> all{unit_};
-  if (now() == step::compare) return all;
-  all.insert(all.end(), parts_.begin(), parts_.end());
+  if (now() == step::compare) return {unit()};
+  auto all = units_.names();
   if (what_ == action::stop && now() == step::look) all.emplace_back(daemon_unit);
   return all;
 }
 
+// Triggers first: systemd refuses to start the socket of a service that runs.
+// No --no-ask-password: without a terminal it is not needed, and the word after it would be masked as a password.
+command operation::order_to_start() const {
+  std::vector<std::string> all{systemctl, "start"};
+  for (const auto& m : units_.members())
+    if ((m.is == relation::trigger || lists(units_.state().triggered_by, m.name)) && is_enabled(m.state))
+      all.push_back(m.name);
+  all.push_back(unit());
+  return program(std::move(all));
+}
+
+// Triggers first, so that none starts the unit again.
 command operation::order_to_stop() const {
-  std::vector<std::string> all{"/usr/bin/timeout", std::to_string(order_again.count()), systemctl, "--no-ask-password",
-                               "stop"};
+  std::vector<std::string> all{"/usr/bin/timeout", std::to_string(order_again.count()), systemctl, "stop"};
   if (daemon_ends_) all.emplace_back("--job-mode=ignore-dependencies");
-  all.push_back(unit_);
-  all.insert(all.end(), up_.begin(), up_.end());
+  for (const auto& m : units_.members())
+    if (must_stop(m) && starts_others(m.name)) all.push_back(m.name);
+  all.push_back(unit());
+  for (const auto& m : units_.members())
+    if (must_stop(m) && !starts_others(m.name)) all.push_back(m.name);
   return program(std::move(all));
 }
 
 command operation::read_journal() const {
-  auto out = program({"/usr/bin/journalctl", "--unit=" + unit_, "--lines=" + std::to_string(max_tail_lines), "--boot",
+  auto out = program({"/usr/bin/journalctl", "--unit=" + unit(), "--lines=" + std::to_string(max_tail_lines), "--boot",
                       "--output=cat", "--quiet", "--no-pager"});
+  if (const auto* part = units_.broken_part()) out.arguments.push_back("--unit=" + part->name);
   out.timeout = journal_timeout;
   out.output_is_prose = true;
   return out;
 }
 
 command operation::next() const {
+  if (failure_) return read_own_output(failure_->unit, failure_->since);
   switch (now()) {
-  case step::place: {
-    auto text = std::string("# The cluster runs this unit; trouped removes this file when it stops it.\n") +
-                "[Unit]\nBefore=" + daemon_unit + "\n";
-    if (unit_.ends_with(".service")) text += "[Service]\nRestart=no\n";
-    return program({"/usr/bin/install", "-D", "-m", "644", "/dev/stdin", drop_in()}, text);
-  }
+  case step::place: return drop_ins_.back();
   case step::remove: return program({"/usr/bin/rm", "-f", drop_in()});
-  case step::reload: return program({systemctl, "daemon-reload"});
-  case step::act:
-    return what_ == action::start ? program({systemctl, "--no-ask-password", "start", unit_}) : order_to_stop();
+  case step::reload: return reload_systemd();
+  case step::act: return what_ == action::start ? order_to_start() : order_to_stop();
   case step::look:
   case step::compare:
   case step::judge: break;
   }
-  return show(asked());
+  return show(asked(), what_ == action::stop ? nullptr : health_properties);
 }
 
 std::optional<outcome> operation::went_on() {
@@ -111,6 +133,7 @@ std::optional<outcome> operation::wait(std::string why) {
 
 std::optional<outcome> operation::ended(const outcome& how) {
   pause_ = false;
+  if (failure_) return with_own_error(how);
   const auto* said = std::get_if<exited>(&how);
   if (answer_ && (!said || said->timed_out)) return answer_;
   if (!said) return how;
@@ -127,6 +150,9 @@ std::optional<outcome> operation::ended(const outcome& how) {
     break;
   case step::act: words_ = words_of(*said); break;
   case step::place:
+    drop_ins_.pop_back();
+    if (!drop_ins_.empty()) return {};
+    [[fallthrough]];
   case step::reload:
     if (said->status != 0 && !answer_) return as_agent(ocf::code::generic, words_of(*said));
     break;
@@ -137,56 +163,53 @@ std::optional<outcome> operation::ended(const outcome& how) {
 
 std::optional<outcome> operation::looked(const exited& said) {
   auto all = read_states(said.output);
-  groups_.clear();
-  for (const auto& s : all)
-    if (!s.group.empty()) groups_.push_back(s.group);
-  invocations_.clear();
-  for (const auto& s : all)
-    if (!is_down(s)) invocations_ += s.invocation;
+  // A unit with too many parts for one answer is judged alone, but is never taken for stopped that way.
+  const bool alone = said.output_cut && what_ != action::stop && all.size() > 1 &&
+                     (now() == step::look || what_is(all.front()) == found::running);
+  if (alone) units_.forget_members(), all.resize(1);
   if (all.size() != asked().size() || what_is(all.front()) == found::unknown)
     return wait("systemd does not respond: " + words_of(said));
-  if (what_ == action::stop) return now() == step::look ? before_stop(all) : after_stop(all);
-  const auto& unit = all.front();
-  awaited_.clear();
-  if (now() == step::look) return unit.load == "not-found" ? judged(all) : went_on();
-  if (what_is(unit) == found::on_its_way) return wait(unit_ + " is " + text_of(unit));
-  bool by_its_parts = is_down(unit) || unit.sub == "exited"; // else it has a process of its own, which counts
-  if (by_its_parts && learn_parts(all)) return {};
-  if (!adopts_ || !unit.lacks_drop_in || what_is(unit) != found::running) return judged(all);
-  answer_ = judged(all);
-  return went_on();
-}
-
-// True: there are some that have not been asked of yet.
-bool operation::learn_parts(const std::vector<unit_state>& all) {
-  auto known = parts_.size();
-  auto learn = [&](const std::vector<std::string>& names) {
-    for (const auto& name : names) {
-      bool is_new = name != unit_ && name != daemon_unit && std::ranges::find(parts_, name) == parts_.end();
-      if (is_new && parts_.size() < max_parts) parts_.push_back(name);
-    }
-  };
-  for (const auto& s : all) {
-    learn(s.parts);
-    if (what_ == action::stop) learn(s.needed_by);
+  if (what_ == action::stop && now() == step::look) {
+    daemon_ends_ = all.back().active == "deactivating" || all.back().job;
+    all.pop_back();
   }
-  return parts_.size() > known;
+  units_.take(std::move(all));
+  note_processes();
+  const auto farthest = what_ == action::stop ? relation::dependent
+                        : now() == step::look ? relation::trigger
+                                              : relation::triggered;
+  if (!alone && units_.learn(farthest)) return {};
+  if (what_ == action::stop) return now() == step::look ? before_stop() : after_stop();
+  awaited_.clear();
+  return now() == step::look ? before_start() : judge();
 }
 
-std::optional<outcome> operation::before_stop(const std::vector<unit_state>& all) {
-  const auto& daemon = all.back();
-  daemon_ends_ = daemon.active == "deactivating" || daemon.job;
-  if (learn_parts(std::vector<unit_state>(all.begin(), all.end() - 1))) return {};
-  up_.clear();
-  for (std::size_t i = 0; i < parts_.size(); ++i)
-    if (counts(parts_[i]) && !is_down(all[i + 1])) up_.push_back(parts_[i]);
-  awaited_ = still_up(all).value_or("");
+// The job of a timer comes and goes, which says nothing about the timer.
+void operation::note_processes() {
+  groups_.clear();
+  invocations_.clear();
+  auto note = [&](const unit_state& s) {
+    if (!s.group.empty()) groups_.push_back(s.group);
+    if (!is_down(s)) invocations_ += s.invocation;
+  };
+  note(units_.state());
+  for (const auto& m : units_.members())
+    if (m.is == relation::part) note(m.state);
+}
+
+std::optional<outcome> operation::before_start() {
+  if (units_.state().load == "not-found") return as_agent(ocf::code::installed, reason() + " on this node");
+  drop_ins_ = {place_drop_in()};
   return went_on();
 }
 
-std::optional<outcome> operation::after_stop(const std::vector<unit_state>& all) {
-  if (learn_parts(all)) return {};
-  if (auto up = still_up(all)) {
+std::optional<outcome> operation::before_stop() {
+  awaited_ = still_up().value_or("");
+  return went_on();
+}
+
+std::optional<outcome> operation::after_stop() {
+  if (auto up = still_up()) {
     at_ = 0;
     return wait(std::move(*up));
   }
@@ -194,52 +217,63 @@ std::optional<outcome> operation::after_stop(const std::vector<unit_state>& all)
   return went_on();
 }
 
-// Whoever looks wants to know what runs. Whoever stops must not leave what may start it again: docker.socket is part of
-// docker.service.
-bool operation::counts(std::string_view part) const {
-  return !holds_others(part) && (what_ == action::stop || !starts_others(part));
-}
-
-// What runs, or may, in words: the unit itself, or what it stands for.
-std::optional<std::string> operation::still_up(const std::vector<unit_state>& all) const {
-  if (!is_down(all.front())) return reason(all.front());
-  for (std::size_t i = 0; i < parts_.size(); ++i)
-    if (counts(parts_[i]) && !is_down(all[i + 1]))
-      return unit_ + " is " + text_of(all.front()) + ", but " + parts_[i] + " is " + text_of(all[i + 1]);
-  if (parts_.size() >= max_parts) return unit_ + " has too many dependent units to check";
+// What a stop still waits for, in words.
+std::optional<std::string> operation::still_up() const {
+  if (!is_down(units_.state())) return reason();
+  for (const auto& m : units_.members())
+    if (must_stop(m)) return but(m);
+  if (units_.members().size() >= max_parts) return unit() + " has too many dependent units to check";
   return {};
 }
 
-std::string operation::reason(const unit_state& s) const {
-  if (what_ == action::start && what_is(s) == found::failed)
-    return unit_ + " failed to start (" + failure_cause(s) + "); see `journalctl -u " + unit_ + "`";
-  return unit_ + " is " + text_of(s) + (words_.empty() ? "" : "; " + words_);
+std::string operation::reason() const {
+  return unit() + " is " + text_of(units_.state()) + (words_.empty() ? "" : "; " + words_);
 }
 
-// Runs, but has no process of its own, and of what it stands for nothing runs, because it has failed.
-std::optional<std::string> operation::hollow(const std::vector<unit_state>& all) const {
-  std::optional<std::string> why;
-  for (std::size_t i = 0; i < parts_.size(); ++i) {
-    const auto& part = all[i + 1];
-    if (!counts(parts_[i])) continue;
-    if (!is_down(part)) return {};
-    if (what_is(part) == found::failed)
-      why = unit_ + " is " + text_of(all.front()) + ", but " + parts_[i] + " is " + text_of(part);
-  }
-  return why;
+std::string operation::but(const unit_family::member& m) const {
+  return unit() + " is " + text_of(units_.state()) + ", but " + m.name + " is " + text_of(m.state);
 }
 
-outcome operation::judged(const std::vector<unit_state>& all) const {
-  const auto& s = all.front();
+std::optional<outcome> operation::judge() {
+  const auto& s = units_.state();
+  if (what_is(s) == found::on_its_way) return wait(unit() + " is " + text_of(s));
   if (what_is(s) == found::running) {
-    auto why = hollow(all);
-    return why ? as_agent(ocf::code::generic, *why) : as_agent(ocf::code::success);
+    const auto* part = units_.broken_part();
+    return part != nullptr ? fail(but(*part), part->name, part->state) : secure();
   }
-  if (s.load == "not-found") return as_agent(ocf::code::installed, reason(s) + " on this node");
-  if (what_ == action::start) return as_agent(ocf::code::generic, reason(s));
-  if (auto up = is_down(s) ? still_up(all) : std::nullopt) return as_agent(ocf::code::generic, *up);
-  bool rests = what_is(s) == found::stopped || (is_down(s) && what_ == action::probe);
-  return as_agent(rests ? ocf::code::not_running : ocf::code::generic, reason(s));
+  if (s.load == "not-found") return as_agent(ocf::code::installed, reason() + " on this node");
+  if (what_ == action::start && what_is(s) == found::failed)
+    return fail(unit() + " failed to start (" + failure_cause(s) + ")", unit(), s);
+  if (what_ == action::start) return as_agent(ocf::code::generic, reason());
+  if (runs_in_part()) return as_agent(ocf::code::generic, but(*units_.running_member()));
+  if (what_is(s) == found::stopped || (is_down(s) && what_ == action::probe))
+    return as_agent(ocf::code::not_running, reason());
+  return fail(reason(), unit(), s);
+}
+
+// The unit runs well. Installs the drop-ins that it or its members lack.
+std::optional<outcome> operation::secure() {
+  answer_ = as_agent(ocf::code::success);
+  if (!adopts_ && what_ != action::start) return answer_;
+  if (adopts_ && units_.state().lacks_drop_in) drop_ins_.push_back(place_drop_in());
+  for (const auto& m : units_.members())
+    if (m.is <= relation::triggered && !holds_others(m.name) && needs_order(m.state))
+      drop_ins_.push_back(order_before_daemon(m.name));
+  return drop_ins_.empty() ? answer_ : went_on();
+}
+
+// Only a program that has exited by itself is likely to have printed the cause last.
+std::optional<outcome> operation::fail(std::string why, const std::string& failed_unit, const unit_state& s) {
+  failure_ = {std::move(why), failed_unit, s.started_at};
+  if (what_ != action::probe && s.result == "exit-code" && !s.started_at.empty()) return {};
+  return with_own_error(exited{});
+}
+
+outcome operation::with_own_error(const outcome& journal) const {
+  const auto* said = std::get_if<exited>(&journal);
+  const auto error = said != nullptr ? error_in(said->output) : std::string();
+  const auto advice = what_ == action::start ? "; see `journalctl -u " + failure_->unit + "`" : std::string();
+  return as_agent(ocf::code::generic, headline(failure_->reason + (error.empty() ? advice : ": " + error)));
 }
 
 } // namespace troupe::agents::systemd

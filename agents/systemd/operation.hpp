@@ -11,6 +11,9 @@
 // with the unit is down: what is part of it, bound to it, or requires it. And a unit that is down while a part of it
 // runs has not stopped: a probe that said so would have the part run twice.
 //
+// A stop includes the sockets, timers and paths that could start the unit again. A start includes those of them that
+// are enabled, because the unit may rely on that. unit_family.hpp finds all related units.
+//
 // While the cluster has started a unit, a drop-in below /run says two things: systemd does not restart it, because
 // where it runs next is decided elsewhere; and at the machine's shutdown it is stopped after the daemon, which moves it
 // away. Its price: once systemd stops the daemon, the daemon's end and the unit's wait for each other. From then on our
@@ -27,22 +30,17 @@
 // by itself.
 #pragma once
 
-#include "agents/processes.hpp"
-#include "agents/systemd/unit.hpp"
+#include "agents/systemd/commands.hpp"
+#include "agents/systemd/unit_family.hpp"
 
 #include <optional>
 
 namespace troupe::agents::systemd {
 
-inline constexpr const char* systemctl = "/usr/bin/systemctl";
-inline constexpr const char* daemon_unit = "trouped.service"; // what the daemon's own unit is called
 inline constexpr duration journal_timeout = std::chrono::seconds{1};
 inline constexpr duration look_again = std::chrono::seconds{1};
 inline constexpr std::chrono::seconds order_again{10}; // a stop that has not ended within this time
-inline constexpr std::size_t max_parts = 500;          // that one unit may stand for
-
-command show(const std::string& unit);                     // its state, for read_state()
-command show(const std::vector<std::string>& units);       // for read_states()
+inline constexpr std::size_t max_quoted_error = 180;   // bytes up to which a failure quotes two lines of its unit
 
 enum class action {
   start,
@@ -53,11 +51,11 @@ enum class action {
 
 class operation {
 public:
-  operation(action what, std::string_view type)
+  operation(action what, std::string_view type, resource_units resources = {})
     : what_(what)
-    , unit_(unit_name(type)) {}
+    , units_(unit_name(type), std::move(resources)) {}
 
-  // Makes a monitor or probe install the drop-in if it finds the unit running without it.
+  // Makes a monitor or probe install the drop-ins if it finds the unit running without them.
   void adopt() { adopts_ = what_ == action::monitor || what_ == action::probe; }
 
   // What is to be run now, without its timeout.
@@ -72,40 +70,51 @@ public:
   [[nodiscard]] const std::vector<std::string>& groups() const { return groups_; }
   // Differs after the unit or one of its parts was restarted.
   [[nodiscard]] const std::string& invocations() const { return invocations_; }
+  // The unit is stopped, but a part of it runs.
+  [[nodiscard]] bool runs_in_part() const { return is_down(units_.state()) && units_.running_member() != nullptr; }
 
 private:
   enum class step { look, place, compare, reload, act, judge, remove };
   [[nodiscard]] const std::vector<step>& steps() const;
   [[nodiscard]] step now() const { return steps()[at_]; }
+  [[nodiscard]] const std::string& unit() const { return units_.name(); }
   [[nodiscard]] std::string drop_in() const;
+  [[nodiscard]] command place_drop_in() const;
   [[nodiscard]] std::vector<std::string> asked() const;
+  [[nodiscard]] command order_to_start() const;
   [[nodiscard]] command order_to_stop() const;
 
   std::optional<outcome> went_on();
   std::optional<outcome> wait(std::string why);
   std::optional<outcome> looked(const exited& said);
-  std::optional<outcome> before_stop(const std::vector<unit_state>& all);
-  std::optional<outcome> after_stop(const std::vector<unit_state>& all);
-  bool learn_parts(const std::vector<unit_state>& all);
-  [[nodiscard]] bool counts(std::string_view part) const;
-  [[nodiscard]] std::optional<std::string> still_up(const std::vector<unit_state>& all) const;
-  [[nodiscard]] std::optional<std::string> hollow(const std::vector<unit_state>& all) const;
-  [[nodiscard]] outcome judged(const std::vector<unit_state>& all) const;
-  [[nodiscard]] std::string reason(const unit_state& s) const;
+  void note_processes();
+  std::optional<outcome> before_start();
+  std::optional<outcome> before_stop();
+  std::optional<outcome> after_stop();
+  std::optional<outcome> judge();
+  std::optional<outcome> secure();
+  std::optional<outcome> fail(std::string why, const std::string& failed_unit, const unit_state& s);
+  [[nodiscard]] outcome with_own_error(const outcome& journal) const;
+  [[nodiscard]] std::optional<std::string> still_up() const;
+  [[nodiscard]] std::string reason() const;
+  [[nodiscard]] std::string but(const unit_family::member& m) const;
 
   action what_;
-  std::string unit_;
+  unit_family units_;
   std::size_t at_ = 0;
-  std::vector<std::string> parts_; // what else it stands for, as far as it is known
-  std::vector<std::string> up_;    // parts that are to be stopped by name
-  bool daemon_ends_ = false;       // systemd stops the daemon: no order may be waited for
-  std::string words_;              // systemctl's, of the start or stop
+  std::vector<command> drop_ins_; // to be installed
+  bool daemon_ends_ = false;      // systemd stops the daemon: no order may be waited for
+  std::string words_;             // systemctl's, of the start or stop
   std::vector<std::string> groups_;
   std::string invocations_;
-  std::string awaited_;            // what is waited for: the reason if the time is over
+  std::string awaited_; // what is waited for: the reason if the time is over
   bool pause_ = false;
   bool adopts_ = false;
   std::optional<outcome> answer_; // known; only the drop-in is still to be removed or installed
+  struct failure {
+    std::string reason, unit, since;
+  };
+  std::optional<failure> failure_; // known; only the unit's own error message is still to be read
 };
 
 } // namespace troupe::agents::systemd

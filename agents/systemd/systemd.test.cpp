@@ -31,8 +31,8 @@ const auto ending_daemon = unit("deactivating", "stop-sigterm", "Job=4\n");
 
 // Runs an operation against these outcomes: its programs in short words, and what came of it.
 struct play {
-  explicit play(action what, const std::string& type = "haproxy")
-    : core(what, type) {}
+  explicit play(action what, const std::string& type = "haproxy", std::set<std::string> resources = {})
+    : core(what, type, std::make_shared<const std::set<std::string>>(std::move(resources))) {}
 
   systemd::operation core;
 
@@ -43,7 +43,7 @@ struct play {
     if (name != "systemctl") return name + " " + all.back();
     std::string out;
     for (std::size_t i = 1; i < all.size(); ++i)
-      if (!all[i].starts_with("--property") && all[i] != "--no-ask-password") out += (out.empty() ? "" : " ") + all[i];
+      if (!all[i].starts_with("--property")) out += (out.empty() ? "" : " ") + all[i];
     return out;
   }
   // "-> 7 the reason"; what is run next; "..." before it if the unit is on its way.
@@ -77,6 +77,14 @@ TEST_CASE("how long systemd waits for a stop") {
   CHECK(of("1min 30.500000s") == std::chrono::milliseconds{90'500});
   CHECK(of("1d 1h") == std::nullopt);
   CHECK(of("infinity") == std::nullopt);
+  for (const auto* shown : {"TimeoutStopUSec=infinity", "TimeoutUSec=2d", "SendSIGKILL=no\nTimeoutStopUSec=5s"})
+    CHECK(systemd::read_state(shown).never_killed);
+  CHECK_FALSE(systemd::read_state("TimeoutStopUSec=5s\nSendSIGKILL=yes").never_killed);
+}
+
+TEST_CASE("names in a list may be quoted") {
+  CHECK(systemd::read_state(R"(ConsistsOf=a.service "b\\x2dc.service")").parts ==
+        std::vector<std::string>{"a.service", R"(b\x2dc.service)"});
 }
 
 TEST_CASE("a monitor: what runs, what does not, what has failed") {
@@ -304,7 +312,7 @@ TEST_CASE("a socket does not run, and is stopped all the same") {
   probe.then(down);
   CHECK(probe.then(both(down, listens)) == "-> 7 haproxy.service is inactive (dead)");
   stopped.then(both(down, daemon));
-  CHECK(stopped.then(both(both(down, listens), daemon)) == "stop haproxy.service haproxy.socket");
+  CHECK(stopped.then(both(both(down, listens), daemon)) == "stop haproxy.socket haproxy.service");
   stopped.then(exited{});
   CHECK(stopped.then(both(down, listens)) == "... show haproxy.service haproxy.socket trouped.service");
 }
@@ -323,10 +331,73 @@ TEST_CASE("a unit without a process is as healthy as what it stands for") {
   SUBCASE("nothing was to run") {
     CHECK(p.then(both(shell, unit("inactive", "dead"))) == "-> 0");
   }
-  SUBCASE("one of two has failed") {
-    auto two = unit("active", "exited", "ConsistsOf=haproxy@main.service haproxy@old.service\n");
-    p.then(both(two, failed));
-    CHECK(p.then(both(both(two, unit("active", "running")), failed)) == "-> 0");
+  SUBCASE("the one that it starts has ended") {
+    CHECK(p.then(both(shell, unit("inactive", "dead", "WantedBy=haproxy.service\nConditionResult=yes\n"))) ==
+          "-> 1 haproxy.service is active (exited), but haproxy@main.service is inactive (dead)");
+  }
+}
+
+TEST_CASE("one of two parts is down") {
+  auto verdict = [](const char* own_state, const char* active, const std::string& more) {
+    const auto two = unit("active", own_state, "ConsistsOf=a.service b.service\n");
+    play p(action::monitor);
+    p.then(two);
+    return p.then(both(both(two, unit("active", "running")), unit(active, active, more))).substr(0, 4);
+  };
+  const std::string required = "RequiredBy=haproxy.service\n", wanted = "WantedBy=haproxy.service\n";
+  const std::string ran = "ConditionResult=yes\n";
+  for (const auto* own_state : {"exited", "running"}) {
+    CHECK(verdict(own_state, "failed", "") == "-> 0"); // the unit has not started it
+    CHECK(verdict(own_state, "failed", required) == "-> 1");
+    CHECK(verdict(own_state, "failed", "RequiredBy=a.service\n") == "-> 1");
+    CHECK(verdict(own_state, "inactive", required + ran) == "-> 1");
+    CHECK(verdict(own_state, "inactive", required) == "-> 0"); // a condition has skipped it
+    CHECK(verdict(own_state, "inactive", required + ran + "Type=oneshot\n") == "-> 0");
+    CHECK(verdict(own_state, "inactive", wanted + ran) == "-> 0");
+  }
+  CHECK(verdict("exited", "failed", wanted) == "-> 1");
+  CHECK(verdict("running", "failed", wanted) == "-> 0");
+}
+
+TEST_CASE("a stop includes the unit's triggers, unless they are resources") {
+  const auto triggered = unit("active", "running", "TriggeredBy=haproxy.socket\n");
+  play p(action::stop), beside(action::stop, "haproxy", {"haproxy.socket"});
+  p.then(both(triggered, daemon));
+  CHECK(p.then(both(both(triggered, unit("active", "listening")), daemon)) == "stop haproxy.socket haproxy.service");
+  CHECK(beside.then(both(triggered, daemon)) == stop);
+}
+
+TEST_CASE("a start includes only the triggers that are enabled") {
+  const auto down = unit("inactive", "dead"), triggered = unit("inactive", "dead", "TriggeredBy=a.socket b.socket\n");
+  play p(action::start);
+  p.then(triggered);
+  p.then(both(both(triggered, down), unit("inactive", "dead", "UnitFileState=enabled\n")));
+  p.then(exited{});
+  CHECK(p.then(down) == "start b.socket haproxy.service");
+}
+
+TEST_CASE("parts are ordered before the daemon once, and never into a cycle") {
+  auto next = [](const std::string& of_part) {
+    play p(action::monitor);
+    p.core.adopt();
+    p.then(shell);
+    return p.then(both(shell, unit("active", "running", of_part)));
+  };
+  CHECK(next("DropInPaths=\n") == "install /run/systemd/system/haproxy@main.service.d/zz-troupe-order.conf");
+  CHECK(next("DropInPaths=/run/zz-troupe-order.conf\n") == "-> 0");
+  CHECK(next("After=basic.target multi-user.target\n") == "-> 0");
+}
+
+TEST_CASE("a unit that has exited with an error is quoted") {
+  play p(action::monitor);
+  CHECK(p.then(unit("failed", "failed", "Result=exit-code\nExecMainStatus=1\nInactiveExitTimestamp=today\n")) ==
+        "journalctl _SYSTEMD_UNIT=haproxy.service");
+  const std::string reason = "-> 1 haproxy.service is in the failed state (exit code 1)";
+  SUBCASE("two lines") {
+    CHECK(p.then(prints("test failed\nline 7 is wrong\n")) == reason + ": line 7 is wrong; test failed");
+  }
+  SUBCASE("no journal") {
+    CHECK(p.then(not_started{2, "no journalctl"}) == reason);
   }
 }
 

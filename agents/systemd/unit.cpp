@@ -18,16 +18,43 @@ std::optional<duration> read_span(std::string_view text) {
   return span < std::chrono::days{1} ? span : std::nullopt;
 }
 
+// In a list, systemctl puts a name with a backslash in double quotes, and doubles the backslash.
+std::string unquoted(std::string_view name) {
+  if (name.size() < 2 || name.front() != '"') return std::string(name);
+  std::string out;
+  for (std::size_t i = 1; i + 1 < name.size(); ++i) out += name[name[i] == '\\' ? ++i : i];
+  return out;
+}
+
 void add_names(std::vector<std::string>& to, std::string_view listed) {
   while (!listed.empty()) {
     auto name = listed.substr(0, listed.find(' '));
     listed.remove_prefix(std::min(name.size() + 1, listed.size()));
-    if (!name.empty()) to.emplace_back(name);
+    if (!name.empty()) to.push_back(unquoted(name));
   }
 }
 
+void take_relation(unit_state& into, std::string_view key, std::string_view value) {
+  if (key == "ConsistsOf" || key == "BoundBy") add_names(into.parts, value);
+  if (key == "RequiredBy") add_names(into.needed_by, value);
+  if (key == "WantedBy") add_names(into.wanted_by, value);
+  if (key == "TriggeredBy") add_names(into.triggered_by, value);
+  if (key == "Triggers") add_names(into.triggered, value);
+  if (key == "UpheldBy") add_names(into.upheld_by, value);
+  if (key == "After") add_names(into.after, value);
+}
+
 void take(unit_state& into, std::string_view key, std::string value, std::string& kill_mode) {
-  if (key == "TimeoutStopUSec") into.stop_within = read_span(value);
+  take_relation(into, key, value);
+  if (key == "TimeoutStopUSec" || key == "TimeoutUSec") { // the second is that of a mount, socket or swap
+    into.stop_within = read_span(value);
+    into.never_killed |= !into.stop_within;
+  }
+  if (key == "SendSIGKILL") into.never_killed |= value == "no";
+  if (key == "Id") into.id = value;
+  if (key == "Type") into.is_oneshot = value == "oneshot";
+  if (key == "ConditionResult") into.was_started = value == "yes";
+  if (key == "InactiveExitTimestamp") into.started_at = value;
   if (key == "LoadState") into.load = std::move(value);
   if (key == "ActiveState") into.active = std::move(value);
   if (key == "SubState") into.sub = std::move(value);
@@ -37,9 +64,10 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
   if (key == "Job") into.job = !value.empty() && value != "0";
   if (key == "ControlGroup") into.processes = !value.empty(), into.group = std::move(value); // freed when it is empty
   if (key == "KillMode") kill_mode = std::move(value);
-  if (key == "ConsistsOf" || key == "BoundBy") add_names(into.parts, value);
-  if (key == "RequiredBy") add_names(into.needed_by, value);
-  if (key == "DropInPaths") into.lacks_drop_in = value.find(drop_in_name) == std::string::npos;
+  if (key == "DropInPaths") {
+    into.lacks_drop_in = value.find(drop_in_name) == std::string::npos;
+    into.ordered = !into.lacks_drop_in || value.find(order_drop_in_name) != std::string::npos;
+  }
   if (key == "InvocationID") into.invocation = value;
   if (key == "NeedDaemonReload") into.outdated = value == "yes";
 }
@@ -91,6 +119,14 @@ bool starts_others(std::string_view unit) {
 bool is_down(const unit_state& s) {
   auto what = what_is(s);
   return what == found::stopped || (what == found::failed && s.active == "failed"); // else it is about to be restarted
+}
+
+bool is_enabled(const unit_state& s) {
+  return s.enabled.starts_with("enabled");
+}
+
+bool lists(const std::vector<std::string>& units, std::string_view unit) {
+  return std::ranges::find(units, unit) != units.end();
 }
 
 found what_is(const unit_state& s) {

@@ -17,6 +17,7 @@ namespace troupe::agents::systemd {
 std::string unit_name(std::string_view type);
 
 inline constexpr const char* drop_in_name = "zz-troupe.conf"; // read last, after what `systemctl edit` writes
+inline constexpr const char* order_drop_in_name = "zz-troupe-order.conf"; // see shutdown_order.hpp
 
 struct unit_state {
   std::string load;                      // "loaded", "not-found"
@@ -29,17 +30,32 @@ struct unit_state {
   bool processes = false;                // some live on that its KillMode does not spare
   bool outdated = false;                 // its files have changed since systemd read them
   std::optional<duration> stop_within{}; // then systemd kills it
+  bool never_killed = false;             // its stop has no limit, or one of a day or more
   std::vector<std::string> parts{};      // units that stop with it: its PartOf=, and those that are bound to it
   std::vector<std::string> needed_by{};  // units that require it, which systemd stops with it as well
   std::string group{};                   // its cgroup; empty: it has no processes
   bool lacks_drop_in = false;            // systemd has not loaded `drop_in_name` for it
   std::string invocation{};              // changes each time the unit is started
+  std::string id{};                      // its real name, if it was asked for by an alias
+  bool ordered = false;                  // it has one of Troupe's drop-ins, so it stops after the daemon
+  bool is_oneshot = false;
+  bool was_started = false;             // it passed its conditions when it was last started
+  std::string started_at{};             // a date that journalctl accepts
+  std::vector<std::string> wanted_by{}; // these four are systemd's properties of the same names
+  std::vector<std::string> triggered_by{};
+  std::vector<std::string> upheld_by{};
+  std::vector<std::string> after{};
+  std::vector<std::string> triggered{}; // Triggers=
 };
 
-// The arguments by which `show` says all that read_state() wants to know.
+// Arguments of `show`. The output of a program is limited, so a stop, which may ask about many units, asks for less.
 inline constexpr const char* asked_properties =
-    "--property=LoadState,ActiveState,SubState,UnitFileState,Result,ExecMainStatus,Job,KillMode,ControlGroup,"
-    "NeedDaemonReload,TimeoutStopUSec,ConsistsOf,BoundBy,RequiredBy,DropInPaths,InvocationID";
+    "--property=LoadState,ActiveState,SubState,Result,ExecMainStatus,Job,KillMode,ControlGroup,NeedDaemonReload,"
+    "ConsistsOf,BoundBy,RequiredBy,TriggeredBy,Triggers";
+inline constexpr const char* health_properties =
+    "--property=Id,UnitFileState,DropInPaths,InvocationID,Type,ConditionResult,InactiveExitTimestamp,WantedBy,After";
+inline constexpr const char* setting_properties =
+    "--property=UnitFileState,UpheldBy,TimeoutStopUSec,TimeoutUSec,SendSIGKILL";
 unit_state read_state(std::string_view shown);               // of one unit
 std::vector<unit_state> read_states(std::string_view shown); // of several, in the order in which they were named
 
@@ -58,6 +74,9 @@ enum class found {
 found what_is(const unit_state& s);
 // Nothing of it runs, and systemd will not start it again by itself. Also what has failed.
 bool is_down(const unit_state& s);
+
+bool is_enabled(const unit_state& s); // systemd starts it at boot
+bool lists(const std::vector<std::string>& units, std::string_view unit);
 
 // For people: "failed (exit-code 3)", "deactivating (stop-sigterm)".
 std::string text_of(const unit_state& s);

@@ -8,6 +8,7 @@
 #include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
+#include "agents/systemd/boot_units.hpp"
 #include "agents/traits.hpp"
 #include "conf/agent_environment.hpp"
 #include "conf/conflicts/conflicts.hpp"
@@ -257,9 +258,10 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
                          const config::cluster* in_force) {
   agent_detail::asker all(folders);
   std::map<config::agent_ref, std::vector<conf::finding>> scanned;
+  const auto units = agents::systemd::units_of(c);
   for (auto& r : c.resources) {
     auto name = conf::text_of(r.agent);
-    if (r.agent.standard == "systemd") check_unit(r, all.out);
+    if (r.agent.standard == "systemd") check_unit(r, units, all.out);
     if (r.agent.standard != "ocf" || r.agent.type.empty()) continue;
     agent_detail::check_address(r, all.out.found);
     auto [scan, fresh] = scanned.try_emplace(r.agent);

@@ -2,6 +2,7 @@
 
 #include "agents/systemd/boot_units.hpp"
 #include "agents/systemd/operation.hpp"
+#include "agents/systemd/triggers.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/troupe/run_briefly.hpp"
@@ -29,25 +30,53 @@ std::string nearest_unit(const std::string& wanted) {
   return conf::nearest(stem(wanted), names);
 }
 
+void check_stop_limit(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
+                      std::vector<conf::finding>& out) {
+  const auto at = conf::key_path{"resource", r.name.text} / "stop" / "timeout";
+  const auto fenced = "; the node would be fenced after " + conf::text_of(r.stop_timeout);
+  if (s.never_killed)
+    out.push_back({conf::severity::warning, at, "systemd does not kill " + unit + " if its stop hangs" + fenced,
+                   "give the unit a shorter TimeoutStopSec= than that, and do not set SendSIGKILL=no"});
+  else if (s.stop_within && r.stop_timeout <= *s.stop_within)
+    out.push_back({conf::severity::warning, at,
+                   "systemd gives " + unit + " " + conf::text_of(*s.stop_within) + " to stop before it kills it" + fenced,
+                   "set it higher than the unit's TimeoutStopSec="});
+}
+
+void check_trigger(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
+                   const agents::systemd::trigger& t, std::vector<conf::finding>& out) {
+  if (needs_warning(s, t))
+    out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"}, trigger_text(t, unit),
+                   trigger_remedy(t, unit)});
+}
+
 std::vector<conf::finding> compare(const config::resource& r, const std::string& unit,
-                                   const agents::systemd::unit_state& s) {
+                                   const agents::systemd::unit_state& s, const std::set<std::string>& resources) {
   std::vector<conf::finding> out;
-  conf::key_path at{"resource", r.name.text};
-  if (s.enabled.starts_with("enabled"))
-    out.push_back({conf::severity::warning, at / "agent",
+  if (is_enabled(s))
+    out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
                    unit + " is enabled on this machine: systemd starts it at boot, outside the cluster's control",
                    "systemctl disable " + unit});
-  if (s.stop_within && r.stop_timeout <= *s.stop_within)
-    out.push_back({conf::severity::warning, at / "stop" / "timeout",
-                   "systemd gives " + unit + " " + conf::text_of(*s.stop_within) +
-                       " to stop before it kills it; the node would be fenced after " + conf::text_of(r.stop_timeout),
-                   "set it higher than the unit's TimeoutStopSec="});
+  check_stop_limit(r, unit, s, out);
+  const auto triggers = trigger_names(s);
+  std::set<std::string> related;
+  for (const auto& names : {triggers, s.parts, s.triggered})
+    for (const auto& name : names)
+      if (!resources.contains(name)) related.insert(name);
+  if (related.empty()) return out;
+  const std::vector<std::string> names(related.begin(), related.end());
+  const auto states = agents::systemd::read_states(run_briefly(agents::systemd::show(names), metadata_time).value_or(""));
+  for (std::size_t i = 0; i < std::min(names.size(), states.size()); ++i)
+    if (agents::systemd::lists(triggers, names[i]))
+      check_trigger(r, unit, s, judge_trigger(s, names[i], states[i]), out);
+    else
+      check_stop_limit(r, names[i], states[i], out);
   return out;
 }
 
 } // namespace unit_detail
 
-void check_unit(const config::resource& r, agent_check& out) {
+void check_unit(const config::resource& r, const std::set<std::string>& resources, agent_check& out) {
   using namespace unit_detail;
   auto unit = agents::systemd::unit_name(r.agent.type);
   auto name = conf::text_of(r.agent);
@@ -56,7 +85,7 @@ void check_unit(const config::resource& r, agent_check& out) {
   auto state = agents::systemd::read_state(*said);
   if (state.load != "not-found") {
     out.checked.push_back(name);
-    auto found = compare(r, unit, state);
+    auto found = compare(r, unit, state, resources);
     return void(out.found.insert(out.found.end(), found.begin(), found.end()));
   }
   out.not_checked.push_back(name + ": " + unit + " is not known to systemd on this machine");

@@ -160,6 +160,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   env::environment environment{real.network, *real.disk, processes, real.entropy, real.calendar, log, what.host,
                                what.watchdog.empty() ? nullptr : &real.watchdog, real.addresses.get()};
   environment.has_cgroups = real.processes.exact();
+  environment.has_systemd = ::access("/run/systemd/system", F_OK) == 0; // as in sd_booted(3)
   auto directory = std::make_shared<watching::actor_directory>();
   what.node.directory = directory;
   end_of_node end;

@@ -8,6 +8,8 @@
 #include "agents/lsb/script.hpp"
 #include "agents/metadata.hpp"
 #include "agents/output_tail.hpp"
+#include "agents/systemd/boot_units.hpp"
+#include "agents/systemd/triggers.hpp"
 #include "conf/sealed.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -130,6 +132,7 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
   const bool has_secrets = std::ranges::count(lines_, check_result::failed, &check_line::result) == 0;
   bool is_held = false;
   cluster::for_each_holder_of(s, name, [&](const auto&, const auto&) { is_held = true; });
+  if (!unit_.empty()) resource_units_ = agents::systemd::units_of(s.config().value);
   plan_drill(here, how, is_held);
   for (const auto& c : cluster::conditions_of(*r))
     if (const auto is = cluster::reach_of(s, c.id, here.self).is;
@@ -230,6 +233,7 @@ void resource_check::ended(const agents::outcome& how) {
   case purpose::validate: return judge_validation(done, how);
   case purpose::command: return judge_command(done, how);
   case purpose::unit: return judge_unit(done, how);
+  case purpose::trigger: return judge_trigger(done, how);
   case purpose::probe: return judge_probe(done, how);
   case purpose::program:
     if (exits_with(how, code::success))
@@ -302,6 +306,18 @@ void resource_check::judge_unit(const step& done, const agents::outcome& how) {
   else
     lines_.push_back({check_kind::unit, check_result::passed, unit_});
   for (const auto& path : programs_of_unit(shown)) plan_program(path);
+  for (const auto& name : trigger_names(state))
+    if (!resource_units_.contains(name)) steps_.push_back({purpose::trigger, unit_query(name)});
+  unit_state_ = std::move(state);
+}
+
+void resource_check::judge_trigger(const step& done, const agents::outcome& how) {
+  if (!exits_with(how, code::success)) return lines_.push_back(failure_line_of(check_kind::unit, done.what, how));
+  const auto state = agents::systemd::read_state(std::get<agents::exited>(how).output);
+  const auto found = agents::systemd::judge_trigger(unit_state_, done.what.agent, state);
+  if (!needs_warning(unit_state_, found)) return lines_.push_back({check_kind::unit, check_result::passed, found.name});
+  lines_.push_back({check_kind::unit, check_result::warning, found.name,
+                    trigger_text(found, unit_) + "; " + trigger_remedy(found, unit_)});
 }
 
 void resource_check::judge_probe(const step& done, const agents::outcome& how) {

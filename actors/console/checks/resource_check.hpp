@@ -36,7 +36,7 @@ public:
   [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
 
 private:
-  enum class purpose : std::uint8_t { metadata, validate, script, unit, program, command, probe };
+  enum class purpose : std::uint8_t { metadata, validate, script, unit, trigger, program, command, probe };
   struct step {
     purpose is{};
     resource::agent_call what;
@@ -49,6 +49,7 @@ private:
   void judge_validation(const step& done, const agents::outcome& how);
   void judge_command(const step& done, const agents::outcome& how);
   void judge_unit(const step& done, const agents::outcome& how);
+  void judge_trigger(const step& done, const agents::outcome& how);
   void judge_probe(const step& done, const agents::outcome& how);
   void add_dependent(check_line line);
 
@@ -57,6 +58,8 @@ private:
   std::vector<check_line> lines_;
   resource_name missing_dependency_, missing_address_;
   std::string unit_;
+  agents::systemd::unit_state unit_state_;
+  std::set<std::string> resource_units_;
   conf::secrets passwords_; // in the arguments of the drill command
   bool advertises_validation_ = false;
 };

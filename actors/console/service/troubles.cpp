@@ -161,14 +161,14 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
   if (!parts.session) return;
   round.ask<fencing::device_troubles>(parts.fencing, fencing::ask_troubles{}, on_devices);
   round.ask<consensus::replica_status>(parts.replica, consensus::ask_status{}, on_replica);
+  round.ask<resource::boot_units>(parts.executor, resource::ask_boot_units{look_due},
+                                  [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
   check_cluster(round);
   if (!look_due) return;
   round.update(observer_part::agents, finding_kind::agent_commands_missing, parts.agents.no_commands);
   round.ask<history::history_trouble>(parts.history, history::ask_history_trouble{}, [](auto& r, auto& history) {
     r.update(observer_part::history, finding_kind::history_not_written, history.why);
   });
-  round.ask<resource::boot_units>(parts.executor, resource::ask_boot_units{},
-                                  [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
 }
 
 // A witness runs no resources. It must not publish the finding, because older daemons show whatever is published.

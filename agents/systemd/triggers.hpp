@@ -1,0 +1,32 @@
+// Units that can start a resource's unit without the cluster: its sockets, timers, paths and automounts, and units
+// that uphold it. `check`, `drill` and `status` report them by this one rule. Pure.
+#pragma once
+
+#include "agents/systemd/unit.hpp"
+
+#include <cstdint>
+
+namespace troupe::agents::systemd {
+
+enum class trigger_risk : std::uint8_t {
+  none,    // it is active at most while the unit is
+  enabled, // it becomes active at the next boot
+  active,  // it is active while the unit is stopped
+  upholds, // it starts the unit again after each stop
+};
+
+struct trigger {
+  std::string name;
+  trigger_risk risk{};
+  bool operator==(const trigger&) const = default;
+};
+
+std::vector<std::string> trigger_names(const unit_state& unit);
+trigger judge_trigger(const unit_state& unit, const std::string& name, const unit_state& state);
+// False for a harmless trigger that is PartOf= the unit: its author already expects both to stop together.
+bool needs_warning(const unit_state& unit, const trigger& t);
+
+std::string trigger_text(const trigger& t, const std::string& unit);
+std::string trigger_remedy(const trigger& t, const std::string& unit); // an imperative in lower case
+
+} // namespace troupe::agents::systemd
