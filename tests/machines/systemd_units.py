@@ -26,7 +26,7 @@ UNITS = {
                     "KillMode=mixed\n",
     "warming.service": "[Service]\nRuntimeDirectory=warming\nExecStart=/bin/sleep infinity\n",
     "broken.service": "[Service]\nExecStart=/nonexistent\n",
-    "picky.service": "[Service]\nExecStartPre=/bin/sh -c 'echo syntax error in line 7; sleep 1; exit 1'\n"
+    "picky.service": "[Service]\nExecStartPre=/bin/sh -c 'echo cannot start: syntax error in line 7; sleep 1; exit 1'\n"
                      "ExecStart=/bin/sleep infinity\nStandardOutput=journal\n",
     "eager.service": "[Service]\nExecStart=/bin/sleep infinity\nTimeoutStopSec=5min\n"
                      "[Install]\nWantedBy=machine.target\n",
@@ -254,6 +254,8 @@ def test_why_shows_the_journal_of_a_failed_unit(n):
     n.wait("journald listens", lambda: n.run("test", "-S", "/run/systemd/journal/stdout").returncode == 0)
     n.form(picky="")
     n.wait("why has the journal", lambda: "syntax error in line 7" in n.troupe("why", "picky").out)
+    (found,) = n.wait("status has the failure", lambda: select(n.troupe("status", "--json").json, "start-failed"))
+    assert found["what"].endswith("(a command of the unit failed): cannot start: syntax error in line 7")
 
 
 @pytest.mark.slow

@@ -1,0 +1,246 @@
+"""Only the cluster starts and stops a unit or a container. Each machine boots a real systemd."""
+import json
+
+import pytest
+
+from lab.events import events
+from lab.findings import problems
+from systemd_cluster import IMAGE, SystemdCluster
+
+DAEMON = "[Service]\nExecStart=/bin/sleep infinity\n"
+NO_PROCESS = "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n"
+UNITS = {
+    # Its stop is slow, so that anything which does not wait for it ends first.
+    "client.service": DAEMON + "ExecStop=/bin/sleep 2\nExecStopPost=RECORD client\n",
+    # Like Docker's units: the socket is not part of the service.
+    "api.service": "[Unit]\nRequires=api.socket\nAfter=api.socket\n" + DAEMON + "ExecStopPost=RECORD server\n",
+    "api.socket": "[Socket]\nListenStream=/run/api.sock\n[Install]\nWantedBy=machine.target\n",
+    "suite.service": "[Unit]\nRequires=core.service\nWants=extra.service\n" + NO_PROCESS,
+    "core.service": "[Unit]\nPartOf=suite.service\n" + DAEMON + "ExecStopPost=RECORD server\n",
+    "extra.service": "[Unit]\nPartOf=suite.service\n" + DAEMON,
+    "job.service": DAEMON,
+    "job.timer": "[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms\n[Install]\nWantedBy=machine.target\n",
+    "keeper.target": "[Unit]\nUpholds=client.service\n",
+    "endless.service": DAEMON + "TimeoutStopSec=infinity\n",
+    r"run-shop\x2ddata.mount": "[Mount]\nWhat=tmpfs\nWhere=/run/shop-data\nType=tmpfs\n",
+    r"shop\x2dindex.service": "[Unit]\nPartOf=run-shop\\x2ddata.mount\n" + DAEMON,
+}
+CONNECT = "python3 -c \"import socket; socket.socket(socket.AF_UNIX).connect('/run/api.sock')\""
+SERVE = "trap 'echo server >>/records; exit' TERM\nsleep 9999 & wait"
+# Orders its unit as ocf:heartbeat:podman does.
+TRANSIENT_AGENT = r"""case $1 in
+start)
+  systemd-run --unit=legacy.service --property=ExecStopPost="${0%/agents/*}/record server" /bin/sleep infinity
+  mkdir /run/systemd/transient/legacy.service.d
+  printf '[Unit]\nBefore=pacemaker.service\n' >/run/systemd/transient/legacy.service.d/order.conf
+  systemctl daemon-reload ;;
+stop) ! systemctl is-active legacy || systemctl stop --job-mode=ignore-dependencies legacy ;;
+monitor) systemctl is-active legacy || exit 7 ;;
+*) exit 3 ;;
+esac"""
+
+
+def resource(name, agent, more=""):
+    return f'[resource.{name}]\nagent = {json.dumps(agent)}\nmonitor.interval = "1s"\n{more}\n'
+
+
+def on_n1(name):
+    return f'[[location]]\nresource = "{name}"\nnode = "n1"\nscore = 10\n'
+
+
+def with_client(server):
+    return server + resource("client", "systemd:client") + '[group.g]\nmembers = ["server", "client"]\n' + on_n1("g")
+
+
+def await_order(c, units):
+    """Of units that the daemon orders only after their start."""
+    def are_ordered():
+        shown = c.run("n1", f"systemctl show --property=Before '{units}'")
+        return all("trouped.service" in each for each in shown.split("\n\n"))
+    c.lab.wait(f"{units} stops after the daemon", are_ordered)
+
+
+class SocketUnit:
+    units = "api.service"
+
+    def __init__(self, make_lab):
+        self.c = SystemdCluster(make_lab, UNITS)
+        self.resource = resource("server", "systemd:api")
+
+    def runs_on(self, node):
+        return self.c.is_active(node, "api.service")
+
+    def start_by_hand(self, node):
+        self.c.run(node, f"systemctl start api.socket && {CONNECT}")
+
+
+class Container:
+    units = "libpod-*.scope"
+
+    def __init__(self, make_lab):
+        self.c = SystemdCluster(make_lab, UNITS, podman=True)
+        self.c.import_image(SERVE)
+        self.resource = resource("server", "ocf:troupe:container",
+                                 f'params = {{ image = "{IMAGE}", command = "/bin/serve", network = "none", '
+                                 f'storage = "{self.c.record_file}:/records" }}')
+
+    def runs_on(self, node):
+        return "/bin/sh /bin/serve" in self.c.run(node, "ps -eo args").splitlines()
+
+    def start_by_hand(self, node):
+        self.c.run(node, f"podman run --detach --name server --network none {IMAGE} /bin/serve")
+
+
+@pytest.fixture(params=[SocketUnit, Container], ids=["socket", "container"])
+def server(request, make_lab):
+    made = request.param(make_lab)
+    made.c.apply(with_client(made.resource), server="n1", client="n1")
+    return made
+
+
+@pytest.mark.slow
+def test_failover(server):
+    c = server.c
+    c.lab["n1"].machine.crash()
+    c.await_holders(server="n2", client="n2")
+    c.lab.settled()  # the fence device has powered n1 on again
+    c.lab.wait("nothing is left to do", lambda: not problems(c.lab["n1"].says()))
+    assert (server.runs_on("n1"), server.runs_on("n2")) == (False, True)
+
+
+def test_reboot_without_standby(server):
+    c = server.c
+    await_order(c, server.units)
+    c.shut_down("n1")
+    assert c.records() == ["client", "server"]
+    c.await_holders(server="n2", client="n2")
+    assert (server.runs_on("n2"), c.fenced()) == (True, [])
+
+
+def test_start_by_hand_on_a_second_node(server):
+    c = server.c
+    n1, n2 = c.lab
+    # The rounds of probes come too seldom to find it three times in time.
+    for times in (1, 2, 3):
+        server.start_by_hand("n2")
+        c.lab.wait("n2 has found it",
+                   lambda: len(events(n2, "probe_result", node="n2", resource="server", result="started")) == times, 15)
+        c.await_holders(server="n1", client="n1")
+        assert (server.runs_on("n1"), server.runs_on("n2")) == (True, False)
+    (found,) = c.lab.wait("n1 shows the warning", lambda: n1.findings("ran-twice"))
+    assert (found["resource"], found["node"], found["nodes"]) == ("server", "n2", ["n1"])
+    c.lab.wait("the alert is sent", lambda: "warning-raised ran-twice n2" in c.alert_file.read_text())
+    n1.order("cleanup", "g")
+    c.lab.wait("the warning is cleared", lambda: "warning-cleared ran-twice n2" in c.alert_file.read_text())
+    assert not problems(n1.says()) and "client" not in c.records()
+
+
+def test_triggers_are_reported_and_follow_their_unit(make_lab):
+    c = SystemdCluster(make_lab, UNITS)
+    n1, n2 = c.lab
+    units = resource("api", "systemd:api") + on_n1("api") + resource("job", "systemd:job") + on_n1("job")
+    c.run("n1", "systemctl enable --runtime job.timer")
+    checked = c.run("n1", f"troupe check {c.config(units)} 2>&1")
+    assert "job.timer is enabled" in checked and "api.socket can start api.service" in checked, checked
+    c.apply(units, api="n1", job="n1")
+    assert c.is_active("n1", "job.timer")
+    c.lab.wait("the timer is reported", lambda: n2.findings("trigger-enabled", node="n1", name="job.timer"))
+    drilled = n1.troupe("drill", "--json").json["checks"]
+    assert {(x["node"], x["resource"]) for x in drilled if x["result"] == "warning" and x["check"] == "unit"} >= {
+        ("n1", "job"), ("n1", "api"), ("n2", "api")}
+
+    n1.order("standby", "n1")
+    c.await_holders(api="n2", job="n2")
+    assert not c.is_active("n1", "job.timer") and c.try_run("n1", CONNECT).status != 0
+    c.run("n1", "systemctl start api.socket")
+    c.lab.wait("the socket is reported", lambda: n2.findings("trigger-active", node="n1", name="api.socket"))
+
+
+@pytest.mark.slow
+def test_a_unit_that_upholds_a_resource_is_reported(make_lab):
+    c = SystemdCluster(make_lab, UNITS, names=("n1",))
+    c.run("n1", "systemctl start keeper.target")
+    c.apply(resource("client", "systemd:client"), client="n1")
+    c.lab.wait("it is reported", lambda: c.lab["n1"].findings("unit-upheld", name="keeper.target"))
+
+
+@pytest.mark.slow
+def test_the_job_of_a_timer_stops_with_it(make_lab):
+    c = SystemdCluster(make_lab, UNITS)
+    c.apply(resource("nightly", "systemd:job.timer") + on_n1("nightly"), nightly="n1")
+    c.lab.wait("the job runs", lambda: c.is_active("n1", "job.service"))
+    c.lab["n1"].order("standby", "n1")
+    c.await_holders(nightly="n2")
+    assert not c.is_active("n1", "job.service")
+
+
+@pytest.mark.slow
+def test_a_socket_that_is_a_resource_is_not_stopped_with_its_service(make_lab):
+    c = SystemdCluster(make_lab, UNITS, names=("n1",))
+    c.apply(resource("socket", "systemd:api.socket") + resource("api", "systemd:api"), socket="n1", api="n1")
+    c.lab["n1"].order("stop", "api")
+    c.await_holders(socket="n1")
+    assert c.is_active("n1", "api.socket") and c.lab["n1"].says()["cluster"]["failures"] == []
+
+
+@pytest.mark.slow
+def test_the_parts_of_a_unit(make_lab):
+    c = SystemdCluster(make_lab, UNITS)
+    c.apply(with_client(resource("server", "systemd:suite")), server="n1", client="n1")
+    for part, signal in (("core", "KILL"), ("extra", "KILL"), ("core", "TERM")):
+        c.run("n1", f"systemctl kill --signal={signal} {part}")
+        c.lab.wait(f"{part} has ended", lambda: not c.is_active("n1", part))
+        c.lab.wait(f"{part} runs again", lambda: c.is_active("n1", part))
+        c.await_holders(server="n1", client="n1")
+    c.run("n2", "systemctl start extra")
+    c.lab.wait("a part is stopped on the second node", lambda: not c.is_active("n2", "extra"))
+    c.await_holders(server="n1", client="n1")
+    c.record_file.write_text("")
+    c.shut_down("n1")
+    assert c.records() == ["client", "server"]
+
+
+@pytest.mark.slow
+def test_an_agent_that_orders_its_unit_before_pacemaker(make_lab):
+    c = SystemdCluster(make_lab, UNITS)
+    c.script("agents/test/legacy", TRANSIENT_AGENT)
+    c.apply(with_client(resource("server", "ocf:test:legacy")), server="n1", client="n1")
+    await_order(c, "legacy")
+    c.shut_down("n1")
+    assert c.records() == ["client", "server"]
+
+
+@pytest.mark.slow
+def test_a_container_of_debians_podman_agent_keeps_its_turn(make_lab):
+    c = Container(make_lab).c
+    params = (f'params = {{ image = "{IMAGE}", run_cmd = "/bin/serve", monitor_cmd = "/bin/sleep 0", '
+              f'run_opts = "--network none --volume {c.record_file}:/records" }}')
+    c.apply(with_client(resource("server", "ocf:heartbeat:podman", params)), server="n1", client="n1")
+    await_order(c, "libpod-*.scope")
+    c.shut_down("n1")
+    assert c.records() == ["client", "server"]
+
+
+@pytest.mark.slow
+def test_a_container_that_dies_after_its_conmon_is_restarted(make_lab):
+    server = Container(make_lab)
+    c = server.c
+    c.apply(server.resource + on_n1("server"), server="n1")
+    show_pid = "podman inspect --format '{{.State.Pid}}' server"
+    pid = c.run("n1", show_pid)
+    c.run("n1", f"kill -KILL $(podman inspect --format '{{{{.State.ConmonPid}}}}' server) {pid}")
+    c.lab.wait("it runs again", lambda: c.try_run("n1", show_pid).out.strip() not in ("", "0", pid))
+    assert server.runs_on("n1")
+
+
+@pytest.mark.slow
+def test_names_with_an_escaped_dash_and_a_stop_without_limit(make_lab):
+    c = SystemdCluster(make_lab, UNITS, names=("n1",))
+    mount, part = r"run-shop\x2ddata.mount", r"shop\x2dindex.service"
+    c.apply(resource("data", f"systemd:{mount}"), data="n1")
+    c.run("n1", f"systemctl start '{part}'")
+    await_order(c, part)
+    c.run("n1", "troupe config >/run/copy.toml && troupe apply /run/copy.toml && troupe stop data --settle")
+    assert not c.is_active("n1", mount) and not c.is_active("n1", part)
+    checked = c.run("n1", f"troupe check {c.config(resource('db', 'systemd:endless'))} 2>&1")
+    assert "systemd does not kill endless.service" in checked, checked
