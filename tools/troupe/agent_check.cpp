@@ -10,6 +10,7 @@
 #include "agents/ocf/operation.hpp"
 #include "agents/parameter_check.hpp"
 #include "agents/plain_command/settings.hpp"
+#include "agents/systemd/boot_units.hpp"
 #include "agents/traits.hpp"
 #include "conf/agent_environment.hpp"
 #include "conf/conflicts/conflicts.hpp"
@@ -268,9 +269,10 @@ agent_check check_agents(const config::cluster& c, const console::agent_folders&
   agent_detail::asker all(folders);
   std::map<config::agent_ref, std::vector<conf::finding>> scanned;
   const config::model resolved(c);
+  const auto units = agents::systemd::units_of(c);
   for (auto& r : c.resources) {
     auto name = conf::text_of(r.agent);
-    if (r.agent.standard == "systemd") check_unit(r, all.out);
+    if (r.agent.standard == "systemd") check_unit(r, units, all.out);
     if (r.agent.standard != "ocf" || r.agent.type.empty()) continue;
     agent_detail::check_address(r, all.out.found);
     agent_detail::check_command(r, all.out.found);
