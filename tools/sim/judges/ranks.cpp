@@ -78,7 +78,7 @@ class rank_observer final : public weather_observer {
       auto own = cluster::promotion_score(s, r.name, key.node);
       if (!own && r.promotable->score) own = score{*r.promotable->score};
       if (!own) return {};
-      said.emplace(key.node, *own);
+      said.emplace(key.node, *own + health_score(s, r.name.text, key.node));
       if (h.value.role == config::role::promoted) promoted = key.node;
     }
     if (!promoted) return {};
