@@ -124,9 +124,10 @@ TEST_CASE("all-clear: a failed instance that causes no outage is told of too, al
 
 TEST_CASE("all-clear: folded failures of fencing come before the node's return") {
   pager p;
+  p.run("redis", "n3");
   p.lose("n3");
   for (int i = 0; i < 3; ++i) {
-    p.attempt("n3");
+    REQUIRE(p.attempt("n3") == refusal::none);
     p.say(command::fence_failed{node_name{"n3"}, p.attempt_id("n3"), "no route"}, "n2");
     p.pass(1s);
   }

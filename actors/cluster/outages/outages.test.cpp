@@ -33,6 +33,7 @@ config::cluster shop(bool with_alert = true) {
   auto& alert = c.alerts.emplace_back();
   alert.name.text = "pager";
   alert.program = "/a";
+  alert.timeout = 1s;
   alert.events = {config::alert_event::node};
   return c;
 }
@@ -77,8 +78,8 @@ struct site : test::script {
     say(command::node_lost{node_name{name}, session(name), "silent", time}, "n2");
   }
   void fence(const char* name) {
-    attempt(name, "n3");
-    REQUIRE(prove(name, "n3") == refusal::none);
+    REQUIRE(attempt(name) == refusal::none);
+    REQUIRE(prove(name) == refusal::none);
   }
   void request(directive_kind kind, const char* subject, config::role role = {}) {
     REQUIRE(operator_says(command::directive{kind, subject, false, role}) == refusal::none);
@@ -126,7 +127,9 @@ TEST_CASE("outages: a lost node is one outage, from the last contact until the l
   CHECK(a.what.steps.size() == 5);
   CHECK(c.of("db").unplanned == outages::totals{1, 6s});
   CHECK(c.notices() == words{"began 1", "ended 1"});
-  CHECK(decode_snapshot(encode_snapshot(c.s)).value().content() == c.s.content());
+  const auto restored = decode_snapshot(encode_snapshot(c.s));
+  REQUIRE_MESSAGE(restored, (restored ? "" : restored.error().text));
+  CHECK(restored->content() == c.s.content());
 }
 
 TEST_CASE("outages: a node that rejoins leaves an uncertain one, which ends with its probe") {
