@@ -47,7 +47,8 @@ struct pager : cluster::test::script {
   void pass(std::chrono::seconds time) {
     for (const auto end = clock + time; clock < end; clock += 1s) {
       if (const auto due = next_deadline(s); due && *due <= clock) say(command::tick{});
-      while (deliver()) {}
+      while (deliver()) {
+      }
     }
   }
   bool deliver() {

@@ -9,7 +9,9 @@ import signal
 import time
 from typing import Any, Callable, NamedTuple
 
-from . import advice, machines
+from . import advice, downtime, machines
+from .account import Account, Witness
+from .manager import Troupe
 from .trial import Trial, wait
 
 LATE = 20  # seconds by which the last node's boot follows the others after an outage
@@ -18,14 +20,14 @@ LOOKS = 5  # for a write that a replica has not got yet, with further writes bet
 
 def power(t: Trial, node: Any) -> float:
     """power loss"""
-    since = time.monotonic()
+    since = t.begin_outage(downtime.NODE_LOST)
     node.machine.crash()
     t.writes()
     return since
 
 
 def signalled(t: Trial, node: Any, number: int) -> float:
-    since = time.monotonic()
+    since = t.begin_outage(downtime.FAILURE)
     pids = machines.processes(node, t.service.program)
     assert pids, f"no {t.service.program} on {node.name}"
     for pid in pids:
@@ -48,7 +50,7 @@ def hang(t: Trial, node: Any) -> float:
 
 def broken(t: Trial, node: Any) -> float:
     """it cannot restart"""
-    since = time.monotonic()
+    since = t.begin_outage(downtime.FAILURE)
     with t.service.broken(node):
         wait("its start has failed", lambda: node.name in t.status().failed_with(t.service.resource, "failed to start"))
         wait("a replica is promoted", lambda: [n for n in t.primary.nodes() if n is not node])
@@ -61,7 +63,7 @@ def broken(t: Trial, node: Any) -> float:
 
 def standby(t: Trial, node: Any) -> float:
     """standby"""
-    since = time.monotonic()
+    since = t.begin_outage(downtime.STANDBY)
     t.manager.standby(node, True)
     wait("the others serve", lambda: t.is_at_rest([n for n in t.c if n is not node]))
     t.writes()
@@ -71,7 +73,7 @@ def standby(t: Trial, node: Any) -> float:
 
 def link(t: Trial, node: Any) -> float:
     """link cut"""
-    since = time.monotonic()
+    since = t.begin_outage(downtime.NODE_LOST)
     node.cable.cut()  # the next boot has its cable again
     t.service.write_alone(node)
     wait("it is fenced", lambda: not node.machine.on())
@@ -81,7 +83,7 @@ def link(t: Trial, node: Any) -> float:
 
 def all_off(t: Trial, back: list[Any]) -> float:
     """As at one moment: none hears of the end of another. The last node of `back` boots late."""
-    since = time.monotonic()
+    since = t.begin_outage(downtime.ALL_OFF)
     for n in t.c:
         n.cable.cut()
     for n in t.c:
@@ -145,7 +147,7 @@ def rested(t: Trial, node: Any) -> float:
     t.manager.standby(stale, True)
     wait("two serve", lambda: t.is_at_rest([n for n in t.c if n is not stale]))
     t.writes()
-    since = time.monotonic()
+    since = t.begin_outage(downtime.STANDBY)
     for n in (other, node):
         t.manager.standby(n, True)
         wait("its server has ended", lambda: not machines.processes(n, t.service.program))
@@ -169,14 +171,16 @@ class Verdict(NamedTuple):
     lost: int           # acknowledged writes
     twice: list[str]    # what was on two machines
     by_hand: list[str]  # what an operator had to do
+    account: Account | None  # what Troupe has recorded and sent
 
     def is_good(self) -> bool:
-        return not self.lost and not self.twice
+        return not self.lost and not self.twice and not (self.account and self.account.problems)
 
 
 def try_one(t: Trial, fault: str) -> Verdict:
-    t.by_hand = []
-    since = ALL[fault](t, t.serving())
+    t.by_hand, t.causes = [], []
+    witness = Witness(t, t.manager) if isinstance(t.manager, Troupe) else None
+    since = ALL[fault](t, hit := t.serving())
     t.become_whole()
     whole, gap = time.monotonic() - since, t.client.longest_gap(since)
     lost = t.client.acknowledged()
@@ -185,5 +189,6 @@ def try_one(t: Trial, fault: str) -> Verdict:
             t.writes()
         else:
             break
+    account = witness.judge(fault, hit.name) if witness else None
     twice = [what for what, watch in (("address", t.address), ("primary", t.primary)) if watch.twice]
-    return Verdict(gap, whole, len(lost), twice, t.by_hand)
+    return Verdict(gap, whole, len(lost), twice, t.by_hand, account)

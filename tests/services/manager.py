@@ -5,6 +5,7 @@ from typing import Any
 from lab import cluster
 
 from . import advice
+from .recipient import Recipient
 
 
 class Manager(abc.ABC):
@@ -48,11 +49,15 @@ class Manager(abc.ABC):
 class Troupe(Manager):
     name = "Troupe"
 
+    def __init__(self, c: Any) -> None:
+        super().__init__(c)
+        self.recipient = Recipient(c.folder)
+
     def form(self, resources: str) -> None:
         c = self.c
         fencing = (f'[fence.power]\nagent = "fence_pid"\ntargets = {cluster.toml(list(c.nodes))}\naction = "off"\n'
                    f'params = {{ switch = {cluster.toml(c.power.path)} }}\n')
-        c.form(c.config(resources, fencing=fencing, late_margin="1s"))
+        c.form(c.config(self.recipient.config() + resources, fencing=fencing, late_margin="1s"))
 
     def holders(self, node: Any) -> dict[str, list[str]]:
         return self.c.holders(node) or {}
@@ -75,5 +80,15 @@ class Troupe(Manager):
         every = noted.json["attributes"] if noted.status == 0 else []
         return {a["node"]: a["value"] for a in every if a["name"] == name}
 
+    def outages(self, node: Any) -> list[dict[str, Any]]:
+        return list(node.order("history", "--outages", "--all", "--json").json)
+
+    def current_findings(self, node: Any) -> set[str]:
+        """The kinds, as alerts name them."""
+        status = node.says()
+        not_assured = status["survival"] and status["survival"]["obstacle"]
+        return {f["kind"] for f in status["findings"]} | ({"failover-not-assured"} if not_assured else set())
+
     def story(self) -> str:
-        return str(self.c.story())
+        outages = [n.troupe("history", "--outages", "--verbose").out for n in self.c.up()[:1]]
+        return "\n".join([self.c.story(), "--- outages", *outages, "--- alerts", *map(str, self.recipient.messages())])

@@ -19,6 +19,7 @@ class Postgres(Service):
     program = "postgres"
     needs = [f"{BIN}/postgres"]
     folders = {HOME: "postgres"}
+    refused_start = "a former primary does not start until its data is copied again"
 
     def __init__(self) -> None:
         super().__init__()

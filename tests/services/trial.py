@@ -3,7 +3,7 @@ import contextlib
 import ctypes
 import pathlib
 import time
-from typing import Any, BinaryIO, Callable, Iterator
+from typing import Any, BinaryIO, Callable, Iterator, NamedTuple
 
 from lab import cluster, network
 
@@ -26,6 +26,12 @@ def wait(what: str, so: Callable[[], Any]) -> Any:
     return result
 
 
+class Cause(NamedTuple):
+    """Something that was done to the service, and that must become one outage."""
+    at: float               # monotonic
+    kinds: tuple[str, ...]  # what the record may call it
+
+
 class Trial:
     def __init__(self, c: Any, service: Service) -> None:
         self.c, self.service, self.manager = c, service, service.manager
@@ -33,6 +39,11 @@ class Trial:
         self.address = Watch(c, lambda n: machines.has_address(n, ADDRESS), 0.05)
         self.primary = Watch(c, service.is_only_primary, 1.0)
         self.by_hand: list[str] = []
+        self.causes: list[Cause] = []
+
+    def begin_outage(self, kinds: tuple[str, ...]) -> float:
+        self.causes.append(Cause(time.monotonic(), kinds))
+        return self.causes[-1].at
 
     def status(self) -> advice.Status:
         return self.manager.status(self.c.up()[0]) if self.c.up() else advice.Status()

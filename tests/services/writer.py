@@ -1,4 +1,5 @@
 """A client that writes one number after the other, and remembers which the service has acknowledged, and when."""
+import math
 import threading
 import time
 from typing import Callable, NamedTuple
@@ -40,10 +41,15 @@ class Writer:
         """Of the acknowledged writes that began after that."""
         return sum(w.begun > since for w in self.written)
 
-    def longest_gap(self, since: float) -> float:
+    def longest_pause(self, since: float, until: float = math.inf) -> tuple[float, float]:
+        """The times of the two acknowledgements around it."""
         times = sorted(w.at for w in self.written)
-        times = [t for t in times if t <= since][-1:] + [t for t in times if t > since]
-        return max((b - a for a, b in zip(times, times[1:])), default=0.0)
+        times = [t for t in times if t <= since][-1:] + [t for t in times if since < t <= until]
+        return max(zip(times, times[1:]), key=lambda pair: pair[1] - pair[0], default=(since, since))
+
+    def longest_gap(self, since: float) -> float:
+        began, ended = self.longest_pause(since)
+        return ended - began
 
     def acknowledged(self) -> set[int]:
         return {w.number for w in list(self.written)}

@@ -160,7 +160,8 @@ TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
   site c;
   const auto lost = c.clock;
   c.pass(5min);
-  c.say(command::node_joined{node_name{"n1"}, c.node("n1").machine, c.node("n1").boot_mark, c.session("n1"), known_level, lost});
+  c.say(command::node_joined{node_name{"n1"}, c.node("n1").machine, c.node("n1").boot_mark, c.session("n1"),
+                             known_level, lost});
   c.report("n1", {command::probed{resource_name{"db"}, 0, command::finding::not_held, 7, {.served_until = lost + 6s}}});
   CHECK(c.only().what.why.kind == cause_kind::no_quorum);
   CHECK(c.only().downtime() == 5min - 6s);
@@ -352,8 +353,12 @@ TEST_CASE("outages: the downtime of every short history is exact") {
       const auto* h = c.held("app", "n1");
       const auto open = h != nullptr && h->open ? std::optional(h->open->action) : std::nullopt;
       const auto kind = rest % kinds;
-      possible = kind == 0 ? h != nullptr && !open && serves : kind == 1 ? h != nullptr && !open
-                 : kind == 2 ? h == nullptr : kind == 3 ? open.has_value() : kind == 4 ? open == config::action::start : true;
+      possible = kind == 0   ? h != nullptr && !open && serves
+                 : kind == 1 ? h != nullptr && !open
+                 : kind == 2 ? h == nullptr
+                 : kind == 3 ? open.has_value()
+                 : kind == 4 ? open == config::action::start
+                             : true;
       if (!possible) break;
       if (kind == 0) c.crash("app", "n1");
       if (kind == 1) c.stop("app", "n1");
@@ -372,7 +377,8 @@ TEST_CASE("outages: the downtime of every short history is exact") {
 
 TEST_CASE("outages: a warning of a node that reboots is cleared only if it does not return") {
   site c;
-  const command::published_finding full{.kind = "disk-full", .node = node_name{"n3"}, .level = command::finding_level::warning};
+  const command::published_finding full{
+      .kind = "disk-full", .node = node_name{"n3"}, .level = command::finding_level::warning};
   const auto publish = [&] { c.say(command::findings_changed{node_name{"n3"}, c.session("n3"), {}, {full}}, "n3"); };
   publish();
   c.silence("n3", 4s);
@@ -380,7 +386,9 @@ TEST_CASE("outages: a warning of a node that reboots is cleared only if it does 
   c.boot("n3", 2);
   bool persists = false;
   SUBCASE("it has ended") {}
-  SUBCASE("it persists") { persists = true; }
+  SUBCASE("it persists") {
+    persists = true;
+  }
   if (persists) publish();
   const auto before = c.s.all<news_key>().size();
   c.pass(1h);
