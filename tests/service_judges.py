@@ -35,7 +35,8 @@ def test_record_is_compared_with_the_gap(records, problem):
     assert [problem in each for each in problems] == ([True] if problem else [])
 
 
-@pytest.mark.parametrize("first_ended, problems", [(950, []), (800, ["outage 1 is continued, but this is no crash loop"])])
+@pytest.mark.parametrize("first_ended, problems",
+                         [(950, []), (800, ["outage 1 is continued, but this is no crash loop"])])
 def test_crash_loop_is_compared_by_its_added_downtime(first_ended, problems):
     before = record(first_ended - 5, first_ended, cause="resource-failed")
     after = record(cause="resource-failed", downtime_ms=15_000)

@@ -1,4 +1,4 @@
-"""Compares the client's gaps with the records of `troupe history --outages`. The rules are docs/reference/outages.md."""
+"""Compares the client's gaps with `troupe history --outages`. The rules are docs/reference/outages.md."""
 import datetime
 from typing import Any, NamedTuple
 
@@ -39,8 +39,8 @@ def seconds_of(date: str) -> float:
     return datetime.datetime.fromisoformat(date).timestamp()
 
 
-def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool, stalls_earlier: str) -> Comparison:
-    """An explanation excuses only the begin, and only in its own direction. The ends must always agree."""
+def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool) -> Comparison:
+    """An estimated begin may be early, but not late. The ends must always agree."""
     result = Comparison(gap.seconds(), recorded.seconds())
     if abs(gap.ended - recorded.ended) <= tolerance:
         excess = recorded.seconds() - gap.seconds()
@@ -48,22 +48,21 @@ def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool, stalls
             return result
         if estimated and 0 < excess <= LAST_WRITE + tolerance:
             return result._replace(explained=ESTIMATED)
-        if stalls_earlier and excess < 0:
-            return result._replace(explained=stalls_earlier)
     return result._replace(problem=f"the record begins {recorded.began - gap.began:+.1f} s and ends "
                                    f"{recorded.ended - gap.ended:+.1f} s from the client's gap; "
                                    f"the tolerance is {tolerance:.1f} s")
 
 
-def judge(gaps: list[Gap], before: list[Record], after: list[Record], tolerance: float,
-          stalls_earlier: str = "") -> tuple[list[Comparison], list[str]]:
-    """One comparison for each gap, and the problems. `stalls_earlier`: why the service may stop before its outage."""
+def judge(gaps: list[Gap], before: list[Record], after: list[Record],
+          tolerance: float) -> tuple[list[Comparison], list[str]]:
+    """One comparison for each gap, and the problems."""
     old = {o["id"]: o for o in before}
     changed = [o for o in after if o["id"] not in old or o["downtime_ms"] != old[o["id"]]["downtime_ms"]]
     if unfinished := [f"outage {o['id']} has not ended" for o in after if not o["ended"]]:
         return [], unfinished
     if len(changed) != len(gaps):
-        return [], [f"{len(gaps)} outages are expected, and {len(changed)} are recorded: {[o['text'] for o in changed]}"]
+        texts = [o["text"] for o in changed]
+        return [], [f"{len(gaps)} outages are expected, and {len(changed)} are recorded: {texts}"]
     comparisons, problems = [], []
     for gap, o in zip(gaps, changed):
         earlier = old.get(o["id"])
@@ -73,7 +72,7 @@ def judge(gaps: list[Gap], before: list[Record], after: list[Record], tolerance:
             problems.append(f"outage {o['id']} has the cause {o['cause']}, and planned is {o['planned']}")
         if earlier and (gap.causes != FAILURE or recorded.began - seconds_of(earlier["ended"]) > CRASH_LOOP):
             problems.append(f"outage {o['id']} is continued, but this is no crash loop")
-        comparisons.append(compare(gap.span, recorded, tolerance, o["uncertain"] == "estimated-begin", stalls_earlier))
+        comparisons.append(compare(gap.span, recorded, tolerance, o["uncertain"] == "estimated-begin"))
         if comparisons[-1].problem:
             problems.append(f"outage {o['id']}: {comparisons[-1].problem}")
     return comparisons, problems

@@ -28,7 +28,7 @@ class Message(NamedTuple):
         return f"{self.timestamp} {self.event}: {self.text}"
 
 
-# One write for each call, so that the calls of several nodes do not mix. The start time of process 1 identifies the boot.
+# One write for each call, so that the calls of several nodes do not mix. The start of process 1 identifies the boot.
 PROGRAM = """#!/bin/sh
 printf '%s\\0' "$(uname -n) $(cut -d ' ' -f 22 /proc/1/stat)" {variables} >> {log}
 """

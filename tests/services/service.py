@@ -18,7 +18,6 @@ class Service(abc.ABC):
     needs: list[str]                   # files of its packages
     folders: dict[str, str]            # that each machine has of its own, with their owners
     left_out = {"broken": "the test cannot make its start fail"}  # faults that are not tried, and why
-    stalls_earlier: dict[str, str] = {}  # faults in which writes stop while its monitor still passes, and why
     refused_start = ""                 # why the start of a former primary may fail, which sends further alerts
     manager: Manager                   # once its machines are there
 
