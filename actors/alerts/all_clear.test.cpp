@@ -122,6 +122,18 @@ TEST_CASE("all-clear: a failed instance that causes no outage is told of too, al
   CHECK(p.got == words{"action-failed", "action-succeeded", "node-lost", "action-succeeded x1"});
 }
 
+TEST_CASE("all-clear: a failure ends also after a cleanup") {
+  pager p;
+  p.start("redis", "n3");
+  p.done("redis", "n3", command::act_end::failed, 1);
+  p.stop("redis", "n3"), p.done("redis", "n3");
+  p.operator_says(command::cleanup{});
+  p.probe("n3", "redis");
+  p.run("redis", "n3");
+  p.pass(20min);
+  CHECK(p.got == words{"action-failed", "action-succeeded"});
+}
+
 TEST_CASE("all-clear: folded failures of fencing come before the node's return") {
   pager p;
   p.run("redis", "n3");

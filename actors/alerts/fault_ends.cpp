@@ -30,4 +30,17 @@ bool ends(const agents::alert::event& end, const agents::alert::event& fault) {
   }
 }
 
+agents::alert::event_ptr open_failures::take(const agents::alert::event_ptr& e) {
+  using enum agents::alert::event_type;
+  if (e->type == action_failed && by_instance_.size() < max_open_failures) by_instance_[{e->fact("rsc"), e->node}] = e;
+  const bool brings_up =
+      e->fact("task") == name_of(config::action::start) || e->fact("task") == name_of(config::action::promote);
+  const bool may_end = e->type == action_succeeded && brings_up && !e->repeats_outage;
+  if (by_instance_.empty() || (!e->ends_fault && !may_end)) return e;
+  auto end = *e;
+  if (!end.ends_fault) end.ends_fault = traits_of(action_failed).severity;
+  const auto ended = std::erase_if(by_instance_, [&](const auto& open) { return ends(end, *open.second); });
+  return ended == 0 || e->ends_fault ? e : std::make_shared<const agents::alert::event>(std::move(end));
+}
+
 } // namespace troupe::alerts

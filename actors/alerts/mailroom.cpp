@@ -120,6 +120,7 @@ void mailroom::lead(bool ours) {
       for (auto& l : d.lanes) { // the next leader sends these
         l.queue.forget_up_to(std::exchange(l.taken, l.done));
         l.repeats = {};
+        l.failures = {};
         l.unnoted_since.reset();
         l.note_asked = false;
       }
@@ -218,12 +219,14 @@ void mailroom::feed(instant now, const desk& d, lane& l) {
   auto fresh = std::ranges::upper_bound(d.waits, l.taken, {}, [](const event_ptr& e) { return e->position(); });
   for (; fresh != d.waits.end(); ++fresh) {
     l.taken = (*fresh)->position();
-    if (!is_severe_enough(d.how, **fresh) || is_folded_into_outage(d.how, **fresh)) continue;
+    if (is_folded_into_outage(d.how, **fresh)) continue;
+    const auto next = l.failures.take(*fresh);
+    if (!is_severe_enough(d.how, *next)) continue;
     if (l.taken <= l.resumed.up_to && !std::ranges::binary_search(l.resumed.unsent, l.taken)) {
-      if (std::ranges::binary_search(l.resumed.held, l.taken)) l.repeats.hold(now, *fresh);
+      if (std::ranges::binary_search(l.resumed.held, l.taken)) l.repeats.hold(now, next);
       continue;
     }
-    for (auto& e : l.repeats.take(now, d.how.fold_repeats, *fresh)) l.queue.push(std::move(e));
+    for (auto& e : l.repeats.take(now, d.how.fold_repeats, next)) l.queue.push(std::move(e));
   }
 }
 

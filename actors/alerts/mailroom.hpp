@@ -10,6 +10,7 @@
 // the queues of the node that observed them.
 #pragma once
 
+#include "actors/alerts/fault_ends.hpp"
 #include "actors/alerts/mark.hpp"
 #include "actors/alerts/repeat_filter.hpp"
 
@@ -72,6 +73,7 @@ private:
     position taken{}; // events up to here have entered the filters
     repeat_filter repeats;
     delivery_queue queue;
+    open_failures failures;
     std::uint64_t open = 0;                 // the running call; 0: none
     position last_sent{};                   // the highest that the recipient has accepted
     command::sent_events resumed{};         // as the log says

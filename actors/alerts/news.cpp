@@ -125,13 +125,13 @@ struct news::maker {
     if (good) mark_recovery(r, out.back());
   }
   void mark_recovery(const action_result& r, event& success) const {
+    success.of_one_instance = to.cloned_.contains(r.resource);
     const auto found = std::ranges::find(effects.recoveries, r.resource, &outages::recovery::resource);
     if (found == effects.recoveries.end() || found->from_failed_stop != (r.task == name_of(config::action::stop)))
       return;
     success.ends_fault =
         traits_of(found->from_failed_stop ? event_type::stop_failed : event_type::action_failed).severity;
     success.repeats_outage = found->in_outage;
-    success.of_one_instance = to.cloned_.contains(r.resource);
   }
 
   // An outage is a critical problem. If it begins with the loss of a node, one message says both.
@@ -146,7 +146,7 @@ struct news::maker {
     add(to.about_node(ended ? event_type::problem_cleared : event_type::problem_raised, o.why.node,
                       ended ? "warning cleared" : "warning", outages::notice_text(n)));
     out.back().facts.insert({{"finding", std::string(entry_of(console::finding_kind::resource_not_running).name)},
-                             {"rsc", o.resources.front().resource.text},
+                             {"rsc", (o.why.resource.empty() ? o.resources.front().resource : o.why.resource).text},
                              {"device", ""},
                              {"name", ""}});
     describe_outage(n, out.back());

@@ -96,6 +96,7 @@ kernel_sources += files(
   'outages/onset.cpp',
   'outages/outage_book.cpp',
   'outages/outages.cpp',
+  'outages/quorum_gap.cpp',
   'outages/serving.cpp',
   'outages/steps.cpp',
 )

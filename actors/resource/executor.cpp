@@ -178,6 +178,7 @@ void settle(executor_actor* self) {
   ask_for_contact(self);
   look_at_units(self);
   watch_systemd(self);
+  search_copies(self);
   self->state.duplicates.drop_outdated(*self->state.view, env::now_of(self));
   self->state.alarm.set(self, self->state.reports->next_deadline());
 }
@@ -266,6 +267,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       [=](const launch_tested& l) { self->state.host.test_ended(host_fault_in(l.how), env::now_of(self)), then(); },
       [=](const launch_failed& l) { self->state.host.launch_failed(l.error, env::now_of(self)), then(); },
       [=](const units_shown& u) { on_units_shown(self, u); },
+      [=](const copies_listed& c) { on_copies_listed(self, c), then(); },
       [=](const units_listed& u) { on_units_listed(self, u), then(); },
       [=](const order_copy_ended& o) { on_order_copy_ended(self, o), then(); },
       [=](env::wake w) {

@@ -86,6 +86,17 @@ struct unit_look {
   bool outdated = false; // a trigger has become active since
 };
 
+// See executor_commands.cpp.
+struct copy_search {
+  log_index configuration;
+  bool is_needed = false, under_way = false;
+  instant next{};
+  std::vector<console::finding> found;
+};
+struct copies_listed {
+  agents::outcome how;
+};
+
 // See executor_systemd.cpp.
 struct systemd_upkeep {
   instant next{};
@@ -161,6 +172,7 @@ struct executor_state {
   std::uint64_t last_life = 0, last_number = 0;
   unit_look units;
   systemd_upkeep systemd;
+  copy_search copies;
   resource::duplicates duplicates;
   glances rounds;
   stray_sweep strays;
@@ -205,8 +217,12 @@ void on_units_shown(executor_actor* self, const units_shown& told);
 boot_units told_of_units(executor_actor* self, bool refresh);
 void note_duplicate(executor_actor* self, const command::probed& probe);
 
+// executor_commands.cpp
+void search_copies(executor_actor* self); // if that is due
+void on_copies_listed(executor_actor* self, const copies_listed& told);
+
 // executor_systemd.cpp
-void run_for_systemd(executor_actor* self, agents::command call, agents::processes::done on_end);
+void run_in_background(executor_actor* self, agents::command call, agents::processes::done on_end);
 void watch_systemd(executor_actor* self); // if that is due
 void on_action_ended(executor_actor* self, const command::act_done& done);
 void on_probe_ended(executor_actor* self, const command::probed& probe);
@@ -222,3 +238,5 @@ auto reply_to(executor_actor* self) {
 }
 
 } // namespace troupe::resource
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::copies_listed)

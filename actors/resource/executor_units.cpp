@@ -42,7 +42,7 @@ void ask(executor_actor* self) {
   look.under_way = true;
   look.outdated = false;
   look.at = env::now_of(self);
-  run_for_systemd(self, ask_boot(look.asked), reply_to<units_shown>(self));
+  run_in_background(self, ask_boot(look.asked), reply_to<units_shown>(self));
 }
 
 bool may_ask_again(executor_actor* self) {
@@ -75,7 +75,7 @@ void take_units(executor_actor* self, std::string_view shown) {
   std::vector<std::string> names;
   for (const auto& t : look.asked_triggers) names.push_back(t.trigger.name);
   look.under_way = true;
-  run_for_systemd(self, agents::systemd::show(names), reply_to<units_shown>(self));
+  run_in_background(self, agents::systemd::show(names), reply_to<units_shown>(self));
 }
 
 void take_triggers(executor_actor* self, std::string_view shown) {
@@ -138,6 +138,7 @@ boot_units told_of_units(executor_actor* self, bool refresh) {
   for (auto& g : look.found) out.findings.push_back(finding_of(self, g));
   for (auto& t : look.risky_triggers) out.findings.push_back(finding_of(self, t));
   if (refresh && !out.findings.empty() && may_ask_again(self)) ask(self);
+  out.findings.insert(out.findings.end(), state.copies.found.begin(), state.copies.found.end());
   state.duplicates.drop_outdated(*state.view, env::now_of(self));
   for (auto& [resource, twice] : state.duplicates.all()) out.findings.push_back(finding_of(self, resource, twice));
   return out;

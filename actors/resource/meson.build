@@ -27,7 +27,7 @@ actor_sources += files(
   'executor_systemd.cpp',
   'resource_actor.cpp',
 )
-console_sources += files('executor_units.cpp')
+console_sources += files('executor_commands.cpp', 'executor_units.cpp')
 
 unit_tests += [['resource', files(
   'act_text.test.cpp',

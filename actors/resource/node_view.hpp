@@ -99,6 +99,7 @@ public:
   // many. Empty also where the state may be out of date, as during and after maintenance.
   [[nodiscard]] std::vector<node_name> duplicated_on(const instance& found) const;
   [[nodiscard]] const std::optional<cluster::last_cleanup>& last_cleanup() const { return last_cleanup_; }
+  [[nodiscard]] bool maintained(const resource_name& resource) const;
   [[nodiscard]] const agents::systemd::resource_units& units() const { return units_; }
 
 private:
@@ -126,7 +127,6 @@ private:
   [[nodiscard]] bool is_being_let_in() const; // by the devices that shut nodes out of a storage
   [[nodiscard]] const cluster::holder* held(const instance& what) const;
   [[nodiscard]] std::optional<blueprint> blueprint_of(const instance& what, const cluster::holder* h) const;
-  [[nodiscard]] bool maintained(const resource_name& resource) const;
   [[nodiscard]] bool left_alone(const holding& one) const;
   [[nodiscard]] bool to_run(const resource_name& resource) const;
   [[nodiscard]] bool is_leaving(const instance& what, const cluster::holder& h) const;

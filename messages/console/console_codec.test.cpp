@@ -221,7 +221,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "c5c1cf1db7d23acf7f80a4654477acea9a96864a66d9c5145ec82d594d4f444b"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "145a0e1a68e0dcf41eb550b23122c76ac6ad03cb46bf6cebf332edd23e9863f7"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

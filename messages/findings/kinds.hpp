@@ -167,6 +167,7 @@ enum class finding_kind : std::uint8_t {
   trigger_active,
   unit_upheld,
   ran_twice,
+  command_runs_outside,
   not_monitored,
   resource_adopted,
   reload_pending,

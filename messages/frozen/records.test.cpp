@@ -284,7 +284,7 @@ TEST_CASE("level 12: the bytes of the records of outages") {
   const step failed_start{
       step_kind::action,           n2, db,     config::action::promote, stamp{1s}, stamp{2s}, step_result::failed,
       config::proof_kind::storage, 3,  "error"};
-  p.pin("00000001", outage_key{1},
+  p.pin("904b8a55", outage_key{1},
         {.id = 1,
          .entry = log_index{2},
          .why = {outages::cause_kind::resource_failed, n1, db, "error", "user", log_index{3}},
@@ -309,13 +309,13 @@ TEST_CASE("level 12: the bytes of the records of outages") {
          .opened_at = stamp{14s},
          .active_at = stamp{15s},
          .due_at = stamp{16s}});
-  p.pin("00000002", availability_key{db}, {db, service_state::down, n1, true, stamp{1s}, 2, {3, 4s}, {5, 6s}});
-  p.pin("00000003", absence_key{n1}, {n1, stamp{1s}, stamp{2s}});
-  p.pin("00000004", former_findings_key{n1, command::finding_source::links},
+  p.pin("c7403b8e", availability_key{db}, {db, service_state::down, n1, true, stamp{1s}, 2, {3, 4s}, {5, 6s}});
+  p.pin("ec24e0c3", absence_key{n1}, {n1, stamp{1s}, stamp{2s}});
+  p.pin("c3209f56", former_findings_key{n1, command::finding_source::links},
         {{{.kind = "kind", .node = n2}}, stamp{1s}});
-  p.pin("00000005", news_key{log_index{1}}, {.what = {std::byte{1}}, .effects = {std::byte{2}}});
+  p.pin("cdea8112", news_key{log_index{1}}, {.what = {std::byte{1}}, .effects = {std::byte{2}}});
   const command::sent_events sent{{log_index{5}, 6}, {{log_index{2}, 1}}, {{log_index{3}, 4}}};
-  p.pin("00000006", alert_progress_key{"alert"}, {.all = log_index{1}, .sent = {{"recipient", sent}}});
+  p.pin("f7d89cb4", alert_progress_key{"alert"}, {.all = log_index{1}, .sent = {{"recipient", sent}}});
   p.check_digests();
 }
 

@@ -238,7 +238,7 @@ std::string notice_text(const notice& n) {
   if (o.alert == alert_state::node_loss) return text; // it follows the sentence about the node
   text += ". Cause: " + text_detail::reason_text(o);
   const auto last = std::ranges::find(o.steps.rbegin(), o.steps.rend(), step_result::failed, &step::result);
-  if (last != o.steps.rend() && last->kind == step_kind::action)
+  if (last != o.steps.rend() && (last->kind == step_kind::action || o.relapses > 0))
     text += ". Last error: " + text_detail::with_error(step_text(*last), last->error);
   const auto down = text_detail::names_in(o, service_state::down);
   if (n.kind == notice_kind::began || down.empty()) return text;

@@ -136,11 +136,13 @@ def test_a_start_by_hand_on_a_second_node(c):
     checks = node.troupe("drill", "--no-devices", "--json").json["checks"]
     failed, = [each for each in checks if each["result"] == "failed"]
     assert failed["node"] == other.name and f"outside the cluster, as process {copy};" in str(failed), failed
+    warning, = c.wait("status warns", lambda: node.findings("command-runs-outside", resource="worker"))
+    assert (warning["node"], warning["cause"]) == (other.name, f"process {copy}")
     node.order("cleanup", "worker")
     node.order("wait")
     assert workers(other) == [copy] and c.holders() == {"worker": [node.name]}
     inside(other, "pkill", "-u", "nobody")
-    c.wait("the copy has ended", lambda: not workers(other))
+    c.wait("the copy has ended", lambda: not workers(other) and not node.findings("command-runs-outside"))
 
     # Through its agent, it is.
     started = inside(other, "env", f"HA_SBIN_DIR={BIN}", f"TROUPE_CONTROL={CONTROL}", "OCF_RESOURCE_INSTANCE=worker",

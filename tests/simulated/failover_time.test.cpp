@@ -51,10 +51,6 @@ public:
     CHECK((reported.to - reported.from) / 1ms <= (started_at_ - from + precision) / 1ms);
   }
 
-  node_name leader_known_to(machine_index m) {
-    return std::get<console::node_status>(ask(m, console::ask_status{})).replica.leader;
-  }
-
   static node_name name_at(machine_index m) { return machine_names(m.value + 1).back(); }
 
   world machines;
@@ -155,20 +151,19 @@ TEST_CASE("failover time: it includes the time without quorum") {
     });
 }
 
-TEST_CASE("failover time: after a power cut it counts from the boot of the node that declares the loss") {
+TEST_CASE("failover time: after a power cut it counts from the last write") {
   scene s(3, n3);
   s.cut_power(n1, 1s);
   s.cut_power(n2, 40s);
   s.cut_power(n3);
-  auto from = s.now();
+  const auto from = s.now();
   s.pass(60s);
-  SUBCASE("boot-grace passes") {
-    if (s.leader_known_to(n1) == scene::name_at(n2)) from += 39s;
-  }
+  SUBCASE("boot-grace passes") {}
   SUBCASE("an operator confirms") {
     s.confirm_off(n3, n1);
   }
-  s.check_outage(from, n1, 10s); // the boot
+  constexpr duration between_idle_writes = 10s;
+  s.check_outage(from - between_idle_writes, n1, between_idle_writes + precision);
 }
 
 } // namespace troupe::sim::failover_time_test

@@ -38,18 +38,32 @@ bool is_copy(const process_stat& p, const launch& how) {
          fs::equivalent(process / "ns/pid", "/proc/self/ns/pid", unreadable);
 }
 
-} // namespace copies_detail
-
-std::optional<process_stat> find_copy(const launch& how) {
-  const auto all = agents::all_processes().value_or(std::vector<process_stat>{});
+std::vector<process_stat> unsupervised_processes() {
+  auto all = agents::all_processes().value_or(std::vector<process_stat>{});
   auto supervisors = all;
   std::erase_if(supervisors, [](const auto& p) { return p.program != supervisor_name; });
   const auto supervised = with_descendants(supervisors).value_or(all);
-  for (const auto& p : all)
-    if (copies_detail::is_copy(p, how) && std::ranges::count(supervised, p.pid, &process_stat::pid) == 0 &&
-        is_running(p))
-      return p;
+  std::erase_if(all, [&](const auto& p) { return std::ranges::count(supervised, p.pid, &process_stat::pid) > 0; });
+  return all;
+}
+
+} // namespace copies_detail
+
+std::optional<process_stat> find_copy(const launch& how) {
+  for (const auto& p : copies_detail::unsupervised_processes())
+    if (copies_detail::is_copy(p, how) && is_running(p)) return p;
   return std::nullopt;
+}
+
+std::map<std::string, process_stat> find_copies(const std::map<std::string, launch>& programs) {
+  std::map<std::string, process_stat> out;
+  const auto candidates = copies_detail::unsupervised_processes();
+  for (const auto& [key, how] : programs) {
+    const auto name = std::filesystem::path(how.arguments.front()).filename().string();
+    for (const auto& p : candidates)
+      if (name.starts_with(p.program) && copies_detail::is_copy(p, how) && is_running(p)) out.emplace(key, p);
+  }
+  return out;
 }
 
 } // namespace troupe::run_command

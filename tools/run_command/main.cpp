@@ -141,6 +141,18 @@ answer validate(const std::string& resource) {
   return program ? answer{} : program.error();
 }
 
+// For the daemon. `words` has the name, the user and the command line of each resource. Prints "NAME PID" lines.
+void print_copies(std::span<char*> words) {
+  std::map<std::string, launch> programs;
+  for (; words.size() >= 3; words = words.subspan(3)) {
+    config::parameters given{{"command", words[2]}};
+    if (*words[1] != '\0') given["user"] = words[1];
+    if (const auto read = agents::plain_command::read_settings(given))
+      if (auto how = prepare_launch(*read, search_path())) programs.emplace(words[0], std::move(*how));
+  }
+  for (const auto& [resource, copy] : find_copies(programs)) fmt::print("{} {}\n", resource, copy.pid);
+}
+
 answer carry_out(const std::string& action) {
   const auto resource = variable("OCF_RESOURCE_INSTANCE");
   if (resource.empty() || resource.find_first_of("/\n") != std::string::npos)
@@ -159,6 +171,10 @@ answer carry_out(const std::string& action) {
 } // namespace troupe::run_command
 
 int main(int argc, char** argv) {
+  if (argc >= 2 && std::string_view(argv[1]) == "find-copies") {
+    troupe::run_command::print_copies({argv + 2, argv + argc});
+    return 0;
+  }
   const auto result = troupe::run_command::carry_out(argc == 2 ? argv[1] : "");
   fmt::print("{}", result.output);
   if (!result.reason.empty()) fmt::print(stderr, "{}{}\n", troupe::agents::ocf::exit_reason_prefix, result.reason);

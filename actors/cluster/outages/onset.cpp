@@ -4,6 +4,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "messages/config/model.hpp"
 
@@ -155,13 +156,23 @@ onset onset_finder::of_loss(const command::node_lost& c) const {
   onset out{{only_daemon ? cause_kind::daemon_lost : cause_kind::node_lost, c.node},
             std::clamp(c.silence, outages::span{}, onset_detail::longest_age),
             only_daemon ? uncertainty::served_until_fenced : uncertainty::not_fenced};
-  // A leader that was down itself has not heard the node since before that.
-  const auto* own = s_.find(absence_key{c_.from.by.node});
-  if (own == nullptr || member_of(s_, c.node)->session.value > own->version.value) return out;
-  const auto since_return = span(own->value.to, date_of(s_, s_.now()));
-  if (since_return <= out.age + onset_detail::tolerate(s_))
-    out.age = std::max(out.age, *age_of_absence(c_.from.by.node));
-  return out;
+  return since_quorum_gap(std::move(out));
+}
+
+// After a power cut, a node that stays off is lost or fenced long after its last contact.
+onset onset_finder::since_quorum_gap(onset first) const {
+  const auto gap = unheard_since_gap(s_, first.why.node);
+  const auto today = date_of(s_, s_.now());
+  const auto& c = s_.config().value;
+  // A node that was really unheard is declared lost by then.
+  if (!gap || span(gap->to, today - first.age) > std::chrono::ceil<outages::span>(c.boot_grace + 3 * c.tolerate))
+    return first;
+  if (const auto age = std::min(span(gap->from, today), onset_detail::longest_age);
+      age > first.age + onset_detail::tolerate(s_)) {
+    first.age = age;
+    first.doubt = uncertainty::estimated_begin;
+  }
+  return first;
 }
 
 std::optional<onset> onset_finder::of_node(const node_name& node) const {
@@ -171,9 +182,9 @@ std::optional<onset> onset_finder::of_node(const node_name& node) const {
   if (const auto* c = std::get_if<command::fence_proof>(&c_.what); c != nullptr && c->target == node) {
     const auto* attempt = s_.find(attempt_key{node});
     const bool timed = attempt != nullptr && attempt->value.id == c->attempt;
-    return onset{{cause_kind::node_fenced, node},
-                 timed ? age_of(attempt->value.opened_at) : outages::span{},
-                 timed ? uncertainty::none : uncertainty::estimated_begin};
+    return since_quorum_gap({{cause_kind::node_fenced, node},
+                             timed ? age_of(attempt->value.opened_at) : outages::span{},
+                             timed ? uncertainty::none : uncertainty::estimated_begin});
   }
   const auto* c = std::get_if<command::node_joined>(&c_.what);
   if (c == nullptr || c->node != node || member_of(s_, node)->boot != s_.index()) return std::nullopt;
@@ -234,7 +245,10 @@ outages::cause onset_finder::of_stop(const resource_name& resource, const node_n
 
 onset onset_finder::of(const outages::availability& before) {
   if (auto whole = of_node(before.node)) return std::move(*whole);
-  if (const auto* r = std::get_if<command::report>(&c_.what)) return of_report(*r, before.resource);
+  if (const auto gap = unheard_since_gap(s_, before.node); gap && !std::holds_alternative<command::act>(c_.what))
+    return since_quorum_gap({{cause_kind::no_quorum, before.node}});
+  if (const auto* r = std::get_if<command::report>(&c_.what))
+    return of_report(*r, failed_companion(s_, before.resource, before.node).value_or(before.resource));
   if (std::holds_alternative<command::address_report>(c_.what)) {
     const auto* lease = s_.find(address_lease_key{before.node});
     const auto lapsed = lease != nullptr && lease->value.lapsed_since != stamp{} ? lease->value.lapsed_since : s_.now();

@@ -28,6 +28,7 @@ public:
 private:
   [[nodiscard]] outages::span age_of(stamp cluster_time) const;
   [[nodiscard]] std::optional<outages::span> age_of_absence(const node_name& node) const;
+  [[nodiscard]] onset since_quorum_gap(onset first) const;
   [[nodiscard]] onset of_loss(const command::node_lost& c) const;
   [[nodiscard]] onset of_report(const command::report& r, const resource_name& resource);
   [[nodiscard]] onset of_probe(const node_name& node, const command::probed& p) const;

@@ -42,6 +42,10 @@ scope scope_of(const transaction& t, const command::command& c) {
         (request != nullptr && request->kind == command::directive_kind::target_role))
       out.wishes_changed = true;
   }
+  std::vector<resource_name> companions;
+  for (const auto& [resource, holders] : out.resources)
+    std::ranges::move(companions_of(s, resource), std::back_inserter(companions));
+  for (const auto& each : companions) out.resources.try_emplace(each);
   if (!nodes.empty())
     for (const auto& [key, held] : s.all<holder_key>())
       if (nodes.contains(key.node)) out.resources[key.resource].insert(key);
@@ -238,7 +242,7 @@ private:
     const auto now = book_.now(o);
     if (!a.node.empty()) first.age = std::clamp(span(a.since, date_of(s_, s_.now())), outages::span{}, first.age);
     const auto since = now - first.age;
-    interrupt(o, since, first.is_own_fault && !outages::is_of_node(first.why.kind));
+    interrupt(o, since, !outages::is_planned(first.why.kind) && !outages::is_of_node(first.why.kind));
     o.active_at = s_.now();
     o.doubt = std::max(o.doubt, first.doubt);
     if (outages::is_of_node(first.why.kind) && outages::is_of_node(o.why.kind) &&

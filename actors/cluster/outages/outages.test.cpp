@@ -22,7 +22,8 @@ using words = std::vector<std::string>;
 config::cluster shop(bool with_alert = true) {
   auto c = test::three_nodes();
   c.tolerate = 3s;
-  c.late_margin = 0s;
+  c.late_margin = 1ms;
+  c.boot_grace = 1min;
   c.resources[1].target = config::role::promoted;
   for (const auto* name : {"app", "solo"}) c.resources.emplace_back(config::resource(c.resources[0])).name.text = name;
   c.resources.push_back(test::address_resource());
@@ -157,6 +158,39 @@ TEST_CASE("outages: a power cut of all nodes counts although cluster time stood 
   CHECK(c.only().downtime() == 21min);
   CHECK(c.only().what.doubt == uncertainty::estimated_begin);
   CHECK(c.of("solo").unplanned.downtime == 21min);
+}
+
+TEST_CASE("outages: after a power cut, a node that stays off has served nothing") {
+  auto with_clone = shop();
+  with_clone.resources[3].clone.emplace();
+  site c(with_clone);
+  for (const auto* name : {"n1", "n2", "n3"}) c.run("solo", name);
+  c.pass(1min);
+  c.say(command::calendars{20min});
+  for (const auto* name : {"n2", "n3"}) c.boot(name, 2, c.clock - 20min);
+  c.run("solo", "n2");
+  CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
+  c.pass(10s);
+  c.operator_says(command::directive{.kind = directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot});
+  c.fence("n1");
+  CHECK(c.of("db").unplanned.downtime == 20min + 10s);
+}
+
+TEST_CASE("outages: a resource is down from the failure of the instance that it must run with") {
+  auto with_proxy = shop();
+  with_proxy.resources[3].clone.emplace();
+  with_proxy.colocations.push_back({.what = "web", .what_role = {}, .with = "solo", .with_role = {}});
+  site c(with_proxy);
+  for (const auto* name : {"n1", "n2"}) c.run("solo", name);
+  c.pass(1min);
+  c.crash("solo", "n1", 5s);
+  c.halt("solo", "n1");
+  c.pass(1s);
+  for (const auto* resource : {"app", "db"}) c.halt(resource, "n1");
+  for (const auto* resource : {"db", "app"}) c.run(resource, "n2");
+  CHECK(c.only().downtime() == 6s);
+  CHECK(outages::story_text(c.only().what) == "solo failed on n1: gone; now on n2");
+  CHECK(c.of("solo").unplanned.count == 0);
 }
 
 TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {

@@ -3,6 +3,7 @@
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "messages/config/model.hpp"
 
@@ -71,7 +72,61 @@ bool serves(const state& s, const holder_key& key, const holder& h, bool as_prim
          up->unready->after == command::check_after::promote;
 }
 
+// The failure of a primary, or of a resource that runs once, is an outage by itself.
+bool binds_to_instance(const config::resolved_colocation& k) {
+  return k.rule.weight.must() && k.with.clone != nullptr && k.rule.with_role != role::promoted && k.rule.by.empty();
+}
+
+// `test` gets each clone that the resource must run with, and its holder on the node or null.
+template <class Test>
+std::optional<resource_name> find_companion(const state& s, const resource_name& resource, const node_name& node,
+                                            Test test) {
+  for (const auto* k : s.model().named(resource.text).colocations()) {
+    if (!binds_to_instance(*k) || left_alone(s, resource, node, group_of(s, resource))) continue;
+    for (const auto* member : k->with.members) {
+      const auto& name = member->as_resource->name;
+      const auto* held = s.find(holder_key{name, 0, node, member_of(s, node)->boot});
+      if (test(held != nullptr ? &held->value : nullptr) && !left_alone(s, name, node, group_of(s, name))) return name;
+    }
+  }
+  return std::nullopt;
+}
+
+// An instance that has lost its companion is stopped soon. It must not count again when the failed one is gone.
+bool lacks_companion(const state& s, const holder_key& key, const outages::availability& before) {
+  const bool is_left_behind =
+      before.is == outages::service_state::down && key.node == before.node && s.version_of(key) != s.index();
+  return find_companion(s, key.resource, key.node,
+                        [&](const holder* h) { return h != nullptr ? has_failed(*h) : is_left_behind; })
+      .has_value();
+}
+
+// The node was off, or has stopped the instance for lack of quorum. Other resources wait for that node's next word, but
+// a clone restarts elsewhere first, and its outage would be missed.
+bool is_outdated(const state& s, const holder_key& key, bool as_primary) {
+  return !as_primary && s.model().named(key.resource.text).clone != nullptr &&
+         s.config().value.no_quorum == config::no_quorum_policy::stop && unheard_since_gap(s, key.node) &&
+         !left_alone(s, key.resource, key.node, group_of(s, key.resource));
+}
+
 } // namespace serving_detail
+
+std::optional<resource_name> failed_companion(const state& s, const resource_name& resource, const node_name& node) {
+  return serving_detail::find_companion(s, resource, node,
+                                        [](const holder* h) { return h != nullptr && has_failed(*h); });
+}
+
+std::vector<resource_name> companions_of(const state& s, const resource_name& clone) {
+  std::vector<resource_name> out;
+  const auto& r = s.model().named(clone.text);
+  for (const auto* named : {&r, r.parent}) {
+    if (named == nullptr) continue;
+    for (const auto* k : named->as_with)
+      if (serving_detail::binds_to_instance(*k))
+        for (const auto* member : k->what.members) out.push_back(member->as_resource->name);
+  }
+  return out;
+}
 
 bool needs_primary(const state& s, const resource_name& resource) {
   const auto& r = s.model().named(resource.text);
@@ -82,6 +137,8 @@ std::optional<node_name> serving_node(const state& s, const outages::availabilit
   std::optional<node_name> found;
   for_each_holder_of(s, before.resource, [&](const holder_key& key, const holder& h) {
     if ((found && key.node != before.node) || !serving_detail::serves(s, key, h, before.as_primary)) return;
+    if (serving_detail::lacks_companion(s, key, before) || serving_detail::is_outdated(s, key, before.as_primary))
+      return;
     if (before.is == outages::service_state::serving || !not_inventoried(s, key.resource, key.node)) found = key.node;
   });
   return found;

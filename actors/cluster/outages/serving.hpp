@@ -12,6 +12,12 @@ namespace troupe::cluster::outage_rules {
 // its node has probed it in the current session.
 [[nodiscard]] std::optional<node_name> serving_node(const state& s, const outages::availability& before);
 
+// A clone whose instance on this node has failed, and that the resource must run with.
+[[nodiscard]] std::optional<resource_name> failed_companion(const state& s, const resource_name& resource,
+                                                            const node_name& node);
+// The resources that must run with an instance of this one, if it is a clone.
+[[nodiscard]] std::vector<resource_name> companions_of(const state& s, const resource_name& clone);
+
 // False if an operator, the configuration or a ticket stops the resource or something that it depends on. A stop by a
 // failure policy or a shutdown lock is an outage.
 [[nodiscard]] bool is_wanted(const state& s, const resource_name& resource);

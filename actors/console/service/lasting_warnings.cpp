@@ -46,7 +46,7 @@ static bool repeats_outage(const cluster::state& s, const finding& f) {
   using enum finding_kind;
   const bool says_down = is_failure(f.kind) || f.kind == not_promoted || f.kind == no_eligible_node ||
                          f.kind == resource_not_running || f.kind == resources_blocked || f.kind == shutdown_locked ||
-                         f.kind == stopped_after_failure;
+                         f.kind == stopped_after_failure || f.kind == resource_waiting;
   const auto is_down = [&](const resource_name& r) { return cluster::is_in_outage(s, r); };
   return says_down && (is_down(f.resource) || std::ranges::any_of(f.resources, is_down));
 }
@@ -62,11 +62,14 @@ static bool awaits_reboot(const cluster::state& s, stamp now) {
 // Nothing new is raised for what alerts know already, and nothing is cleared while its resource is down.
 static void leave_to_outages(const cluster::state& s, stamp now, found_warnings& found) {
   const bool reboots = awaits_reboot(s, now);
+  const bool any_down =
+      std::ranges::any_of(s.all<cluster::outage_key>(), [](const auto& row) { return !row.second.value.is_over(); });
   std::erase_if(found.current, [&](const finding& f) {
     const auto identity = to_published(f);
     const auto is_same = [&](const auto& sent) { return sent.identity() == identity.identity(); };
-    return repeats_outage(s, f) ||
-           (reboots && urgency_of(f) == urgency::warning && std::ranges::none_of(found.published, is_same));
+    const bool waits =
+        (reboots && urgency_of(f) == urgency::warning) || (any_down && f.kind == finding_kind::failover_not_assured);
+    return repeats_outage(s, f) || (waits && std::ranges::none_of(found.published, is_same));
   });
   for (const auto& sent : found.published)
     if (auto f = from_published(cluster::findings_key_of({}, command::finding_source::cluster), sent);

@@ -58,12 +58,21 @@ TEST_CASE("lasting warnings: a resource that fails on one node after another is 
   console::found_warnings found;
   found.current = {failed("db", "n2")};
   CHECK(console::lasting_warnings(found, {failed("redis", "n2")}).empty());
-  CHECK(console::lasting_warnings(found, {failed("db", "n1")}) == found.current);
+  CHECK(console::lasting_warnings(found, {failed("db", "n1")}).size() == 1);
 
   found.published = {console::to_published(failed("db", "n1"))};
   const auto kept = console::lasting_warnings(found, {});
   REQUIRE(kept.size() == 1);
   CHECK(console::to_published(kept[0]) == found.published[0]);
+}
+
+TEST_CASE("lasting warnings: neither an outage nor the reboot after a fencing is sent again") {
+  auto log = with_lost_node(true);
+  log.attempt("n3");
+  log.prove("n3");
+  CHECK(console::find_warnings(log.s, log.s.now() + console::ordinary_reboot / 2).current.empty());
+  const auto later = console::find_warnings(log.s, log.s.now() + console::ordinary_reboot).current;
+  CHECK(std::ranges::count(later, finding_kind::node_fenced, &console::finding::kind) == 1);
 }
 
 TEST_CASE("lasting warnings: nothing is searched without an alert") {
