@@ -81,6 +81,7 @@ public:
   [[nodiscard]] const std::string& firewall_error() const { return firewall_error_; }
   [[nodiscard]] std::vector<std::string> take_restored() { return std::exchange(restored_, {}); } // IP addresses
   [[nodiscard]] bool is_starved(instant now) const; // gates are closed for lack of grants
+  [[nodiscard]] std::optional<instant> lease_runs_until() const { return renewal_.runs_until(); }
 
 private:
   struct open_call {

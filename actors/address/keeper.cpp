@@ -94,6 +94,9 @@ void log_changes(keeper_actor* self, instant now) {
   if (starved && !state.logged_starvation)
     say(self, env::log_level::warning, "addresses are not served: the voters do not renew the lease of this node");
   state.logged_starvation = starved;
+  if (const auto until = state.holds->lease_runs_until(); until && state.set.owner)
+    if (const bool ran_out = *until <= now; std::exchange(state.told_starvation, ran_out) != ran_out)
+      self->send(state.set.owner, lease_starved{ran_out ? until : std::nullopt});
   const auto restored = state.holds->take_restored();
   if (restored.empty() || now < state.logs_restoration_from) return;
   state.logs_restoration_from = now + restoration_log_pause;

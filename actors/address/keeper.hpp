@@ -34,6 +34,10 @@ struct keeper_settings {
   caf::actor ledger;
   caf::actor links;
   planted_bugs bugs{};
+  caf::actor owner{}; // gets lease_starved
+};
+struct lease_starved {
+  std::optional<instant> since; // when the lease ran out; unset: it runs again
 };
 
 struct keeper_state {
@@ -49,6 +53,7 @@ struct keeper_state {
   std::uint64_t last_call = 0;
   std::string logged_error;
   bool logged_starvation = false;
+  bool told_starvation = false;
   instant logs_restoration_from{};
   std::set<node_name> silent_peers; // on the network of any address
   env::alarm alarm;
@@ -69,3 +74,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::run_call)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_inspected)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_links_changed)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::lease_starved)

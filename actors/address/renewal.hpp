@@ -39,6 +39,9 @@ public:
 
   [[nodiscard]] bool is_running(instant now) const; // the active timer, for the present lease id
   [[nodiscard]] bool uses_newest_terms(instant now) const { return is_running(now) && active_->terms == goal_->terms; }
+  [[nodiscard]] std::optional<instant> runs_until() const {
+    return active_ ? std::optional(active_->began + active_->terms.length) : std::nullopt;
+  }
   [[nodiscard]] bool reaches_voters() const { return goal_ && !tests_; }
   // `can_begin`: no call of the host is in progress. Otherwise its end is the next event.
   [[nodiscard]] std::optional<instant> next_deadline(bool can_begin) const;

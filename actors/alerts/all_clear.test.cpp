@@ -134,6 +134,17 @@ TEST_CASE("all-clear: a failure ends also after a cleanup") {
   CHECK(p.got == words{"action-failed", "action-succeeded"});
 }
 
+TEST_CASE("all-clear: a burst of events does not lengthen the pause of a recipient that is down") {
+  pager p;
+  p.refuses = [](const event&) { return true; };
+  p.crash_and_restart("redis", "n2");
+  p.fail_over();
+  p.pass(5s);
+  p.refuses = [](const event&) { return false; };
+  p.pass(16s);
+  CHECK(p.got.size() == 6);
+}
+
 TEST_CASE("all-clear: folded failures of fencing come before the node's return") {
   pager p;
   p.run("redis", "n3");

@@ -64,7 +64,10 @@ void delivery_queue::failed(instant now, entry& e, const call_result& result) {
   for (auto& earlier : entries_)
     if (ends(*e.what, *earlier.what)) earlier.had_last_try = false;
   oldest_first_ = e.due = false;
-  if (e.expires && &e == &entries_.front()) ++rounds_;
+  // A burst of new events retries the oldest one many times. The pause grows with the time, not with those tries.
+  const bool has_waited =
+      e.expires && now - (*e.expires - retry_for) >= backoff_delay(first_pause, rounds_, longest_pause);
+  if (has_waited && &e == &entries_.front()) ++rounds_;
   retry_at_ = now + backoff_delay(first_pause, rounds_, longest_pause);
   if (!e.expires) e.expires = now + retry_for;
   if (std::exchange(e.overtaken, false)) {

@@ -94,6 +94,9 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   r.due = now + (said.answered ? m.interval : std::min(m.interval, after_silence));
   // In maintenance, a stopped instance may be started by hand in the other role.
   bool differs = maintained_ && r.now == health::failed && said.answered && !said.good && said.exit_code != r.exit_code;
+  // It had failed when maintenance ended. The kernel has forgotten that, but its outage lasts until this answer.
+  const auto tolerated = r.heard ? m.tolerate_failures : std::max({m.tolerate_failures, silent_monitors_borne, m.tolerate_timeouts.value_or(0)});
+  const bool has_recovered = said.good && told_healthy_ && r.now == health::unknown && r.failures > tolerated;
   if (said.answered) r.exit_code = said.exit_code;
   if (said.good) {
     r.failures = 0;
@@ -108,6 +111,7 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
     if (r.failures > borne) r.now = ignored ? health::good : health::failed;
   }
   auto now_is = together();
+  if (has_recovered && now_is != health::failed) return said;
   if (now_is == health::unknown || ((now_is == health::good) == told_healthy_ && !differs)) return {};
   told_healthy_ = now_is == health::good;
   return said;

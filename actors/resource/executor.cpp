@@ -248,9 +248,9 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         if (auto* done = std::get_if<command::act_done>(&h.item)) on_action_ended(self, *done);
         if (auto* probe = std::get_if<command::probed>(&h.item)) on_probe_ended(self, *probe);
         if (self->state.report_filter && !self->state.report_filter(h)) return then();
-        if (auto* probe = std::get_if<command::probed>(&h.item))
-          if (const auto stopped = self->state.stopped_alone_at.extract({probe->resource, probe->ordinal}))
-            probe->call.served_until = stopped.mapped();
+        if (auto* probe = std::get_if<command::probed>(&h.item)) add_last_service(self, *probe);
+        if (auto* done = std::get_if<command::act_done>(&h.item))
+          self->state.unserved_since.erase({done->resource, done->ordinal});
         self->state.reports->add(h.session, std::move(h.item));
         then();
       },
@@ -267,6 +267,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       [=](const launch_tested& l) { self->state.host.test_ended(host_fault_in(l.how), env::now_of(self)), then(); },
       [=](const launch_failed& l) { self->state.host.launch_failed(l.error, env::now_of(self)), then(); },
       [=](const units_shown& u) { on_units_shown(self, u); },
+      [=](const address::lease_starved& l) { on_lease_starved(self, l), then(); },
       [=](const copies_listed& c) { on_copies_listed(self, c), then(); },
       [=](const units_listed& u) { on_units_listed(self, u), then(); },
       [=](const order_copy_ended& o) { on_order_copy_ended(self, o), then(); },

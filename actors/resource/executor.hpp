@@ -20,6 +20,7 @@
 // the time.
 #pragma once
 
+#include "actors/address/keeper.hpp"
 #include "actors/address/plants.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
@@ -166,7 +167,7 @@ struct executor_state {
   std::vector<instance> in_sample;
   host_watch host;
   std::map<instance, std::uint64_t> overdue_monitors; // with the life of the actor that reported it
-  std::map<instance, stamp> stopped_alone_at; // until the next probe reports it
+  std::map<instance, stamp> unserved_since; // without quorum; until a probe reports it
   command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
@@ -216,6 +217,10 @@ void look_at_units(executor_actor* self); // if that is due
 void on_units_shown(executor_actor* self, const units_shown& told);
 boot_units told_of_units(executor_actor* self, bool refresh);
 void note_duplicate(executor_actor* self, const command::probed& probe);
+
+// executor_addresses.cpp, for the records of outages
+void on_lease_starved(executor_actor* self, const address::lease_starved& told);
+void add_last_service(executor_actor* self, command::probed& probe);
 
 // executor_commands.cpp
 void search_copies(executor_actor* self); // if that is due

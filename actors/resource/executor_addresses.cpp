@@ -3,6 +3,7 @@
 #include "actors/cluster/address_failover.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/resource/executor.hpp"
+#include "messages/config/model.hpp"
 
 namespace troupe::resource {
 
@@ -11,6 +12,7 @@ const caf::actor& keeper_of(executor_actor* self) {
   auto& keeper = state.addresses;
   if (keeper.actor) return keeper.actor;
   address::keeper_settings settings{state.set.self, state.set.ledger, state.set.links, state.set.address_bugs};
+  settings.owner = caf::actor_cast<caf::actor>(self);
   keeper.actor = self->spawn<caf::linked>(address::keeper, state.env, state.directory, std::move(settings));
   if (keeper.session.value != 0) self->send(keeper.actor, address::joined_as{keeper.session});
   return keeper.actor;
@@ -37,6 +39,32 @@ void tell_keeper(executor_actor* self, session_id session) {
   if (!keeper.first_state || session.value <= keeper.first_state->value) return;
   keeper.session = session;
   if (keeper.actor) self->send(keeper.actor, address::joined_as{session});
+}
+
+// An address that has lost and regained its lease leaves no other trace in the log.
+void on_lease_starved(executor_actor* self, const address::lease_starved& told) {
+  auto& state = self->state;
+  if (!state.addresses.lease || !state.view->has_feature(feature::outages)) return;
+  for (const auto& held : state.addresses.lease->addresses) {
+    if (held.how != address::protection::guarded) continue;
+    const instance what{held.resource, 0};
+    if (told.since) {
+      const auto ago = std::chrono::floor<stamp::duration>(env::now_of(self) - *told.since);
+      state.unserved_since.try_emplace(what, state.env->calendar.now() - ago);
+    } else if (state.view->here() == standing::active && state.unserved_since.contains(what)) {
+      command::probed serves{held.resource, 0, command::finding::started};
+      add_last_service(self, serves);
+      state.reports->add(state.view->session(), serves);
+    }
+  }
+}
+
+void add_last_service(executor_actor* self, command::probed& probe) {
+  const auto* configured = self->state.view->model().named(probe.resource.text).as_resource;
+  if (const auto known = self->state.unserved_since.extract({probe.resource, probe.ordinal}))
+    probe.call.served_until = known.mapped();
+  else if (configured != nullptr && config::is_address(*configured) && probe.found == command::finding::started)
+    probe.call.served_until = {}; // it has not been interrupted
 }
 
 std::vector<holding> to_stop_without_quorum(executor_actor* self) {

@@ -226,8 +226,8 @@ std::string notice_text(const notice& n) {
   const auto length = length_text(n.about.downtime());
   if (n.kind == notice_kind::ended)
     return fmt::format("Outage {} is over: {} {} down for {}; {}. Cause: {}", o.id, resources_text(o),
-                       o.affected == 1 ? "was" : "were", length, text_detail::result_text(o),
-                       text_detail::reason_text(o));
+                       o.affected == 1 ? "was" : "were", (o.affected == 1 ? "" : "up to ") + length,
+                       text_detail::result_text(o), text_detail::reason_text(o));
   auto text = fmt::format("Outage {}: ", o.id);
   if (o.is_over())
     text += resources_text(o) + " went down";

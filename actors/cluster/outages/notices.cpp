@@ -2,6 +2,8 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/kept_news.hpp"
+#include "actors/cluster/outages/accounts.hpp"
+#include "actors/cluster/outages/steps.hpp"
 
 #include <algorithm>
 
@@ -53,13 +55,21 @@ std::optional<notice_kind> decide(const state& s, const command::command& c, rec
   const auto* stored = s.find(outage_key{o.id});
   const bool was_over = stored == nullptr || stored->value.is_over();
   if (was_over != o.is_over()) o.due_at = s.now() + (o.is_over() ? hold_of(o) : overdue_after);
-  if (was_over && !o.is_over() && !o.is_planned() && o.alert == alert_state::none) {
+  // A record can be over before it is made, and can turn out not to be planned.
+  const bool is_news = stored == nullptr || stored->value.is_planned() || (was_over && !o.is_over());
+  if (is_news && !o.is_planned() && o.alert == alert_state::none) {
     if (!only_lease) return announce(s, c, o);
     o.alert = alert_state::deferred;
     o.due_at = s.now() + std::chrono::ceil<outages::span>(s.config().value.tolerate);
   }
   if (!awaits_notice(o) || s.now() < o.due_at) return std::nullopt;
   if (!o.is_over() && makes_progress(s, o)) {
+    const auto quiet_from = o.active_at + overdue_after;
+    o.due_at = quiet_from > s.now() ? quiet_from : s.now() + check_progress_every;
+    return std::nullopt;
+  }
+  // No all-clear for a resource that is down again in a later outage.
+  if (o.is_over() && std::ranges::any_of(o.resources, [&](const auto& r) { return is_in_outage(s, r.resource); })) {
     o.due_at = s.now() + check_progress_every;
     return std::nullopt;
   }
@@ -71,6 +81,7 @@ std::optional<notice_kind> decide(const state& s, const command::command& c, rec
 
 outages::notice notice_of(const state& s, outages::notice_kind kind, const outages::record& o) {
   outages::notice out{kind, {o, date_for(s, o, s.now())}};
+  update_places(s, out.about.what);
   auto& steps = out.about.what.steps;
   const auto last_failure =
       std::ranges::find(steps.rbegin(), steps.rend(), outages::step_result::failed, &outages::step::result);

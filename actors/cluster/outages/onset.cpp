@@ -1,5 +1,6 @@
 #include "actors/cluster/outages/onset.hpp"
 
+#include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -35,7 +36,9 @@ std::optional<cause> drain_of(const state& s, const node_name& node) {
     return requested(cause_kind::cluster_shutdown, {}, {}, *all);
   const auto* standby = s.find(directive_key{directive_kind::standby, node.text});
   if (standby == nullptr || standby->value.origin.kind == command::origin_kind::failure_policy) return std::nullopt;
-  const bool leaves = standby->value.origin.kind == command::origin_kind::node_shutdown;
+  const auto* operation = find_operation(s, standby->value.origin.operation);
+  const bool leaves = standby->value.origin.kind == command::origin_kind::node_shutdown ||
+                      (operation != nullptr && std::holds_alternative<operations::leave>(operation->what));
   return requested(leaves ? cause_kind::node_shutdown : cause_kind::standby, node, {}, *standby);
 }
 
@@ -188,9 +191,15 @@ std::optional<onset> onset_finder::of_node(const node_name& node) const {
   }
   const auto* c = std::get_if<command::node_joined>(&c_.what);
   if (c == nullptr || c->node != node || member_of(s_, node)->boot != s_.index()) return std::nullopt;
-  return onset{{cause_kind::node_rebooted, node},
-               age_of_absence(node).value_or(onset_detail::tolerate(s_)),
-               uncertainty::estimated_begin};
+  onset out{{cause_kind::node_rebooted, node},
+            age_of_absence(node).value_or(onset_detail::tolerate(s_)),
+            uncertainty::estimated_begin};
+  // A light node writes no log, and a daemon that has restarted without quorum has written since.
+  const auto today = date_of(s_, s_.now());
+  if (const auto gap = latest_quorum_gap(s_);
+      gap && (!age_of_absence(node) || today - out.age < gap->to) && is_recent(s_, *gap))
+    out.age = std::max(out.age, std::min(span(gap->from, today), onset_detail::longest_age));
+  return out;
 }
 
 onset onset_finder::of_probe(const node_name& node, const command::probed& p) const {
@@ -200,17 +209,33 @@ onset onset_finder::of_probe(const node_name& node, const command::probed& p) co
             absent_for.value_or(outages::span{}),
             uncertainty::estimated_begin};
   const auto age = age_of(p.call.served_until);
-  if (absent_for && age <= *absent_for && p.found == command::finding::not_held)
-    return {{cause_kind::no_quorum, node}, age};
+  const auto gap = latest_quorum_gap(s_);
+  const bool lacked_quorum =
+      (absent_for && age <= *absent_for + onset_detail::tolerate(s_)) || (gap && is_recent(s_, *gap));
+  if (lacked_quorum && p.found == command::finding::not_held) return {{cause_kind::no_quorum, node}, age};
   return {{cause_kind::found_stopped, node, p.resource}, age};
 }
 
-onset onset_finder::of_report(const command::report& r, const resource_name& resource) {
+const command::report_item* onset_finder::item_about(const command::report& r, const resource_name& resource) {
   if (items_.empty())
     for (const auto& item : r.items)
       if (!std::holds_alternative<command::notified>(item))
         items_[std::visit([](const auto& i) { return i.resource; }, item)] = &item;
-  const auto* item = items_.contains(resource) ? items_.at(resource) : nullptr;
+  return items_.contains(resource) ? items_.at(resource) : nullptr;
+}
+
+std::optional<onset> onset_finder::evidence_about(const resource_name& resource, const node_name& node) {
+  const auto* r = std::get_if<command::report>(&c_.what);
+  if (r == nullptr) return of_node(node);
+  const auto* probe = r->node == node ? std::get_if<command::probed>(item_about(*r, resource)) : nullptr;
+  if (probe == nullptr || probe->call.served_until == stamp{}) return std::nullopt;
+  if (probe->found == command::finding::not_held) return of_probe(node, *probe);
+  if (probe->found != command::finding::started || !is_address(s_, resource)) return std::nullopt;
+  return onset{{cause_kind::no_quorum, node}, age_of(probe->call.served_until)};
+}
+
+onset onset_finder::of_report(const command::report& r, const resource_name& resource) {
+  const auto* item = item_about(r, resource);
   onset out{{cause_kind::resource_failed, r.node, resource}};
   const auto take = [&](const auto& result) {
     out.why.error = short_error(result.note);

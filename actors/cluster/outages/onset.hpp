@@ -23,6 +23,8 @@ public:
   [[nodiscard]] onset of(const outages::availability& before);
   // Of the resources on a node that this command declares lost, fenced or rebooted.
   [[nodiscard]] std::optional<onset> of_node(const node_name& node) const;
+  // What this command tells about an earlier end of the instance on this node.
+  [[nodiscard]] std::optional<onset> evidence_about(const resource_name& resource, const node_name& node);
   [[nodiscard]] const relatives& relatives_of(const resource_name& resource);
 
 private:
@@ -30,6 +32,7 @@ private:
   [[nodiscard]] std::optional<outages::span> age_of_absence(const node_name& node) const;
   [[nodiscard]] onset since_quorum_gap(onset first) const;
   [[nodiscard]] onset of_loss(const command::node_lost& c) const;
+  [[nodiscard]] const command::report_item* item_about(const command::report& r, const resource_name& resource);
   [[nodiscard]] onset of_report(const command::report& r, const resource_name& resource);
   [[nodiscard]] onset of_probe(const node_name& node, const command::probed& p) const;
   [[nodiscard]] outages::cause of_stop(const resource_name& resource, const node_name& node);

@@ -23,6 +23,8 @@ constexpr std::chrono::seconds recently{60};
 // Nodes that lose power together report last contacts that differ by the pause between idle writes.
 constexpr std::chrono::seconds contact_spread{15};
 
+constexpr std::chrono::milliseconds noticeable{500}; // a later word about the begin differs by its own delay
+
 // The resources that a command may concern, each with the holders that it has touched.
 struct scope {
   std::map<resource_name, std::set<holder_key>> resources{};
@@ -49,10 +51,13 @@ scope scope_of(const transaction& t, const command::command& c) {
   if (!nodes.empty())
     for (const auto& [key, held] : s.all<holder_key>())
       if (nodes.contains(key.node)) out.resources[key.resource].insert(key);
-  if (report != nullptr) // a probe that confirms an instance changes no holder
-    for (const auto& item : report->items)
-      if (const auto* p = std::get_if<command::probed>(&item); p != nullptr && p->found != command::finding::not_held)
+  if (report != nullptr) // a probe or monitor that confirms an instance changes no holder
+    for (const auto& item : report->items) {
+      const auto* p = std::get_if<command::probed>(&item);
+      if (p != nullptr && (p->found != command::finding::not_held || p->call.served_until != stamp{}))
         out.resources.try_emplace(p->resource);
+      if (const auto* m = std::get_if<command::monitored>(&item)) out.resources.try_emplace(m->resource);
+    }
   if (!out.wishes_changed) return out;
   for (const auto& [name, configured] : s.config().resources) out.resources.try_emplace(name);
   for (const auto& [key, known] : s.all<availability_key>()) out.resources.try_emplace(key.resource);
@@ -90,7 +95,12 @@ public:
     const auto [resources, wishes_changed] = scope_of(t_, c_);
     follow_fencing(s_, c_, book_);
     if (const auto* lost = std::get_if<command::node_lost>(&c_.what)) explain_expiry(lost->node);
-    for (const auto& [resource, holders] : resources) follow(resource, holders, wishes_changed);
+    std::vector<const decltype(scope::resources)::value_type*> in_order;
+    for (const auto& each : resources) in_order.push_back(&each);
+    // The outages in progress first, because the command may give them a new cause.
+    std::stable_partition(in_order.begin(), in_order.end(),
+                          [&](const auto* each) { return outage_of(each->first) != nullptr; });
+    for (const auto* each : in_order) follow(each->first, each->second, wishes_changed);
     auto notices = decide_notices(s_, c_, book_);
     for (const auto& dropped : book_.commit())
       if (dropped.alert != outages::alert_state::none && dropped.alert != outages::alert_state::deferred)
@@ -108,7 +118,12 @@ private:
     }
     const bool was_primary = std::exchange(a.as_primary, needs_primary(s_, resource));
     if (a.as_primary && !was_primary && a.is == service_state::serving) a.is = service_state::unwanted;
-    const auto node = serving_node(s_, a);
+    auto node = serving_node(s_, a);
+    if (node && a.is == service_state::down && was_primary == a.as_primary && !is_word_of(*node)) node.reset();
+    if (a.outage != 0) begin_earlier(a);
+    if (node == a.node && a.is == service_state::serving && std::holds_alternative<command::report>(c_.what))
+      if (const auto past = onsets_.evidence_about(resource, a.node); past && past->age > noticeable)
+        enter_outage(a, *past);
     const bool was_down = a.is == service_state::down;
     if (!node && !was_down) begin_if_wanted(a, holders);
     if (a.is == service_state::down) follow_steps(a, holders, was_down);
@@ -122,6 +137,12 @@ private:
     if (stored != nullptr || a.is != service_state::unwanted) t_.put(availability_key{resource}, std::move(a));
   }
 
+  // Only a node can end an outage. The end of maintenance resets a failed instance, before its next monitor.
+  [[nodiscard]] bool is_word_of(const node_name& node) const {
+    const auto* report = std::get_if<command::report>(&c_.what);
+    return report != nullptr ? report->node == node : std::holds_alternative<command::suspected>(c_.what);
+  }
+
   // An address lease often expires just before its node is declared lost. Both have one cause.
   void explain_expiry(const node_name& node) {
     for (const auto& [key, stored] : s_.all<outage_key>()) {
@@ -131,7 +152,52 @@ private:
         continue;
       expired_ = key.id;
     }
-    if (expired_ != 0) book_.edit(expired_).why = onsets_.of_node(node)->why;
+    if (expired_ == 0) return;
+    auto& o = book_.edit(expired_);
+    o.why = onsets_.of_node(node)->why;
+    for (const auto& each : std::vector(o.resources)) follow(each.resource, {}, false);
+  }
+
+  // When quorum returns, the leader may stop or move a resource before it learns that it has long been down.
+  void begin_earlier(availability& a) {
+    const auto* before = book_.find(a.outage);
+    if (before == nullptr || before->relapses > 0 || (a.is != service_state::down && !is_recent(*before))) return;
+    const auto listed = std::ranges::find(before->resources, a.resource, &outages::affected_resource::resource);
+    const bool is_down = a.is == service_state::down;
+    // Once the resource is back on its node, the evidence may concern the new instance.
+    if (!is_down && (listed == before->resources.end() || listed->from == a.node)) return;
+    const auto node = is_down ? a.node : listed->from;
+    const auto first = node.empty() ? std::nullopt : onsets_.evidence_about(a.resource, node);
+    const auto* stored = s_.find(outage_key{a.outage});
+    if (!first || stored == nullptr) return;
+    const auto since = book_.now(*before) - first->age;
+    const auto gain = (is_down ? a.since : stored->value.began) - since;
+    if (gain <= noticeable || (!is_down && first->doubt == outages::uncertainty::estimated_begin)) return;
+    auto& o = book_.edit(a.outage);
+    if (o.is_planned()) make_unplanned(o, a, first->why);
+    o.doubt = is_down ? std::max(o.doubt, first->doubt) : o.doubt;
+    if (is_down) add_onset_steps(s_, o, *first, book_.now(o));
+    if (is_down)
+      a.since = since;
+    else
+      a.unplanned.downtime += gain;
+    if (since >= o.began) return;
+    if (o.downtime == outages::span{} && !o.is_over())
+      o.changed = since;
+    else
+      o.downtime += o.began - since;
+    o.began = since;
+  }
+
+  // The downtime of resources that are back already stays in their planned totals.
+  void make_unplanned(record& o, availability& own, const outages::cause& why) {
+    o.why = why;
+    const auto recount = [](availability& a) { --a.planned.count, ++a.unplanned.count; };
+    std::vector<availability_key> others;
+    for (const auto& [key, known] : s_.all<availability_key>())
+      if (known.value.outage == o.id && key.resource != own.resource) others.push_back(key);
+    for (const auto& key : others) t_.update(key, recount);
+    recount(own);
   }
 
   void begin_if_wanted(availability& a, const std::set<holder_key>& holders) {
@@ -147,14 +213,17 @@ private:
     book_.edit(a.outage).has_failures = true;
   }
 
-  void follow_steps(const availability& a, const std::set<holder_key>& holders, bool was_down) {
+  void follow_steps(availability& a, const std::set<holder_key>& holders, bool was_down) {
     for (const auto& key : holders) {
       follow_action(s_, c_, book_, a.outage, key);
       if (!was_down) continue;
       if (std::holds_alternative<command::address_report>(c_.what)) follow_lease(s_, book_, a.outage, key.node);
       if (!std::holds_alternative<command::node_lost>(c_.what)) continue;
       auto& o = book_.edit(a.outage); // the recovery now waits for this node too
-      if (const auto loss = onsets_.of_node(key.node)) add_onset_steps(s_, o, *loss, book_.now(o));
+      const auto loss = onsets_.of_node(key.node);
+      if (!loss) continue;
+      if (o.is_planned()) make_unplanned(o, a, loss->why);
+      add_onset_steps(s_, o, *loss, book_.now(o));
     }
   }
 
@@ -171,9 +240,14 @@ private:
     if (expired_ != 0) return book_.find(expired_);
     const auto* configured = config::find_node(s_.config().value, first.why.node);
     if (const auto* of_host = configured != nullptr ? outage_of(configured->runs_in) : nullptr) return of_host;
-    const auto spread = 3 * std::chrono::ceil<outages::span>(s_.config().value.tolerate) + contact_spread;
+    const auto tolerate = std::chrono::ceil<outages::span>(s_.config().value.tolerate);
     for (const auto* o : book_.ongoing()) {
       if (o->is_planned()) continue;
+      const auto is_silence = [](cause_kind kind, outages::uncertainty doubt) {
+        return kind == cause_kind::node_lost && doubt != outages::uncertainty::estimated_begin;
+      };
+      const bool is_exact = is_silence(o->why.kind, o->doubt) && is_silence(first.why.kind, first.doubt);
+      const auto spread = is_exact ? tolerate : 3 * tolerate + contact_spread;
       const bool together =
           outages::is_of_node(o->why.kind) && std::chrono::abs(span(o->began, book_.now(*o) - first.age)) <= spread;
       // The failure of a resource explains the fencing of its node, but not a power loss.
@@ -255,6 +329,7 @@ private:
       ++(o.is_planned() ? a.planned : a.unplanned).count;
     }
     const auto listed = std::ranges::find(o.resources, a.resource, &outages::affected_resource::resource);
+    if (listed != o.resources.end() && listed->is == service_state::unwanted && o.given_up > 0) --o.given_up;
     if (listed != o.resources.end())
       *listed = {a.resource, listed->from};
     else if (o.resources.size() < outages::max_listed_resources)
@@ -294,6 +369,7 @@ private:
     o.downtime += now - o.changed;
     o.changed = now;
     drop_open_steps(o);
+    update_places(s_, o, a.resource);
   }
 
   transaction& t_;

@@ -204,6 +204,69 @@ TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
   CHECK(c.only().downtime() == 5min - 6s);
 }
 
+TEST_CASE("outages: a stop of what was down already is not planned") {
+  site c;
+  c.stop("app", "n1");
+  CHECK(c.only().what.is_planned());
+  c.pass(1s);
+  c.silence("n1", 4s);
+  CHECK(c.only().what.why.kind == cause_kind::node_lost);
+  CHECK(c.of("app").unplanned == outages::totals{1, 4s});
+  CHECK(c.of("app").planned == outages::totals{});
+  CHECK(c.notices() == words{"began 1"});
+}
+
+TEST_CASE("outages: an address that was without its lease for a while has had one") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  c.report("n1",
+           {command::probed{resource_name{"vip"}, 0, command::finding::started, 0, {.served_until = c.clock - 7s}}});
+  c.pass(1s);
+  CHECK(c.only().what.is_over());
+  CHECK(c.only().downtime() == 7s);
+  CHECK(c.notices() == words{"began 1", "ended 1"});
+}
+
+TEST_CASE("outages: the end of maintenance ends none") {
+  site c;
+  c.request(directive_kind::maintenance, "app");
+  c.crash("app", "n1");
+  c.pass(1min);
+  c.operator_says(command::directive{directive_kind::maintenance, "app", true});
+  CHECK_FALSE(c.only().what.is_over());
+  c.report("n1", {command::monitored{resource_name{"app"}}});
+  CHECK(c.only().what.is_over());
+}
+
+TEST_CASE("outages: no all-clear is sent while the resource is down in the next one") {
+  site c;
+  c.crash("app", "n1");
+  c.halt("app", "n1");
+  c.run("app", "n1");
+  c.pass(5s);
+  c.silence("n1", 4s);
+  c.pass(20s);
+  CHECK(c.notices() == words{"began 1", "began 2"});
+  c.fence("n1");
+  for (const auto* resource : {"db", "app"}) c.run(resource, "n2");
+  c.pass(20s);
+  CHECK(c.notices() == words{"began 1", "began 2", "ended 2", "ended 1"});
+}
+
+TEST_CASE("outages: a move whose target is lost is not planned") {
+  site c;
+  c.request(directive_kind::standby, "n1");
+  for (const auto* resource : {"app", "db"}) c.halt(resource, "n1");
+  c.run("db", "n3");
+  c.start("app", "n3");
+  c.pass(5s);
+  c.silence("n3", 4s);
+  CHECK(c.only().what.why.kind == cause_kind::node_lost);
+  CHECK(c.only().what.down == 2);
+  CHECK(c.notices() == words{"began 1"});
+}
+
 TEST_CASE("outages: a clock that is set back shortens none") {
   site c;
   c.crash("app", "n1");

@@ -1,17 +1,14 @@
 #include "actors/cluster/outages/quorum_gap.hpp"
 
+#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>
 
 namespace troupe::cluster::outage_rules {
 
-std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node) {
-  if (s.all<absence_key>().empty()) return std::nullopt;
+static std::optional<outages::absence> gap_after(const state& s, log_index heard) {
   const auto& voters = s.constitution().voters;
-  const auto* m = s.find(member_key{node});
-  // Losing or fencing the node changes its record, and is no sign of life.
-  const auto heard = is_trusted(m->value) ? m->version : log_index{m->value.session.value};
   std::vector<outages::absence> absent;
   for (const auto& each : voters)
     if (const auto* found = s.find(absence_key{each.node}); found != nullptr && found->version > heard)
@@ -21,9 +18,24 @@ std::optional<outages::absence> unheard_since_gap(const state& s, const node_nam
   for (const auto& last : absent) {
     const auto together = std::ranges::count_if(
         absent, [&](const auto& each) { return each.from <= last.from && last.from + long_enough <= each.to; });
-    if (2 * static_cast<std::size_t>(together) > voters.size()) return outages::absence{node, last.from, last.to};
+    if (2 * static_cast<std::size_t>(together) > voters.size()) return outages::absence{{}, last.from, last.to};
   }
   return std::nullopt;
+}
+
+std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node) {
+  if (s.all<absence_key>().empty()) return std::nullopt;
+  const auto* m = s.find(member_key{node});
+  // Losing or fencing the node changes its record, and is no sign of life.
+  return gap_after(s, is_trusted(m->value) ? m->version : log_index{m->value.session.value});
+}
+
+std::optional<outages::absence> latest_quorum_gap(const state& s) {
+  return gap_after(s, {});
+}
+
+bool is_recent(const state& s, const outages::absence& gap) {
+  return span(gap.to, date_of(s, s.now())) <= std::chrono::ceil<outages::span>(s.config().value.boot_grace);
 }
 
 } // namespace troupe::cluster::outage_rules

@@ -9,4 +9,8 @@ namespace troupe::cluster::outage_rules {
 // its resources.
 [[nodiscard]] std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node);
 
+[[nodiscard]] std::optional<outages::absence> latest_quorum_gap(const state& s);
+// It has ended within `boot-grace`, so nodes may still be booting.
+[[nodiscard]] bool is_recent(const state& s, const outages::absence& gap);
+
 } // namespace troupe::cluster::outage_rules

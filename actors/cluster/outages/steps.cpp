@@ -46,6 +46,8 @@ step_result result_of(const state& s, const command::command& c, const holder_ke
     return step_result::failed;
   const auto* after = s.find(key);
   if (after == nullptr) return action == config::action::stop ? step_result::done : step_result::interrupted;
+  if (action == config::action::stop && std::holds_alternative<stop_failed>(after->value.now))
+    return step_result::failed;
   const bool promoted = after->value.role == config::role::promoted;
   const bool reached = action == config::action::start || (action == config::action::promote && promoted) ||
                        (action == config::action::demote && !promoted);
@@ -131,7 +133,8 @@ void follow_action(const state& s, const command::command& c, outage_book& book,
     ended->result = steps_detail::result_of(s, c, key, ended->action);
     o.active_at = s.now();
     if (ended->result == step_result::failed) {
-      ended->error = short_error(s.find(failure_key{key.resource, key.node})->value.note);
+      if (const auto* failure = s.find(failure_key{key.resource, key.node}))
+        ended->error = short_error(failure->value.note);
       o.has_failures = true;
     }
   }
@@ -161,11 +164,20 @@ void follow_lease(const state& s, outage_book& book, std::uint64_t id, const nod
   if (std::ranges::count(o.steps, expiry) == 0) steps_detail::add(s, o, expiry);
 }
 
+void update_places(const state& s, outages::record& o, const resource_name& except) {
+  for (auto& each : o.resources) {
+    const auto* known = s.find(availability_key{each.resource});
+    if (each.resource != except && each.is == outages::service_state::serving && known != nullptr &&
+        known->value.is == each.is)
+      each.to = known->value.node;
+  }
+}
+
 void drop_open_steps(outages::record& o) {
   const bool by_lease = std::ranges::count(o.steps, step_kind::lease_expiry, &outages::step::kind) > 0 &&
                         std::ranges::count(o.steps, step_result::rejoined, &outages::step::result) == 0;
   std::erase_if(o.steps, steps_detail::is_open);
-  if (by_lease && o.doubt != outages::uncertainty::estimated_begin) o.doubt = {};
+  if (by_lease && o.doubt == outages::uncertainty::not_fenced) o.doubt = {};
 }
 
 } // namespace troupe::cluster::outage_rules

@@ -19,6 +19,9 @@ void follow_fencing(const state& s, const command::command& c, outage_book& book
 // The expiry of its lease has freed an address on this node.
 void follow_lease(const state& s, outage_book& book, std::uint64_t id, const node_name& node);
 
+// A resource that is back may have moved again since. `except` is up to date.
+void update_places(const state& s, outages::record& o, const resource_name& except = {});
+
 // What is still in progress at the end of an outage, such as the fencing after a lease has expired, is no part of it.
 void drop_open_steps(outages::record& o);
 

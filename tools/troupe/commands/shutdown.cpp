@@ -21,7 +21,7 @@ int run(const options& o) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     auto text = shutdown_text(s);
     auto& name = s.cluster->name;
-    if (!o.yes && !on_terminal())
+    if (!o.yes && !o.dry_run && !on_terminal())
       return fail(o, because(refusal_kind::not_confirmed),
                   "refused: " + text + "Add --yes or --force to shut down without confirmation.");
     if (!confirmed_by_name(o, text + "Type the cluster's name to confirm: ", name)) return fail_unconfirmed(o);

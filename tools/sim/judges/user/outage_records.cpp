@@ -32,6 +32,9 @@ public:
   using user_judge::user_judge;
 
   void see(const truth_event& e) override {
+    if (e.kind == truth_kind::daemon_up)
+      for (auto& [name, w] : watched_)
+        if (w.open) note_daemon_start(w, e.machine);
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
@@ -65,14 +68,25 @@ private:
     truth_cause cause{};
     duration total_before{};
     std::optional<instant> ended{};
+    std::map<machine_index, unsigned> daemon_starts{};
+    bool is_unknowable = false; // by the limits in the manual
   };
   struct watch { // of a service that has served since it became wanted
     service what;
     std::optional<gap> open{};
   };
 
+  // A daemon that starts writes to its directory, and does not know when the lease of its predecessor ran out.
+  void note_daemon_start(watch& w, machine_index machine) const {
+    const bool lost_lease = w.open->cause == truth_cause::gate_closed && name_of(machine) == w.open->node;
+    if (++w.open->daemon_starts[machine] > 1 || lost_lease) w.open->is_unknowable = true;
+  }
+
   void fact(instant at, const command::command& c, const cluster::state& after) override {
     records_ = after.all<cluster::availability_key>();
+    if (const auto* clocks = after.find(cluster::calendars_key{}); clocks != nullptr && !clocks->value.off.empty())
+      for (auto& [name, w] : watched_) // the last write is dated by a clock that was wrong at the boot
+        if (w.open && !w.open->daemon_starts.empty()) w.open->is_unknowable = true;
     if (c.from.by.user || configured_since() == at) // a request may be withdrawn within the second
       std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
     if (const auto* act = std::get_if<command::act>(&c.what); act != nullptr && act->migrate_to)
@@ -121,9 +135,10 @@ private:
 
   void judge(instant at, const service& s, const gap& g) {
     const auto& health = world_.health();
-    // Dates cannot bridge a time without quorum if the clocks jump, and a damaged disk forgets its last write.
+    // Dates cannot bridge a time without quorum if the clocks jump.
     const bool was_disturbed = !health.machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
     if (was_disturbed && health.had<faults::calendar_jump>(instant{})) return;
+    if (g.is_unknowable) return;
     const auto length = *g.ended - g.began;
     auto allowed = precision(length);
     if (g.cause == truth_cause::crash || g.cause == truth_cause::by_hand || g.cause == truth_cause::by_itself) {
