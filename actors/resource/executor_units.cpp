@@ -25,6 +25,11 @@ console::finding finding_of(executor_actor* self, const agents::systemd::unit_gu
 
 console::finding finding_of(executor_actor* self, const unit_look::trigger_of& t) {
   using agents::systemd::trigger_risk;
+  if (t.trigger.risk == trigger_risk::left_running)
+    return console::describe({.kind = console::finding_kind::service_not_part,
+                              .node = self->state.set.self,
+                              .resource = t.resource,
+                              .name = t.trigger.name});
   const auto kind = t.trigger.risk == trigger_risk::upholds  ? console::finding_kind::unit_upheld
                     : t.trigger.risk == trigger_risk::active ? console::finding_kind::trigger_active
                                                              : console::finding_kind::trigger_enabled;

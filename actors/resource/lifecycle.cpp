@@ -223,6 +223,12 @@ bool lifecycle::at_rest() const {
 
 // --- doing it ---
 
+// The container agent then reports a live container as running, even if it is not healthy.
+static agent_call in_background(agent_call probe) {
+  if (probe.agent == "ocf:troupe:container") probe.call.environment["TROUPE_BACKGROUND_PROBE"] = "1";
+  return probe;
+}
+
 agents::scope_name lifecycle::scope_of(const job& j) {
   if (auto* act = std::get_if<act_job>(&j)) return {slice_of(what_), std::to_string(act->id.value)};
   auto* lone = std::get_if<lone_job>(&j);
@@ -254,7 +260,7 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
   calling c{j, scope_of(j), {}, 0};
   if (auto* lone = std::get_if<lone_job>(&j)) {
     auto action = lone->demotes ? config::action::demote : config::action::stop;
-    c.call = lone->looks ? probe_of(here_, what_, *lone_) : call_for(here_, what_, *lone_, action);
+    c.call = lone->looks ? in_background(probe_of(here_, what_, *lone_)) : call_for(here_, what_, *lone_, action);
   } else if (auto* act = std::get_if<act_job>(&j)) {
     if (act->action == config::action::start) not_started_ = false;
     bool half = act->action == config::action::stop ? !wanted_.to.empty()
@@ -271,6 +277,8 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
     c.call = reload_of(here_, what_, *wanted_.reload);
   } else if (std::holds_alternative<pulse_job>(j)) {
     c.call = monitor_of(here_, what_, *wanted_.how, pulse_.monitor());
+  } else if (std::holds_alternative<glance_job>(j)) {
+    c.call = in_background(probe_of(here_, what_, *wanted_.how));
   } else {
     c.call = probe_of(here_, what_, *wanted_.how);
   }

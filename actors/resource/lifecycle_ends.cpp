@@ -33,6 +33,11 @@ static bool refuses(const agent_call& call, const agents::outcome& how) {
   return lacks_agent(call, how) || (said && agents::ocf::reach_of(*said) == agents::ocf::reach::node);
 }
 
+// A background probe asks whether anything runs, not whether it is healthy.
+static probe_verdict of_background_probe(const agent_call& call, const agents::outcome& how) {
+  return call.unit && call.unit->was_seen_alive() ? probe_verdict{finding::started, 0} : of_probe(how);
+}
+
 void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcome& how, instant now, effects& out) {
   auto v = of_probe(how);
   if (ready_invocations_.empty()) ready_invocations_ = invocations_;
@@ -45,8 +50,7 @@ void lifecycle::judge(const calling& c, const probe_job& j, const agents::outcom
 
 void lifecycle::judge(const calling& c, const glance_job&, const agents::outcome& how, instant, effects& out) {
   glanced_ = true;
-  auto v = of_probe(how);
-  if (c.call.unit && c.call.unit->runs_in_part()) v = {finding::started, 0};
+  const auto v = of_background_probe(c.call, how);
   if (v.found == finding::started || v.found == finding::promoted)
     out.push_back(tell{command::probed{what_.resource, what_.ordinal, v.found, v.exit_code}});
 }
@@ -130,7 +134,7 @@ void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome
 // There are agents that do not stop what is promoted.
 void lifecycle::judge(const calling& c, const lone_job& j, const agents::outcome& how, instant now, effects& out) {
   if (j.looks) {
-    auto found = c.call.unit && c.call.unit->runs_in_part() ? finding::started : of_probe(how).found;
+    auto found = of_background_probe(c.call, how).found;
     if (found == finding::started || found == finding::promoted)
       return begin(lone_job{found == finding::promoted}, now, out);
     lone_.reset();

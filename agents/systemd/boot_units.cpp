@@ -129,9 +129,10 @@ std::set<std::string> units_of(const config::cluster& c) {
 }
 
 command ask_boot(const std::vector<unit_guess>& guesses) {
-  auto call = program(
-      {systemctl, "show",
-       "--property=Id,UnitFileState,WantedBy,ActiveState,TriggeredBy,UpheldBy,ConsistsOf,BoundBy,Triggers", "--"});
+  auto call =
+      program({systemctl, "show",
+               "--property=Id,UnitFileState,WantedBy,ActiveState,TriggeredBy,UpheldBy,ConsistsOf,BoundBy,Triggers",
+               "--property=RequiredBy,Wants,Requires,BindsTo,Upholds", "--"});
   for (const auto& g : guesses) call.arguments.push_back(g.unit);
   return call;
 }

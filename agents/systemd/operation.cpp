@@ -41,7 +41,7 @@ std::string error_in(std::string_view printed) {
 }
 
 bool must_stop(const unit_family::member& m) {
-  return !holds_others(m.name) && !is_down(m.state);
+  return m.stops_with_unit() && !holds_others(m.name) && !is_down(m.state);
 }
 
 } // namespace operation_detail
@@ -52,7 +52,7 @@ const std::vector<operation::step>& operation::steps() const {
   using enum step;
   // NeedDaemonReload misses a new drop-in directory of a loaded unit, so a `place` after `judge` is not compared.
   static const std::vector<step> start{look, place, compare, reload, act, judge, place, reload},
-      stop{look, act, judge, remove, compare, reload}, monitor{judge, place, reload};
+      stop{look, place, reload, act, judge, remove, compare, reload}, monitor{judge, place, reload};
   return what_ == action::start ? start : what_ == action::stop ? stop : monitor;
 }
 
@@ -61,8 +61,8 @@ std::string operation::drop_in() const {
 }
 
 command operation::place_drop_in() const {
-  auto text = std::string("# The cluster runs this unit; trouped removes this file when it stops it.\n") +
-              "[Unit]\nBefore=" + daemon_unit + "\n";
+  std::string text = "# The cluster runs this unit; trouped removes this file when it stops it.\n";
+  if (follows_daemon_by(units_.state()).empty()) text += std::string("[Unit]\nBefore=") + daemon_unit + "\n";
   if (unit().ends_with(".service")) text += "[Service]\nRestart=no\n";
   return install_file(drop_in(), std::move(text));
 }
@@ -90,12 +90,25 @@ command operation::order_to_start() const {
 command operation::order_to_stop() const {
   std::vector<std::string> all{"/usr/bin/timeout", std::to_string(order_again.count()), systemctl, "stop"};
   if (daemon_ends_) all.emplace_back("--job-mode=ignore-dependencies");
+  if (!daemon_ends_ && units_.shares_parts()) {
+    all.emplace_back("--job-mode=ignore-requirements");
+    auto units = units_.in_stop_order();
+    std::ranges::stable_partition(units, starts_others);
+    all.insert(all.end(), units.begin(), units.end());
+    return program(std::move(all));
+  }
   for (const auto& m : units_.members())
     if (must_stop(m) && starts_others(m.name)) all.push_back(m.name);
   all.push_back(unit());
   for (const auto& m : units_.members())
     if (must_stop(m) && !starts_others(m.name)) all.push_back(m.name);
   return program(std::move(all));
+}
+
+command operation::remove_drop_ins() const {
+  auto out = program({"/usr/bin/rm", "-f", drop_in()});
+  out.arguments.insert(out.arguments.end(), stop_drop_ins_.begin(), stop_drop_ins_.end());
+  return out;
 }
 
 command operation::read_journal() const {
@@ -111,14 +124,14 @@ command operation::next() const {
   if (failure_) return read_own_output(failure_->unit, failure_->since);
   switch (now()) {
   case step::place: return drop_ins_.back();
-  case step::remove: return program({"/usr/bin/rm", "-f", drop_in()});
+  case step::remove: return remove_drop_ins();
   case step::reload: return reload_systemd();
   case step::act: return what_ == action::start ? order_to_start() : order_to_stop();
   case step::look:
   case step::compare:
   case step::judge: break;
   }
-  return show(asked(), what_ == action::stop ? nullptr : health_properties);
+  return show(asked(), what_ == action::stop && !units_.may_share_parts() ? nullptr : health_properties);
 }
 
 std::optional<outcome> operation::went_on() {
@@ -146,7 +159,7 @@ std::optional<outcome> operation::ended(const outcome& how) {
   case step::look:
   case step::judge: return looked(*said);
   case step::compare:
-    if (!read_state(said->output).outdated) ++at_;
+    if (!read_state(said->output).outdated && stop_drop_ins_.empty()) ++at_;
     break;
   case step::act: words_ = words_of(*said); break;
   case step::place:
@@ -154,7 +167,7 @@ std::optional<outcome> operation::ended(const outcome& how) {
     if (!drop_ins_.empty()) return {};
     [[fallthrough]];
   case step::reload:
-    if (said->status != 0 && !answer_) return as_agent(ocf::code::generic, words_of(*said));
+    if (said->status != 0 && what_ == action::start && !answer_) return as_agent(ocf::code::generic, words_of(*said));
     break;
   case step::remove: break;
   }
@@ -205,7 +218,19 @@ std::optional<outcome> operation::before_start() {
 
 std::optional<outcome> operation::before_stop() {
   awaited_ = still_up().value_or("");
+  allow_stop(unit(), units_.state());
+  for (const auto& m : units_.members())
+    if (must_stop(m)) allow_stop(m.name, m.state);
+  if (drop_ins_.empty()) at_ += 2; // neither `place` nor `reload`
   return went_on();
+}
+
+// Not at the start: a unit that was started by hand has none of our drop-ins, and neither has a dependent unit.
+void operation::allow_stop(const std::string& name, const unit_state& s) {
+  if (!s.refuses_stop || is_down(s)) return;
+  const auto path = "/run/systemd/system/" + name + ".d/" + stop_drop_in_name;
+  drop_ins_.push_back(install_file(path, "# trouped is stopping this unit.\n[Unit]\nRefuseManualStop=no\n"));
+  stop_drop_ins_.insert(path);
 }
 
 std::optional<outcome> operation::after_stop() {
@@ -219,11 +244,20 @@ std::optional<outcome> operation::after_stop() {
 
 // What a stop still waits for, in words.
 std::optional<std::string> operation::still_up() const {
+  if (units_.state().active != "deactivating")
+    for (const auto& m : units_.members())
+      if (must_stop(m) && m.state.active == "deactivating")
+        return "the stop of " + unit() + " waits for " + m.name + ", which is still deactivating (" + m.state.sub + ")";
   if (!is_down(units_.state())) return reason();
   for (const auto& m : units_.members())
     if (must_stop(m)) return but(m);
   if (units_.members().size() >= max_parts) return unit() + " has too many dependent units to check";
   return {};
+}
+
+bool operation::was_seen_alive() const {
+  const auto* part = units_.running_member();
+  return what_is(units_.state()) == found::running || (part != nullptr && what_is(part->state) != found::unknown);
 }
 
 std::string operation::reason() const {
@@ -245,7 +279,8 @@ std::optional<outcome> operation::judge() {
   if (what_ == action::start && what_is(s) == found::failed)
     return fail(unit() + " failed to start (" + failure_cause(s) + ")", unit(), s);
   if (what_ == action::start) return as_agent(ocf::code::generic, reason());
-  if (runs_in_part()) return as_agent(ocf::code::generic, but(*units_.running_member()));
+  if (const auto* part = units_.running_member(); part != nullptr && is_down(s))
+    return as_agent(ocf::code::generic, but(*part));
   if (what_is(s) == found::stopped || (is_down(s) && what_ == action::probe))
     return as_agent(ocf::code::not_running, reason());
   return fail(reason(), unit(), s);

@@ -21,6 +21,9 @@
 // after a while, because systemd may have begun to stop the daemon only after the first order. A start respects the
 // order, because the unit may need others; a daemon that crashes meanwhile is restarted when the start has ended.
 //
+// A part that another active unit shares is neither probed nor stopped. systemd would pass our stop on to it, so such a
+// stop ignores requirements and names all other units. A unit with RefuseManualStop= gets a drop-in during the stop.
+//
 // A stop is ordered again as long as anything runs: the first order may have been lost, and a failed stop costs the
 // node.
 //
@@ -39,7 +42,7 @@ namespace troupe::agents::systemd {
 
 inline constexpr duration journal_timeout = std::chrono::seconds{1};
 inline constexpr duration look_again = std::chrono::seconds{1};
-inline constexpr std::chrono::seconds order_again{10}; // a stop that has not ended within this time
+inline constexpr std::chrono::seconds order_again{3}; // a stop that has not ended within this time is examined
 inline constexpr std::size_t max_quoted_error = 180;   // bytes up to which a failure quotes two lines of its unit
 
 enum class action {
@@ -70,8 +73,8 @@ public:
   [[nodiscard]] const std::vector<std::string>& groups() const { return groups_; }
   // Differs after the unit or one of its parts was restarted.
   [[nodiscard]] const std::string& invocations() const { return invocations_; }
-  // The unit is stopped, but a part of it runs.
-  [[nodiscard]] bool runs_in_part() const { return is_down(units_.state()) && units_.running_member() != nullptr; }
+  // systemd has shown the unit as active, or a part of it as not stopped. The resource need not be healthy.
+  [[nodiscard]] bool was_seen_alive() const;
 
 private:
   enum class step { look, place, compare, reload, act, judge, remove };
@@ -83,6 +86,7 @@ private:
   [[nodiscard]] std::vector<std::string> asked() const;
   [[nodiscard]] command order_to_start() const;
   [[nodiscard]] command order_to_stop() const;
+  [[nodiscard]] command remove_drop_ins() const;
 
   std::optional<outcome> went_on();
   std::optional<outcome> wait(std::string why);
@@ -90,6 +94,7 @@ private:
   void note_processes();
   std::optional<outcome> before_start();
   std::optional<outcome> before_stop();
+  void allow_stop(const std::string& name, const unit_state& s);
   std::optional<outcome> after_stop();
   std::optional<outcome> judge();
   std::optional<outcome> secure();
@@ -103,6 +108,7 @@ private:
   unit_family units_;
   std::size_t at_ = 0;
   std::vector<command> drop_ins_; // to be installed
+  std::set<std::string> stop_drop_ins_; // paths, to be removed after the stop
   bool daemon_ends_ = false;      // systemd stops the daemon: no order may be waited for
   std::string words_;             // systemctl's, of the start or stop
   std::vector<std::string> groups_;

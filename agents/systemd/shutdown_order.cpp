@@ -4,11 +4,24 @@
 
 namespace troupe::agents::systemd {
 
-bool needs_order(const unit_state& s) {
+std::string_view follows_daemon_by(const unit_state& s) {
   // The daemon starts before these targets.
-  const bool follows_daemon =
-      lists(s.after, daemon_unit) || lists(s.after, "multi-user.target") || lists(s.after, "graphical.target");
-  return s.load == "loaded" && !s.ordered && !follows_daemon;
+  for (const auto* unit : {daemon_unit, "multi-user.target", "graphical.target"})
+    if (lists(s.after, unit)) return unit;
+  return {};
+}
+
+std::string early_stop_text(const std::string& unit, const unit_state& s) {
+  return unit + " is ordered after " + std::string(follows_daemon_by(s)) +
+         ", so at a reboot systemd stops it before the cluster can stop the resources in their order";
+}
+
+std::string early_stop_remedy(const unit_state& s) {
+  return "remove " + std::string(follows_daemon_by(s)) + " from its After=, or put the node in standby before a reboot";
+}
+
+bool needs_order(const unit_state& s) {
+  return s.load == "loaded" && !s.ordered && follows_daemon_by(s).empty();
 }
 
 command order_before_daemon(const std::string& unit) {

@@ -16,6 +16,12 @@ namespace troupe::agents::systemd {
 
 inline constexpr std::size_t max_copied_orders = 1000; // in one run of order_copy
 
+// The unit, or the target, by which `s` starts after the daemon. An order before the daemon would then be a cycle,
+// which systemd breaks at random. Empty: none.
+std::string_view follows_daemon_by(const unit_state& s);
+std::string early_stop_text(const std::string& unit, const unit_state& s); // for such a unit
+std::string early_stop_remedy(const unit_state& s);
+
 // It has no drop-in yet, and one would not make a cycle.
 bool needs_order(const unit_state& s);
 command order_before_daemon(const std::string& unit);

@@ -388,6 +388,51 @@ TEST_CASE("parts are ordered before the daemon once, and never into a cycle") {
   CHECK(next("After=basic.target multi-user.target\n") == "-> 0");
 }
 
+TEST_CASE("a unit with a broken part is alive, and a failed unit is not") {
+  play broken(action::probe), failed(action::probe);
+  broken.then(shell);
+  CHECK(broken.then(both(shell, unit("failed", "failed"))).starts_with("-> 1"));
+  CHECK(broken.core.was_seen_alive());
+  failed.then(unit("activating", "auto-restart"));
+  CHECK_FALSE(failed.core.was_seen_alive());
+}
+
+TEST_CASE("a stop that takes too long names the unit that it waits for") {
+  const auto needed = unit("active", "running", "RequiredBy=report.service\n");
+  play p(action::stop);
+  p.then(both(needed, daemon));
+  p.then(both(both(needed, unit("active", "running")), daemon));
+  p.then(exited{});
+  p.then(both(needed, unit("deactivating", "stop")));
+  CHECK(p.then(exited{143, true, {}, {}}) ==
+        "-> 143 late the stop of haproxy.service waits for report.service, which is still deactivating (stop)");
+}
+
+TEST_CASE("a part is shared only with an active unit that starts it") {
+  const auto stopped = unit("inactive", "dead", "Id=haproxy.service\nConsistsOf=ship.service\n");
+  auto probed = [&](const std::string& of_part, const exited& other) {
+    const auto part = unit("active", "running", "PartOf=haproxy.service b.service\n" + of_part);
+    play p(action::probe);
+    p.then(stopped);
+    CHECK(p.then(both(stopped, part)) == "show haproxy.service ship.service b.service");
+    return p.then(both(both(stopped, part), other)).substr(0, 4);
+  };
+  CHECK(probed("WantedBy=b.service\n", unit("active", "running")) == "-> 7");
+  CHECK(probed("WantedBy=b.service\n", unit("inactive", "dead")) == "-> 1");
+  CHECK(probed("", unit("active", "running")) == "-> 1");
+}
+
+TEST_CASE("a stop that spares a shared part names the other units in their order") {
+  const auto main = unit("active", "running", "Id=haproxy.service\nConsistsOf=ship.service\nRequiredBy=web.service\n");
+  const auto ship = unit("active", "running", "PartOf=haproxy.service b.service\nWantedBy=b.service\n");
+  const auto three = both(both(main, ship), unit("active", "running", "Id=web.service\nAfter=haproxy.service\n"));
+  play p(action::stop);
+  p.then(both(main, daemon));
+  p.then(both(three, daemon));
+  CHECK(p.then(both(both(three, unit("active", "running")), daemon)) ==
+        "stop --job-mode=ignore-requirements web.service haproxy.service");
+}
+
 TEST_CASE("a unit that has exited with an error is quoted") {
   play p(action::monitor);
   CHECK(p.then(unit("failed", "failed", "Result=exit-code\nExecMainStatus=1\nInactiveExitTimestamp=today\n")) ==

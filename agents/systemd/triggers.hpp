@@ -1,5 +1,6 @@
 // Units that can start a resource's unit without the cluster: its sockets, timers, paths and automounts, and units
-// that uphold it. `check`, `drill` and `status` report them by this one rule. Pure.
+// that uphold it. The services that a target starts but does not stop escape the cluster too. `check`, `drill` and
+// `status` report both by this one rule. Pure.
 #pragma once
 
 #include "agents/systemd/unit.hpp"
@@ -9,10 +10,11 @@
 namespace troupe::agents::systemd {
 
 enum class trigger_risk : std::uint8_t {
-  none,    // it is active at most while the unit is
-  enabled, // it becomes active at the next boot
-  active,  // it is active while the unit is stopped
-  upholds, // it starts the unit again after each stop
+  none,         // it is active at most while the unit is
+  enabled,      // it becomes active at the next boot
+  active,       // it is active while the unit is stopped
+  upholds,      // it starts the unit again after each stop
+  left_running, // the unit is a target that starts this service, and does not stop it
 };
 
 struct trigger {
@@ -21,6 +23,7 @@ struct trigger {
   bool operator==(const trigger&) const = default;
 };
 
+// The units to pass to judge_trigger().
 std::vector<std::string> trigger_names(const unit_state& unit);
 trigger judge_trigger(const unit_state& unit, const std::string& name, const unit_state& state);
 // False for a harmless trigger that is PartOf= the unit: its author already expects both to stop together.

@@ -42,6 +42,9 @@ void take_relation(unit_state& into, std::string_view key, std::string_view valu
   if (key == "Triggers") add_names(into.triggered, value);
   if (key == "UpheldBy") add_names(into.upheld_by, value);
   if (key == "After") add_names(into.after, value);
+  if (key == "PartOf") add_names(into.part_of, value);
+  if (key == "Wants" || key == "Requires" || key == "BindsTo" || key == "Upholds") add_names(into.pulled_in, value);
+  if (key == "Names") add_names(into.names, value);
 }
 
 void take(unit_state& into, std::string_view key, std::string value, std::string& kill_mode) {
@@ -51,6 +54,9 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
     into.never_killed |= !into.stop_within;
   }
   if (key == "SendSIGKILL") into.never_killed |= value == "no";
+  if (key == "RefuseManualStop") into.refuses_stop = value == "yes";
+  if (key == "StopWhenUnneeded") into.stops_when_unneeded = value == "yes";
+  if (key == "RemainAfterExit") into.remains_after_exit = value == "yes";
   if (key == "Id") into.id = value;
   if (key == "Type") into.is_oneshot = value == "oneshot";
   if (key == "ConditionResult") into.was_started = value == "yes";

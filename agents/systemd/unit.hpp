@@ -18,6 +18,7 @@ std::string unit_name(std::string_view type);
 
 inline constexpr const char* drop_in_name = "zz-troupe.conf"; // read last, after what `systemctl edit` writes
 inline constexpr const char* order_drop_in_name = "zz-troupe-order.conf"; // see shutdown_order.hpp
+inline constexpr const char* stop_drop_in_name = "zz-troupe-stop.conf";   // overrides RefuseManualStop= during a stop
 
 struct unit_state {
   std::string load;                      // "loaded", "not-found"
@@ -46,16 +47,23 @@ struct unit_state {
   std::vector<std::string> upheld_by{};
   std::vector<std::string> after{};
   std::vector<std::string> triggered{}; // Triggers=
+  std::vector<std::string> part_of{};
+  std::vector<std::string> pulled_in{}; // Wants=, Requires=, BindsTo= and Upholds=
+  std::vector<std::string> names{};     // its real name and its aliases
+  bool refuses_stop = false;
+  bool stops_when_unneeded = false;
+  bool remains_after_exit = false;
 };
 
 // Arguments of `show`. The output of a program is limited, so a stop, which may ask about many units, asks for less.
 inline constexpr const char* asked_properties =
     "--property=LoadState,ActiveState,SubState,Result,ExecMainStatus,Job,KillMode,ControlGroup,NeedDaemonReload,"
-    "ConsistsOf,BoundBy,RequiredBy,TriggeredBy,Triggers";
+    "ConsistsOf,BoundBy,RequiredBy,TriggeredBy,Triggers,PartOf,RefuseManualStop";
 inline constexpr const char* health_properties =
     "--property=Id,UnitFileState,DropInPaths,InvocationID,Type,ConditionResult,InactiveExitTimestamp,WantedBy,After";
 inline constexpr const char* setting_properties =
-    "--property=UnitFileState,UpheldBy,TimeoutStopUSec,TimeoutUSec,SendSIGKILL";
+    "--property=Id,Names,UnitFileState,UpheldBy,TimeoutStopUSec,TimeoutUSec,SendSIGKILL,After,Wants,Requires,BindsTo,"
+    "Upholds,Type,RemainAfterExit,StopWhenUnneeded";
 unit_state read_state(std::string_view shown);               // of one unit
 std::vector<unit_state> read_states(std::string_view shown); // of several, in the order in which they were named
 

@@ -19,6 +19,7 @@ enum class relation {
   triggered, // the unit is a socket, timer, path or automount that starts it, or it is a part of such a one
   trigger,   // it can start one of the above
   dependent, // systemd stops it with one of the above, but it is not part of the resource
+  owner,     // a part is also PartOf= this unit, which is otherwise unrelated
 };
 
 class unit_family {
@@ -27,6 +28,10 @@ public:
     std::string name;
     relation is{};
     unit_state state{};
+    // Another active unit starts it and has it as a part, or it is related only through such a shared part.
+    bool is_shared = false;
+
+    [[nodiscard]] bool stops_with_unit() const { return is != relation::owner && !is_shared; }
   };
 
   unit_family(std::string unit, resource_units resources)
@@ -43,6 +48,11 @@ public:
   bool learn(relation farthest);
   void forget_members() { members_.clear(); }
 
+  [[nodiscard]] bool may_share_parts() const; // if so, take() needs `health_properties`
+  [[nodiscard]] bool shares_parts() const;
+  // The unit and the members that are up and stop with it. Each comes before those that it is ordered after.
+  [[nodiscard]] std::vector<std::string> in_stop_order() const;
+
   // A member that runs as part of the resource. Null: none.
   [[nodiscard]] const member* running_member() const;
   // A part whose end is a failure of the running unit. Null: none.
@@ -50,6 +60,9 @@ public:
 
 private:
   void add(const std::vector<std::string>& units, relation is);
+  void mark_shared();
+  [[nodiscard]] bool has_other_owner(const member& part) const;
+  [[nodiscard]] bool is_working(const member& m) const;
   [[nodiscard]] bool is_needed_by_running_unit(const std::vector<std::string>& needed_by) const;
 
   std::string name_;

@@ -166,6 +166,7 @@ enum class finding_kind : std::uint8_t {
   trigger_enabled,
   trigger_active,
   unit_upheld,
+  service_not_part,
   ran_twice,
   command_runs_outside,
   not_monitored,

@@ -18,7 +18,10 @@ at=$(dirname "$0"); verb=$1; shift
 echo "$verb $*" >> "$at/calls"
 [ ! -e "$at/dumb" ] || exit 125
 case $verb in
-ps) [ ! -e "$at/state" ] || cat "$at/state" ;;
+ps)
+  case $* in *label=*) [ ! -e "$at/foreign" ] || exit 0 ;; esac
+  [ ! -e "$at/state" ] || case $* in *.ID*) echo 12ab ;; *) cat "$at/state" ;; esac ;;
+rename) rm "$at/state" "$at/foreign" ;;
 run)
   cat > "$at/input"
   [ ! -e "$at/refuses" ] || { echo "no such image" >&2; exit 125; }; echo "Up 1 second" > "$at/state" ;;
@@ -60,10 +63,10 @@ class Box:
                        "inside_params": "text=a b = c\nport=80", "storage": f"{folder}/data:/data:ro /etc:/etc",
                        "ports": "80 443:8443 3000-3010", "options": "--user root"}
 
-    def call(self, action, prefix=()):
+    def call(self, action, prefix=(), **variables):
         given = {f"OCF_RESKEY_{k}": str(v) for k, v in self.params.items() if v}
         done = subprocess.run([*prefix, AGENT, action], capture_output=True, text=True, timeout=60, input="",
-                              env={"PATH": os.environ["PATH"], "OCF_RESOURCE_INSTANCE": "web", **given})
+                              env={"PATH": os.environ["PATH"], "OCF_RESOURCE_INSTANCE": "web", **given, **variables})
         self.said = done.stderr
         return done.returncode
 
@@ -78,7 +81,7 @@ def c(folder):
 
 def test_a_life(c):
     assert [c.call(a) for a in ("monitor", "start", "monitor", "start", "promote")] == [7, 0, 0, 0, 0]
-    assert (f"run --detach --name web --volume {c.folder}/data:/data:ro --volume /etc:/etc --publish 80:80 "
+    assert (f"run --label troupe.resource=web --detach --name web --volume {c.folder}/data:/data:ro --volume /etc:/etc --publish 80:80 "
             "--publish 443:8443 --publish 3000-3010:3000-3010 --stop-signal KILL --user root i:1 tail -f /dev/null\n"
             in c.calls()), c.calls()
     assert c.calls().count("run ") == 1
@@ -95,6 +98,29 @@ def test_who_has_failed_is_not_called_stopped(c):
     (c.folder / "state").write_text("Exited (137)")
     assert c.call("monitor") == 1
     assert [c.call("start"), c.call("monitor")] == [0, 0]
+
+
+def test_a_failure_shows_how_the_container_ended(c):
+    (c.folder / "state").write_text("Exited (4) 1 second ago")
+    assert c.call("monitor") == 1
+    assert "'Exited (4) 1 second ago': last words" in c.said
+
+
+@pytest.mark.parametrize("state, found", [("Up 1 second", 0), ("Paused", 0), ("Exited (1)", 7)])
+def test_a_background_probe_finds_an_unhealthy_container(c, state, found):
+    (c.folder / "state").write_text(state)
+    c.params.update(CRM_meta_interval="0")
+    assert c.call("monitor", TROUPE_BACKGROUND_PROBE="1") == found
+    (c.folder / "dumb").touch()
+    assert c.call("monitor", TROUPE_BACKGROUND_PROBE="1") == 1
+
+
+@pytest.mark.parametrize("action, state", [("start", "Exited (0)"), ("stop", "Exited (0)"), ("stop", "Up 1 second")])
+def test_a_container_without_the_label_is_kept(c, action, state):
+    (c.folder / "state").write_text(state)
+    (c.folder / "foreign").touch()
+    assert c.call(action) == 0
+    assert "rename web web-saved-12ab\n" in c.calls() and "rm --force" not in c.calls()
 
 
 def test_silence_proves_nothing(c):

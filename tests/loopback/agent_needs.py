@@ -99,6 +99,7 @@ def test_add_sets_the_needs(c, agents):
 
     assert added("ocf:test:roles") == {}
     assert added("ocf:test:roles", "--promotable") == {"clone": {"notify": True}, "promotable": {"max": 1}}
+    assert added("ocf:test:roles", "--set", "promotable={}") == added("ocf:test:roles", "--promotable")
     assert added("ocf:test:peers", "--clone") == {"clone": {"notify": True}}
     assert added("ocf:troupe:galera-evict") == {"clone": {"notify": True}}
     assert added("rabbitmq-cluster", "--clone") == {"clone": {"notify": True, "ordered": True}}

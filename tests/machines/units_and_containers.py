@@ -22,6 +22,14 @@ UNITS = {
     "job.timer": "[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms\n[Install]\nWantedBy=machine.target\n",
     "keeper.target": "[Unit]\nUpholds=client.service\n",
     "endless.service": DAEMON + "TimeoutStopSec=infinity\n",
+    "shop.target": "[Unit]\nWants=job.service\n",
+    "late.service": "[Unit]\nAfter=multi-user.target\n" + DAEMON,
+    "report.service": "[Unit]\nRequires=late.service\n" + DAEMON + "TimeoutStopSec=infinity\n",
+    "firm.service": "[Unit]\nRefuseManualStop=yes\nWants=firm-part.service\n" + DAEMON,
+    "firm-part.service": "[Unit]\nRefuseManualStop=yes\nPartOf=firm.service\n" + DAEMON,
+    "a.service": "[Unit]\nWants=ship.service\n" + DAEMON,
+    "b.service": "[Unit]\nWants=ship.service\n" + DAEMON,
+    "ship.service": "[Unit]\nPartOf=a.service b.service\n" + DAEMON + "ExecStopPost=RECORD ship\n",
     r"run-shop\x2ddata.mount": "[Mount]\nWhat=tmpfs\nWhere=/run/shop-data\nType=tmpfs\n",
     r"shop\x2dindex.service": "[Unit]\nPartOf=run-shop\\x2ddata.mount\n" + DAEMON,
 }
@@ -244,3 +252,72 @@ def test_names_with_an_escaped_dash_and_a_stop_without_limit(make_lab):
     assert not c.is_active("n1", mount) and not c.is_active("n1", part)
     checked = c.run("n1", f"troupe check {c.config(resource('db', 'systemd:endless'))} 2>&1")
     assert "systemd does not kill endless.service" in checked, checked
+
+
+@pytest.mark.slow
+def test_units_that_do_not_follow_the_cluster_are_reported(make_lab):
+    c = SystemdCluster(make_lab, UNITS, names=("n1",))
+    n1 = c.lab["n1"]
+    units = resource("shop", "systemd:shop.target") + resource("late", "systemd:late")
+    c.run("n1", "systemctl start report && ln -s late.service /run/systemd/system/other.service")
+    c.run("n1", "systemctl daemon-reload")
+    checked = c.run("n1", f"troupe check {c.config(units + resource('other', 'systemd:other'))} 2>&1")
+    assert "systemd does not kill report.service" in checked and "are the same unit" in checked, checked
+    c.apply(units, shop="n1", late="n1")
+    for said in (checked, n1.troupe("drill").out):
+        assert "add PartOf=shop.target to job.service" in said, said
+        assert "late.service is ordered after multi-user.target" in said, said
+    c.lab.wait("the service is reported", lambda: n1.findings("service-not-part", name="job.service"))
+    c.lab.wait("late is adopted", lambda: "zz-troupe.conf" in c.run("n1", "systemctl show -p DropInPaths late"))
+    assert "trouped" not in c.run("n1", "systemctl show --property=Before late")
+
+
+@pytest.mark.slow
+def test_units_that_refuse_a_manual_stop(make_lab):
+    c = SystemdCluster(make_lab, UNITS)
+    c.apply(resource("firm", "systemd:firm", 'stop.timeout = "15s"') + on_n1("firm"), firm="n1")
+    c.run("n2", "systemctl start firm")
+    c.lab.wait("it is stopped on the second node", lambda: not c.is_active("n2", "firm-part"))
+    c.await_holders(firm="n1")
+    assert c.run("n2", "systemctl show --value --property=RefuseManualStop firm") == "yes"
+    c.shut_down("n1")
+    c.await_holders(firm="n2")
+    assert c.fenced() == []
+
+
+@pytest.mark.slow
+def test_a_shared_part_stops_with_its_last_owner(make_lab):
+    c = SystemdCluster(make_lab, UNITS, names=("n1",))
+    c.apply(resource("a", "systemd:a") + resource("b", "systemd:b"), a="n1", b="n1")
+    c.run("n1", "troupe stop a --settle && troupe cleanup a && troupe wait")
+    c.await_holders(b="n1")
+    assert (c.is_active("n1", "a"), c.is_active("n1", "ship"), c.records()) == (False, True, [])
+    c.run("n1", "troupe stop b --settle")
+    assert c.records() == ["ship"] and c.lab["n1"].says()["cluster"]["failures"] == []
+
+
+@pytest.mark.slow
+def test_a_resource_that_was_moved_by_hand_in_maintenance_runs_once(make_lab):
+    c = SystemdCluster(make_lab, UNITS)
+    n1 = c.lab["n1"]
+    c.apply(resource("job", "systemd:job") + on_n1("job"), job="n1")
+    c.run("n1", "troupe maintenance on job && systemctl stop job")
+    c.lab.wait("the monitor has noticed", lambda: "not running" in n1.troupe("status").out)
+    c.run("n2", "systemctl start job")
+    c.lab.wait("n2 has found it", lambda: events(n1, "probe_result", node="n2", resource="job", result="started"))
+    assert not n1.says()["cluster"]["services"][0]["too_many"]
+
+
+@pytest.mark.slow
+def test_containers_that_the_cluster_has_not_made(make_lab):
+    server = Container(make_lab)
+    c = server.c
+    run = f"podman run --network none --name {{}} {IMAGE}"
+    c.run("n1", run.format("shop.v1") + " /bin/sleep 0 && " + run.format("shop-v1 --detach") + " /bin/sleep 9999")
+    c.apply(server.resource.replace("{ image", '{ name = "shop.v1", image') + on_n1("server"), server="n1")
+    assert server.runs_on("n1")
+    c.run("n2", run.format("shop.v1 --detach") + " /bin/serve && podman pause shop.v1")
+    c.lab.wait("the paused copy is stopped", lambda: not server.runs_on("n2"), 30)
+    c.run("n1", "troupe stop server --settle")
+    names = [sorted(c.run(node, "podman ps --all --format '{{.Names}}'").split()) for node in ("n1", "n2")]
+    assert [[name[:13] for name in each] for each in names] == [["shop-v1", "shop.v1-saved"], ["shop.v1-saved"]]

@@ -2,6 +2,7 @@
 
 #include "agents/systemd/boot_units.hpp"
 #include "agents/systemd/operation.hpp"
+#include "agents/systemd/shutdown_order.hpp"
 #include "agents/systemd/triggers.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
@@ -50,6 +51,31 @@ void check_trigger(const config::resource& r, const std::string& unit, const age
                    trigger_remedy(t, unit)});
 }
 
+void check_order(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
+                 std::vector<conf::finding>& out) {
+  if (!follows_daemon_by(s).empty())
+    out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"}, early_stop_text(unit, s),
+                   early_stop_remedy(s)});
+}
+
+// A stop waits for all these units. Another resource is checked by itself.
+void check_members(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
+                   const std::set<std::string>& resources, std::vector<conf::finding>& out) {
+  using namespace agents::systemd;
+  unit_family family(unit, std::make_shared<const std::set<std::string>>(resources));
+  family.take({s});
+  while (family.learn(relation::dependent)) {
+    auto states = read_states(run_briefly(show(family.names()), metadata_time).value_or(""));
+    if (states.size() != family.names().size()) break;
+    family.take(std::move(states));
+  }
+  for (const auto& m : family.members()) {
+    if (resources.contains(m.name) || m.is == relation::trigger || m.is == relation::owner) continue;
+    check_stop_limit(r, m.name, m.state, out);
+    if (m.is != relation::dependent) check_order(r, m.name, m.state, out);
+  }
+}
+
 std::vector<conf::finding> compare(const config::resource& r, const std::string& unit,
                                    const agents::systemd::unit_state& s, const std::set<std::string>& resources) {
   std::vector<conf::finding> out;
@@ -58,19 +84,19 @@ std::vector<conf::finding> compare(const config::resource& r, const std::string&
                    unit + " is enabled on this machine: systemd starts it at boot, outside the cluster's control",
                    "systemctl disable " + unit});
   check_stop_limit(r, unit, s, out);
-  const auto triggers = trigger_names(s);
-  std::set<std::string> related;
-  for (const auto& names : {triggers, s.parts, s.triggered})
-    for (const auto& name : names)
-      if (!resources.contains(name)) related.insert(name);
-  if (related.empty()) return out;
-  const std::vector<std::string> names(related.begin(), related.end());
+  check_order(r, unit, s, out);
+  check_members(r, unit, s, resources, out);
+  for (const auto& alias : s.names)
+    if (alias != unit && resources.contains(alias))
+      out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
+                     unit + " and " + alias + " are the same unit, so two resources start and stop it",
+                     "remove one of the two resources"});
+  auto names = trigger_names(s);
+  std::erase_if(names, [&](const auto& name) { return resources.contains(name); });
+  if (names.empty()) return out;
   const auto states = agents::systemd::read_states(run_briefly(agents::systemd::show(names), metadata_time).value_or(""));
   for (std::size_t i = 0; i < std::min(names.size(), states.size()); ++i)
-    if (agents::systemd::lists(triggers, names[i]))
-      check_trigger(r, unit, s, judge_trigger(s, names[i], states[i]), out);
-    else
-      check_stop_limit(r, names[i], states[i], out);
+    check_trigger(r, unit, s, judge_trigger(s, names[i], states[i]), out);
   return out;
 }
 

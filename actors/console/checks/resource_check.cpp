@@ -9,6 +9,7 @@
 #include "agents/metadata.hpp"
 #include "agents/output_tail.hpp"
 #include "agents/systemd/boot_units.hpp"
+#include "agents/systemd/shutdown_order.hpp"
 #include "agents/systemd/triggers.hpp"
 #include "conf/sealed.hpp"
 #include "conf/toml/units.hpp"
@@ -305,6 +306,9 @@ void resource_check::judge_unit(const step& done, const agents::outcome& how) {
                       fmt::format("systemd starts it at boot. Run `systemctl disable {}`", unit_)});
   else
     lines_.push_back({check_kind::unit, check_result::passed, unit_});
+  if (!follows_daemon_by(state).empty())
+    lines_.push_back({check_kind::unit, check_result::warning, unit_,
+                      early_stop_text(unit_, state) + "; " + early_stop_remedy(state)});
   for (const auto& path : programs_of_unit(shown)) plan_program(path);
   for (const auto& name : trigger_names(state))
     if (!resource_units_.contains(name)) steps_.push_back({purpose::trigger, unit_query(name)});

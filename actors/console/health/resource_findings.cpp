@@ -76,7 +76,8 @@ void add_multiple_active(const cluster_status& c, const row_index& rows, const s
   finding f{.kind = unmanaged ? finding_kind::multiple_active_unmanaged : finding_kind::multiple_active,
             .resource = s.resource};
   for_each_holder(c, s.resource, [&](const holder_line& h) {
-    if (h.now != phase::starting) f.nodes.push_back(h.node);
+    const bool has_ended = h.now == phase::failed && h.exit_code == static_cast<int>(agents::ocf::code::not_running);
+    if (h.now != phase::starting && !has_ended) f.nodes.push_back(h.node);
   });
   out.push_back(std::move(f));
 }

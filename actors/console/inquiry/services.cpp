@@ -19,6 +19,7 @@
 #include "actors/supervisor/actions/ready.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 #include "actors/supervisor/placement/placing.hpp"
+#include "agents/ocf/exit_codes.hpp"
 #include "messages/config/model.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
@@ -50,7 +51,7 @@ bool any_held(const cluster::state& s, const resource_name& r) {
 }
 
 // By what nodes report. A start that has not ended is none yet, and what is lost may be over. What was seen to run and
-// could not be stopped runs on.
+// could not be stopped runs on. An instance that its monitor has found stopped does not count.
 bool runs_too_often(const cluster::state& s, const resource_name& r) {
   auto* configured = cluster::standing_of(s, r);
   std::uint32_t running = 0, promoted = 0;
@@ -58,8 +59,10 @@ bool runs_too_often(const cluster::state& s, const resource_name& r) {
     auto* m = cluster::member_of(s, key.node);
     bool here = m && m->boot == key.boot && !cluster::is_lost_or_dead(*m);
     bool unstopped = std::holds_alternative<cluster::stop_failed>(h.now) && !h.doubtful;
-    running += here && (unstopped || std::holds_alternative<cluster::running>(h.now));
-    promoted += here && h.role == config::role::promoted && std::holds_alternative<cluster::running>(h.now);
+    const auto* monitored = std::get_if<cluster::running>(&h.now);
+    const bool runs = monitored != nullptr && monitored->exit_code != static_cast<int>(agents::ocf::code::not_running);
+    running += here && (unstopped || runs);
+    promoted += here && h.role == config::role::promoted && runs;
   });
   if (!configured) return false;
   return running > configured->may.max || (configured->may.promoted_max > 0 && promoted > configured->may.promoted_max);

@@ -52,6 +52,11 @@ result<config::resource> new_resource(const options& o, config::parameters param
   r.agent = *full_name;
   if ((o.clone || o.promotable) && o.group.empty()) r.clone.emplace();
   if (o.promotable) r.promotable.emplace();
+  // The keys of --set are applied later, but the needs of the agent depend on this one.
+  const auto sets_promotable = [](const std::string& key) {
+    return key.substr(0, key.find_first_of(".=")) == "promotable";
+  };
+  if (o.group.empty() && std::ranges::any_of(o.keys, sets_promotable)) r.promotable.emplace();
   r.params = std::move(params);
   // Unreadable metadata is reported when the parameters are checked.
   const auto described = describe_agent(*agent, folders).value_or(agents::metadata{});
