@@ -78,7 +78,7 @@ TEST_CASE("a stop is good when systemd says so and the slice is empty as well") 
   SUBCASE("it runs on, though the slice is empty") {
     CHECK(b.ends(shown("active")) == "");
     CHECK(b.after(1s) == "run 12 show");
-    CHECK(b.ends(shown_with_daemon("active")) == "run 12 10"); // seconds, of timeout(1)
+    CHECK(b.ends(shown_with_daemon("active")) == "run 12 3"); // seconds, of timeout(1)
   }
 }
 

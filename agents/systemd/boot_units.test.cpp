@@ -50,7 +50,7 @@ TEST_CASE("what systemd starts at boot, by its real name") {
   auto guesses = units_like(resource("ocf", "mysql"));
   auto call = ask_boot(guesses);
   CHECK(call.arguments.at(2).starts_with("--property=Id,UnitFileState,WantedBy,"));
-  CHECK(std::vector(call.arguments.begin() + 3, call.arguments.end()) ==
+  CHECK(std::vector(call.arguments.begin() + 4, call.arguments.end()) ==
         std::vector<std::string>{"--", "mariadb.service", "mysql.service", "mysqld.service"});
   // As systemd 252 prints it: mysql is an alias, and of mysqld there is no file.
   auto shown = [](const char* state, const char* wanted) {

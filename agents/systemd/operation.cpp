@@ -93,7 +93,7 @@ command operation::order_to_stop() const {
   if (!daemon_ends_ && units_.shares_parts()) {
     all.emplace_back("--job-mode=ignore-requirements");
     auto units = units_.in_stop_order();
-    std::ranges::stable_partition(units, starts_others);
+    std::stable_partition(units.begin(), units.end(), starts_others);
     all.insert(all.end(), units.begin(), units.end());
     return program(std::move(all));
   }

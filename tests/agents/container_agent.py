@@ -81,7 +81,8 @@ def c(folder):
 
 def test_a_life(c):
     assert [c.call(a) for a in ("monitor", "start", "monitor", "start", "promote")] == [7, 0, 0, 0, 0]
-    assert (f"run --label troupe.resource=web --detach --name web --volume {c.folder}/data:/data:ro --volume /etc:/etc --publish 80:80 "
+    assert (f"run --label troupe.resource=web --detach --name web --volume {c.folder}/data:/data:ro "
+            "--volume /etc:/etc --publish 80:80 "
             "--publish 443:8443 --publish 3000-3010:3000-3010 --stop-signal KILL --user root i:1 tail -f /dev/null\n"
             in c.calls()), c.calls()
     assert c.calls().count("run ") == 1
