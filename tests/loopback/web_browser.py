@@ -73,7 +73,7 @@ def test_a_failover_is_seen(c, page):
             look(page, address, "well")
         page.run("window.stays = true")
         c["n2"].kill()
-        page.see("n2 is offline", "LAST FAILOVER", "Failover from n2", "recovered in", "n2 assumed to be off")
+        page.see("n2 is offline", "LAST FAILOVER", "db, mail down", "n2 was assumed to be off")
         page.size(*SIZES[-1])
         assert "Quorum at risk" in first_line(page), first_line(page)
         assert page.run("return window.stays") is True  # it was not loaded again

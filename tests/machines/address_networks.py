@@ -89,7 +89,8 @@ def test_a_router_with_proxy_arp_is_no_second_machine(c):
     run(c["n2"], "ip", "address", "add", f"{FRONT}/24", "dev", "eth1")
     found, = c.wait("status reports a second machine", lambda: c["n3"].findings("address-duplicate"))
     assert found["nodes"] == ["n2"]
-    run(c["n2"], "ip", "address", "delete", f"{FRONT}/24", "dev", "eth1")
+    run(c["n2"], "ip", "address", "flush", "dev", "eth1", "to", FRONT)  # a background probe may have removed it
+    c["n1"].order("cleanup")
     await_ok(c)
 
 

@@ -39,9 +39,14 @@ config::cluster shop(bool with_alert = true) {
   return c;
 }
 
+config::cluster sorted(config::cluster c) {
+  std::ranges::sort(c.resources, {}, &config::resource::name);
+  return c;
+}
+
 struct site : test::script {
   explicit site(config::cluster c = shop(), std::uint32_t level = known_level)
-    : script(std::move(c), level) {
+    : script(sorted(std::move(c)), level) {
     for (const auto* name : {"n1", "n2", "n3"}) boot(name, 1);
     run("db", "n1");
     run("app", "n1");
