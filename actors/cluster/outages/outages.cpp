@@ -5,6 +5,7 @@
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/notices.hpp"
 #include "actors/cluster/outages/steps.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 
 #include <algorithm>
@@ -57,6 +58,13 @@ scope scope_of(const transaction& t, const command::command& c) {
       if (p != nullptr && (p->found != command::finding::not_held || p->call.served_until != stamp{}))
         out.resources.try_emplace(p->resource);
       if (const auto* m = std::get_if<command::monitored>(&item)) out.resources.try_emplace(m->resource);
+    }
+  if (report != nullptr && !s.all<absence_key>().empty()) // after a gap, any report shows that the node's clones count
+    for (const auto& [key, stored] : s.all<outage_key>()) {
+      if (stored.value.is_over() || !outages::is_of_node(stored.value.why.kind)) continue;
+      for (const auto& each : stored.value.resources)
+        if (each.is == service_state::down && s.model().named(each.resource.text).clone != nullptr)
+          out.resources.try_emplace(each.resource);
     }
   if (!out.wishes_changed) return out;
   for (const auto& [name, configured] : s.config().resources) out.resources.try_emplace(name);

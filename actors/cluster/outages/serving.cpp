@@ -104,7 +104,8 @@ bool lacks_companion(const state& s, const holder_key& key, const outages::avail
 // The node was off, or has stopped the instance for lack of quorum. Other resources wait for that node's next word, but
 // a clone restarts elsewhere first, and its outage would be missed.
 bool is_outdated(const state& s, const holder_key& key, bool as_primary) {
-  if (as_primary || s.model().named(key.resource.text).clone == nullptr) return false;
+  const auto& r = s.model().named(key.resource.text);
+  if (r.clone == nullptr || (as_primary && r.as_resource->promotable->max == 1)) return false;
   const auto gap = unheard_since_gap(s, key.node);
   return gap && (s.config().value.no_quorum == config::no_quorum_policy::stop || is_recent(s, *gap)) &&
          !left_alone(s, key.resource, key.node, group_of(s, key.resource));

@@ -32,9 +32,9 @@ public:
   using user_judge::user_judge;
 
   void see(const truth_event& e) override {
-    if (e.kind == truth_kind::daemon_up)
+    if (e.kind == truth_kind::daemon_down || e.kind == truth_kind::paused)
       for (auto& [name, w] : watched_)
-        if (w.open) note_daemon_start(w, e.machine);
+        if (w.open && (w.open->node == name_of(e.machine) || e.kind == truth_kind::paused)) w.open->lost_witness = true;
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
@@ -52,6 +52,9 @@ public:
   void each_second(instant at) override {
     if (!has(world_.log().level(), feature::outages)) return;
     std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
+    const bool has_quorum = world_.quorum().exists() && !world_.quorum().is_half();
+    for (auto& [name, w] : watched_)
+      if (w.open && !has_quorum) w.open->without_quorum += 1s;
     for (const auto& s : services_of(world_.config())) {
       if (!counts(s) || !is_known_to_serve(s)) continue;
       if (is_recorded_as_down(s.resource))
@@ -68,25 +71,31 @@ private:
     truth_cause cause{};
     duration total_before{};
     std::optional<instant> ended{};
-    std::map<machine_index, unsigned> daemon_starts{};
-    bool is_unknowable = false; // by the limits in the manual
+    duration without_quorum{};
+    bool has_witness = false;  // its node has probed it since
+    bool lost_witness = false; // that daemon has ended or was paused, or clocks disagree
   };
   struct watch { // of a service that has served since it became wanted
     service what;
     std::optional<gap> open{};
   };
 
-  // A daemon that starts writes to its directory, and does not know when the lease of its predecessor ran out.
-  void note_daemon_start(watch& w, machine_index machine) const {
-    const bool lost_lease = w.open->cause == truth_cause::gate_closed && name_of(machine) == w.open->node;
-    if (++w.open->daemon_starts[machine] > 1 || lost_lease) w.open->is_unknowable = true;
+  void note_witnesses(const command::command& c, const cluster::state& after) {
+    const auto* clocks = after.find(cluster::calendars_key{});
+    const auto* report = std::get_if<command::report>(&c.what);
+    for (auto& [name, w] : watched_) {
+      if (!w.open) continue;
+      if (clocks != nullptr && !clocks->value.off.empty()) w.open->lost_witness = true;
+      if (report == nullptr || report->node != w.open->node || w.open->ended) continue;
+      for (const auto& item : report->items)
+        if (const auto* p = std::get_if<command::probed>(&item); p != nullptr && p->resource.text == name)
+          w.open->has_witness = true;
+    }
   }
 
   void fact(instant at, const command::command& c, const cluster::state& after) override {
     records_ = after.all<cluster::availability_key>();
-    if (const auto* clocks = after.find(cluster::calendars_key{}); clocks != nullptr && !clocks->value.off.empty())
-      for (auto& [name, w] : watched_) // the last write is dated by a clock that was wrong at the boot
-        if (w.open && !w.open->daemon_starts.empty()) w.open->is_unknowable = true;
+    note_witnesses(c, after);
     if (c.from.by.user || configured_since() == at) // a request may be withdrawn within the second
       std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
     if (const auto* act = std::get_if<command::act>(&c.what); act != nullptr && act->migrate_to)
@@ -138,9 +147,12 @@ private:
     // Dates cannot bridge a time without quorum if the clocks jump.
     const bool was_disturbed = !health.machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
     if (was_disturbed && health.had<faults::calendar_jump>(instant{})) return;
-    if (g.is_unknowable) return;
     const auto length = *g.ended - g.began;
     auto allowed = precision(length);
+    // The manual's limit: without quorum, only the resource's own daemon knows when the outage began.
+    const bool is_witnessed =
+        g.has_witness && !g.lost_witness && g.cause != truth_cause::power_off && g.cause != truth_cause::gate_closed;
+    if (!is_witnessed) allowed += g.without_quorum;
     if (g.cause == truth_cause::crash || g.cause == truth_cause::by_hand || g.cause == truth_cause::by_itself) {
       // If the node is lost before a monitor has failed, the outage begins at the last contact.
       const auto unnoticed = time_to_notice(*world_.log().resource(s.resource));
