@@ -9,6 +9,10 @@
 
 namespace troupe::resource {
 
+static std::uint32_t most_tolerated(const config::monitor& m, bool heard) {
+  return heard ? m.tolerate_failures : m.tolerate_timeouts.value_or(std::max(m.tolerate_failures, silent_monitors_borne));
+}
+
 void checks::begin(std::shared_ptr<const config::resource> definition, const upkeep& as, instant now) {
   // The kernel forgets a failure when maintenance ends, so `status` is ok until a monitor reports it again.
   bool check_again = running() && maintained_ && !as.maintained && !told_healthy_;
@@ -31,6 +35,7 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
     row r;
     r.monitor = i;
     if (failed.contains(i)) r = failed[i];
+    if (check_again && failed.empty() && rows_.empty()) r.failures = most_tolerated(m, r.heard) + 1; // a new definition
     r.now = health::unknown;
     r.due = check_again ? now : now + m.interval;
     rows_.push_back(r);
@@ -95,8 +100,7 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   // In maintenance, a stopped instance may be started by hand in the other role.
   bool differs = maintained_ && r.now == health::failed && said.answered && !said.good && said.exit_code != r.exit_code;
   // It had failed when maintenance ended. The kernel has forgotten that, but its outage lasts until this answer.
-  const auto tolerated = r.heard ? m.tolerate_failures : std::max({m.tolerate_failures, silent_monitors_borne, m.tolerate_timeouts.value_or(0)});
-  const bool has_recovered = said.good && told_healthy_ && r.now == health::unknown && r.failures > tolerated;
+  const bool has_recovered = said.good && told_healthy_ && r.now == health::unknown && r.failures > most_tolerated(m, r.heard);
   if (said.answered) r.exit_code = said.exit_code;
   if (said.good) {
     r.failures = 0;
@@ -105,8 +109,7 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   } else {
     ++r.failures;
     r.heard = r.heard || said.answered;
-    auto silent = m.tolerate_timeouts.value_or(std::max(m.tolerate_failures, silent_monitors_borne));
-    auto borne = r.heard ? m.tolerate_failures : silent;
+    auto borne = most_tolerated(m, r.heard);
     bool ignored = m.on_fail == config::consequence::ignore;
     if (r.failures > borne) r.now = ignored ? health::good : health::failed;
   }

@@ -67,7 +67,7 @@ TEST_CASE("a monitor that failed in maintenance runs when it ends, and its failu
   w.core.begin(definition, {}, w.now);
   CHECK(w.core.next_deadline() == w.now);
   SUBCASE("still down") { CHECK(w.says(exit_of(7)) == "failed"); }
-  SUBCASE("started by hand") { CHECK(w.says(exit_of(0)) == ""); }
+  SUBCASE("started by hand") { CHECK(w.says(exit_of(0)) == "healthy"); } // this ends its outage
   CHECK(w.core.next_deadline() == w.now + 1h);
 }
 
@@ -78,6 +78,7 @@ TEST_CASE("a resource that failed in maintenance is checked when it ends, also a
   w.core.begin(changed, {.healthy = false, .maintained = true}, w.now);
   w.core.begin(changed, {}, w.now);
   CHECK(w.core.next_deadline() == w.now);
+  CHECK(w.says(exit_of(0)) == "healthy");
 }
 
 TEST_CASE("one monitor without an answer says nothing about the service, two in a row do") {
