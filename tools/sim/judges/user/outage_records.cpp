@@ -120,13 +120,27 @@ private:
                                [&](const auto& i) { return i.second.promoted || !s.promoted; });
   }
 
+  // A resource is down from the failure of the clone instance that it must run with.
+  [[nodiscard]] bool has_its_clones(const service& s, const node_name& node) const {
+    const auto& c = world_.config();
+    const auto boot = world_.log().find(cluster::member_key{node})->boot;
+    const auto is_well = [&](const std::string& other) {
+      const auto* h = world_.log().find(cluster::holder_key{resource_name{other}, 0, node, boot});
+      return !is_clone(c, other) || (h != nullptr && is_confirmed(*h, {other}));
+    };
+    return std::ranges::all_of(c.colocations, [&](const config::colocation& k) {
+      return !k.weight.must() || std::ranges::count(members_of(c, k.what), s.resource) == 0 ||
+             std::ranges::all_of(members_of(c, k.with), is_well);
+    });
+  }
+
   [[nodiscard]] bool is_known_to_serve(const service& s) const {
     const auto& log = world_.log();
     return std::ranges::any_of(serving_nodes(world_, s), [&](const node_name& node) {
       if (!log.is<cluster::joined>(node) || log.find(cluster::inventory_key{node}) != nullptr) return false;
       const auto* h =
           log.find(cluster::holder_key{resource_name{s.resource}, 0, node, log.find(cluster::member_key{node})->boot});
-      return h != nullptr && is_confirmed(*h, s);
+      return h != nullptr && is_confirmed(*h, s) && has_its_clones(s, node);
     });
   }
 
