@@ -72,16 +72,6 @@ scope scope_of(const transaction& t, const command::command& c) {
   return out;
 }
 
-void note_absence(transaction& t, const command::command& c) {
-  const auto* joined = std::get_if<command::node_joined>(&c.what);
-  if (joined == nullptr) return;
-  const auto& s = t.now();
-  t.erase(absence_key{joined->node}); // so that its version is always that of the session
-  if (joined->last_contact == stamp{} || joined->last_contact > s.now()) return;
-  const auto today = date_of(s, s.now());
-  t.put(absence_key{joined->node}, {joined->node, today - span(joined->last_contact, s.now()), today});
-}
-
 bool is_same_request(const outages::cause& a, const outages::cause& b) {
   return a.kind == b.kind && a.request == b.request && a.request != log_index{};
 }
@@ -390,9 +380,20 @@ private:
 
 } // namespace outages_detail
 
+void note_absence(transaction& t, const command::command& c) {
+  const auto& s = t.now();
+  const auto* joined = std::get_if<command::node_joined>(&c.what);
+  if (joined == nullptr || !s.has(feature::outages)) return;
+  t.erase(absence_key{joined->node}); // so that its version is always that of the session
+  // If the log has the node's departure, the others had quorum without it.
+  if (!is_present(*member_of(s, joined->node))) return;
+  if (joined->last_contact == stamp{} || joined->last_contact > s.now()) return;
+  const auto today = date_of(s, s.now());
+  t.put(absence_key{joined->node}, {joined->node, today - span(joined->last_contact, s.now()), today});
+}
+
 void follow_outages(transaction& t, const command::command& c) {
   if (!t.now().has(feature::outages)) return;
-  outages_detail::note_absence(t, c);
   outages_detail::tracker(t, c).run();
 }
 

@@ -15,6 +15,8 @@
 
 namespace troupe::cluster::outage_rules {
 
+// Before the effect of an accepted command.
+void note_absence(transaction& t, const command::command& c);
 // After the effect of an accepted command.
 void follow_outages(transaction& t, const command::command& c);
 

@@ -80,6 +80,7 @@ static tl::expected<applied, refusal> try_apply(state& s, log_index at, const co
   if (result.answer.refused == refusal::none) {
     lease_coverage leases(s, c);
     keep_news(t, c);
+    outage_rules::note_absence(t, c);
     std::visit([&](auto& body) { rules::effect(t, from, body); }, c.what);
     rules::note_operator_change(t, c);
     rules::advance_operations(t);
