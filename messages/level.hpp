@@ -163,6 +163,13 @@ enum class feature : std::uint32_t {
 
   lasting_failed_starts = 12, // failed starts outlast `failure-timeout` until the resource runs again
   outages = 12, // outages are recorded; alerts announce the end of each fault, and note each delivery
+  successors = 12, // an operation hands a service only to a node that can run it
+  agent_elections = 12, // resource key `promotable.agent-elects`
+  serving_survivor = 12, // in an even split, the half that may run the resources fences first
+  departing_votes = 12, // a node gives up its vote when it is empty and about to go
+  attempts_without_off = 12, // a fence attempt that has sent no `off` closes no gate
+  last_resort_devices = 12, // fence key `last-resort`
+  early_power_readings = 12, // a silent node is lost as soon as its own plug reads off
 };
 
 constexpr std::uint32_t level_for(feature f) {

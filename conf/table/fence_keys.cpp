@@ -74,6 +74,10 @@ section_spec fence_section() {
       key("level", &fence_device::level, count(1, config::max_fence_level),
           "Fencing level. Lower levels are tried first, unless they are known to fail. All devices of one level must "
           "succeed."),
+      key("last-resort", &fence_device::last_resort, boolean(),
+          "Use this device only after the lower levels have failed or used up their `timeout`. Set it on a device that "
+          "powers off more than its target.")
+          .since(feature::last_resort_devices),
       key("retries", &fence_device::retries, count(0, config::max_fence_retries),
           "How often a failed call is repeated within one attempt. Other levels and nodes are tried first."),
       key("timeout", &fence_device::timeout, time_span(100ms, 1h),

@@ -158,6 +158,10 @@ static row<resource> promotable_key() {
       key("score", &options::score, integer(-score::limit, score::limit),
           "Promotion score of an instance whose agent has set none. Without this key such an instance is never "
           "promoted, because it may lack the data."),
+      key("agent-elects", &options::agent_elects, boolean(),
+          "The agent scores a replica only after the primary is gone. A healthy replica without a score then counts "
+          "as a successor. It is still not promoted without a score.")
+          .since(feature::agent_elections),
   };
   return key_group("promotable", &resource::promotable,
                    "Run as a clone with promoted (primary) and unpromoted instances.", keys);

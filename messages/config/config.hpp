@@ -135,6 +135,7 @@ struct promotable_options { // implies a clone
   std::uint32_t node_max = 1;
   std::optional<std::int32_t> score{}; // of an instance whose agent has said none; unset: that one is not promoted
   std::uint32_t failure_threshold = 0; // after so many failures on a node it is not promoted there; 0: no limit
+  bool agent_elects = false;           // the agent scores a replica only when the primary is gone (level 12)
   bool operator==(const promotable_options&) const = default;
 };
 
@@ -308,6 +309,7 @@ struct fence_device {
   proof_kind proves = proof_kind::power; // or storage: see storage_fencing.hpp
   std::string site{};                    // empty: the site of its targets
   bool shared_plugs = false;             // its plugs are exempt from conf/conflicts (level 10)
+  bool last_resort = false;              // used only after the other levels have had their full timeouts (level 12)
   bool operator==(const fence_device&) const = default;
 };
 

@@ -122,6 +122,7 @@ struct Promotable {
   nodeMax @1 :UInt32 = 1 $max(.maxInstances);
   score :union { unset @2 :Void; value @3 :Int32 $min(.minScore) $max(.maxScore); }
   failureThreshold @4 :UInt32 $max(.maxFailures);
+  agentElects @5 :Bool;
 }
 
 struct InstanceNumber {
@@ -260,6 +261,7 @@ struct FenceDevice {
   proves @10 :ProofKind;
   site @11 :Text $max(.maxName);
   sharedPlugs @12 :Bool;
+  lastResort @13 :Bool;
 }
 
 struct Alert {
