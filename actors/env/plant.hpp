@@ -40,6 +40,8 @@ enum class plant : std::uint8_t {
   skip_power_cycle,
   keep_executor,
   wait_out_silence,
+  hurry_last_resort,
+  deny_sent_off,
   stop_before_proof,
   keep_single_voter,
   blame_every_off_plug,
@@ -132,10 +134,12 @@ enum class plant : std::uint8_t {
   forget_operator_changes,
   trust_wrong_plug,
   trust_swapped_plug,
+  trust_untested_plug,
   forget_power_on,
   retry_on_one_node,
   wait_after_fencing,
   expire_without_majority,
+  forget_quorum_gaps,
 
   count, // not a plant
 };

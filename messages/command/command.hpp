@@ -96,6 +96,7 @@ struct node_lost {
   session_id session{};                // 0: it was configured at formation and never seen
   std::string evidence{};
   std::chrono::milliseconds silence{}; // how long it had not answered; only for the history
+  std::uint64_t off_plugs = 0;         // not 0: these proven plugs read off (cluster::level_identity; level 12)
   bool operator==(const node_lost&) const = default;
 };
 
@@ -310,6 +311,7 @@ struct fence_failed {
   node_name target{};
   log_index attempt{};
   std::string note{};
+  bool sent_no_off = false; // the executor has called no device to switch anything (level 12)
   bool operator==(const fence_failed&) const = default;
 };
 // In an even split, half of the voters fences without a log, so no attempt stands for its `off`. If the split heals
@@ -326,6 +328,7 @@ struct fence_proof {
   config::proof_kind kind{};
   log_index attempt{};                 // power: the open attempt that it ends; else 0
   std::string note{};
+  std::uint64_t tested_plugs = 0; // not 0: the node answered until these plugs went off (cluster::level_identity)
   bool operator==(const fence_proof&) const = default;
 };
 
@@ -434,6 +437,13 @@ struct calendars {
   std::vector<calendar_off> off{};   // whose differ from that by more than a second; by name
   bool operator==(const calendars&) const = default;
 };
+// The first command of a leader after a time without one (feature::outages).
+struct quorum_regained {
+  std::chrono::milliseconds missing{};   // how long there was no leader
+  std::chrono::milliseconds uncounted{}; // the part of it in which cluster time stood still
+  bool is_estimated = false;             // this daemon did not see the begin
+  bool operator==(const quorum_regained&) const = default;
+};
 struct tick { // a deadline in the state is due
   bool operator==(const tick&) const = default;
 };
@@ -444,7 +454,7 @@ using any_body =
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
                  fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal,
                  findings_changed, attribute_delayed, plug_report, operation_requested, operation_cancelled,
-                 operation_reported, operation_advanced, address_report>;
+                 operation_reported, operation_advanced, address_report, quorum_regained>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

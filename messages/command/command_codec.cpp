@@ -55,6 +55,7 @@ void fill(wire_command::Builder b, const suspected& c) {
 void fill(wire_command::Builder b, const node_lost& c) {
   auto w = b.initNodeLost();
   w.setSilence(saturated(c.silence));
+  w.setOffPlugs(c.off_plugs);
   w.setNode(c.node.text);
   w.setSession(c.session.value);
   w.setEvidence(c.evidence);
@@ -235,12 +236,14 @@ void fill(wire_command::Builder b, const fence_attempt& c) {
 }
 void fill(wire_command::Builder b, const fence_failed& c) {
   auto w = b.initFenceFailed();
+  w.setSentNoOff(c.sent_no_off);
   w.setTarget(c.target.text);
   w.setAttempt(c.attempt.value);
   w.setNote(c.note);
 }
 void fill(wire_command::Builder b, const fence_proof& c) {
   auto w = b.initFenceProof();
+  w.setTestedPlugs(c.tested_plugs);
   w.setTarget(c.target.text);
   w.setBoot(c.boot.value);
   w.setKind(to_wire(c.kind));
@@ -287,6 +290,12 @@ void fill(wire_command::Builder b, const voters_elected& c) {
   }
 }
 void fill(wire_command::Builder b, const tick&) { b.setTick(); }
+void fill(wire_command::Builder b, const quorum_regained& c) {
+  auto w = b.initQuorumRegained();
+  w.setMissing(c.missing.count());
+  w.setUncounted(c.uncounted.count());
+  w.setIsEstimated(c.is_estimated);
+}
 void fill(wire_command::Builder b, const denied& c) { c.lapsed ? b.setLapsed(c.what) : b.setDenied(c.what); }
 void fill(wire_command::Builder b, const late_power_off& c) { b.setLatePowerOff(c.target.text); }
 void fill(wire_command::Builder b, const storage_report& c) { updates_wire::write(b.initStorageReport(), c); }
@@ -486,7 +495,8 @@ body membership_from(wire_command::Reader r) {
   default: {
     auto l = r.getNodeLost();
     return node_lost{name_from<node_name>(l.getNode(), "node"), session_id{l.getSession()},
-                     text_from(l.getEvidence(), max_note, "evidence"), std::chrono::milliseconds{l.getSilence()}};
+                     text_from(l.getEvidence(), max_note, "evidence"), std::chrono::milliseconds{l.getSilence()},
+                     l.getOffPlugs()};
   }
   }
 }
@@ -501,13 +511,13 @@ body fencing_from(wire_command::Reader r) {
   case wire_command::FENCE_FAILED: {
     auto f = r.getFenceFailed();
     return fence_failed{name_from<node_name>(f.getTarget(), "node"), log_index{f.getAttempt()},
-                        text_from(f.getNote(), max_note, "note")};
+                        text_from(f.getNote(), max_note, "note"), f.getSentNoOff()};
   }
   default: {
     auto f = r.getFenceProof();
     return fence_proof{name_from<node_name>(f.getTarget(), "node"), log_index{f.getBoot()},
                        enum_from(f.getKind(), config::proof_kind::assumed, "kind of proof"), log_index{f.getAttempt()},
-                       text_from(f.getNote(), max_note, "note")};
+                       text_from(f.getNote(), max_note, "note"), f.getTestedPlugs()};
   }
   }
 }
@@ -563,6 +573,10 @@ body body_from(wire_command::Reader r) {
   case wire_command::FENCE_PROOF: return fencing_from(r);
   case wire_command::LEVEL_SET: return level_set{r.getLevelSet()};
   case wire_command::TICK: return tick{};
+  case wire_command::QUORUM_REGAINED:
+    return quorum_regained{std::chrono::milliseconds{r.getQuorumRegained().getMissing()},
+                           std::chrono::milliseconds{r.getQuorumRegained().getUncounted()},
+                           r.getQuorumRegained().getIsEstimated()};
   case wire_command::ATTRIBUTES: return attributes_from(r.getAttributes());
   case wire_command::SECRET_COPIES:
     return secret_copies{log_index{r.getSecretCopies().getConfiguration()}, log_index{r.getSecretCopies().getSource()},
@@ -638,6 +652,7 @@ byte_buffer encode_compatible(const body& what) {
 bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
+  if (std::holds_alternative<quorum_regained>(what)) return has(level, feature::outages);
   if (const auto* set = std::get_if<config_set>(&what); set && set->patch)
     return has(level, feature::configuration_patches);
   if (const auto* set = std::get_if<config_set>(&what); set && config::needs_address_level(set->configuration))

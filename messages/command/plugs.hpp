@@ -63,6 +63,7 @@ struct plug_record { // removed when all parts are unset
   std::optional<plug_distrust> distrust{};
   std::optional<pending_power_on> power_on{};
   std::uint64_t seen_on = 0; // the identity of the plug at the last `supply_on`; 0: none
+  std::uint64_t proven = 0;  // the level_identity with which it has passed a fence test; 0: none (level 12)
   bool operator==(const plug_record&) const = default;
 };
 

@@ -65,6 +65,7 @@ void write(wire::state::Plug::Builder w, const cluster::plug_key& key, const clu
     w.setLastError(record.power_on->last_error);
   }
   w.setSeenOn(record.seen_on);
+  w.setProven(record.proven);
 }
 cluster::plug_record read(wire::state::Plug::Reader r) {
   cluster::plug_record record;
@@ -80,6 +81,7 @@ cluster::plug_record read(wire::state::Plug::Reader r) {
         cluster::pending_power_on{log_index{r.getPowerOnSince()}, name_from<node_name>(r.getExecutor(), "node"),
                                   r.getFailures(), text_from(r.getLastError(), command::max_note, "error")};
   record.seen_on = r.getSeenOn();
+  record.proven = r.getProven();
   return record;
 }
 

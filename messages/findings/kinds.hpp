@@ -193,6 +193,7 @@ enum class finding_kind : std::uint8_t {
   plug_reads_off,
   plug_not_connected,
   plug_swapped,
+  plugs_untested,
   fence_device_unusable,
   fence_device_failing,
   fence_target_failing,

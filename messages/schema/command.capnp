@@ -89,6 +89,7 @@ struct Command {
     operationReported @45 :Data;
     operationAdvanced @46 :OperationAdvanced;
     addressReport @47 :Data; # see messages/address/codec.hpp
+    quorumRegained @49 :QuorumRegained;
   }
 }
 
@@ -97,6 +98,12 @@ struct OperationAdvanced {
   version @1 :UInt64;
   next @2 :Data;
   configuration @3 :ConfigSet;
+}
+
+struct QuorumRegained {
+  missing @0 :Int64;        # milliseconds
+  uncounted @1 :Int64;
+  isEstimated @2 :Bool;
 }
 
 struct CalendarOff {
@@ -137,6 +144,7 @@ struct NodeLost {
   session @1 :UInt64;
   evidence @2 :Text;
   silence @3 :UInt32;       # milliseconds
+  offPlugs @4 :UInt64;
 }
 
 struct ConfigSet {
@@ -299,6 +307,7 @@ struct FenceFailed {
   target @0 :Text;
   attempt @1 :UInt64;
   note @2 :Text;
+  sentNoOff @3 :Bool;
 }
 
 struct PlugReport {
@@ -316,6 +325,7 @@ struct FenceProof {
   kind @2 :UInt8;
   attempt @3 :UInt64;
   note @4 :Text;
+  testedPlugs @5 :UInt64;
 }
 
 struct Lease {

@@ -51,6 +51,7 @@ struct Entry {
     availability @38 :Data;
     absence @39 :Data;
     formerFindings @40 :FormerFindings;
+    quorumGap @41 :Data;    # see messages/outages/codec.hpp
   }
 }
 
@@ -182,6 +183,7 @@ struct Plug {
   wentDownWith @10 :Text;
   lostBoot @11 :UInt64;
   seenOn @12 :UInt64;
+  proven @13 :UInt64;
 }
 
 struct Failures {

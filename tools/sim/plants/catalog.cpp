@@ -106,6 +106,11 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "silent-devices"},
     {plant::wait_out_silence, "wait-out-silence", "I8", "a silent fence device gets its whole timeout", 3, {},
      "silent-devices"},
+    {plant::hurry_last_resort, "hurry-last-resort", "I9", "a slow fence device is passed over for a last resort", 3, {},
+     "last-resort"},
+    {plant::deny_sent_off, "deny-sent-off", "I9", "a failed attempt always claims that it sent no power-off", 3},
+    {plant::trust_untested_plug, "trust-untested-plug", "I3", "a plug counts as proven without a fence test", 3, {},
+     "tested-plugs"},
     {plant::stop_before_proof, "stop-before-proof", "I15", "one of two nodes stops as soon as fencing has failed", 2,
      {}, "fence-outage"},
     {plant::keep_single_voter, "keep-single-voter", "I7", "a single voter does not share its vote with one other node",
@@ -206,6 +211,9 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "status promises a failover with a failing fence device", 0},
     {plant::misplaced_fence_device, "misplaced-fence-device", "I16",
      "status counts on a device that fails with its site", 0},
+
+    // Outages
+    {plant::forget_quorum_gaps, "forget-quorum-gaps", "I16", "an outage omits the time without quorum", 0},
 
     // Watchdogs and live migration
     {plant::ignore_watchdog_close, "ignore-watchdog-close", "I3",
