@@ -18,10 +18,11 @@ namespace troupe::operations {
 
 inline constexpr std::size_t max_checks = 256; // of one decision
 
-// The checks of `troupe drill` for one resource on one node.
+// A check of one resource on one node: those of `troupe drill`, or that of stability.
 struct check_request {
   node_name node{};
   resource_name resource{};
+  console::check_task task = console::check_task::resource;
   auto operator<=>(const check_request&) const = default;
 };
 

@@ -23,6 +23,13 @@ inline constexpr duration after_silence = std::chrono::seconds{1}; // until the 
 
 inline constexpr duration least_hurry_pause = std::chrono::seconds{1}; // between two monitors for ended processes
 
+// Whether an instance has stayed up for console::stability_time, and has passed its most frequent monitor after that.
+enum class stability : std::uint8_t {
+  pending,
+  proven,
+  unmonitored, // the time has passed, but it has no monitor in this role
+};
+
 class checks {
 public:
   // Anew, whenever it begins to run, or its role or its definition changes. `definition` lives as long as they run.
@@ -45,6 +52,8 @@ public:
   [[nodiscard]] bool hangs() const;
   // A monitor gave no answer, which is tolerated so far. Nothing confirms that the instance is healthy.
   [[nodiscard]] bool is_overdue() const;
+  // Also brings forward the monitor that the answer waits for.
+  stability prove_stability(instant now);
   void told_unhealthy() { told_healthy_ = false; } // by a report that no monitor caused
   // The answer of that monitor; set when what is told changes.
   std::optional<verdict> answered(std::size_t monitor, const verdict& said, instant now);
@@ -70,6 +79,9 @@ private:
   duration pause_ = least_hurry_pause;
   bool told_healthy_ = true;
   bool suspects_crash_ = false;
+  instant stable_from_{};
+  enum class proof : std::uint8_t { none, requested, failed, passed };
+  proof proof_ = proof::none; // by the first monitor, after `stable_from_`
 };
 
 } // namespace troupe::resource

@@ -68,9 +68,9 @@ struct instance_entry {
 
 inline constexpr duration list_again = std::chrono::seconds{1};
 
-// Whether systemd starts at boot what the cluster manages (agents/systemd/boot_units.hpp). It is asked once after a join
-// and after a change of the configuration, when nothing is left to be probed; and again when an operator is told of
-// something found, so that he sees what he has mended. A second call asks about the triggers of those units.
+// The check for managed units that systemd starts at boot (agents/systemd/boot_units.hpp). It runs when the probes after
+// a join or a change of the configuration have ended. It runs again when an operator is shown one of its findings, so
+// that a fix is noticed. A second call to systemd reads the triggers of those units.
 struct unit_look {
   bool under_way = false;
   session_id session; // of the last one

@@ -121,6 +121,7 @@ public:
   void listed(call_number number, const result<agents::living>& found, instant now, effects& out);
   void process_ended(std::uint64_t number, agents::generation of, instant now, effects& out);
   void tick(instant now, effects& out);
+  stability prove_stability(instant now, effects& out);
   [[nodiscard]] std::optional<instant> next_deadline() const;
 
   // Nothing goes on and nothing is to be done but recurring monitors.

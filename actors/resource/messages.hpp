@@ -134,6 +134,10 @@ struct resource_activity {
   lifecycle::activity doing;
   std::vector<last_words> said; // newest last
 };
+struct ask_stability {}; // to an instance's actor; answered with stability_is
+struct stability_is {
+  stability now{};
+};
 struct ask_executor {}; // answered with executor_activity
 struct executor_activity {
   std::string mode; // "open", "starting", "closing: ...", "alone: ..."
@@ -178,6 +182,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::lives_here)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::leftover_ended)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_resource)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::resource_activity)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_stability)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stability_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_executor)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::executor_activity)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::load_sampled)

@@ -44,11 +44,15 @@ enum class cause_kind : std::uint8_t {
   not_ready,    // resource
   not_promoted, // resource
   late_fencing, // resource would move to nodes
+  cannot_run,   // resource, on nodes: its agent has rejected them; detail
+  stabilizing,  // resource, on node; count: the seconds that it must stay up
+  unstable,     // resource has failed on node soon after its start; detail
 
   // Warnings: the cost of a request that is carried out in any case
   would_stop,        // resources; nodes: whose fencing they would wait for
   would_demote,      // likewise
   start_unconfirmed, // resources
+  would_lose_data,   // resource; node: its lagging replica; detail: the scores
   would_fence,       // nodes
   gives_up_vote,     // as for admission
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "messages/types/ids.hpp"
+#include "messages/types/time.hpp"
 
 #include <array>
 #include <optional>
@@ -19,7 +20,11 @@ enum class check_task : std::uint8_t {
   probe,        // does the resource run here although the cluster has not started it?
   start_result, // of a debug start
   new_address,  // is this IP address in use? The subject is IP/PREFIX (level 11)
+  stability,    // has the resource stayed up here, and passed a monitor after that? (level 12)
 };
+
+// For check_task::stability, counted from the end of the last start, promotion or demotion.
+inline constexpr std::chrono::seconds stability_time{10};
 
 struct check_question {
   check_task task{};
@@ -42,10 +47,11 @@ enum class check_kind : std::uint8_t {
   start,
   interface, // of an address (level 10)
   command,   // the resource's key `drill` (level 10)
+  monitor,   // of check_task::stability
 };
 inline const char* check_name(check_kind kind) {
   constexpr std::array names{"node",   "agent", "validate-all", "unit",  "program",   "secret",
-                             "device", "plug",  "probe",        "start", "interface", "command"};
+                             "device", "plug",  "probe",        "start", "interface", "command", "monitor"};
   return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -50,6 +50,8 @@ std::string_view name_of(obstacle_kind kind) {
   case obstacle_kind::not_checked: return "not-checked";
   case obstacle_kind::shared_plug: return "shared-plug";
   case obstacle_kind::unfit_node: return "unfit-node";
+  case obstacle_kind::replica_behind: return "replica-behind";
+  case obstacle_kind::late_fencing: return "late-fencing";
   case obstacle_kind::unknown: break;
   }
   return "unknown";

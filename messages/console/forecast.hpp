@@ -39,6 +39,8 @@ enum class obstacle_kind : std::uint8_t {
   not_checked,          // the limit on work was reached
   shared_plug,          // `device` would power off another node together with `node`
   unfit_node,           // an address would go to `node`, where a track has failed or the interface has no carrier
+  replica_behind,       // the replica on `node` would be promoted, although it lags
+  late_fencing,         // `node` runs no action while an earlier fence action may still take effect
   unknown,
 };
 std::string_view name_of(obstacle_kind kind);

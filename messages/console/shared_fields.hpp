@@ -80,10 +80,10 @@ inline console::about last_of(wire_fields&, console::about) {
   return console::about::build;
 }
 inline console::check_task last_of(wire_fields&, console::check_task) {
-  return console::check_task::new_address;
+  return console::check_task::stability;
 }
 inline console::check_kind last_of(wire_fields&, console::check_kind) {
-  return console::check_kind::command;
+  return console::check_kind::monitor;
 }
 inline console::check_result last_of(wire_fields&, console::check_result) {
   return console::check_result::failed;

@@ -209,6 +209,7 @@ void dispatch(checker_actor* self, const question_ptr& q) {
   case check_task::resource:
   case check_task::new_address:
   case check_task::probe: return answer_resource(self, q);
+  case check_task::stability: return q->unchecked(check_kind::monitor, "not supported");
   case check_task::device:
     return ask_part<fencing::device_list>(self, q, q->parts.fencing, fencing::ask_devices{},
                                           [self, q](const auto& all) { answer_device(self, q, all); });

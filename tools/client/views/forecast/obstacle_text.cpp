@@ -65,6 +65,12 @@ obstacle_words words_of(const console::failover_obstacle& o) {
     return {fmt::format("a track or the interface of {} has failed on {}", first, node),
             fmt::format("Fix the service or the link on {}.", node)};
   case kind::not_promotable: return {"no other instance of " + first + " can be promoted", see_why};
+  case kind::replica_behind:
+    return {fmt::format("the replica of {} on {} lags, so its promotion may lose data", first, node),
+            "Check the replication."};
+  case kind::late_fencing:
+    return {fmt::format("{} runs no action while an earlier fence action may still take effect", node),
+            "Wait until that time has passed."};
   case kind::not_checked: return {"not every node failure could be checked", "Run `troupe rehearse`."};
   case kind::shared_plug:
     return {fmt::format("{} shares its plug on fence device {} with another node", node, o.device.text),
