@@ -289,6 +289,7 @@ struct of_command {
   }
   event_data operator()(const command::level_set& c) { return {.kind = kind::level_raised, .level = c.level}; }
   event_data operator()(const command::denied& c) { return {.kind = kind::request_denied, .cause = c.what}; }
+  event_data operator()(const command::quorum_regained& c) { return {.kind = kind::quorum_regained, .time = c.missing}; }
   event_data operator()(const command::tick&) { return {.kind = kind::timer_expired}; }
   event_data operator()(const command::storage_report& c) {
     static constexpr std::array steps{kind::storage_access_requested, kind::storage_access_granted,

@@ -55,9 +55,9 @@ struct event {
   std::map<std::string, std::string> facts{}; // by the names of Pacemaker's contract: "desc", "rc", "task" ...
   event_type type{};
   std::uint64_t repeats = 0; // of a summary: how many folded events it stands for, including itself
-  // It is an all-clear, and reaches whoever gets faults of this severity.
+  // Set if the event reports the end of a fault of this severity. The recipients of such faults get it too.
   std::optional<config::alert_severity> ends_fault{};
-  bool of_one_instance = false;         // of a success: the resource has others, whose failures it does not end
+  bool of_one_instance = false;         // a success of one clone instance, which ends no failure of the others
   bool repeats_outage = false;          // the messages about an outage say the same
   std::uint64_t outage = 0;             // that it begins, continues or ends
   std::vector<std::string> resources{}; // of that outage

@@ -294,6 +294,10 @@ void read_entry(wire_entry::Reader e, Put put) {
     auto record = outages::from_data<outages::absence>(e.getAbsence());
     return put(absence_key{record.node}, record);
   }
+  case wire_entry::QUORUM_GAP: {
+    auto record = outages::from_data<outages::quorum_gap>(e.getQuorumGap());
+    return put(quorum_gap_key{record.entry}, record);
+  }
   case wire_entry::FORMER_FINDINGS: {
     auto found = findings_wire::read(e.getFormerFindings().getFindings());
     return put(former_findings_key{found.node, found.source},

@@ -325,6 +325,9 @@ void fill(wire_entry::Builder e, const availability_key&, const outages::availab
 void fill(wire_entry::Builder e, const absence_key&, const outages::absence& record) {
   e.setAbsence(outages::as_data(record));
 }
+void fill(wire_entry::Builder e, const quorum_gap_key&, const outages::quorum_gap& record) {
+  e.setQuorumGap(outages::as_data(record));
+}
 void fill(wire_entry::Builder e, const former_findings_key& key, const former_findings& record) {
   auto w = e.initFormerFindings();
   findings_wire::write(w.initFindings(), {key.node, {}, key.source, record.items});

@@ -433,7 +433,7 @@ struct charter { // what makes it this cluster
   each(plug_key, plug_record) each(operation_key, operations::record) \
   each(address_lease_key, address::lease_record) each(tracking_key, address::tracking_results) \
   each(outage_key, outages::record) each(availability_key, outages::availability) each(absence_key, outages::absence) \
-  each(former_findings_key, former_findings)
+  each(former_findings_key, former_findings) each(quorum_gap_key, outages::quorum_gap)
 
 template <class Key>
 struct record_of;
@@ -455,7 +455,7 @@ using of_all_records = of_keys<Whole, Part, void TROUPE_RECORDS(TROUPE_AND_KEY)>
 template <class Key>
 inline constexpr bool is_account_key =
     std::is_same_v<Key, news_key> || std::is_same_v<Key, outage_key> || std::is_same_v<Key, availability_key> ||
-    std::is_same_v<Key, absence_key> || std::is_same_v<Key, former_findings_key>;
+    std::is_same_v<Key, absence_key> || std::is_same_v<Key, former_findings_key> || std::is_same_v<Key, quorum_gap_key>;
 
 using record_key = of_all_records<std::variant, std::type_identity_t>;
 

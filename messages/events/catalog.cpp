@@ -27,6 +27,7 @@ constexpr row entries[] = {
     {kind::node_responding, "node_responding", "node", "that suspicion ended"},
     {kind::node_lost, "node_lost", "node, time_ms, result", "declared lost after this time without contact"},
     {kind::voters_changed, "voters_changed", "nodes", "the new voters"},
+    {kind::quorum_regained, "quorum_regained", "time_ms", "the cluster has a leader again, after this time without one"},
     {kind::token_created, "token_created", "name, value, node, time_ms",
      "a join token was created: its ID, role, node and lifetime"},
     {kind::token_revoked, "token_revoked", "name", "a join token was revoked"},
@@ -160,7 +161,7 @@ constexpr row entries[] = {
 };
 
 constexpr auto names = [] {
-  std::array<std::string_view, static_cast<std::size_t>(kind::supply_seen_on) + 1> by_value{};
+  std::array<std::string_view, static_cast<std::size_t>(kind::quorum_regained) + 1> by_value{};
   for (const auto& each : entries) by_value.at(static_cast<std::size_t>(each.is)) = each.name;
   return by_value;
 }();

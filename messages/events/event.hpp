@@ -112,6 +112,7 @@ enum class event_kind : std::uint8_t {
   track_failed,
   carrier_lost,
   supply_seen_on,
+  quorum_regained,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -194,6 +194,7 @@ std::string without_cause(const event_data& d) {
   case kind::clocks_measured: return "system clocks are " + offset_of(d) + " cluster time";
   case kind::clock_skew: return "clock of " + node + " is " + offset_of(d) + " the other nodes";
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
+  case kind::quorum_regained: return fmt::format("quorum regained after {} s", (d.time.count() + 500) / 1000);
   case kind::timer_expired: return "timer expired";
   case kind::findings_changed: return "findings of " + node + " changed";
   case kind::finding_raised: return {};

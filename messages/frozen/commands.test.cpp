@@ -228,7 +228,8 @@ TEST_CASE("level 10: the bytes of every kind of command") {
     for (const auto pin : {pin_membership, pin_requests, pin_actions, pin_reports, pin_fencing, pin_alerts_and_clocks,
                            pin_operations, pin_addresses})
       pin(p, r);
-  p.check(std::variant_size_v<any_body>);
+  constexpr std::size_t kinds_of_level_12 = 1;
+  p.check(std::variant_size_v<any_body> - kinds_of_level_12);
 }
 
 TEST_CASE("level 11: the bytes of the new members of commands") {

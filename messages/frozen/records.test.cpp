@@ -254,7 +254,7 @@ TEST_CASE("level 10: the bytes of every kind of record") {
     for (const auto pin : {pin_configuration, pin_membership, pin_instances, pin_failures, pin_fencing, pin_requests,
                            pin_alerts_and_clocks, pin_operations, pin_addresses})
       pin(p, r);
-  constexpr std::size_t kinds_of_level_12 = 4;
+  constexpr std::size_t kinds_of_level_12 = 5;
   p.check(std::variant_size_v<record_view> - kinds_of_level_12);
 }
 

@@ -40,6 +40,7 @@ TROUPE_CODEC(record, Record)
 TROUPE_CODEC(account, Account)
 TROUPE_CODEC(availability, Availability)
 TROUPE_CODEC(absence, Absence)
+TROUPE_CODEC(quorum_gap, QuorumGap)
 TROUPE_CODEC(news, News)
 #undef TROUPE_CODEC
 

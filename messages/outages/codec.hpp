@@ -6,7 +6,7 @@
 
 namespace troupe::outages {
 
-// For record, account, availability, absence and news.
+// For record, account, availability, absence, quorum_gap and news.
 template <class Value>
 byte_buffer encode(const Value& value);
 template <class Value>

@@ -19,6 +19,7 @@ inline constexpr std::size_t max_steps = 40;   // of one outage: the first 20 an
 inline constexpr std::size_t max_error = 200;  // bytes
 inline constexpr std::size_t max_kept = 200;   // unplanned outages, and as many planned ones
 inline constexpr std::size_t max_ongoing = 64; // likewise; further resources are added to the newest one
+inline constexpr std::size_t max_quorum_gaps = 16; // the oldest is dropped
 
 using span = stamp::duration;
 
@@ -176,6 +177,16 @@ struct absence {
   bool operator==(const absence&) const = default;
 };
 
+// A time in which the cluster had no leader. See command::quorum_regained.
+struct quorum_gap {
+  log_index entry{}; // that ended it
+  stamp ended_at{};  // cluster time
+  span length{};
+  span uncounted{};
+  bool is_estimated = false;
+  bool operator==(const quorum_gap&) const = default;
+};
+
 // --- for alerts ---
 
 enum class notice_kind : std::uint8_t { began, overdue, ended };
@@ -216,6 +227,10 @@ struct availability_key {
 struct absence_key {
   node_name node{};
   auto operator<=>(const absence_key&) const = default;
+};
+struct quorum_gap_key {
+  log_index entry{};
+  auto operator<=>(const quorum_gap_key&) const = default;
 };
 
 } // namespace troupe::cluster

@@ -151,6 +151,14 @@ struct Absence {
   to @2 :Int64;
 }
 
+struct QuorumGap {
+  entry @0 :UInt64;
+  endedAt @1 :Int64;
+  length @2 :Int64;
+  uncounted @3 :Int64;
+  isEstimated @4 :Bool;
+}
+
 enum NoticeKind {
   began @0;
   overdue @1;

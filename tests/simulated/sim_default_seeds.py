@@ -13,7 +13,7 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
           "skip-repair": "I8", "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
-          "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
+          "promise-without-fencing": "I16", "misplaced-fence-device": "I16", "forget-quorum-gaps": "I16"}
 FAILING_ON = SOURCE / "tests/simulated/failing-on.toml"
 # These need rarer faults: (invariant, seed, options).
 RARE_PLANTS = {"forget-power-on": ("I7", 7, f"--basic --scenario {shlex.quote(str(FAILING_ON))}"),

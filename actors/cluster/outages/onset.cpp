@@ -20,9 +20,6 @@ using outages::cause;
 using outages::cause_kind;
 using outages::uncertainty;
 
-// Longer is taken for a wrong clock.
-constexpr outages::span longest_age = std::chrono::days{365};
-
 outages::span tolerate(const state& s) {
   return std::chrono::ceil<outages::span>(s.config().value.tolerate);
 }
@@ -145,19 +142,19 @@ const relatives& onset_finder::relatives_of(const resource_name& resource) {
 }
 
 outages::span onset_finder::age_of(stamp cluster_time) const {
-  return std::clamp(span(cluster_time, s_.now()), outages::span{}, onset_detail::longest_age);
+  return std::clamp(span(cluster_time, s_.now()), outages::span{}, longest_age);
 }
 
 std::optional<outages::span> onset_finder::age_of_absence(const node_name& node) const {
   const auto* found = s_.find(absence_key{node});
   if (found == nullptr) return std::nullopt;
-  return std::clamp(span(found->value.from, date_of(s_, s_.now())), outages::span{}, onset_detail::longest_age);
+  return std::clamp(span(found->value.from, date_of(s_, s_.now())), outages::span{}, longest_age);
 }
 
 onset onset_finder::of_loss(const command::node_lost& c) const {
   const bool only_daemon = c_.from.why == reason::daemon_away;
   onset out{{only_daemon ? cause_kind::daemon_lost : cause_kind::node_lost, c.node},
-            std::clamp(c.silence, outages::span{}, onset_detail::longest_age),
+            std::clamp(c.silence, outages::span{}, longest_age),
             only_daemon ? uncertainty::served_until_fenced : uncertainty::not_fenced};
   return since_quorum_gap(std::move(out));
 }
@@ -170,7 +167,7 @@ onset onset_finder::since_quorum_gap(onset first) const {
   // A node that was really unheard is declared lost by then.
   if (!gap || span(gap->to, today - first.age) > std::chrono::ceil<outages::span>(c.boot_grace + 3 * c.tolerate))
     return first;
-  if (const auto age = std::min(span(gap->from, today), onset_detail::longest_age);
+  if (const auto age = std::min(span(gap->from, today), longest_age);
       age > first.age + onset_detail::tolerate(s_)) {
     first.age = age;
     first.doubt = uncertainty::estimated_begin;
@@ -198,7 +195,7 @@ std::optional<onset> onset_finder::of_node(const node_name& node) const {
   const auto today = date_of(s_, s_.now());
   if (const auto gap = latest_quorum_gap(s_);
       gap && (!age_of_absence(node) || today - out.age < gap->to) && is_recent(s_, *gap))
-    out.age = std::max(out.age, std::min(span(gap->from, today), onset_detail::longest_age));
+    out.age = std::max(out.age, std::min(span(gap->from, today), longest_age));
   return out;
 }
 

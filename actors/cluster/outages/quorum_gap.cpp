@@ -2,8 +2,26 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>
+
+namespace troupe::cluster::rules {
+
+refusal check(const state& s, const provenance& from, const command::quorum_regained& c) {
+  if (!s.has(feature::outages)) return refusal::bad_level;
+  const bool is_valid = !from.by.user && c.uncounted >= outages::span{} && c.uncounted <= c.missing &&
+                        c.missing <= outage_rules::longest_age;
+  return is_valid ? refusal::none : refusal::not_its_own;
+}
+
+void effect(transaction& t, const provenance&, const command::quorum_regained& c) {
+  const auto& gaps = t.now().all<quorum_gap_key>();
+  if (gaps.size() == outages::max_quorum_gaps) t.erase(quorum_gap_key(gaps.begin()->first));
+  t.put(quorum_gap_key{t.at()}, {t.at(), t.now().now(), c.missing, c.uncounted, c.is_estimated});
+}
+
+} // namespace troupe::cluster::rules
 
 namespace troupe::cluster::outage_rules {
 

@@ -5,6 +5,9 @@
 
 namespace troupe::cluster::outage_rules {
 
+// Longer is taken for a wrong clock.
+inline constexpr outages::span longest_age = std::chrono::days{365};
+
 // The dates of such a gap, if `node` has neither joined nor reported since. The gap is long enough for a node to stop
 // its resources.
 [[nodiscard]] std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node);

@@ -41,6 +41,7 @@ public:
   bool is_orphan(const lease_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const address_lease_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const tracking_key& key, const auto&) const { return !exists(key.node); }
+  bool is_orphan(const quorum_gap_key&, const auto&) const { return false; }
   bool is_orphan(const absence_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const former_findings_key& key, const auto&) const { return !exists(key.node); }
   bool is_orphan(const storage_key& key, const auto&) const { return !exists(key.node); }

@@ -154,6 +154,10 @@ void note_untold(transaction& t, const resource_name& resource, const node_name&
 refusal check(const state& s, const provenance& from, const command::calendars& c);
 void effect(transaction& t, const provenance& from, const command::calendars& c);
 
+// outages/quorum_gap.cpp
+refusal check(const state& s, const provenance& from, const command::quorum_regained& c);
+void effect(transaction& t, const provenance& from, const command::quorum_regained& c);
+
 // rules_denied.cpp
 refusal check(const state& s, const provenance& from, const command::denied& c);
 void effect(transaction& t, const provenance& from, const command::denied& c);

@@ -94,6 +94,7 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::outage_key>&) {}
     void operator()(const cluster::row_change<cluster::availability_key>&) {}
     void operator()(const cluster::row_change<cluster::absence_key>&) {}
+    void operator()(const cluster::row_change<cluster::quorum_gap_key>&) {}
     void operator()(const cluster::row_change<cluster::former_findings_key>&) {}
     void operator()(const cluster::row_change<cluster::findings_key>&) {}
     void operator()(const cluster::row_change<cluster::delayed_key>&) {}

@@ -20,7 +20,7 @@ concept daemon_command =
                 command::notice_turned, command::voters_elected, command::calendars, command::lease, command::denied,
                 command::late_power_off, command::secret_copies, command::storage_report, command::alert_progress,
                 command::findings_changed, command::attribute_delayed, command::operation_advanced,
-                command::address_report>;
+                command::address_report, command::quorum_regained>;
 
 inline constexpr std::string_view health_attribute = "#health-disk";
 inline constexpr std::string_view dry_run_attribute = "dry-run"; // only dry runs set it
