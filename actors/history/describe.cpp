@@ -240,7 +240,7 @@ struct of_command {
   event_data operator()(const command::plug_report& c) {
     static constexpr std::array events{kind::plug_distrusted,   kind::plug_distrusted, kind::plug_trusted,
                                        kind::fence_call_failed, kind::powered_on,      kind::power_on_failed,
-                                       kind::power_on_cancelled, kind::supply_seen_on};
+                                       kind::power_on_cancelled, kind::supply_seen_on, kind::no_power_off_sent};
     return {.kind = events.at(static_cast<std::size_t>(c.event)), .node = c.target, .name = c.device.text, .cause = c.note};
   }
   event_data operator()(const command::fence_failed& c) {

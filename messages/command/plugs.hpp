@@ -19,13 +19,14 @@ enum class plug_event : std::uint8_t {
   power_on_failed,
   power_on_dropped, // a pending power-on is no longer needed
   supply_on,        // the plug and another one of its level were on while the node was online (level 11)
+  no_off_sent,      // of an attempt that was closed before its executor had sent an `off` (level 12)
 };
 
 struct plug_report {
   device_name device{};
   node_name target{};
   plug_event event{};
-  log_index about{};          // call_failed: the attempt; reads_on: plug_distrust::since; else the target's boot
+  log_index about{};          // call_failed, no_off_sent: the attempt; reads_on: plug_distrust::since; else the boot
   std::uint64_t identity = 0; // of a reading and of survived_off: see cluster::plug_identity
   std::string note{};         // the error of a call; at most max_note bytes
   bool operator==(const plug_report&) const = default;

@@ -119,7 +119,8 @@ attempt attempt_from(wire::state::Attempt::Reader r) {
           r.getByOperator(),
           r.getFailures(),
           text_from(r.getLastError(), command::max_note, "error"),
-          r.getTestsPlugs()};
+          r.getTestsPlugs(),
+          stamp_from(r.getGateWithoutOff())};
 }
 
 charter charter_from(wire::state::Charter::Reader r) {

@@ -139,6 +139,7 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
   w.setFailures(a.failures);
   w.setLastError(a.last_error);
   w.setTestsPlugs(a.tests_plugs);
+  w.setGateWithoutOff(to_wire(a.gate_without_off));
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {

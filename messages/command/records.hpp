@@ -215,6 +215,7 @@ struct attempt {
   std::uint32_t failures = 0; // consecutive failed attempts, including this one (feature::fence_failure_counts)
   std::string last_error{};   // of the latest of them
   bool tests_plugs = false;   // an operator fences an online node again to test its distrusted plugs
+  stamp gate_without_off{};   // once closed: the gate, should it turn out that no `off` was sent; 0: unset (level 12)
   bool operator==(const attempt&) const = default;
 };
 

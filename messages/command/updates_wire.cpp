@@ -41,7 +41,7 @@ void write(wire::command::PlugReport::Builder w, const command::plug_report& c) 
 command::plug_report read(wire::command::PlugReport::Reader r) {
   return {name_from<device_name>(r.getDevice(), "device"),
           name_from<node_name>(r.getTarget(), "node"),
-          enum_from(r.getEvent(), command::plug_event::supply_on, "plug event"),
+          enum_from(r.getEvent(), command::plug_event::no_off_sent, "plug event"),
           log_index{r.getAbout()},
           r.getIdentity(),
           text_from(r.getNote(), command::max_note, "note")};

@@ -50,6 +50,8 @@ constexpr row entries[] = {
     {kind::fence_may_complete, "fence_may_complete", "node",
      "a power-off that was sent without quorum may still take effect"},
     {kind::fence_call_failed, "fence_call_failed", "node, name", "the first failed call of an attempt that goes on"},
+    {kind::no_power_off_sent, "no_power_off_sent", "node, name",
+     "an interrupted attempt had sent no power-off, so actions on the node need not wait"},
     {kind::plug_distrusted, "plug_distrusted", "node, name", "the node's plug was found to be wrong"},
     {kind::plug_trusted, "plug_trusted", "node, name", "the node's plug is used again"},
     {kind::supply_seen_on, "supply_seen_on", "node, name",

@@ -113,6 +113,7 @@ enum class event_kind : std::uint8_t {
   carrier_lost,
   supply_seen_on,
   quorum_regained,
+  no_power_off_sent,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -178,6 +178,7 @@ std::string without_cause(const event_data& d) {
   case kind::fence_failed: return "fencing of " + node + " failed";
   case kind::fence_call_failed: return "a call to fence " + node + " failed";
   case kind::plug_distrusted: return "the plug of " + node + " on " + d.name + " is wrong, and is no longer used";
+  case kind::no_power_off_sent: return "no power-off was sent to " + node;
   case kind::supply_seen_on: return "the redundant plug of " + node + " on " + d.name + " is on";
   case kind::plug_trusted: return "the plug of " + node + " on " + d.name + " is used again";
   case kind::powered_on: return node + " powered on by " + d.name;

@@ -167,6 +167,7 @@ struct Attempt {
   failures @10 :UInt32;
   lastError @11 :Text;
   testsPlugs @12 :Bool;
+  gateWithoutOff @13 :Int64;
 }
 
 struct Plug {

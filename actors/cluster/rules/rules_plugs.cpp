@@ -101,6 +101,7 @@ refusal check(const state& s, const provenance& from, const command::plug_report
     if (a == nullptr || a->value.id != c.about || a->value.ended != attempt::end::open) return refusal::attempt_closed;
     return from.by.node == a->value.executor ? refusal::none : refusal::not_its_own;
   }
+  case plug_event::no_off_sent: return refusal::bad_level;
   case plug_event::power_on_failed: return device != nullptr ? refusal::none : refusal::stale_config;
   case plug_event::powered_on:
   case plug_event::power_on_dropped: break;
