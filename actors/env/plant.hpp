@@ -44,6 +44,8 @@ enum class plant : std::uint8_t {
   deny_sent_off,
   stop_before_proof,
   keep_single_voter,
+  keep_needed_vote,
+  keep_first_turn,
   blame_every_off_plug,
   distrust_idle_supply,
   ignore_stalls,
