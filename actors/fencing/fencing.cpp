@@ -487,6 +487,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       },
       [=](const device_read& r) { on_plug_reading(self, r); },
       [=](const consensus::split_is& s) { on_split(self, s.what); },
+      [=](const failed_conditions& f) { on_failed_conditions(self, f); },
       [=](const last_contact_read& r) { on_last_contact(self, r); },
       [=](const consensus::read_power& r) { on_read_power(self, r); },
       [=](vouched_for& v) { return confirm_awaited_peer(self, v) || on_operators_word(self, std::move(v)); },

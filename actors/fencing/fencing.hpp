@@ -93,6 +93,8 @@ struct fencing_state {
   bool has_storage = false; // a device shuts this node out
   session_id session{};
   consensus::even_split sought; // as the replica has told
+  std::set<address::condition_id> failed_here;  // as the address tracking has told
+  std::set<address::condition_id> met_by_others; // in this round; see conditions_met_by()
   conf::timers timers{};        // of the configuration that was in force then
   std::map<node_name, instant> hosts; // that have answered, though their daemon did not
   std::optional<clearing> first{clearing{}}; // unset: it is done

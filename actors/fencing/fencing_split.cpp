@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/plug_trust.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/fencing/last_contact.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
@@ -72,6 +73,15 @@ void spare_hosts(fencing_actor* self) {
     if (at > state.sought.heard) state.split.spare_until(node, state.sought.heard + state.timers.restart_grace);
 }
 
+void give_up_turn_if_unfit(fencing_actor* self) {
+  auto& state = self->state;
+  const auto is_met_there = [&](address::condition_id id) { return state.met_by_others.contains(id); };
+  if (std::ranges::none_of(state.failed_here, is_met_there) || !state.split.give_up_turn()) return;
+  remark_on(self, true, "this node cannot serve a virtual IP, so the other voters get the first turn to fence",
+            env::log_kind::even_split);
+  state.split_alarm.set(self, state.split.next_deadline());
+}
+
 // Nobody can end the maintenance while nobody leads, but it may end by itself: each node counts its cluster time on.
 void rest(fencing_actor* self, const cluster::state_is& told) {
   auto& state = self->state;
@@ -138,7 +148,11 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
             fmt::format("only half of the voters are reachable: checking the power state of {}{}",
                         r.targets.front().target.text, r.targets.size() > 1 ? " and the others" : ""),
             env::log_kind::even_split);
+  // A stalled peer serves nothing, and an operator's request is carried out as it is.
+  const bool keeps_turn = sought.unopposed || ordered || state.env->planted(env::plant::keep_first_turn);
+  state.met_by_others = keeps_turn ? std::set<address::condition_id>{} : conditions_met_by(s, sought.others);
   carry_out(self, state.split.begin(now, std::move(r)));
+  give_up_turn_if_unfit(self);
   spare_hosts(self);
 }
 
@@ -233,6 +247,11 @@ void on_host_answer(fencing_actor* self, const node_name& node, instant at) {
   self->state.hosts.insert_or_assign(node, at);
   spare_hosts(self);
   self->state.split_alarm.set(self, self->state.split.next_deadline());
+}
+
+void on_failed_conditions(fencing_actor* self, const failed_conditions& failed) {
+  self->state.failed_here = failed.ids;
+  give_up_turn_if_unfit(self);
 }
 
 void on_split_alarm(fencing_actor* self) {

@@ -16,6 +16,7 @@ void on_last_contact(fencing_actor* self, const last_contact_read& read);
 bool on_operators_word(fencing_actor* self, vouched_for word); // false: no proof is sought for that node
 void tell_of_split(fencing_actor* self, device_troubles& to);
 void on_host_answer(fencing_actor* self, const node_name& node, instant at); // its machine has, its daemon has not
+void on_failed_conditions(fencing_actor* self, const failed_conditions& failed);
 void on_split_alarm(fencing_actor* self);
 void carry_out(fencing_actor* self, split_duties::outputs all);
 

@@ -3,8 +3,10 @@
 
 #include "actors/env/caf.hpp"
 #include "actors/fencing/device_work.hpp"
+#include "messages/address/tracking.hpp"
 
 #include <map>
+#include <set>
 
 namespace troupe::fencing {
 
@@ -14,6 +16,9 @@ struct own_session { // by the root, when this life of the daemon has joined: fr
 };
 struct follow_detector { // by the root, when it has started one: it knows which hosts answer
   caf::actor who;
+};
+struct failed_conditions { // by the address tracking, through the root: these fail on this node now
+  std::set<address::condition_id> ids;
 };
 // By an operator, while half of the voters is left and nobody leads. Answered with a bool: false if no proof is sought for
 // that node. It counts for this silence alone: if the node is not found lost within what a loss takes after the last proof
@@ -90,6 +95,7 @@ struct device_said {
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::own_session)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::follow_detector)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::failed_conditions)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::vouched_for)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::ask_devices)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_list)

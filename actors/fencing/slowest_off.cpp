@@ -20,6 +20,15 @@ static std::optional<duration> slowest_off_of(const cluster::state& s, const nod
   return read ? std::optional(*read) : std::nullopt;
 }
 
+// A measurement covers one device at one moment. Another level, or a device that replaces this one, may be slower.
+static std::optional<duration> assumed_off_of(const cluster::state& s, const node_name& node) {
+  auto known = slowest_off_of(s, node);
+  if (!known || !s.has(feature::serving_survivor)) return known;
+  const auto* noted =
+      s.find(cluster::attribute_key{node, command::lifetime::forever, std::string(slowest_off_attribute)});
+  return noted->origin.why == reason::result ? std::max(*known, untried_off) : *known;
+}
+
 // Also where a witness has to be lost first.
 static bool may_be_half(const config::cluster& c, const node_name& node) {
   auto voters = config::electors(c);
@@ -58,7 +67,7 @@ duration slowest_off(const cluster::state& s) {
   duration slowest{};
   for (const auto& node : config::electors(c)) {
     auto waits = agent_waits(c, node);
-    auto off = std::min(slowest_off_of(s, node).value_or(waits ? untried_off : duration{}), max_slowest_off);
+    auto off = std::min(assumed_off_of(s, node).value_or(waits ? untried_off : duration{}), max_slowest_off);
     slowest = std::max(slowest, off + (waits && s.has(feature::agent_waits) ? *waits : duration{}));
   }
   return slowest;

@@ -434,6 +434,15 @@ void split_duties::spare_until(const node_name& target, instant until) {
     if (w.what.target == target) w.spared_until = std::max(w.spared_until, until);
 }
 
+bool split_duties::give_up_turn() {
+  const auto last = last_turn(round_.first_by_name);
+  if (round_.number == 0 || round_.turn >= last) return false;
+  round_.turn = last;
+  for (auto& w : works_) // the target may lose its power during the longer wait
+    if (w.at == phase::waiting) w.again_at = std::min(w.again_at, w.ready_at + read_again);
+  return true;
+}
+
 void split_duties::vouched_for(const node_name& target) {
   for (auto& w : works_)
     if (w.what.target == target) w.vouched = true;

@@ -100,6 +100,8 @@ public:
   // A host has answered: the daemon is away, the machine is not. Nothing is switched off before.
   void spare_until(const node_name& target, instant until);
   void vouched_for(const node_name& target); // by an operator, in this round
+  // This node cannot serve. For the rest of the round it comes after the other half. False: it did so already.
+  bool give_up_turn();
   // The target has answered after its proof. That fencing level is not used again in this outage.
   void refute(const node_name& target);
 

@@ -120,6 +120,22 @@ TEST_CASE("the second one waits for as long as the first may take") {
   CHECK(c.take() == "off:ipmi ");
 }
 
+TEST_CASE("a node that gives up its turn comes after both turns of the other half") {
+  for (const bool second : {false, true}) {
+    scene c({device("ipmi")}, second);
+    c.over("ipmi", false);
+    c.take();
+    CHECK(c.mine.give_up_turn());
+    CHECK_FALSE(c.mine.give_up_turn());
+    c.pass(read_again);
+    c.over("ipmi", false);
+    c.pass(seconds{2} + 2 * off_at_least - read_again - duration{1});
+    CHECK(c.take() == "confirm off:ipmi ");
+    c.pass(duration{1});
+    CHECK(c.take() == "off:ipmi ");
+  }
+}
+
 TEST_CASE("who waits long for his turn reads the power meanwhile") {
   scene c({device("ipmi")});
   c.see(c.mine.begin(c.now, {8, {{node_name{"n2"}, log_index{5}, c.all}}, c.now, 1, seconds{45}}));

@@ -15,6 +15,11 @@ namespace troupe::fencing {
 
 inline constexpr duration longest_start_window = std::chrono::seconds{2};
 
+// The first turn of a half that has no claim to turn 0 or 1.
+constexpr int last_turn(bool first_by_name) {
+  return first_by_name ? 2 : 3;
+}
+
 struct turn_schedule {
   instant origin{};          // the start of turn 0
   duration length{};         // the time that an `off` needs, with a margin
@@ -39,7 +44,7 @@ private:
   [[nodiscard]] instant delayed_turn(instant time) const {
     TROUPE_ASSERT(length > duration{}, "a turn has a length");
     auto not_before = time - start_window();
-    for (int early : {first_turn, first_by_name ? 2 : 3})
+    for (int early : {first_turn, last_turn(first_by_name)})
       if (auto start = origin + fallback + early * length; start >= not_before) return start;
     auto step = length + start_window(); // from turn 4 on, the start window does not use up the margin
     auto turn = origin + fallback + 3 * length + (first_by_name ? 1 : 2) * step;

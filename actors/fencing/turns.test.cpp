@@ -12,6 +12,25 @@ using namespace std::chrono_literals;
 
 static const node_name n1{"n1"}, n2{"n2"};
 
+static void assign(cluster::test::script& s, const char* resource, const node_name& node) {
+  REQUIRE(s.say(command::assigned{{{resource_name{resource}, {{node}}}}}) == refusal::none);
+}
+
+// As the fencing actor and `troupe attribute set` write it.
+static void write_off(cluster::test::script& s, command::attributes what, reason why) {
+  command::command c;
+  c.from.at = s.clock;
+  c.from.level = s.s.constitution().level;
+  c.from.by.node = n1;
+  c.from.why = why;
+  c.what = std::move(what);
+  REQUIRE(cluster::apply(s.s, s.s.index().next(), c).answer.refused == refusal::none);
+}
+
+static void measure(cluster::test::script& s, const node_name& node, duration took) {
+  write_off(s, note_of_off(s.s, node, took).value(), reason::result);
+}
+
 TEST_CASE("where more runs is first, and who may be behind comes after both") {
   cluster::test::script s;
   s.assemble();
@@ -19,9 +38,41 @@ TEST_CASE("where more runs is first, and who may be behind comes after both") {
     return std::pair(turn_to_shoot(s.s, {n1}, {n2}, behind), turn_to_shoot(s.s, {n2}, {n1}, behind));
   };
   CHECK(turns(false) == std::pair(0, 1));
+  assign(s, "db", n2);
   s.run("db", "n2");
   CHECK(turns(false) == std::pair(1, 0));
   CHECK(turns(true) == std::pair(2, 3));
+}
+
+static node_name first_to_fence(const cluster::test::script& s) {
+  const auto turn = turn_to_shoot(s.s, {n1}, {n2}, false);
+  REQUIRE(turn_to_shoot(s.s, {n2}, {n1}, false) == 1 - turn);
+  return turn == 0 ? n1 : n2;
+}
+
+static void request(cluster::test::script& s, command::directive_kind kind, const std::string& subject) {
+  REQUIRE(s.operator_says(command::directive{.kind = kind, .subject = subject}) == refusal::none);
+}
+
+TEST_CASE("an instance that has to leave its node counts for its successor") {
+  for (const auto level : {11U, known_level}) {
+    cluster::test::script s(cluster::test::three_nodes(), level);
+    s.assemble();
+    assign(s, "db", n1);
+    s.run("db", "n1");
+    assign(s, "db", n2);
+    CHECK(first_to_fence(s) == (level == 11 ? n1 : n2));
+  }
+}
+
+TEST_CASE("a node in standby is second, unless it has a resource in maintenance") {
+  cluster::test::script s;
+  s.assemble();
+  s.run("db", "n1");
+  request(s, command::directive_kind::standby, "n1");
+  CHECK(first_to_fence(s) == n2);
+  request(s, command::directive_kind::maintenance, "db");
+  CHECK(first_to_fence(s) == n1);
 }
 
 static cluster::test::script two_voters(const std::string& agent = "fence_ipmilan") {
@@ -66,16 +117,37 @@ TEST_CASE("the slowest off of all voters is remembered") {
   auto s = two_voters();
   CHECK(slowest_off(s.s) == untried_off);
   CHECK_FALSE(note_of_off(s.s, node_name{"n3"}, 1min));
-  s.say(note_of_off(s.s, n1, 300ms).value());
+  measure(s, n1, 300ms);
   CHECK(slowest_off(s.s) == untried_off); // n2 may have another board
-  s.say(note_of_off(s.s, n2, 300ms).value());
-  CHECK(slowest_off(s.s) == 1s);
-  s.say(note_of_off(s.s, n1, 61500ms).value());
+  measure(s, n2, 300ms);
+  CHECK(slowest_off(s.s) == untried_off); // and so may another level
+  measure(s, n1, 61500ms);
   CHECK_FALSE(note_of_off(s.s, n1, 62s));
-  s.say(note_of_off(s.s, n2, 5s).value());
+  measure(s, n2, 5s);
   CHECK(slowest_off(s.s) == 62s);
-  s.say(note_of_off(s.s, n2, 1h).value());
+  measure(s, n2, 1h);
   CHECK(slowest_off(s.s) == max_slowest_off);
+}
+
+TEST_CASE("only an operator can shorten a turn, also to the measured time") {
+  auto s = two_voters();
+  for (const auto& node : {n1, n2}) {
+    measure(s, node, 2s);
+    CHECK(slowest_off(s.s) == untried_off);
+    write_off(s, {{{node, command::lifetime::forever, std::string(slowest_off_attribute), "2s"}}},
+              reason::operator_request);
+  }
+  CHECK(slowest_off(s.s) == 2s);
+  CHECK_FALSE(note_of_off(s.s, n1, 1s));
+  measure(s, n1, 3s); // the operator was wrong
+  CHECK(slowest_off(s.s) == untried_off);
+}
+
+TEST_CASE("level 11 keeps its measured turns, because an older peer does") {
+  cluster::test::script s(two_voters().s.config().value, 11);
+  s.assemble();
+  for (const auto& node : {n1, n2}) measure(s, node, 2s);
+  CHECK(slowest_off(s.s) == 2s);
 }
 
 TEST_CASE("a quick off of a node that was lost says nothing of its device") {
@@ -104,24 +176,24 @@ static cluster::test::script with_delay(std::uint32_t level) {
 TEST_CASE("a turn includes the waits of each call of the agent") {
   auto s = with_delay(known_level);
   CHECK(slowest_off(s.s) == untried_off + 24s);
-  s.say(note_of_off(s.s, n1, 4s).value());
-  s.say(note_of_off(s.s, n2, 4s).value());
-  CHECK(slowest_off(s.s) == 28s);
+  measure(s, n1, 4s);
+  measure(s, n2, 14s);
+  CHECK(slowest_off(s.s) == 38s);
   CHECK(unmeasured_voters(s.s).empty());
 }
 
 TEST_CASE("level 10 keeps its turns, and a measurement without the waits does not count there") {
   auto s = with_delay(10);
   CHECK(slowest_off(s.s) == untried_off);
-  s.say(note_of_off(s.s, n1, 16s).value());
-  s.say(note_of_off(s.s, n2, 4s).value());
+  measure(s, n1, 16s);
+  measure(s, n2, 4s);
   CHECK(unmeasured_voters(s.s) == std::vector{n2});
 }
 
 TEST_CASE("each voter of a pair is unmeasured until it has been powered off") {
   auto s = two_voters();
   CHECK(unmeasured_voters(s.s) == std::vector{n1, n2});
-  s.say(note_of_off(s.s, n1, 1s).value());
+  measure(s, n1, 1s);
   CHECK(unmeasured_voters(s.s) == std::vector{n2});
   CHECK(unmeasured_voters(two_voters("sbd").s).empty());
 }

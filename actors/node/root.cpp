@@ -239,6 +239,9 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const resource::forbidden_addresses& f) {
         if (auto executor = find_service(self, service::executor)) self->send(executor, f);
       },
+      [=](const fencing::failed_conditions& f) {
+        if (auto whom = find_service(self, service::fencing)) self->send(whom, f);
+      },
       [=](resource::executor_ready) {
         self->state.executor_ready = true;
         stop_stale_resources(self);

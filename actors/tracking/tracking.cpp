@@ -2,6 +2,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "actors/fencing/messages.hpp"
 #include "actors/resource/messages.hpp"
 #include "agents/health/check.hpp"
 
@@ -151,12 +152,21 @@ void tell_forbidden(tracking_state& state, const address::tracking_results& resu
   if (std::exchange(state.forbidden, names) != names) notify(state.set.root, resource::forbidden_addresses{names});
 }
 
+// In an even split this decides which node fences first.
+void tell_failed(tracking_state& state, const address::tracking_results& results) {
+  std::set<address::condition_id> ids;
+  for (const auto& each : results.conditions)
+    if (address::has_failed(each.is)) ids.insert(each.id);
+  if (std::exchange(state.failed, ids) != ids) notify(state.set.root, fencing::failed_conditions{ids});
+}
+
 void advance(tracking_actor* self);
 
 void report(tracking_actor* self, instant now) {
   auto& state = self->state;
   auto results = state.core.results(now);
   tell_forbidden(state, results);
+  tell_failed(state, results);
   results.networks = state.networks.report();
   // The kernel would drop the report of an address that is no longer configured.
   std::erase_if(results.networks, [&](const address::neighbourhood& n) {
@@ -279,6 +289,7 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
       [=](const own_session& s) {
         self->state.reporter.session_is(s.session);
         self->state.forbidden.reset(); // the executor may be a new one
+        self->state.failed.reset();    // and so may the fencing actor
         advance(self);
       },
       [=](const check_exited& e) { on_check_exit(self, e), advance(self); },

@@ -19,7 +19,7 @@ struct tracking_settings {
   node_name self;
   caf::actor ledger;
   agents::variable_map variables; // of a command
-  caf::actor_addr root{};         // gets resource::forbidden_addresses
+  caf::actor_addr root{};         // gets resource::forbidden_addresses and fencing::failed_conditions
 };
 
 struct own_session {
@@ -35,7 +35,8 @@ struct tracking_state {
   bool around_changed = false;
   std::uint32_t level = 0;
   std::multimap<address::condition_id, resource_name> required;
-  std::optional<std::set<resource_name>> forbidden; // as last sent
+  std::optional<std::set<resource_name>> forbidden;      // as last sent
+  std::optional<std::set<address::condition_id>> failed; // the same
   result_reporter reporter;
   std::string address;                                               // replaces {address}
   std::optional<std::vector<cluster::address_condition>> configured; // not yet given to the core

@@ -6,6 +6,8 @@
  * With several fencing levels, a node first waits for a silent device, and so may use the first turn up to FALLBACK late.
  * All later turns begin that much later.
  *
+ * A node that finds that it cannot serve gives up its turn at any moment. Its peer does not know that.
+ *
  * A restarted daemon without the file `last-contact` is safe only if the fence devices of both nodes return together.
  */
 #define TURN 3
@@ -24,6 +26,7 @@
 #define no_wait_out 3      /* a daemon without the file does not wait for the other node */
 #define same_wait_out 4    /* two such daemons wait equally long */
 #define ignores_fallback 5 /* the first turn may be used late, but node 1 does not delay its turns */
+#define swaps_turns 6      /* a node that cannot serve takes the turn of its peer instead of a later one */
 #ifndef PLANT
 #define PLANT nothing
 #endif
@@ -63,6 +66,9 @@ inline fault(i) {
   :: begun[i] && together && !has_device[i] && begun[1 - i] ->
     printf("n%d: the daemon is restarted without the file at %d\n", i, now);
     knows[i] = false
+  :: begun[i] && first[i] < 2 ->
+    printf("n%d gives up its turn at %d\n", i, now);
+    first[i] = (PLANT == swaps_turns -> 1 : 2 + i)
   :: !has_device[i] && !together -> device_returns(i)
   :: !has_device[i] && together -> device_returns(0); device_returns(1)
   :: skip

@@ -2,6 +2,7 @@
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reserved_attributes.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -48,6 +49,8 @@ refusal check(const state& s, const provenance&, const command::attributes& c) {
 void effect(transaction& t, const provenance& from, const command::attributes& c) {
   for (auto& item : c.items) {
     const attribute_key key{item.node, item.lasts, item.name};
+    // This attribute counts by its author, so a write must take effect even if the value stays the same.
+    if (item.name == slowest_off_attribute && t.now().has(feature::serving_survivor)) t.erase(key);
     set_attribute(t, key, item.value);
     if (auto typed = compat::record_key_of(key); typed && std::holds_alternative<ticket_key>(*typed))
       apply_ticket_policies(t, std::get<ticket_key>(*typed).name, from.by.user.value_or(from.by.node.text));

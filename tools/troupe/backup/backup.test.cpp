@@ -92,6 +92,18 @@ TEST_CASE("restore: the replication state of a running resource is not rolled ba
   CHECK(merge(saved, {.configuration = empty_cluster(saved.configuration)}, {}, now)->attributes.size() == 3);
 }
 
+TEST_CASE("restore: a measured power-off time does not become a shorter time by hand") {
+  const auto restores = [](const char* time, bool measured) {
+    auto saved = sample();
+    saved.of_operators.attributes = saved.of_agents = {};
+    (measured ? saved.of_agents : saved.of_operators.attributes) = {attribute("slowest-off", time)};
+    return !merge(saved, {.configuration = empty_cluster(saved.configuration)}, {}, now)->attributes.empty();
+  };
+  CHECK_FALSE(restores("2s", true));
+  CHECK(restores("45s", true));
+  CHECK(restores("2s", false));
+}
+
 TEST_CASE("restore: it neither lifts a restriction nor trusts a removed node again") {
   auto saved = sample();
   console::backup_data live{.configuration = saved.configuration};

@@ -1,6 +1,8 @@
 #include "tools/troupe/backup/merge.hpp"
 
+#include "actors/fencing/slowest_off.hpp"
 #include "conf/cluster/rebase.hpp"
+#include "conf/toml/units.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/promotion.hpp"
 #include "tools/troupe/backup/protections.hpp"
@@ -98,6 +100,13 @@ attribute_values values_of(const std::vector<command::attribute_item>& items) {
   return out;
 }
 
+// A restored attribute counts as set by an operator, so it would shorten the turns of a pair.
+bool is_fast_measurement(const command::attribute_item& a) {
+  if (a.name != fencing::slowest_off_attribute) return false;
+  const auto took = conf::parse_duration(a.value.value_or(""));
+  return took && *took < fencing::untried_off;
+}
+
 // Agents record which replica has current data. An old value could promote a stale replica, so live values win.
 void merge_attributes(changes& out, const contents& saved, const console::backup_data& live, bool exact) {
   const auto of_agents = values_of(live.of_agents);
@@ -110,7 +119,8 @@ void merge_attributes(changes& out, const contents& saved, const console::backup
   const auto restore = [&](const command::attribute_item& a, bool by_agent) {
     const auto now = present.extract({a.node, a.name});
     if (!now.empty() && now.mapped() == a.value) return;
-    const bool outdated = of_agents.contains({a.node, a.name}) || (by_agent && !now.empty()) || is_live_score(a.name);
+    const bool outdated = of_agents.contains({a.node, a.name}) || is_live_score(a.name) ||
+                          (by_agent && (!now.empty() || is_fast_measurement(a)));
     (outdated ? out.outdated_attributes : out.attributes).push_back(a);
   };
   for (const auto& a : saved.of_operators.attributes) restore(a, false);
