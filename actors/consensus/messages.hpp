@@ -94,6 +94,7 @@ struct contact_list {
   std::vector<stalled_node> stalled{};
   instant listening_since{}; // the start of this replica: a member that was never heard is silent for at least as long
   std::vector<node_name> unproven{}; // see replica::unproven_voters
+  bool first_fencing_round = false;  // `seeks_proof`, and not every fencing level has failed yet
 };
 
 // --- tells those who watch ---

@@ -343,6 +343,7 @@ caf::behavior running(replica_actor* self) {
       },
       [=](no_proof n) {
         self->state.core->fencing_failed(n.round);
+        self->state.failed_in = n.round;
         if (n.keeps_serving) return;
         self->state.no_proof_in = n.round;
         self->state.search_ended.reset();
@@ -417,7 +418,7 @@ caf::behavior running(replica_actor* self) {
         auto& s = self->state;
         return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
                             seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now()),
-                            s.listening_since, s.core->unproven_voters()};
+                            s.listening_since, s.core->unproven_voters(), seeks_proof(s) && s.failed_in != s.split.round};
       },
       [=](ask_calendars) {
         auto& s = self->state;

@@ -57,6 +57,7 @@ struct replica_actor_state {
   caf::actor split_watcher;
   even_split split;
   std::uint64_t no_proof_in = 0; // the round in which every way has failed
+  std::uint64_t failed_in = 0;   // the same, but resources may keep running while fencing is retried
   std::optional<instant> search_ended; // see contact_list
   instant listening_since{};           // the same
   std::vector<stalled_node> stalled;   // as logged

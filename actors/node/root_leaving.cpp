@@ -12,7 +12,7 @@
 //
 // If the cluster cannot drain the node, the executor stops the resources by itself before the daemon exits.
 //
-// Where the voters are an even number the node's vote goes first (supervisor/election): the others must not need it.
+// An empty node waits until it has given up its vote, if the others need that (supervisor/node_loss/departures.hpp).
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
 #include "actors/cluster/compat/level_9/leaving_mark.hpp"
@@ -21,6 +21,7 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
+#include "actors/supervisor/node_loss/election.hpp"
 #include "actors/watchdog/watchdog.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/operations/text.hpp"
@@ -71,19 +72,10 @@ bool is_needed(const root_actor* self) {
   return false;
 }
 
-// Somebody else has yet to be elected in the place of us and the others together.
 bool vote_is_needed(const root_actor* self) {
   auto& s = self->state.seen->now();
-  auto& voters = s.constitution().voters;
-  if (!s.has(feature::even_split) || voters.size() % 2 != 0 || is_to_go(self)) return false;
-  bool ours = false, others = false;
-  for (auto& v : voters) {
-    if (v.node == self->state.options.name)
-      ours = true;
-    else if (auto* m = cluster::member_of(s, v.node); m != nullptr && cluster::is_present(*m))
-      others = others || !cluster::leaves_alone(s, v.node);
-  }
-  return ours && others;
+  if (self->state.env->planted(plant::keep_needed_vote) && s.constitution().voters.size() % 2 != 0) return false;
+  return !is_to_go(self) && supervisor::shutdown_needs_election(s, self->state.options.name);
 }
 
 command::command spoken(root_actor* self, command::body what) {
@@ -107,7 +99,9 @@ void tell_cost(root_actor* self, const links::links_status& s) {
   auto obstacle = cluster::can_spare(state.seen->now(), state.options.name, faults).obstacle;
   bool ends_quorum = obstacle && obstacle->count == obstacle->total / 2; // with fewer votes there is none to lose
   if (!ends_quorum || is_to_go(self)) return;
-  auto cost = operations::quorum_loss_text(*obstacle);
+  bool keeps_quorum = state.seen->now().constitution().voters.size() % 2 != 0 && vote_is_needed(self);
+  auto cost = operations::quorum_loss_text(*obstacle) +
+              (keeps_quorum ? ", so the cluster first reduces its voters" : ", so no resource can start or move");
   say(self, env::log_level::warning, cost);
   state.leaving_why = console::cut(state.leaving_why + "; " + cost, command::max_note);
 }
@@ -352,7 +346,9 @@ void check_quorum(root_actor* self) {
   self->request(self->state.replica, alone_limit, consensus::ask_contacts{})
       .then(
           [self](const consensus::contact_list& c) {
-            if (env::now_of(self) >= c.leader_heard + quorum_patience(self))
+            // Half of the voters may be fencing the others. If this node exits first, it cannot start alone after its boot.
+            auto since = std::max(c.leader_heard, c.search_ended.value_or(instant{}));
+            if (!c.first_fencing_round && env::now_of(self) >= since + quorum_patience(self))
               return stop_locally(self, obstacle::no_quorum, "no quorum");
             auto& stopping = self->state.stopping;
             if (stopping && stopping->request.until_quorum) stopping.reset();

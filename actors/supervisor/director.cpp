@@ -4,6 +4,7 @@
 #include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/large.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
 #include "actors/supervisor/placement/moves.hpp"
@@ -240,6 +241,7 @@ void reconsider_voters(director_actor* self) {
   state.should_vote = wanted_voters(seen(self), state.candidates);
   const auto& present = seen(self).constitution().voters;
   if (state.set.keeps_single_voter && present.size() == 1 && state.should_vote.size() == 2) state.should_vote = present;
+  if (state.env->planted(env::plant::keep_needed_vote) && present.size() == 3) state.should_vote = present;
 }
 
 bool concerns_voters(const cluster::delta& d) {
@@ -255,10 +257,11 @@ bool concerns_voters(const cluster::delta& d) {
   });
 }
 
-// He may wait for the other one's gate, which opens with time alone.
-bool one_of_two_leaves(const cluster::state& s) {
-  auto& voters = s.constitution().voters;
-  return voters.size() == 2 && std::ranges::any_of(voters, [&](auto& v) { return cluster::leaves_alone(s, v.node); });
+// Its vote depends on its resources, and on the gates of the others, which open with time alone.
+bool a_voter_leaves(const cluster::state& s) {
+  return std::ranges::any_of(s.constitution().voters, [&](auto& v) {
+    return cluster::acting_session(s, v.node) && cluster::leaves_alone(s, v.node);
+  });
 }
 
 void elect(director_actor* self, const consensus::contact_list& c) {
@@ -386,7 +389,7 @@ void react(director_actor* self, const cluster::delta_ptr& what) {
   state.time.saw(seen(self).now(), env::now_of(self), counts_cluster_time(self));
   keep_for_planner(self, what);
   state.losses->note(seen(self), d);
-  if (concerns_voters(d) || one_of_two_leaves(seen(self))) reconsider_voters(self);
+  if (concerns_voters(d) || a_voter_leaves(seen(self))) reconsider_voters(self);
   for (auto& told : d.told) on_told(self, told);
   cluster::has_large_configuration(d) ? go_on_with_large_configuration(self) : go_on(self);
 }

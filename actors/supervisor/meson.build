@@ -40,6 +40,7 @@ core_sources += files(
   'node_loss/stop_retry_plan.cpp',
   'node_loss/loss_watch.cpp',
   'node_loss/loss_evidence.cpp',
+  'node_loss/departures.cpp',
   'node_loss/election.cpp',
 )
 actor_sources += files('supervisor.cpp', 'placement/planner.cpp', 'director.cpp')
@@ -64,6 +65,7 @@ unit_tests += [['supervisor', brute_force_sources + files(
 )]]
 
 unit_tests += [['supervisor', files(
+  'node_loss/departures.test.cpp',
   'node_loss/election.test.cpp',
   'node_loss/fence_on_fail.test.cpp',
   'node_loss/fence_orders.test.cpp',

@@ -83,8 +83,7 @@ constexpr row rows[] = {
      "{resource} will be promoted on {node}, which lags{error}. Data may be lost"},
     {cause_kind::would_fence, "would-fence", "{nodes} will be fenced"},
     {cause_kind::gives_up_vote, "gives-up-vote",
-     "without {node} only {count} of {total} votes remain, which is no quorum. So {node} gives "
-     "up its vote first, and the cluster tolerates no further failure until it has rejoined"},
+     "{loss}. So the cluster first reduces its voters, and tolerates no further failure until {node} has rejoined"},
     {cause_kind::node_offline, "node-offline", "{node} is offline"},
     {cause_kind::node_lost, "node-lost", "{node} has failed or restarted"},
     {cause_kind::no_quorum, "no-quorum", "no quorum. Run `troupe status` for the next step"},

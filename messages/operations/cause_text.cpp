@@ -21,9 +21,7 @@ std::string listed(const std::vector<Name>& names, std::string_view separator = 
 } // namespace cause_detail
 
 std::string quorum_loss_text(const cause& c) {
-  return fmt::format(
-      "without {} only {} of {} votes remain, so the cluster loses quorum and cannot start, move or recover resources",
-      c.node.text, c.count, c.total);
+  return fmt::format("without {} only {} of {} votes remain, which is no quorum", c.node.text, c.count, c.total);
 }
 
 std::string blocked_text(const cause& c) {

@@ -131,9 +131,11 @@ def test_leave(c):
                                    if (m["node"], m["state"]) == ("n1", "left")])
     refused = n3.troupe("leave")
     assert refused.status == 1
-    assert "refused: without n3 only 1 of 3 votes remain, so the cluster loses quorum" in refused.err, refused
+    assert "refused: without n3 only 1 of 3 votes remain, which is no quorum" in refused.err, refused
     assert n3.end() == 0  # whoever has it end by a signal is not asked, but can read it
     assert "without n3 only 1 of 3 votes remain" in n3.log.read_text()
+    alone = c.wait("n2 leads alone", lambda: (s := n2.status())["leader"] == "n2" and s["cluster"]["voters"])
+    assert [v["node"] for v in alone] == ["n2"]
     n3.start()
     c.wait("n3 is back", lambda: n3.session() and c.leader(among=[n2, n3]))
     assert n3.troupe("leave", "--force").status == 0

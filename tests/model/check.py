@@ -40,17 +40,20 @@ class Search:
 
 TWO = {"N": 2, "SLOTS": 3, "ERAS": 3}
 WITNESS = {"N": 3, "WITNESS": 1, "SLOTS": 5, "ERAS": 5}  # two slots and two eras precede the search
+THREE = {"N": 3, "DEPARTURES": 1, "SLOTS": 2, "ERAS": 2}
 FOUR = {"N": 4, "SLOTS": 2, "ERAS": 2}
 OF_TWO = ("no_standing", "old_proof", "proof_before_answer", "forget_accepted", "start_before_disk", "silence_is_proof",
           "wiped_votes", "notes_outlive", "half_goes_on", "shoots_at_once", "confirms_while_alone",
           "confirms_old_log")
 OF_WITNESS = ("nothing", "takeover_is_wrong", "no_standing", "forget_accepted")
-OF_TURNS = ("nothing", "restart_forgets", "deaf_counts_late", "no_wait_out", "same_wait_out")
+OF_TURNS = ("nothing", "restart_forgets", "deaf_counts_late", "no_wait_out", "same_wait_out", "swaps_turns")
 OF_FOUR = ("less_than_half", "proof_for_some", "one_accepts", "old_proof")
 SMALL = [Search("two voters", TWO),
          *(Search("two voters", TWO, plant) for plant in OF_TWO),
          Search("two voters, three boots each", {**TWO, "BOOTS": 3}, "confirmation_outlives"),
          *(Search("two voters, the witness is down", WITNESS, plant) for plant in OF_WITNESS),
+         Search("two voters, a vote is passed on", {**TWO, "DEPARTURES": 1}),
+         *(Search("three voters become one", THREE, plant) for plant in ("nothing", "new_voters_decide")),
          *(Search("turns to fence", {}, plant, model="fence_turns.pml") for plant in OF_TURNS),
          *(Search("turns to fence, two levels", {"FALLBACK": 2}, plant, model="fence_turns.pml")
            for plant in ("nothing", "ignores_fallback")),

@@ -14,6 +14,9 @@
  * With -DWITNESS and N = 3, n2 is a witness that the others have voted out. Its log still has three voters. It runs nothing
  * and is never fenced, so its absence is only a loss of messages. The search begins when n1 has given up its vote too.
  *
+ * With -DDEPARTURES, one election may leave a single voter: three become one, or the only voter passes its vote on. A node
+ * may lose its vote at any moment, so the search covers every rule for when it does.
+ *
  * check.py sets the sizes, and plants a mistake with -DPLANT=name.
  */
 #ifndef N
@@ -51,6 +54,7 @@
 #define confirms_old_log 16     /* a rebooted voter is confirmed without the slots that its peer has decided alone */
 #define confirmation_outlives 17 /* a confirmation survives the next boot */
 #define takeover_is_wrong 18     /* no mistake: shows that n1 can reboot, vote again and take over without the witness */
+#define new_voters_decide 19     /* an election counts as chosen when the new voters have accepted it */
 #define nothing 0
 #ifndef PLANT
 #define PLANT nothing
@@ -63,7 +67,20 @@
 #else
 #define IS_WITNESS(node) false
 #define HAS_REJOINED true
+#ifdef DEPARTURES
+#define MAY_RESIGN false /* DEPARTURE replaces it */
+#else
 #define MAY_RESIGN true
+#endif
+#endif
+
+#if defined(DEPARTURES) && N == 3
+/* The three voters compete for one slot, with one ballot each. */
+#define IS_SEARCHED(node) (chosen[node] == 0 || COUNT(VOTERS(node)) == 1)
+#define LAST_ROUND 0
+#else
+#define IS_SEARCHED(node) true
+#define LAST_ROUND (ROUNDS - 1)
 #endif
 
 #define SET(node) (1 << (node))
@@ -126,7 +143,7 @@ hidden byte b, c, k, m, v, w;
 #define STANDS(node) (JOINED(node) || confirmed[node] == ERA(node) + 1)
 #define SIDE(node) (half[node] -> half[node] : VOTERS(node))
 #define TOP(node) (seen[node] > promised[node] -> seen[node] : promised[node])
-#define HAS_BALLOT(node) (TOP(node) < BALLOT(ERA(node), ROUNDS - 1, node))
+#define HAS_BALLOT(node) (TOP(node) < BALLOT(ERA(node), LAST_ROUND, node))
 #define NEXT(node) (TOP(node) < BALLOT(ERA(node), 0, node) -> BALLOT(ERA(node), 0, node) : \
                     BALLOT(ERA(node), 1 + (TOP(node) - BALLOT(ERA(node), 0, node)) / N, node))
 #define PROMISES(node, asker) (VOTES(node) && ERA(node) == ERA(asker) && promised[node] < NEXT(asker))
@@ -285,7 +302,7 @@ inline propose(x, what) {
 }
 #define MAY_PROPOSE(node) (UP(node) && ballot[node] && ENOUGH(node, told[node]) && chosen[node] < SLOTS && \
                            value[OPEN(node)] == 0)
-#define MAY_COMMAND(node) (MAY_PROPOSE(node) && (half[node] == 0 || PLANT == half_goes_on))
+#define MAY_COMMAND(node) (MAY_PROPOSE(node) && (half[node] == 0 || PLANT == half_goes_on) && IS_SEARCHED(node))
 
 #if N == 2
 #define CONFIRMATION(i, j) \
@@ -297,6 +314,15 @@ inline propose(x, what) {
      if :: promised[j] > TOP(i) && ERA_OF(promised[j]) <= ERA(i) -> seen[i] = promised[j] :: else fi }
 #else
 #define CONFIRMATION(i, j)
+#endif
+
+#ifdef DEPARTURES
+#define DEPARTURE(i, j) \
+  /* i leads, and makes j the only voter. */ \
+  :: d_step { MAY_COMMAND(i) && VOTERS(i) != SET(j) && joined[chosen[i] * N + j] == boot[j] && ERA(i) + 1 < ERAS -> \
+     propose(i, ELECT(SET(j))) }
+#else
+#define DEPARTURE(i, j)
 #endif
 
 #define WOULD(node, j) (node >= N || node == i || node == j || !IN(node, VOTERS(i)) || PROMISES(node % N, i))
@@ -321,6 +347,7 @@ inline propose(x, what) {
   :: d_step { UP(i) && i != j && IN(j, VOTERS(i)) && (JOINED(i) || PLANT == shoots_at_once) -> \
      assert(joined[known * N + i] == boot[i]) } /* who has just booted shoots nobody */ \
   CONFIRMATION(i, j) \
+  DEPARTURE(i, j) \
   /* i learns from j. */ \
   :: d_step { i != j && UP(i) && chosen[i] < chosen[j] && (!IS_WITNESS(i) || HAS_REJOINED) -> \
      printf("n%d learns from n%d\n", i, j); hear(i, j); learn(i, j) } \
@@ -395,7 +422,8 @@ end:
        if :: PLANT == start_before_disk -> start(i) :: else fi }
   /* It has been told that its value is accepted. */
   :: d_step { UP(i) && ballot[i] && chosen[i] < SLOTS && value[OPEN(i)] &&
-       (ENOUGH(i, votes[OPEN(i)]) || PLANT == one_accepts && half[i] && votes[OPEN(i)]) ->
+       (ENOUGH(i, votes[OPEN(i)]) || PLANT == one_accepts && half[i] && votes[OPEN(i)] ||
+        PLANT == new_voters_decide && value[OPEN(i)] == ELECT(votes[OPEN(i)])) ->
        printf("n%d: slot %d is chosen\n", i, chosen[i] + 1); m = 0;
        do :: m < N -> if :: m != i && IN(m, votes[OPEN(i)]) -> hear(i, m) :: else fi; m++ :: else -> break od;
        judge(i); take(i, value[OPEN(i)]); recover(i) }

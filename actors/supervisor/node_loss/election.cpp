@@ -1,8 +1,8 @@
 #include "actors/supervisor/node_loss/election.hpp"
 
-#include "actors/cluster/device_reach.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/supervisor/node_loss/departures.hpp"
 #include "actors/supervisor/node_loss/site_votes.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/trust.hpp"
@@ -20,30 +20,6 @@ static const voter* find(std::span<const voter> among, const node_name& node) {
 static bool takes_part(const cluster::state& s, const node_name& node) {
   auto* m = cluster::member_of(s, node);
   return m && m->configured && cluster::is_trusted(*m);
-}
-
-static bool is_detached(const cluster::state& s, const node_name& node) {
-  auto* m = cluster::member_of(s, node);
-  return m && std::holds_alternative<cluster::detached>(m->here);
-}
-
-// Of an even number one may go and no fewer losses can be borne afterwards: who leaves takes that vote along, and the
-// others can do without it, whatever becomes of them. Of several who leave only one: first who has no vote any more.
-static void let_one_go(const cluster::state& s, const std::vector<voter>& present, std::vector<voter>& next) {
-  if (next.size() % 2 != 0) return;
-  auto gone = next.end();
-  for (auto v = next.begin(); v != next.end(); ++v) {
-    // Its standby may have been lifted in its last moment.
-    bool leaves = cluster::leaves_alone(s, v->node) || is_detached(s, v->node);
-    if (leaves && (gone == next.end() || find(present, v->node) == nullptr)) gone = v;
-  }
-  if (gone == next.end()) return;
-  // Not to one alone who may still be shot [K7]: nobody would be left to switch him on. Who is here waits for that.
-  auto is_gated = [&](const voter& v) {
-    return &v != &*gone && (s.now() < cluster::member_of(s, v.node)->acts_from || cluster::is_being_fenced(s, v.node));
-  };
-  if (next.size() == 2 && next == present && !is_detached(s, gone->node) && std::ranges::any_of(next, is_gated)) return;
-  next.erase(gone);
 }
 
 static bool all_can_be_fenced(const config::cluster& c, const std::vector<voter>& voters) {
@@ -82,35 +58,10 @@ static void let_witness_go(const cluster::state& s, std::vector<voter>& next) {
   if (need_no_witness(c, others)) next = std::move(others);
 }
 
-// Half of the voters needs a fresh proof for each other one, also for one that is long dead. Where none is to be had,
-// that vote only raises the majority: without it the others bear one more loss.
-static void let_unprovable_go(const cluster::state& s, std::vector<voter>& next) {
-  if (next.size() % 2 != 0 || next.size() < 4) return;
-  auto gone = std::ranges::find_if(next, [&](const voter& v) {
-    auto* m = cluster::member_of(s, v.node);
-    return m && cluster::is_lost_or_dead(*m) && !cluster::death_can_be_proved_again(s, v.node);
-  });
-  if (gone != next.end()) next.erase(gone);
-}
-
-// A requested fencing must not end quorum. The target gives up its vote, and so do enough offline voters. It is not
-// elected again while the others would need it for a majority.
-static void let_fence_target_go(const cluster::state& s, const std::vector<voter>& present, std::vector<voter>& next) {
-  auto is_online = [&](const voter& v) { return cluster::acting_session(s, v.node).has_value(); };
-  auto online = [&] { return static_cast<std::size_t>(std::ranges::count_if(next, is_online)); };
-  auto target = std::ranges::find_if(next, [&](const voter& v) {
-    if (find(present, v.node)) return cluster::gives_up_vote(s, v.node);
-    return is_online(v) && cluster::fencing_ordered(s, v.node) && 2 * (online() - 1) <= next.size();
-  });
-  if (target == next.end()) return;
-  bool has_vote = find(present, target->node) != nullptr;
-  next.erase(target);
-  while (has_vote && online() > 0 && 2 * online() <= next.size()) next.erase(std::ranges::find_if_not(next, is_online));
-}
-
-std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates) {
+// The voters before any of them departs.
+static std::vector<voter> seated_voters(const cluster::state& s, std::span<const voter> candidates,
+                                        const departures& leaving) {
   auto& present = s.constitution().voters;
-  if (!s.has(feature::voter_changes)) return present;
   auto& c = s.config().value;
   auto wanted = !s.has(feature::even_split) ? config::voters(c) : config::electors(c);
   bool stretched = config::has_several_sites(c);
@@ -125,14 +76,16 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
       next.push_back(*could); // with another journal
     else if (votes)
       next.push_back(*votes);
-    else if (could && !(is_degraded && cluster::off_may_arrive(s, node)))
+    else if (could && !is_leaving(s, node) && !(is_degraded && cluster::off_may_arrive(s, node)))
       newcomers.push_back(*could);
   }
-  // The last of an even number raises the majority, which helps only where half of the voters can continue.
+  // The last of an even number raises the majority, which helps only where half of the voters can continue, or where
+  // it takes over from a departing voter.
   auto all = next;
   all.insert(all.end(), newcomers.begin(), newcomers.end());
+  bool takes_over = s.has(feature::departing_votes) && leaving.end_quorum() && leaving.leave_a_leader(all);
   if (wanted.size() % 2 == 1 && all.size() % 2 == 0 && !newcomers.empty() && all.size() > present.size() &&
-      !is_useful_even_number(s, wanted, all))
+      !takes_over && !is_useful_even_number(s, wanted, all))
     stretched ? postpone_one_newcomer(c, next, newcomers) : newcomers.pop_back();
   next.insert(next.end(), newcomers.begin(), newcomers.end());
   // Of those who are to go the ones that are here stay first, with the journals that they have.
@@ -147,11 +100,40 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
     }
   std::ranges::sort(next);
   if (s.has(feature::witnesses)) let_witness_go(s, next);
-  if (s.has(feature::even_split)) let_one_go(s, present, next);
-  if (s.has(feature::unfenceable_voter_removal)) let_unprovable_go(s, next);
-  if (s.has(feature::fence_tests)) let_fence_target_go(s, present, next);
-  if (std::ranges::all_of(next, [&](const voter& v) { return config::is_restricted(c, v.node); })) return present;
-  return fault_of(next).empty() ? next : present;
+  return next;
+}
+
+static bool is_usable(const config::cluster& c, const std::vector<voter>& voters) {
+  return fault_of(voters).empty() &&
+         !std::ranges::all_of(voters, [&](const voter& v) { return config::is_restricted(c, v.node); });
+}
+
+std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates) {
+  auto& present = s.constitution().voters;
+  if (!s.has(feature::voter_changes)) return present;
+  const departures leaving(s);
+  auto seated = seated_voters(s, candidates, leaving);
+  auto next = leaving.remove_from(seated);
+  bool waits = next != seated && leaving.must_wait(next);
+  return !waits && is_usable(s.config().value, next) ? next : present;
+}
+
+bool shutdown_needs_election(const cluster::state& s, const node_name& node) {
+  auto& present = s.constitution().voters;
+  if (!s.has(feature::voter_changes) || find(present, node) == nullptr) return false;
+  // Only the leader knows the journals of the other nodes. Any unused number serves here.
+  std::vector<voter> candidates;
+  journal_id journal{};
+  for (auto& n : s.config().value.nodes) {
+    if (find(present, n.name) != nullptr) continue;
+    do ++journal.value;
+    while (std::ranges::count(present, journal, &voter::journal) > 0);
+    candidates.push_back({n.name, journal});
+  }
+  const departures leaving(s, node);
+  auto seated = seated_voters(s, candidates, leaving);
+  auto next = leaving.remove_from(seated);
+  return next != seated && next != present && leaving.leave_a_leader(next) && is_usable(s.config().value, next);
 }
 
 // How many of them may be lost before they are no majority; below 0: they are none.

@@ -6,13 +6,8 @@
 // disk that was lost. Whoever goes stays until his successor has come, so that the cluster bears no fewer losses
 // meanwhile.
 //
-// Votes follow life: who leaves in order gives his up first where no fewer losses can be borne afterwards (2 to 1, 4 to
-// 3, not 3 to 2), and has it again when he is back.
-//
-// A witness that is lost goes as well, while there is a majority: it cannot be proved dead, and the others can. So
-// does a lost one of four or six whose death no device would prove again.
-//
-// A node whose fencing was requested gives up its vote first if quorum would end otherwise, even from 3 to 1.
+// A node that departs may give up its vote (departures.hpp), and is elected again when it is back. A lost witness gives
+// up its vote also from an odd number, because it cannot be fenced and the others can.
 //
 // A newcomer is elected once it has the log, because from then on its memory counts. A change that leaves less to lose
 // than there was before waits until all who would vote are well: an operator may want fewer voters, but not just now.
@@ -34,6 +29,9 @@ inline constexpr std::uint64_t newcomer_may_lag = 64; // slots
 // Who should vote, if all is well; the present voters when nothing is to be changed. `candidates`: members that follow
 // with a journal that has no vote (consensus::candidates).
 std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates);
+
+// The node shuts down and has nothing left to stop, but the others must elect new voters before it exits.
+bool shutdown_needs_election(const cluster::state& s, const node_name& node);
 
 struct following { // what the leader knows of those who follow it
   node_name leader;

@@ -178,7 +178,10 @@ script two_nodes() {
   c.devices = {d};
   c.fencing = config::fencing_policy::devices;
   script s(c);
-  for (auto name : {"n1", "n2"}) REQUIRE(s.join(name) == refusal::none);
+  for (auto name : {"n1", "n2"}) {
+    REQUIRE(s.join(name) == refusal::none);
+    for (const auto* resource : {"db", "redis"}) s.probe(name, resource);
+  }
   return s;
 }
 
