@@ -157,6 +157,8 @@ invariant_registry standard_invariants() {
   all.add("I9", "a healthy holder of an address has no gap", addresses_have_no_gaps);
   all.add("I9", "an address in maintenance is served without a daemon", addresses_survive_maintenance);
   all.add("I7", "a healthy node gets its vote back while a witness is down", votes_return);
+  all.add("I8", "a graceful shutdown leaves quorum to the nodes that stay", shutdowns_keep_quorum);
+  all.add("I9", "the node of a pair that can serve has the first turn to fence", survivor_can_serve);
   all.add("I17", "a request costs only what it names or warns of", requests_announce_costs);
   all.add("I17", "a fence request stops nothing on a healthy node", fence_tests_stop_nothing);
   return all;

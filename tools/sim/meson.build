@@ -113,6 +113,7 @@ sim_sources += files(
   'judges/safety/going_alone.cpp',
   'judges/safety/boot_probes.cpp',
   'judges/excuses.cpp',
+  'judges/availability/kept_quorum.cpp',
   'judges/availability/own_majority.cpp',
   'requests/operation_draws.cpp',
   'requests/operation_users.cpp',
@@ -136,6 +137,7 @@ sim_sources += files(
   'machines/address_table.cpp',
   'scenarios/address_draws.cpp',
   'scenarios/aimed/address_faults.cpp',
+  'scenarios/aimed/departures.cpp',
   'scenarios/aimed/failing_calls.cpp',
 )
 sim_command_sources += files(
@@ -179,6 +181,7 @@ sim_judges_sources += files(
   'judges/user/situation.cpp',
   'judges/user/status.cpp',
   'judges/user/ticket_fencing.cpp',
+  'judges/user/survivor.cpp',
   'judges/user/votes_return.cpp',
 )
 sim_main_sources += files('main.cpp')

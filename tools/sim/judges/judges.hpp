@@ -63,6 +63,8 @@ std::unique_ptr<observer> parallel_changes_are_merged(); // it compares the star
 std::unique_ptr<observer> restores_keep_newer_requests();
 std::unique_ptr<observer> stop_keeps_watchdog_proof();
 std::unique_ptr<observer> survivor_is_not_reset();
+std::unique_ptr<observer> survivor_can_serve(const situation& w);
+std::unique_ptr<observer> shutdowns_keep_quorum();
 std::unique_ptr<observer> votes_return(const situation& w);
 std::unique_ptr<observer> refusals_change_nothing();
 std::unique_ptr<observer> typing_mistakes_are_refused();

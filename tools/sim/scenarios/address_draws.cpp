@@ -107,7 +107,8 @@ void restrict_tracks(config::cluster& c, random_source& random) {
 } // namespace address_draws
 
 bool has_addresses(const draws& drawn) {
-  return (drawn.has(addresses_draw) || drawn.has(only_addresses_draw)) && !drawn.has("raise-level");
+  return (drawn.has(addresses_draw) || drawn.has(only_addresses_draw) || drawn.has(unfit_survivor_draw)) &&
+         !drawn.has("raise-level");
 }
 
 void draw_addresses(config::cluster& c, const draws& drawn, random_source random) {

@@ -148,6 +148,8 @@ const std::vector<row>& rows() {
       aimed("group-requests", 8, request_for_group),
       aimed("slow-dependent", 0, extend_clone),
       aimed("interrupted-fencing", 0, interrupt_fencing, 3),
+      aimed("shutdowns-in-turn", 0, shut_down_in_turn, 3),
+      aimed(unfit_survivor_draw, 0, cut_link_of_unfit_node),
       aimed("watchdog-close", 0, kill_guarding_daemon),
       aimed("watchdog-no-magic-close", 0, kill_guarding_daemon),
       aimed("watchdog-nowayout", 0, move_guarded),

@@ -28,6 +28,10 @@ void fail_calls(stage& s);
 void fence_slowly(stage& s);
 void interrupt_fencing(stage& s); // the executor restarts when only one of two supplies is off
 
+// departures.cpp
+void shut_down_in_turn(stage& s);      // a majority of the voters, gracefully
+void cut_link_of_unfit_node(stage& s); // it has just lost its carrier, or is being drained
+
 // reconfigurations.cpp
 void rename_volumes(stage& s);        // or exchange their disks
 void adopt_services(stage& s);        // their probes answer in any order
