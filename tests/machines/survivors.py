@@ -66,6 +66,8 @@ def test_a_node_whose_peer_fails_during_its_shutdown_starts_alone(pair, fault):
     hold.touch()
     n1.machine.tell(str(int(signal.SIGTERM)))
     c.wait("db is stopping", lambda: is_stopping(n1))
+    assert n2.troupe("wait", "db", "--timeout", "2s").status == 1
+    assert voters(n2) == {"n1", "n2"}
     if fault == "hang":
         n2.machine.signal_daemon(signal.SIGKILL)
         n2.cable.cut()
