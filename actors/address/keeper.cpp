@@ -1,7 +1,7 @@
 #include "actors/address/keeper.hpp"
 
 #include "actors/links/messages.hpp"
-#include "messages/address/codec.hpp"
+#include "messages/embedded/codec.hpp"
 
 namespace troupe::address {
 
@@ -39,8 +39,8 @@ void submit(keeper_actor* self, const char* lane, report_body what, Then then) {
 
 void post(keeper_actor* self, const node_name& to, const lease_message& message) {
   auto& set = self->state.set;
-  if (to == set.self) return self->send(self, links::delivered{to, {}, encode(message)});
-  self->send(set.links, links::post{to, transport::route::datagram, transport::message_kind::lease, encode(message)});
+  if (to == set.self) return self->send(self, links::delivered{to, {}, embedded::encode(message)});
+  self->send(set.links, links::post{to, transport::route::datagram, transport::message_kind::lease, embedded::encode(message)});
 }
 
 struct carry_out {
@@ -185,7 +185,7 @@ void on_delta(keeper_actor* self, const cluster::delta& d) {
 
 void on_message(keeper_actor* self, const links::delivered& d) {
   auto& state = self->state;
-  const auto message = decode<lease_message>(d.payload);
+  const auto message = embedded::decode<lease_message>(d.payload);
   if (!message || !state.follows) return;
   const auto now = env::now_of(self);
   if (const auto* request = std::get_if<lease_request>(&*message))

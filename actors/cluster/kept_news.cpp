@@ -12,7 +12,7 @@
 #include "actors/cluster/stop_retries.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
-#include "messages/outages/codec.hpp"
+#include "messages/embedded/codec.hpp"
 
 #include <algorithm>
 
@@ -176,7 +176,7 @@ config::alert_event alert_kind_of(command::finding_source source) {
 
 outages::news effects_of(const kept_news& kept) {
   if (kept.effects.empty()) return {};
-  auto read = outages::decode<outages::news>(kept.effects);
+  auto read = embedded::decode<outages::news>(kept.effects);
   TROUPE_ASSERT(read, "the kernel keeps only what it can read");
   return std::move(*read);
 }
@@ -190,7 +190,7 @@ void keep_notices(transaction& t, const command::command& c, std::vector<outages
                   : kept_news{config::alert_event::node, command::encode(news_detail::dated(s, c, command::tick{}))};
   auto effects = effects_of(kept);
   effects.notices = std::move(notices);
-  kept.effects = outages::encode(effects);
+  kept.effects = embedded::encode(effects);
   news_detail::put(t, std::move(kept));
 }
 
@@ -221,7 +221,7 @@ void keep_news(transaction& t, const command::command& c) {
   kept.what = command::encode(told);
   if (s.has(feature::outages))
     if (const auto ended = news_detail::ended_faults(s, told.what); ended != outages::news{})
-      kept.effects = outages::encode(ended);
+      kept.effects = embedded::encode(ended);
   news_detail::put(t, std::move(kept));
 }
 
@@ -244,7 +244,7 @@ void keep_expiry_news(transaction& t, const command::command& c) {
       ended.items.emplace_back(command::monitored{key.resource, 0, false, not_running, "the address lease expired"});
   keep_news(t, {c.from, std::move(ended)});
   if (t.now().has(feature::outages) && t.now().find(news_key{t.at()}) != nullptr)
-    t.update(news_key{t.at()}, [](kept_news& n) { n.effects = outages::encode(outages::news{.lease_expired = true}); });
+    t.update(news_key{t.at()}, [](kept_news& n) { n.effects = embedded::encode(outages::news{.lease_expired = true}); });
 }
 
 void forget_told_news(transaction& t, const command::command& c) {

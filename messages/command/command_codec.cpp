@@ -7,7 +7,7 @@
 #include "messages/config/config_codec.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/legacy/legacy.hpp"
-#include "messages/address/wire.hpp"
+#include "messages/embedded/wire.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -84,7 +84,7 @@ void fill_config_set(wire::command::ConfigSet::Builder w, const config_set& c) {
   for (unsigned i = 0; i < names.size(); ++i) names.set(i, c.reloadable[i].text);
 }
 void fill(wire_command::Builder b, const config_set& c) { fill_config_set(b.initConfigSet(), c); }
-void fill(wire_command::Builder b, const address_report& c) { b.setAddressReport(address::as_data(c)); }
+void fill(wire_command::Builder b, const address_report& c) { b.setAddressReport(embedded::as_data(c)); }
 void fill(wire_command::Builder b, const operation_requested& c) { b.setOperationRequested(operations::as_data(c)); }
 void fill(wire_command::Builder b, const operation_cancelled& c) { b.setOperationCancelled(operations::as_data(c)); }
 void fill(wire_command::Builder b, const operation_reported& c) { b.setOperationReported(operations::as_data(c)); }
@@ -594,7 +594,7 @@ body body_from(wire_command::Reader r) {
     return node_removal{name_from<node_name>(r.getNodeRemoval().getNode(), "node"),
                         session_id{r.getNodeRemoval().getSession()}};
   case wire_command::PLUG_REPORT: return updates_wire::read(r.getPlugReport());
-  case wire_command::ADDRESS_REPORT: return address::from_data<address_report>(r.getAddressReport());
+  case wire_command::ADDRESS_REPORT: return embedded::from_data<address_report>(r.getAddressReport());
   case wire_command::OPERATION_REQUESTED: return operations::from_data<operation_requested>(r.getOperationRequested());
   case wire_command::OPERATION_CANCELLED: return operations::from_data<operation_cancelled>(r.getOperationCancelled());
   case wire_command::OPERATION_REPORTED: return operations::from_data<operation_reported>(r.getOperationReported());

@@ -1,4 +1,4 @@
-#include "messages/address/wire.hpp"
+#include "messages/embedded/wire.hpp"
 #include "messages/command/command_wire.hpp"
 #include "messages/command/directive_owners.hpp"
 #include "messages/command/findings_wire.hpp"
@@ -7,7 +7,6 @@
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/operations/wire.hpp"
-#include "messages/outages/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <state.capnp.h>
@@ -276,27 +275,27 @@ void read_entry(wire_entry::Reader e, Put put) {
     return put(plug_key{node_from(e.getPlug().getTarget()), name_from<device_name>(e.getPlug().getDevice(), "device")},
                updates_wire::read(e.getPlug()));
   case wire_entry::ADDRESS_LEASE: {
-    auto record = address::from_data<address::lease_record>(e.getAddressLease().getValue());
+    auto record = embedded::from_data<address::lease_record>(e.getAddressLease().getValue());
     if (record.terms.empty()) throw malformed{"an address lease has no terms"};
     return put(address_lease_key{node_from(e.getAddressLease().getNode())}, record);
   }
   case wire_entry::TRACKING:
     return put(tracking_key{node_from(e.getTracking().getNode())},
-               address::from_data<address::tracking_results>(e.getTracking().getValue()));
+               embedded::from_data<address::tracking_results>(e.getTracking().getValue()));
   case wire_entry::OUTAGE: {
-    auto record = outages::from_data<outages::record>(e.getOutage());
+    auto record = embedded::from_data<outages::record>(e.getOutage());
     return put(outage_key{record.id}, record);
   }
   case wire_entry::AVAILABILITY: {
-    auto record = outages::from_data<outages::availability>(e.getAvailability());
+    auto record = embedded::from_data<outages::availability>(e.getAvailability());
     return put(availability_key{record.resource}, record);
   }
   case wire_entry::ABSENCE: {
-    auto record = outages::from_data<outages::absence>(e.getAbsence());
+    auto record = embedded::from_data<outages::absence>(e.getAbsence());
     return put(absence_key{record.node}, record);
   }
   case wire_entry::QUORUM_GAP: {
-    auto record = outages::from_data<outages::quorum_gap>(e.getQuorumGap());
+    auto record = embedded::from_data<outages::quorum_gap>(e.getQuorumGap());
     return put(quorum_gap_key{record.entry}, record);
   }
   case wire_entry::FORMER_FINDINGS: {

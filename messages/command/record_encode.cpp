@@ -1,4 +1,4 @@
-#include "messages/address/wire.hpp"
+#include "messages/embedded/wire.hpp"
 #include "messages/command/command_wire.hpp"
 #include "messages/command/directive_owners.hpp"
 #include "messages/command/findings_wire.hpp"
@@ -7,7 +7,6 @@
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/operations/wire.hpp"
-#include "messages/outages/wire.hpp"
 #include "messages/wire_format.hpp"
 
 #include <state.capnp.h>
@@ -310,24 +309,24 @@ void fill(wire_entry::Builder e, const plug_key& key, const plug_record& record)
 void fill(wire_entry::Builder e, const address_lease_key& key, const address::lease_record& record) {
   auto w = e.initAddressLease();
   w.setNode(key.node.text);
-  w.setValue(address::as_data(record));
+  w.setValue(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const tracking_key& key, const address::tracking_results& record) {
   auto w = e.initTracking();
   w.setNode(key.node.text);
-  w.setValue(address::as_data(record));
+  w.setValue(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const outage_key&, const outages::record& record) {
-  e.setOutage(outages::as_data(record));
+  e.setOutage(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const availability_key&, const outages::availability& record) {
-  e.setAvailability(outages::as_data(record));
+  e.setAvailability(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const absence_key&, const outages::absence& record) {
-  e.setAbsence(outages::as_data(record));
+  e.setAbsence(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const quorum_gap_key&, const outages::quorum_gap& record) {
-  e.setQuorumGap(outages::as_data(record));
+  e.setQuorumGap(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const former_findings_key& key, const former_findings& record) {
   auto w = e.initFormerFindings();

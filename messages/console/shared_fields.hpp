@@ -11,7 +11,7 @@
 #include "messages/events/event_fields.hpp"
 #include "messages/findings/catalog.hpp"
 #include "messages/operations/codec.hpp"
-#include "messages/outages/codec.hpp"
+#include "messages/embedded/codec.hpp"
 #include "messages/packed.hpp"
 
 #include <utility>
@@ -175,11 +175,11 @@ void embedded_list(wire_fields& w, const char* name, std::vector<Value>& items) 
 template <class Value>
 void outage_list_field(wire_fields& w, const char* name, std::vector<Value>& items) {
   std::vector<byte_buffer> all;
-  for (const auto& item : items) all.push_back(outages::encode(item));
+  for (const auto& item : items) all.push_back(embedded::encode(item));
   if (w.reads() || !all.empty()) w(name, all, config::max_resources);
   if (!w.reads()) return;
   for (const auto& bytes : all)
-    if (auto item = outages::decode<Value>(bytes)) items.push_back(std::move(*item));
+    if (auto item = embedded::decode<Value>(bytes)) items.push_back(std::move(*item));
 }
 
 template <class Enum>

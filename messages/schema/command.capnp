@@ -88,7 +88,7 @@ struct Command {
     operationCancelled @44 :Data;
     operationReported @45 :Data;
     operationAdvanced @46 :OperationAdvanced;
-    addressReport @47 :Data; # see messages/address/codec.hpp
+    addressReport @47 :Data; # see messages/embedded/codec.hpp
     quorumRegained @49 :QuorumRegained;
   }
 }

@@ -75,7 +75,7 @@ struct PreviewQuestion {
   run @1 :UInt64;
 }
 
-# Data holds a value of messages/outages/codec.hpp.
+# Data holds a value of messages/embedded/codec.hpp.
 struct OutageList {
   outages @0 :List(Data);
   resources @1 :List(Data);

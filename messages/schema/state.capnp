@@ -47,11 +47,11 @@ struct Entry {
     operation @34 :Data;    # see messages/operations/codec.hpp
     addressLease @35 :OfNode;
     tracking @36 :OfNode;
-    outage @37 :Data;       # these three: see messages/outages/codec.hpp
+    outage @37 :Data;       # these three: see messages/embedded/codec.hpp
     availability @38 :Data;
     absence @39 :Data;
     formerFindings @40 :FormerFindings;
-    quorumGap @41 :Data;    # see messages/outages/codec.hpp
+    quorumGap @41 :Data;    # see messages/embedded/codec.hpp
   }
 }
 
@@ -62,7 +62,7 @@ struct FormerFindings {
 
 struct OfNode {
   node @0 :Text;
-  value @1 :Data; # see messages/address/codec.hpp
+  value @1 :Data; # see messages/embedded/codec.hpp
 }
 
 struct Snapshot {
@@ -267,7 +267,7 @@ struct News {
   actions @3 :List(UInt8);
   afterGap @4 :Bool;
   rests @5 :Bool;
-  effects @6 :Data; # see messages/outages/codec.hpp
+  effects @6 :Data; # see messages/embedded/codec.hpp
 }
 
 struct Attribute {

@@ -1,6 +1,6 @@
 #include "actors/cluster/testing/tracking.hpp"
 
-#include "messages/address/codec.hpp"
+#include "messages/embedded/codec.hpp"
 
 #include <doctest/doctest.h>
 
@@ -80,7 +80,7 @@ TEST_CASE("tracking results are sorted and limited") {
   largest.conditions.back() = {address::condition_id{~std::uint64_t{0}}, rising,
                                std::string(address::max_cause_bytes, 'x')};
   CHECK(c.send(largest) == refusal::none);
-  const auto decoded = address::decode<address::tracking_results>(address::encode(largest));
+  const auto decoded = embedded::decode<address::tracking_results>(embedded::encode(largest));
   REQUIRE(decoded.has_value());
   CHECK(*decoded == largest);
 }

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "messages/capnp_guard.hpp"
+#include "messages/embedded/codec.hpp"
 #include "messages/operations/wire.hpp"
-#include "messages/outages/codec.hpp"
 
-namespace troupe::outages {
+namespace troupe::embedded {
 
 template <class Value>
 operations::data_field as_data(const Value& value) {
@@ -19,4 +19,4 @@ Value from_data(capnp::Data::Reader data) {
   return std::move(*read);
 }
 
-} // namespace troupe::outages
+} // namespace troupe::embedded
