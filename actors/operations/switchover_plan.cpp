@@ -230,7 +230,7 @@ private:
 
   // The last start or promotion there has failed. An operator who names the node may have fixed the cause.
   [[nodiscard]] std::optional<cause> earlier_failure() const {
-    for (const auto& [node, resource] : arrivals_) {
+    for (const auto& [node, resource, task] : arrivals_) {
       const auto* found = c_.state.find(cluster::failure_key{resource, node});
       if (found == nullptr || found->value.failed_starts + found->value.failed_promotes == 0) continue;
       return cause{.kind =
