@@ -43,8 +43,9 @@ std::optional<wait> situation::convoy_waits(const command::cell& at, const node_
       if (!binds_both_ways(e)) continue;
       auto nodes = held_on(e.other);
       // As for a stop: no order binds who is left alone, and an optional one nobody who stays where it is.
-      std::erase_if(nodes,
-                    [&](const node_name& n) { return !managed(e.other, n) || (!e.mandatory && stays(e.other, n)); });
+      std::erase_if(nodes, [&](const node_name& n) {
+        return holder(e.other, n) == nullptr || !managed(e.other, n) || (!e.mandatory && stays(e.other, n));
+      });
       if (nodes.empty() || !seen.insert(e.other).second) continue;
       for (const auto& n : nodes) {
         if (!bound_for({e.other, 0, n})) return wait{at, hold::ordered_stop, e.other, {}};

@@ -28,9 +28,10 @@ stop_question follow(stop_question from, const edge& e) {
   return from;
 }
 
+// An instance of an earlier boot cannot be stopped. It may await a fencing that first needs other resources to stop.
 bool has_role(const situation& sees, const resource_name& r, const node_name& n, bool promoted) {
-  const auto* h = promoted ? sees.holder(r, n) : nullptr;
-  return !promoted || (h != nullptr && h->role == role::promoted);
+  const auto* h = sees.holder(r, n);
+  return h != nullptr && (!promoted || h->role == role::promoted);
 }
 
 // The nodes on which the cluster would have to carry out this stop or demotion.

@@ -56,6 +56,27 @@ TEST_CASE("a stop waits for an unclean dependent behind an inactive resource, an
   }
 }
 
+TEST_CASE("the drain of a rebooted node does not wait for the dependent that awaits its fencing") {
+  for (const auto kind : {config::order_kind::mandatory, config::order_kind::optional})
+    for (const bool migrates : {false, true}) {
+      CAPTURE(migrates);
+      auto all = of({plain("db"), plain("fs")});
+      all.resources[0].accepts = {config::proof_kind::power};
+      if (migrates) all.resources[1].migrate = 5min;
+      all.orders = {ordered("fs", "db", kind)};
+      planned c(all);
+      for (const auto* r : {"fs", "db"}) c.assign(r, {"n1"});
+      c.settle();
+      c.join("n1", 2);
+      for (const auto* r : {"fs", "db"}) c.probe("n1", r);
+      c.ready.begin(c.s);
+      REQUIRE(c.settle() == lines{"start fs n1"});
+      for (const auto* r : {"fs", "db"}) c.assign(r, {"n2"});
+      CHECK(c.settle() == lines{"stop fs n1", "start fs n2"});
+      CHECK(c.waits("db") == hold::unclean);
+    }
+}
+
 TEST_CASE("a stop waits for a dependent behind an unmanaged resource only if that dependent stops too") {
   planned c(as_chain());
   for (const auto* r : {"fs", "vip", "db"}) c.assign(r, {"n1"});
