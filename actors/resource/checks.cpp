@@ -20,10 +20,12 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
   if (check_again && definition == definition_ && role_ == as.role)
     for (auto& r : rows_)
       if (r.now == health::failed) failed[r.monitor] = r;
+  // The log may not have the reported failure yet. In maintenance no recovery follows, so its end must be reported.
+  const bool stays_failed = running() && !told_healthy_ && as.maintained && role_ == as.role;
   definition_ = std::move(definition);
   role_ = as.role;
   maintained_ = as.maintained;
-  told_healthy_ = as.healthy;
+  told_healthy_ = as.healthy && !stays_failed;
   hears_ = ends::all;
   hurry_from_ = {};
   suspects_crash_ = false;

@@ -81,6 +81,15 @@ TEST_CASE("a resource that failed in maintenance is checked when it ends, also a
   CHECK(w.says(exit_of(0)) == "healthy");
 }
 
+TEST_CASE("a recovery is reported if maintenance began before the log had the failure") {
+  const auto definition = std::make_shared<const config::resource>(definition_of("db", {monitor_every(10s, 0)}));
+  watched w({});
+  w.core.begin(definition, {}, w.now);
+  REQUIRE(w.says(exit_of(1)) == "failed");
+  w.core.begin(definition, {.healthy = true, .maintained = true}, w.now);
+  CHECK(w.says(exit_of(0)) == "healthy");
+}
+
 TEST_CASE("one monitor without an answer says nothing about the service, two in a row do") {
   watched w({monitor_every(10s)});
   CHECK(w.says(timed_out()) == "");
