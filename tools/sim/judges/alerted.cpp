@@ -36,9 +36,11 @@ public:
   }
   void logged(const log_line& line) override {
     if (line.signal.kind == env::log_kind::alerts_dropped) forget_before(line.at);
+    if (line.signal.kind == env::log_kind::became_leader) leader_ = line.machine, is_leaderless_ = false;
+    if (line.signal.kind == env::log_kind::leader_unknown && line.machine == leader_) is_leaderless_ = true;
   }
   void actors(instant at, machine_index, const std::vector<watching::actor_row>&) override {
-    if (!all_well(at, well_and_alerted)) return;
+    if (is_leaderless_ || !all_well(at, well_and_alerted)) return; // only a leader sends, and I7 requires one
     for (auto& [recipient, events] : owed_)
       std::erase_if(events, [&, &to = recipient](auto& e) {
         if (std::max(e.second.at, pauses_[to].ends) + alerted_within > at) return false;
@@ -58,6 +60,9 @@ private:
     bool critical = false;
   };
 
+  void happened(const truth_event& event) override {
+    if (event.kind == truth_kind::daemon_down && event.machine == leader_) is_leaderless_ = true;
+  }
   void fact(instant at, const command::command& what, const cluster::state&) override {
     auto* progress = std::get_if<command::alert_progress>(&what.what);
     if (progress && progress->position && noted_at_ + known_everywhere_after <= at) {
@@ -98,6 +103,8 @@ private:
   std::map<std::string, pause_after_failure> pauses_;
   std::optional<alerts::mark> noted_, known_; // in the log: how far they have been told; and so long ago that all know
   instant noted_at_{};
+  std::optional<machine_index> leader_; // the latest one
+  bool is_leaderless_ = false;
 };
 
 } // namespace

@@ -284,10 +284,19 @@ bool is_in_progress(const situation& w, const std::string& resource) {
   if (w.quorum().may_wait() || w.now() < w.detected_by()) return true;
   const auto& related = w.relations(resource).waits_for;
   // A rebooted node is drained before it is fenced for a resource that accepts only `power`.
+  const auto is_of_earlier_boot = [&](const cluster::holder_key& key) {
+    const auto* member = w.log().find(cluster::member_key{key.node});
+    return member != nullptr && member->boot != key.boot;
+  };
   const bool awaits_drain = std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
-    const auto* member = w.log().find(cluster::member_key{h.first.node});
-    return related.contains(h.first.resource.text) && member != nullptr && member->boot != h.first.boot;
+    return related.contains(h.first.resource.text) && is_of_earlier_boot(h.first);
   });
+  // Meanwhile, a clone that runs elsewhere lacks its instance on that node.
+  const auto lacks_drained_node = [&](const node_name& node) {
+    return is_clone(w.config(), resource) && !w.instances(resource).empty() && w.find(resource, node) == nullptr &&
+           std::ranges::any_of(w.log().all<cluster::holder_key>(),
+                               [&](const auto& h) { return h.first.node == node && is_of_earlier_boot(h.first); });
+  };
   auto works = [&](const situation::call* c) {
     if (w.now() > c->counts_until) return false;
     if (c->kind == fencing) return !w.quorum().contains(node_name{c->subject}) || is_gated(w, node_name{c->subject});
@@ -299,7 +308,7 @@ bool is_in_progress(const situation& w, const std::string& resource) {
       return has_repeated_losses(w, r) && std::ranges::count(assigned_nodes(w, r), c->node) > 0;
     };
     if (c->is_start && has_repeated_losses(w, c->subject) && std::ranges::any_of(related, is_next)) return true;
-    if (c->kind == action && awaits_drain) return true;
+    if (c->kind == action && (awaits_drain || lacks_drained_node(c->node))) return true;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&
            !is_unrelated_start(w, resource, *c);
   };
