@@ -39,15 +39,27 @@ public:
     REQUIRE(std::holds_alternative<console::ordered>(answer));
   }
 
+  // Lets `time` pass, and returns when each of these machines last wrote to its disk.
+  std::map<machine_index, instant> watch_writes(const std::vector<machine_index>& watched, duration time) {
+    std::map<machine_index, instant> out;
+    std::map<machine_index, stamp> dates;
+    for (const auto end = now() + time; now() < end; pass(10ms))
+      for (const auto m : watched) {
+        const auto date = machines.disk(m).last_written();
+        if (std::exchange(dates.try_emplace(m, date).first->second, date) != date) out[m] = now();
+      }
+    return out;
+  }
+
   // Waits until `db` has started again, and compares the time since `from` with what `survivor` reports.
-  void check_outage(instant from, machine_index survivor, duration early_by = precision) {
+  void check_outage(instant from, machine_index survivor) {
     for (int seconds = 0; seconds < 300 && started_at_ < from; ++seconds) pass(1s);
     REQUIRE((started_at_ > from));
     pass(2s);
     const auto answer = ask(survivor, console::ask_status{.with_survival = true});
     const auto reported = std::get<console::node_status>(answer).last_failover.value();
     CHECK(reported.recovered == 1);
-    CHECK((reported.to - reported.from) / 1ms >= (started_at_ - from - early_by) / 1ms);
+    CHECK((reported.to - reported.from) / 1ms >= (started_at_ - from - precision) / 1ms);
     CHECK((reported.to - reported.from) / 1ms <= (started_at_ - from + precision) / 1ms);
   }
 
@@ -153,17 +165,18 @@ TEST_CASE("failover time: it includes the time without quorum") {
 
 TEST_CASE("failover time: after a power cut it counts from the last write") {
   scene s(3, n3);
+  const auto written = s.watch_writes({n1, n2}, 11s); // even an idle node writes every 10 seconds
+  REQUIRE(written.size() == 2);
+  const auto from = std::min(written.at(n1), written.at(n2));
   s.cut_power(n1, 1s);
   s.cut_power(n2, 40s);
   s.cut_power(n3);
-  const auto from = s.now();
   s.pass(60s);
   SUBCASE("boot-grace passes") {}
   SUBCASE("an operator confirms") {
     s.confirm_off(n3, n1);
   }
-  constexpr duration between_idle_writes = 10s;
-  s.check_outage(from - between_idle_writes, n1, between_idle_writes + precision);
+  s.check_outage(from, n1);
 }
 
 } // namespace troupe::sim::failover_time_test

@@ -58,7 +58,13 @@ TEST_CASE("lasting warnings: a resource that fails on one node after another is 
   console::found_warnings found;
   found.current = {failed("db", "n2")};
   CHECK(console::lasting_warnings(found, {failed("redis", "n2")}).empty());
-  CHECK(console::lasting_warnings(found, {failed("db", "n1")}).size() == 1);
+  const auto first = console::lasting_warnings(found, {failed("db", "n1")});
+  REQUIRE(first.size() == 1);
+  CHECK(console::to_published(first[0]) == console::to_published(failed("db", "n1")));
+  auto with_outages = found; // they report the resource, so each failure stands for itself
+  with_outages.records_outages = true;
+  CHECK(console::lasting_warnings(with_outages, {failed("db", "n1")}).empty());
+  CHECK(console::lasting_warnings(with_outages, {failed("db", "n2")}) == found.current);
 
   found.published = {console::to_published(failed("db", "n1"))};
   const auto kept = console::lasting_warnings(found, {});
