@@ -40,7 +40,8 @@ void submit(keeper_actor* self, const char* lane, report_body what, Then then) {
 void post(keeper_actor* self, const node_name& to, const lease_message& message) {
   auto& set = self->state.set;
   if (to == set.self) return self->send(self, links::delivered{to, {}, embedded::encode(message)});
-  self->send(set.links, links::post{to, transport::route::datagram, transport::message_kind::lease, embedded::encode(message)});
+  self->send(set.links,
+             links::post{to, transport::route::datagram, transport::message_kind::lease, embedded::encode(message)});
 }
 
 struct carry_out {

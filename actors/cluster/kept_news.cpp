@@ -244,7 +244,8 @@ void keep_expiry_news(transaction& t, const command::command& c) {
       ended.items.emplace_back(command::monitored{key.resource, 0, false, not_running, "the address lease expired"});
   keep_news(t, {c.from, std::move(ended)});
   if (t.now().has(feature::outages) && t.now().find(news_key{t.at()}) != nullptr)
-    t.update(news_key{t.at()}, [](kept_news& n) { n.effects = embedded::encode(outages::news{.lease_expired = true}); });
+    t.update(news_key{t.at()},
+             [](kept_news& n) { n.effects = embedded::encode(outages::news{.lease_expired = true}); });
 }
 
 void forget_told_news(transaction& t, const command::command& c) {

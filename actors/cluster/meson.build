@@ -92,11 +92,13 @@ kernel_sources += files(
   'record_text.cpp',
   'former_findings.cpp',
   'outages/accounts.cpp',
+  'outages/grouping.cpp',
   'outages/notices.cpp',
   'outages/onset.cpp',
   'outages/outage_book.cpp',
   'outages/outages.cpp',
   'outages/quorum_gap.cpp',
+  'outages/scope.cpp',
   'outages/serving.cpp',
   'outages/steps.cpp',
 )

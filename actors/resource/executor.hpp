@@ -167,7 +167,7 @@ struct executor_state {
   std::vector<instance> in_sample;
   host_watch host;
   std::map<instance, std::uint64_t> overdue_monitors; // with the life of the actor that reported it
-  std::map<instance, stamp> unserved_since; // without quorum; until a probe reports it
+  std::map<instance, instant> unserved_since; // without quorum; until a probe reports it
   command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;

@@ -49,8 +49,7 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
     if (held.how != address::protection::guarded) continue;
     const instance what{held.resource, 0};
     if (told.since) {
-      const auto ago = std::chrono::floor<stamp::duration>(env::now_of(self) - *told.since);
-      state.unserved_since.try_emplace(what, state.env->calendar.now() - ago);
+      state.unserved_since.try_emplace(what, *told.since);
     } else if (state.view->here() == standing::active && state.unserved_since.contains(what)) {
       command::probed serves{held.resource, 0, command::finding::started};
       add_last_service(self, serves);
@@ -62,7 +61,8 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
 void add_last_service(executor_actor* self, command::probed& probe) {
   const auto* configured = self->state.view->model().named(probe.resource.text).as_resource;
   if (const auto known = self->state.unserved_since.extract({probe.resource, probe.ordinal}))
-    probe.call.served_until = known.mapped();
+    probe.call.served_until =
+        self->state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - known.mapped());
   else if (configured != nullptr && config::is_address(*configured) && probe.found == command::finding::started)
     probe.call.served_until = {}; // it has not been interrupted
 }

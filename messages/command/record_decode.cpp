@@ -1,4 +1,3 @@
-#include "messages/embedded/wire.hpp"
 #include "messages/command/command_wire.hpp"
 #include "messages/command/directive_owners.hpp"
 #include "messages/command/findings_wire.hpp"
@@ -6,6 +5,7 @@
 #include "messages/command/record_codec.hpp"
 #include "messages/command/updates_wire.hpp"
 #include "messages/config/config_wire.hpp"
+#include "messages/embedded/wire.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 

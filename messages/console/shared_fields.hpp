@@ -8,10 +8,10 @@
 #include "messages/config/config_codec.hpp"
 #include "messages/console/bound_fields.hpp"
 #include "messages/console/console_fields.hpp"
+#include "messages/embedded/codec.hpp"
 #include "messages/events/event_fields.hpp"
 #include "messages/findings/catalog.hpp"
 #include "messages/operations/codec.hpp"
-#include "messages/embedded/codec.hpp"
 #include "messages/packed.hpp"
 
 #include <utility>

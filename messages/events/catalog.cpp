@@ -27,7 +27,6 @@ constexpr row entries[] = {
     {kind::node_responding, "node_responding", "node", "that suspicion ended"},
     {kind::node_lost, "node_lost", "node, time_ms, result", "declared lost after this time without contact"},
     {kind::voters_changed, "voters_changed", "nodes", "the new voters"},
-    {kind::quorum_regained, "quorum_regained", "time_ms", "the cluster has a leader again, after this time without one"},
     {kind::token_created, "token_created", "name, value, node, time_ms",
      "a join token was created: its ID, role, node and lifetime"},
     {kind::token_revoked, "token_revoked", "name", "a join token was revoked"},
@@ -159,6 +158,7 @@ constexpr row entries[] = {
      "`failed`: the node's log forked (split brain). `ok`: the warning was cleared"},
     {kind::watchdog_renewed, "watchdog_renewed", "node, time_ms", "a routine entry, which only the simulator shows"},
     {kind::timer_expired, "timer_expired", "", "a routine entry, which only the simulator shows"},
+    {kind::quorum_regained, "quorum_regained", "time_ms", "a routine entry, which only the simulator shows"},
     {kind::other, "other", "", "this version does not know the kind"},
 };
 

@@ -247,4 +247,11 @@ TEST_CASE("level 11: the bytes of the new members of commands") {
   p.check_digests();
 }
 
+TEST_CASE("level 12: the bytes of the command for a time without quorum") {
+  command_pins p;
+  p.level = 12;
+  p.pin("6079dcb4", quorum_regained{.missing = 2s, .uncounted = 1s, .is_estimated = true});
+  p.check_digests();
+}
+
 } // namespace troupe::frozen::commands_test

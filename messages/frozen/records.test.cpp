@@ -311,6 +311,7 @@ TEST_CASE("level 12: the bytes of the records of outages") {
          .due_at = stamp{16s}});
   p.pin("c7403b8e", availability_key{db}, {db, service_state::down, n1, true, stamp{1s}, 2, {3, 4s}, {5, 6s}});
   p.pin("ec24e0c3", absence_key{n1}, {n1, stamp{1s}, stamp{2s}});
+  p.pin("14f6f284", quorum_gap_key{log_index{1}}, {log_index{1}, stamp{2s}, 4s, 3s, true});
   p.pin("c3209f56", former_findings_key{n1, command::finding_source::links},
         {{{.kind = "kind", .node = n2}}, stamp{1s}});
   p.pin("cdea8112", news_key{log_index{1}}, {.what = {std::byte{1}}, .effects = {std::byte{2}}});

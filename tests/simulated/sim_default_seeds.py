@@ -13,17 +13,18 @@ PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "bot
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
           "skip-repair": "I8", "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
-          "promise-without-fencing": "I16", "misplaced-fence-device": "I16", "forget-quorum-gaps": "I16"}
+          "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
 FAILING_ON = SOURCE / "tests/simulated/failing-on.toml"
 # These need rarer faults: (invariant, seed, options).
 RARE_PLANTS = {"forget-power-on": ("I7", 7, f"--basic --scenario {shlex.quote(str(FAILING_ON))}"),
                "omit-warnings": ("I17", 36, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
+               "forget-quorum-gaps": ("I16", 1, "--basic --nodes 3 --also power-cut"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
 # These run only in the full tier.
 CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
-          for seed in (12, 16, 20, 24, 41, 50, 53, 60, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
+          for seed in (12, 16, 20, 24, 41, 50, 53, 60, 64, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
                        1015, 1026, 1033, 1044, 1072, 1086, 1119, 1133, 1150, 1184, 2097, 2113, 2137, 2163, 2190)]
 
 

@@ -156,7 +156,8 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   self->publish(directory, "node/ledger", "ledger");
   state.env = env;
   state.content = form(set.formed);
-  state.gap = contact_gap(env->disk.last_written() != stamp{} ? env->disk.last_written() : env->calendar.now());
+  const auto today = env->calendar.now();
+  state.gap = contact_gap(env->disk.last_written() != stamp{} ? env->disk.last_written() : today, env::now_of(self), today);
   note_time(self);
   state.desk = std::make_unique<front_desk>(conf::timers_of(set.formed.configuration).forward_retry);
   state.to_log = std::make_unique<proposer>(set.batch_bytes);

@@ -201,6 +201,7 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   of.own_changed |= std::holds_alternative<command::level_set>(read->what);
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
+  if (std::holds_alternative<command::quorum_regained>(read->what)) state.gap.note_logged();
   if (auto* removal = std::get_if<command::node_removal>(&read->what))
     if (removal->node == state.set.self && done.answer.refused == refusal::none)
       self->send(state.set.root, removal_requested{removal->session});
@@ -217,7 +218,8 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   // act was decided upon what has changed before it could be committed, and is decided upon anew.
   bool overtaken = done.answer.refused == refusal::stale_join || done.answer.refused == refusal::stale_if;
   bool everyday = done.repeated || overtaken || std::holds_alternative<command::tick>(read->what) ||
-                  std::holds_alternative<command::lease>(read->what);
+                  std::holds_alternative<command::lease>(read->what) ||
+                  std::holds_alternative<command::quorum_regained>(read->what);
   read->from.at = date_of(state.content, read->from.at); // the history is for people
   if (!state.set.history || everyday) return true;
   auto context = history_context(state.content, read->what, done.touched);

@@ -1,5 +1,7 @@
 // The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
+#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/command/command_codec.hpp"
@@ -177,10 +179,27 @@ static void log_leader(ledger_actor* self, const consensus::leadership& l) {
   say(self, level, l.leader.text + " was elected leader", env::log_kind::leader_known);
 }
 
+// Before any other command, because outages are dated by it.
+static void log_quorum_gap(ledger_actor* self) {
+  auto& state = self->state;
+  if (state.content.all<availability_key>().empty()) return; // no resource has served yet
+  command::command c;
+  c.from.why = reason::result;
+  c.from.by.node = state.set.self;
+  auto gap = state.gap.as_command(env::now_of(self));
+  // If the log has this node's departure, the others had quorum for some of that time. Their joins tell the length.
+  const auto* own = member_of(state.content, state.set.self);
+  if (own == nullptr || !is_trusted(*own) || gap.missing > outage_rules::longest_age) gap = {.is_estimated = true};
+  c.what = gap;
+  add_to_batch(self, std::move(c));
+}
+
 void change_leader(ledger_actor* self, const consensus::leadership& l) {
   auto& state = self->state;
   if (l.ours != state.leads || l.leader != state.leader) log_leader(self, l);
-  state.gap.note(!l.leader.empty(), env::now_of(self), state.env->calendar.now());
+  if (l.leader != state.leader) state.gap.note(false, env::now_of(self), state.env->calendar.now());
+  // The winner of an even split is elected long before it has quorum.
+  state.gap.note(l.leader == state.set.self ? l.ours : !l.leader.empty(), env::now_of(self), state.env->calendar.now());
   state.leader = l.leader;
   if (!l.ours || !state.leads) {
     state.to_log->forget();
@@ -188,7 +207,7 @@ void change_leader(ledger_actor* self, const consensus::leadership& l) {
     state.tick_proposed = false;
     forget_wishes(self);
   }
-  state.leads = l.ours;
+  if (!std::exchange(state.leads, l.ours) && l.ours) log_quorum_gap(self);
   // A leader that has not yet what was chosen before it cannot judge a command; our own wait here until it can.
   state.desk->leader_is(l.leader == state.set.self && !l.ours ? node_name{} : l.leader);
   if (std::exchange(state.via, l.via) != l.via) state.desk->stream_lost(l.leader); // what went the other way may be lost

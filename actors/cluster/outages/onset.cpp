@@ -1,5 +1,6 @@
 #include "actors/cluster/outages/onset.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/address_leases.hpp"
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/calendars.hpp"
@@ -22,6 +23,19 @@ using outages::uncertainty;
 
 outages::span tolerate(const state& s) {
   return std::chrono::ceil<outages::span>(s.config().value.tolerate);
+}
+
+outages::span boot_grace(const state& s) {
+  return std::chrono::ceil<outages::span>(s.config().value.boot_grace);
+}
+
+// To the begin of a time without quorum. An ordinary election changes nothing.
+void move_begin(onset& first, const std::optional<past_moment>& gap) {
+  constexpr std::chrono::seconds negligible{1};
+  if (!gap) return;
+  const bool is_earlier = gap->age > first.age + negligible;
+  if (is_earlier) first.age = gap->age;
+  if (is_earlier || gap->is_estimated) first.doubt = uncertainty::estimated_begin;
 }
 
 cause requested(cause_kind kind, const node_name& node, const resource_name& resource, const entry<directive>& by) {
@@ -159,26 +173,21 @@ onset onset_finder::of_loss(const command::node_lost& c) const {
   return since_quorum_gap(std::move(out));
 }
 
-// After a power cut, a node that stays off is lost or fenced long after its last contact.
+// The leader knows a node's silence only since it has listened, and a lease lapses only with quorum. After a power
+// cut, a node that stays off is lost or fenced as late as the end of boot-grace.
 onset onset_finder::since_quorum_gap(onset first) const {
-  const auto gap = unheard_since_gap(s_, first.why.node);
-  const auto today = date_of(s_, s_.now());
-  const auto& c = s_.config().value;
-  // A node that was really unheard is declared lost by then.
-  if (!gap || span(gap->to, today - first.age) > std::chrono::ceil<outages::span>(c.boot_grace + 3 * c.tolerate))
-    return first;
-  if (const auto age = std::min(span(gap->from, today), longest_age);
-      age > first.age + onset_detail::tolerate(s_)) {
-    first.age = age;
-    first.doubt = uncertainty::estimated_begin;
-  }
+  const auto node = first.why.node;
+  // A loss comes with a measured silence, and hides whether the node has reported in its session.
+  auto slack = is_trusted(*member_of(s_, node)) ? time_to_stop(s_) : onset_detail::tolerate(s_);
+  if (unheard_since_gap(s_, node)) slack = time_to_stop(s_) + onset_detail::boot_grace(s_);
+  onset_detail::move_begin(first, begin_of_gap(s_, first.age, slack, last_word_of(s_, node)));
   return first;
 }
 
 std::optional<onset> onset_finder::of_node(const node_name& node) const {
   if (const auto* c = std::get_if<command::node_lost>(&c_.what); c != nullptr && c->node == node) return of_loss(*c);
   if (const auto* c = std::get_if<command::suspected>(&c_.what); c != nullptr && c->node == node && !c->lifted)
-    return onset{{cause_kind::node_lost, node}, onset_detail::tolerate(s_), uncertainty::not_fenced};
+    return since_quorum_gap({{cause_kind::node_lost, node}, onset_detail::tolerate(s_), uncertainty::not_fenced});
   if (const auto* c = std::get_if<command::fence_proof>(&c_.what); c != nullptr && c->target == node) {
     const auto* attempt = s_.find(attempt_key{node});
     const bool timed = attempt != nullptr && attempt->value.id == c->attempt;
@@ -192,23 +201,22 @@ std::optional<onset> onset_finder::of_node(const node_name& node) const {
             age_of_absence(node).value_or(onset_detail::tolerate(s_)),
             uncertainty::estimated_begin};
   // A light node writes no log, and a daemon that has restarted without quorum has written since.
-  const auto today = date_of(s_, s_.now());
-  if (const auto gap = latest_quorum_gap(s_);
-      gap && (!age_of_absence(node) || today - out.age < gap->to) && is_recent(s_, *gap))
-    out.age = std::max(out.age, std::min(span(gap->from, today), longest_age));
+  onset_detail::move_begin(
+      out, begin_of_gap(s_, out.age, age_of_absence(node) ? outages::span{} : onset_detail::boot_grace(s_)));
   return out;
 }
 
 onset onset_finder::of_probe(const node_name& node, const command::probed& p) const {
   const auto absent_for = age_of_absence(node);
-  if (p.call.served_until == stamp{})
-    return {{cause_kind::found_stopped, node, p.resource},
-            absent_for.value_or(outages::span{}),
-            uncertainty::estimated_begin};
+  if (p.call.served_until == stamp{}) {
+    onset out{{cause_kind::found_stopped, node, p.resource},
+              absent_for.value_or(outages::span{}),
+              uncertainty::estimated_begin};
+    if (absent_for) onset_detail::move_begin(out, begin_of_gap(s_, out.age));
+    return out;
+  }
   const auto age = age_of(p.call.served_until);
-  const auto gap = latest_quorum_gap(s_);
-  const bool lacked_quorum =
-      (absent_for && age <= *absent_for + onset_detail::tolerate(s_)) || (gap && is_recent(s_, *gap));
+  const bool lacked_quorum = (absent_for && age <= *absent_for + onset_detail::tolerate(s_)) || begin_of_gap(s_, age);
   if (lacked_quorum && p.found == command::finding::not_held) return {{cause_kind::no_quorum, node}, age};
   return {{cause_kind::found_stopped, node, p.resource}, age};
 }
@@ -221,9 +229,47 @@ const command::report_item* onset_finder::item_about(const command::report& r, c
   return items_.contains(resource) ? items_.at(resource) : nullptr;
 }
 
+// The node's daemon has restarted during a long time without quorum, so it cannot report what its predecessor saw.
+std::optional<onset> onset_finder::of_restart(const resource_name& resource, const node_name& node) const {
+  const auto* c = std::get_if<command::node_joined>(&c_.what);
+  if (c == nullptr || c->node != node || c_.from.why != reason::daemon_away) return std::nullopt;
+  const auto absent_for = age_of_absence(node);
+  const auto gap = absent_for ? begin_of_gap(s_, *absent_for) : std::nullopt;
+  const auto age = gap ? gap->age : absent_for.value_or(outages::span{});
+  const auto* lease = s_.find(address_lease_key{node});
+  const bool is_leased = std::ranges::count(guarded_addresses(s_, node), resource, &holder_key::resource) > 0;
+  const bool has_ended = is_leased ? lacked_quorum_for(s_, age) > onset_detail::tolerate(s_)
+                                   : lacked_quorum_for(s_, age) > time_to_stop(s_) && !is_address(s_, resource) &&
+                                         s_.config().value.no_quorum == config::no_quorum_policy::stop;
+  if (!has_ended) return std::nullopt;
+  // A lone holder serves its addresses for as long as its daemon runs.
+  const bool was_alone = is_leased && served_without_quorum(s_.model(), node, lease->value).contains(resource);
+  return onset{{cause_kind::no_quorum, node}, was_alone ? *absent_for : age, uncertainty::estimated_begin};
+}
+
+std::optional<onset> onset_finder::past_interruption(const resource_name& resource, const node_name& node) {
+  if (std::holds_alternative<command::report>(c_.what)) return evidence_about(resource, node);
+  return is_address(s_, resource) ? of_restart(resource, node) : std::nullopt; // of others, the probe tells
+}
+
+std::optional<onset> onset_finder::before_replacement(const resource_name& resource, const node_name& node) {
+  auto first = of_node(node);
+  if (const auto* r = std::get_if<command::report>(&c_.what); r != nullptr && r->node == node)
+    if (const auto* probe = std::get_if<command::probed>(item_about(*r, resource))) first = of_probe(node, *probe);
+  const auto gap = first ? first_gap_within(s_, first->age) : std::nullopt;
+  bool are_all_new = gap.has_value();
+  for_each_holder_of(s_, resource, [&](const holder_key& key, const holder&) {
+    are_all_new = are_all_new && (key.node == node || s_.version_of(key) > *gap);
+  });
+  if (!are_all_new) return std::nullopt;
+  first->doubt = uncertainty::estimated_begin;
+  return first;
+}
+
 std::optional<onset> onset_finder::evidence_about(const resource_name& resource, const node_name& node) {
+  if (auto whole = of_node(node)) return whole;
   const auto* r = std::get_if<command::report>(&c_.what);
-  if (r == nullptr) return of_node(node);
+  if (r == nullptr) return of_restart(resource, node);
   const auto* probe = r->node == node ? std::get_if<command::probed>(item_about(*r, resource)) : nullptr;
   if (probe == nullptr || probe->call.served_until == stamp{}) return std::nullopt;
   if (probe->found == command::finding::not_held) return of_probe(node, *probe);
@@ -274,7 +320,7 @@ onset onset_finder::of(const outages::availability& before) {
   if (std::holds_alternative<command::address_report>(c_.what)) {
     const auto* lease = s_.find(address_lease_key{before.node});
     const auto lapsed = lease != nullptr && lease->value.lapsed_since != stamp{} ? lease->value.lapsed_since : s_.now();
-    return {{cause_kind::lease_expired, before.node}, age_of(lapsed) + onset_detail::tolerate(s_)};
+    return since_quorum_gap({{cause_kind::lease_expired, before.node}, age_of(lapsed) + onset_detail::tolerate(s_)});
   }
   return {.why = of_stop(before.resource, before.node), .is_own_fault = false};
 }

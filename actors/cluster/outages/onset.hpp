@@ -25,6 +25,10 @@ public:
   [[nodiscard]] std::optional<onset> of_node(const node_name& node) const;
   // What this command tells about an earlier end of the instance on this node.
   [[nodiscard]] std::optional<onset> evidence_about(const resource_name& resource, const node_name& node);
+  // The same for an instance that counts as serving before and after this command.
+  [[nodiscard]] std::optional<onset> past_interruption(const resource_name& resource, const node_name& node);
+  // The instance on this node turns out to have ended without quorum, and all others have started since.
+  [[nodiscard]] std::optional<onset> before_replacement(const resource_name& resource, const node_name& node);
   [[nodiscard]] const relatives& relatives_of(const resource_name& resource);
 
 private:
@@ -32,6 +36,7 @@ private:
   [[nodiscard]] std::optional<outages::span> age_of_absence(const node_name& node) const;
   [[nodiscard]] onset since_quorum_gap(onset first) const;
   [[nodiscard]] onset of_loss(const command::node_lost& c) const;
+  [[nodiscard]] std::optional<onset> of_restart(const resource_name& resource, const node_name& node) const;
   [[nodiscard]] const command::report_item* item_about(const command::report& r, const resource_name& resource);
   [[nodiscard]] onset of_report(const command::report& r, const resource_name& resource);
   [[nodiscard]] onset of_probe(const node_name& node, const command::probed& p) const;

@@ -1,8 +1,8 @@
 // Keeps the records of outages (feature::outages) in step with the rest of the state. docs/reference/outages.md has the
 // rules. No other rule reads these records, and they never cause a refusal.
 //
-// After each command, the resources whose rows it has touched are compared with their `availability`:
-//   1. One that has stopped serving joins an outage with the same cause, or begins one (onset.hpp).
+// After each command, the resources whose rows it has touched (scope.hpp) are compared with their `availability`:
+//   1. One that has stopped serving (onset.hpp) joins an outage with the same cause, or begins one (grouping.hpp).
 //   2. The actions on resources that are down become steps (steps.hpp).
 //   3. One that serves again, or is no longer wanted, leaves its outage. The last one ends it.
 //   4. The changes become notices for the alerts (notices.hpp).
@@ -15,8 +15,6 @@
 
 namespace troupe::cluster::outage_rules {
 
-// Before the effect of an accepted command.
-void note_absence(transaction& t, const command::command& c);
 // After the effect of an accepted command.
 void follow_outages(transaction& t, const command::command& c);
 

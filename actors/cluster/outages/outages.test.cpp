@@ -1,4 +1,5 @@
 // The promises of docs/reference/outages.md, and those of alerts.md that the kernel decides.
+#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/state_codec.hpp"
@@ -83,6 +84,21 @@ struct site : test::script {
   void silence(const char* name, stamp::duration time) {
     say(command::node_lost{node_name{name}, session(name), "silent", time}, "n2");
   }
+  // Cluster time counts the gap, unless the leader has restarted.
+  void lack_quorum(stamp::duration time, bool was_off = false) {
+    if (was_off)
+      say(command::calendars{date_of(s, clock) - clock + time});
+    else
+      clock += time;
+    REQUIRE(say(command::quorum_regained{time, was_off ? time : 0s, was_off}, "n2") == refusal::none);
+  }
+  void restart_daemon(const char* name, stamp::duration since_last_write) {
+    command::command c;
+    c.from = {.at = clock, .why = reason::daemon_away, .by = {node_name{name}}};
+    c.what = command::node_joined{node_name{name}, node(name).machine, node(name).boot_mark,
+                                  session(name),   known_level,        clock - since_last_write};
+    REQUIRE(apply(s, s.index().next(), c).answer.refused == refusal::none);
+  }
   void fence(const char* name) {
     REQUIRE(attempt(name) == refusal::none);
     REQUIRE(prove(name) == refusal::none);
@@ -154,7 +170,7 @@ TEST_CASE("outages: a power cut of all nodes counts although cluster time stood 
   site c;
   c.run("solo", "n3");
   c.pass(1min);
-  c.say(command::calendars{2h});
+  c.lack_quorum(20min, true);
   for (const auto* name : {"n2", "n1"}) c.boot(name, 2, c.clock - 20min);
   c.pass(1min);
   c.silence("n3", 1min); // as long as the leader has listened
@@ -171,7 +187,7 @@ TEST_CASE("outages: after a power cut, a node that stays off has served nothing"
   site c(with_clone);
   for (const auto* name : {"n1", "n2", "n3"}) c.run("solo", name);
   c.pass(1min);
-  c.say(command::calendars{20min});
+  c.lack_quorum(20min, true);
   for (const auto* name : {"n2", "n3"}) c.boot(name, 2, c.clock - 20min);
   c.run("solo", "n2");
   CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
@@ -207,6 +223,100 @@ TEST_CASE("outages: a stop without quorum is recorded when quorum returns") {
   c.report("n1", {command::probed{resource_name{"db"}, 0, command::finding::not_held, 7, {.served_until = lost + 6s}}});
   CHECK(c.only().what.why.kind == cause_kind::no_quorum);
   CHECK(c.only().downtime() == 5min - 6s);
+}
+
+TEST_CASE("outages: one that is found after a time without quorum includes that time") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  for (const bool was_off : {true, false}) { // with a moment of quorum in between
+    c.lack_quorum(5min, was_off);
+    c.pass(1s);
+  }
+  const char* resource = "db";
+  SUBCASE("the leader has only just begun to listen") {
+    c.silence("n1", 3s);
+  }
+  SUBCASE("the lease lapses") {
+    resource = "vip";
+    for (const auto* voter : {"n2", "n3"}) test::lapse(c, "n1", voter);
+  }
+  SUBCASE("the node has rebooted twice") {
+    c.boot("n1", 2, c.clock - 10s);
+  }
+  SUBCASE("a new daemon finds the resource stopped") {
+    c.restart_daemon("n1", 10s);
+    c.probe("n1", "db");
+  }
+  SUBCASE("a new daemon finds the address, which has had no lease") {
+    resource = "vip";
+    c.restart_daemon("n1", 10s);
+    CHECK(c.of("vip").is == outages::service_state::serving);
+    CHECK(c.of("db").unplanned.count == 0);
+  }
+  SUBCASE("the leader stops the resource before a new daemon joins") {
+    resource = "app";
+    c.stop("app", "n1");
+    c.restart_daemon("n1", 10s);
+  }
+  CHECK(c.of(resource).unplanned == outages::totals{1, 10min + 2s});
+  CHECK(c.all().front().what.doubt == uncertainty::estimated_begin);
+}
+
+TEST_CASE("outages: a clone that starts elsewhere before its node reports a stop without quorum has had one") {
+  auto with_clone = shop();
+  with_clone.resources[3].clone.emplace();
+  site c(with_clone);
+  c.run("solo", "n1");
+  bool has_second = false;
+  SUBCASE("it was the only instance") {}
+  SUBCASE("another instance has kept running") {
+    has_second = true;
+  }
+  if (has_second) c.run("solo", "n3");
+  c.pass(1min);
+  c.lack_quorum(30s);
+  c.run("solo", "n2");
+  c.join("n1");
+  c.report("n1",
+           {command::probed{resource_name{"solo"}, 0, command::finding::not_held, 7, {.served_until = c.clock - 20s}}});
+  CHECK(c.of("solo").unplanned == (has_second ? outages::totals{} : outages::totals{1, 20s}));
+}
+
+TEST_CASE("outages: one that begins after a time without quorum does not include it") {
+  site c;
+  c.lack_quorum(5min);
+  c.pass(4s);
+  SUBCASE("the node has reported since") {
+    c.run("vip", "n1");
+    c.pass(4s);
+    for (const auto* voter : {"n2", "n3"}) test::lapse(c, "n1", voter);
+    CHECK(c.only().downtime() == 3s);
+  }
+  SUBCASE("the leader has heard it since") {
+    c.pass(4s);
+    c.silence("n1", 4s);
+    CHECK(c.only().downtime() == 4s);
+  }
+  CHECK(c.only().what.doubt != uncertainty::estimated_begin);
+}
+
+TEST_CASE("outages: a node that was online tells a restarted leader when quorum was lost") {
+  site c;
+  c.lack_quorum(0s, true);
+  c.boot("n3", 1, c.clock - 5min);
+  c.pass(3s);
+  c.silence("n1", 3s);
+  CHECK(c.only().downtime() == 5min + 3s);
+}
+
+TEST_CASE("outages: the times without quorum are bounded, and need their level") {
+  site c;
+  for (std::size_t i = 0; i < outages::max_quorum_gaps + 2; ++i) c.lack_quorum(1s);
+  CHECK(c.s.all<quorum_gap_key>().size() == outages::max_quorum_gaps);
+  CHECK(decode_snapshot(encode_snapshot(c.s))->content() == c.s.content());
+  CHECK(c.operator_says(command::quorum_regained{1s}) == refusal::not_its_own);
+  CHECK(site(shop(), 11).say(command::quorum_regained{1s}) == refusal::bad_level);
 }
 
 TEST_CASE("outages: a stop of what was down already is not planned") {
@@ -281,6 +391,13 @@ TEST_CASE("outages: a clock that is set back shortens none") {
   c.halt("app", "n1");
   c.run("app", "n1");
   CHECK(c.only().downtime() == 10s);
+}
+
+TEST_CASE("outages: a clock that was set back before does not delay the begin") {
+  site c;
+  c.say(command::calendars{-2h});
+  c.silence("n1", 4s);
+  CHECK(c.only().downtime() == 4s);
 }
 
 TEST_CASE("outages: a failure and what it stops are one, and an unrelated failure is another") {

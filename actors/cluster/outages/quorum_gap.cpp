@@ -25,13 +25,79 @@ void effect(transaction& t, const provenance&, const command::quorum_regained& c
 
 namespace troupe::cluster::outage_rules {
 
-static std::optional<outages::absence> gap_after(const state& s, log_index heard) {
+// A leader that has restarted may know less than a node that was online until the gap began.
+static void extend_estimated_gap(transaction& t, outages::span absent_for) {
+  const auto& gaps = t.now().all<quorum_gap_key>();
+  if (gaps.empty() || !gaps.rbegin()->second.value.is_estimated) return;
+  const auto last = gaps.rbegin()->second.value;
+  const auto length = absent_for - span(last.ended_at, t.now().now());
+  if (length <= last.length) return;
+  t.update(quorum_gap_key{last.entry}, [&](outages::quorum_gap& gap) { gap.length = length; });
+}
+
+void note_absence(transaction& t, const command::command& c) {
+  const auto& s = t.now();
+  const auto* joins = std::get_if<command::node_joined>(&c.what);
+  if (joins == nullptr || !s.has(feature::outages)) return;
+  t.erase(absence_key{joins->node}); // so that its version is always that of the session
+  // If the log has the node's departure, the others had quorum without it.
+  const auto& before = *member_of(s, joins->node);
+  if (!is_present(before) || joins->last_contact == stamp{} || joins->last_contact > s.now()) return;
+  const auto today = date_of(s, s.now());
+  const auto length = span(joins->last_contact, s.now());
+  if (std::holds_alternative<joined>(before.here)) extend_estimated_gap(t, std::min(length, longest_age));
+  t.put(absence_key{joins->node}, {joins->node, today - length, today});
+}
+
+std::optional<past_moment> begin_of_gap(const state& s, outages::span age, outages::span slack, log_index heard) {
+  std::optional<past_moment> out;
+  outages::span uncounted{}; // of the newer gaps
+  const auto& gaps = s.all<quorum_gap_key>();
+  for (auto at = gaps.rbegin(); at != gaps.rend() && at->first.entry > heard; ++at) {
+    const auto& gap = at->second.value;
+    const auto end = span(gap.ended_at, s.now()) + uncounted;
+    if (end > age + (out ? std::max(slack, time_to_stop(s)) : slack)) break;
+    uncounted += gap.uncounted;
+    const auto begin = std::min(end + gap.length, longest_age);
+    if (begin < age) continue;
+    out = {begin, gap.is_estimated || (out && out->is_estimated)};
+    age = begin;
+  }
+  return out;
+}
+
+outages::span lacked_quorum_for(const state& s, outages::span time) {
+  outages::span longest{};
+  for (const auto& [key, gap] : s.all<quorum_gap_key>())
+    if (span(gap.value.ended_at, s.now()) < time) longest = std::max(longest, gap.value.length);
+  return longest;
+}
+
+std::optional<log_index> first_gap_within(const state& s, outages::span time) {
+  for (const auto& [key, gap] : s.all<quorum_gap_key>())
+    if (span(gap.value.ended_at, s.now()) < time) return key.entry;
+  return std::nullopt;
+}
+
+log_index last_word_of(const state& s, const node_name& node) {
+  const auto* m = s.find(member_key{node});
+  // Losing or fencing the node changes its record, and is no sign of life.
+  return is_trusted(m->value) ? m->version : log_index{m->value.session.value};
+}
+
+outages::span time_to_stop(const state& s) {
+  return 3 * std::chrono::ceil<outages::span>(s.config().value.tolerate);
+}
+
+std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node) {
+  if (s.all<absence_key>().empty()) return std::nullopt;
+  const auto heard = last_word_of(s, node);
   const auto& voters = s.constitution().voters;
   std::vector<outages::absence> absent;
   for (const auto& each : voters)
     if (const auto* found = s.find(absence_key{each.node}); found != nullptr && found->version > heard)
       absent.push_back(found->value);
-  const auto long_enough = 3 * std::chrono::ceil<outages::span>(s.config().value.tolerate);
+  const auto long_enough = time_to_stop(s);
   std::ranges::sort(absent, std::greater{}, &outages::absence::to);
   for (const auto& last : absent) {
     const auto together = std::ranges::count_if(
@@ -39,17 +105,6 @@ static std::optional<outages::absence> gap_after(const state& s, log_index heard
     if (2 * static_cast<std::size_t>(together) > voters.size()) return outages::absence{{}, last.from, last.to};
   }
   return std::nullopt;
-}
-
-std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node) {
-  if (s.all<absence_key>().empty()) return std::nullopt;
-  const auto* m = s.find(member_key{node});
-  // Losing or fencing the node changes its record, and is no sign of life.
-  return gap_after(s, is_trusted(m->value) ? m->version : log_index{m->value.session.value});
-}
-
-std::optional<outages::absence> latest_quorum_gap(const state& s) {
-  return gap_after(s, {});
 }
 
 bool is_recent(const state& s, const outages::absence& gap) {

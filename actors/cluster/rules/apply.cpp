@@ -8,6 +8,7 @@
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/notices.hpp"
 #include "actors/cluster/outages/outages.hpp"
+#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/rules/growth.hpp"
 #include "actors/cluster/rules/lease_coverage.hpp"

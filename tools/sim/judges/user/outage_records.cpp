@@ -3,6 +3,7 @@
 // A gap lasts from the end of a service's last instance until the cluster has started or promoted one again. When the
 // log knows that instance, the resource's recorded downtime must have grown by the length of the gap. A record may be
 // longer, because it begins at the last sign of health and ends with the health check.
+#include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -17,6 +18,8 @@ namespace outage_judge {
 
 using namespace std::chrono_literals;
 
+constexpr duration clocks_compared_every = 1min; // by the leader, at the least
+
 // Clocks drift, and a date is corrected only when it is off by a second.
 duration precision(duration gap) {
   return 1500ms + gap / 20;
@@ -27,40 +30,36 @@ bool is_confirmed(const cluster::holder& h, const service& s) {
   return up != nullptr && up->healthy && !up->unready && !h.open && (!s.promoted || h.role == config::role::promoted);
 }
 
+bool has_failed(const cluster::holder& h) {
+  if (const auto* up = std::get_if<cluster::running>(&h.now)) return !up->healthy;
+  return std::holds_alternative<cluster::failed>(h.now) || std::holds_alternative<cluster::stop_failed>(h.now);
+}
+
 class outage_observer final : public user_judge {
 public:
   using user_judge::user_judge;
 
   void see(const truth_event& e) override {
-    if (e.kind == truth_kind::daemon_down || e.kind == truth_kind::paused)
-      for (auto& [name, w] : watched_)
-        if (w.open && (w.open->node == name_of(e.machine) || e.kind == truth_kind::paused)) w.open->lost_witness = true;
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
-    const bool runs = really_runs(w.what);
-    if (!runs && !w.open) w.open = {e.at, name_of(e.machine), e.cause, total_of(e.slice)};
-    if (!w.open) return;
-    if (!runs && w.open->ended)
-      watched_.erase(found); // two gaps have become one record
-    else if (e.cause == truth_cause::system_start)
-      watched_.erase(found); // no monitor need have seen the gap
-    else if (runs && !w.open->ended)
-      w.open->ended = e.at;
+    const bool was_down = !w.gaps.empty() && !w.gaps.back().ended;
+    if (really_runs(w.what) != was_down) return;
+    if (was_down) return void(w.gaps.back().ended = e.at);
+    if (w.gaps.empty()) w.total_before = total_of(e.slice);
+    w.gaps.push_back({e.at, name_of(e.machine), e.cause, is_migrating(e.slice)});
   }
 
   void each_second(instant at) override {
     if (!has(world_.log().level(), feature::outages)) return;
     std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
-    const bool has_quorum = world_.quorum().exists() && !world_.quorum().is_half();
-    for (auto& [name, w] : watched_)
-      if (w.open && !has_quorum) w.open->without_quorum += 1s;
     for (const auto& s : services_of(world_.config())) {
       if (!counts(s) || !is_known_to_serve(s)) continue;
       if (is_recorded_as_down(s.resource))
         report(at, "I16", fmt::format("{} serves, and its outage was never closed", s.name()));
       auto& w = watched_.try_emplace(s.resource, watch{s}).first->second;
-      if (w.open && w.open->ended) judge(at, s, *std::exchange(w.open, std::nullopt));
+      if (!w.gaps.empty() && w.gaps.back().ended && !awaits_probe(s))
+        judge(at, s, std::exchange(w.gaps, {}), w.total_before);
     }
   }
 
@@ -69,37 +68,59 @@ private:
     instant began;
     node_name node;
     truth_cause cause{};
-    duration total_before{};
+    bool in_migration = false; // the simulated instance is on neither node for a while
     std::optional<instant> ended{};
-    duration without_quorum{};
-    bool has_witness = false;  // its node has probed it since
-    bool lost_witness = false; // that daemon has ended or was paused, or clocks disagree
+    std::optional<instant> migration_ended{};
+    bool was_noticed = false; // the log has a failed monitor
   };
   struct watch { // of a service that has served since it became wanted
     service what;
-    std::optional<gap> open{};
+    std::vector<gap> gaps{}; // since the log last knew that it serves
+    duration total_before{};
   };
 
-  void note_witnesses(const command::command& c, const cluster::state& after) {
-    const auto* clocks = after.find(cluster::calendars_key{});
-    const auto* report = std::get_if<command::report>(&c.what);
-    for (auto& [name, w] : watched_) {
-      if (!w.open) continue;
-      if (clocks != nullptr && !clocks->value.off.empty()) w.open->lost_witness = true;
-      if (report == nullptr || report->node != w.open->node || w.open->ended) continue;
-      for (const auto& item : report->items)
-        if (const auto* p = std::get_if<command::probed>(&item); p != nullptr && p->resource.text == name)
-          w.open->has_witness = true;
+  void note_failed_monitors(const command::report& report) {
+    for (const auto& item : report.items) {
+      const auto* monitor = std::get_if<command::monitored>(&item);
+      const auto found =
+          monitor != nullptr && !monitor->healthy ? watched_.find(monitor->resource.text) : watched_.end();
+      if (found == watched_.end() || found->second.gaps.empty()) continue;
+      if (auto& last = found->second.gaps.back(); last.node == report.node && !last.ended) last.was_noticed = true;
     }
+  }
+
+  [[nodiscard]] bool is_migrating(const std::string& resource) const {
+    return std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
+      return h.first.resource.text == resource && cluster::arrives(h.second.value);
+    });
+  }
+
+  void note_ended_migrations(instant at) {
+    for (auto& [name, w] : watched_) {
+      auto* last = w.gaps.empty() ? nullptr : &w.gaps.back();
+      if (last != nullptr && last->in_migration && !last->migration_ended &&
+          (!is_migrating(name) || is_recorded_as_down(name)))
+        last->migration_ended = at;
+    }
+  }
+
+  // The log still has an instance that is gone, and its node can yet report when it ended.
+  [[nodiscard]] bool awaits_probe(const service& s) const {
+    return std::ranges::any_of(world_.log().all<cluster::holder_key>(), [&](const auto& h) {
+      const auto& node = h.first.node;
+      return h.first.resource.text == s.resource && is_confirmed(h.second.value, s) &&
+             world_.log().template is<cluster::joined>(node) && world_.find(s.resource, node) == nullptr;
+    });
   }
 
   void fact(instant at, const command::command& c, const cluster::state& after) override {
     records_ = after.all<cluster::availability_key>();
-    note_witnesses(c, after);
+    if (const auto* report = std::get_if<command::report>(&c.what)) note_failed_monitors(*report);
+    note_ended_migrations(at);
+    if (const auto* clocks = after.find(cluster::calendars_key{}); clocks != nullptr && !clocks->value.off.empty())
+      clocks_disagreed_at_ = at;
     if (c.from.by.user || configured_since() == at) // a request may be withdrawn within the second
       std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
-    if (const auto* act = std::get_if<command::act>(&c.what); act != nullptr && act->migrate_to)
-      watched_.erase(act->at.resource.text);
     std::map<std::uint64_t, std::uint32_t> down;
     for (const auto& [key, r] : records_) down[r.value.outage] += r.value.is == outages::service_state::down ? 1U : 0U;
     for (const auto& [key, o] : after.all<cluster::outage_key>())
@@ -126,7 +147,7 @@ private:
     const auto boot = world_.log().find(cluster::member_key{node})->boot;
     const auto is_well = [&](const std::string& other) {
       const auto* h = world_.log().find(cluster::holder_key{resource_name{other}, 0, node, boot});
-      return !is_clone(c, other) || (h != nullptr && is_confirmed(*h, {other}));
+      return !is_clone(c, other) || (h != nullptr && !has_failed(*h));
     };
     return std::ranges::all_of(c.colocations, [&](const config::colocation& k) {
       return !k.weight.must() || std::ranges::count(members_of(c, k.what), s.resource) == 0 ||
@@ -156,29 +177,41 @@ private:
     return r != nullptr ? r->planned.downtime + r->unplanned.downtime : outages::span{};
   }
 
-  void judge(instant at, const service& s, const gap& g) {
-    const auto& health = world_.health();
-    // Dates cannot bridge a time without quorum if the clocks jump.
-    const bool was_disturbed = !health.machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
-    if (was_disturbed && health.had<faults::calendar_jump>(instant{})) return;
+  // The cluster knows only what its monitors see. They may miss a failure until they are due, and a live migration
+  // is no outage until it has failed.
+  [[nodiscard]] duration unseen_part(const service& s, const gap& g) const {
+    if (g.in_migration) return std::min(g.migration_ended.value_or(*g.ended), *g.ended) - g.began;
+    const bool is_silent =
+        g.cause == truth_cause::crash || g.cause == truth_cause::by_hand || g.cause == truth_cause::by_itself;
+    const bool was_disturbed = !world_.health().machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
+    if (!is_silent || (g.was_noticed && !was_disturbed)) return {};
     const auto length = *g.ended - g.began;
-    auto allowed = precision(length);
-    // The manual's limit: without quorum, only the resource's own daemon knows when the outage began.
-    const bool is_witnessed =
-        g.has_witness && !g.lost_witness && g.cause != truth_cause::power_off && g.cause != truth_cause::gate_closed;
-    if (!is_witnessed) allowed += g.without_quorum;
-    if (g.cause == truth_cause::crash || g.cause == truth_cause::by_hand || g.cause == truth_cause::by_itself) {
-      // If the node is lost before a monitor has failed, the outage begins at the last contact.
-      const auto unnoticed = time_to_notice(*world_.log().resource(s.resource));
-      if (!unnoticed || is_left_alone(world_, s.resource)) return;
-      if (was_disturbed) allowed += *unnoticed;
+    return std::min(length, time_to_notice(*world_.log().resource(s.resource)).value_or(length));
+  }
+
+  // Only dates can bridge the time in which a daemon did not run.
+  [[nodiscard]] bool depends_on_wrong_clock(instant since) const {
+    const auto& health = world_.health();
+    const bool is_wrong =
+        clocks_disagreed_at_ >= since || health.had<faults::calendar_jump>(since - clocks_compared_every);
+    const auto was_restarted = [&](const auto& n) { return health.daemon_started(n.name, since); };
+    return is_wrong && (health.had<faults::pause>(since) || std::ranges::any_of(world_.config().nodes, was_restarted));
+  }
+
+  void judge(instant at, const service& s, const std::vector<gap>& gaps, duration total_before) {
+    const auto began = gaps.front().began;
+    if (depends_on_wrong_clock(began)) return;
+    duration length{}, allowed{};
+    for (const auto& g : gaps) {
+      length += *g.ended - g.began;
+      allowed += unseen_part(s, g);
     }
     count_case();
-    const auto recorded = total_of(s.resource) - g.total_before;
-    if (recorded + allowed >= length) return;
+    const auto recorded = total_of(s.resource) - total_before;
+    if (recorded + allowed + precision(length) >= length) return;
     report(at, "I16",
            fmt::format("{} was down for {:.1f} s from {:.1f} s on, and {}", s.name(), seconds_of(length),
-                       seconds_of(g.began.time_since_epoch()),
+                       seconds_of(began.time_since_epoch()),
                        recorded == duration{} ? "no outage is recorded"
                                               : fmt::format("only {:.1f} s are recorded", seconds_of(recorded))));
   }
@@ -186,6 +219,7 @@ private:
   static double seconds_of(duration d) { return std::chrono::duration<double>(d).count(); }
 
   std::map<std::string, watch> watched_;
+  instant clocks_disagreed_at_{};
   cluster::table<cluster::availability_key> records_;
 };
 
