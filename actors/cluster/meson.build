@@ -87,6 +87,7 @@ kernel_sources += files(
   'rules/rules_storage.cpp',
   'storage_access.cpp',
   'fence_conflicts.cpp',
+  'plug_proof.cpp',
   'plug_trust.cpp',
   'power_cycle.cpp',
   'record_text.cpp',

@@ -1,3 +1,4 @@
+#include "actors/cluster/plug_proof.hpp"
 #include "actors/cluster/plug_trust.hpp"
 
 #include <doctest/doctest.h>
@@ -19,6 +20,20 @@ TEST_CASE("plug identity: the hashed text is stable, because the log stores the 
   CHECK(plug_identity(d, n1) == hash_of("fence_apc\npdu\n23\nplug=1\nplug=2"));
   d.plugs[n1] = "";
   CHECK(plug_identity(d, n1) == hash_of("fence_apc\npdu\n23\nplug=n1"));
+}
+
+TEST_CASE("level identity: the hashed text is stable, because the log stores the hash") {
+  config::node n1;
+  n1.name = node_name{"n1"};
+  config::fence_device d;
+  d.name = device_name{"pdu"};
+  d.agent = "fence_apc";
+  d.targets = {n1.name};
+  d.plugs[n1.name] = "3";
+  d.params = {{"ip", "pdu-a"}};
+  const auto text = std::string(n1.key.bytes.size(), '\0') + "\n\npdu\nfence_apc\n3\nip=pdu-a";
+  CHECK(level_identity(std::vector{d}, n1, 1) == (hash_of(text) | 1U));
+  CHECK(level_identity(std::vector{d}, n1, 2) == 0);
 }
 
 } // namespace troupe::cluster::plug_identity_test

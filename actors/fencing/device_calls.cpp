@@ -133,6 +133,7 @@ void device_work::end_job(instant now, job_over how, outputs& out) {
   }
   if (how.reached && at.off_since) how.off_took = now - *at.off_since;
   how.usual_reading = at.usual_reading;
+  how.only_read = how.what.what == aim::off && how.called && !at.off_since;
   out.push_back(how);
   if (how.reached || !at.withdrawn) learn_health(now, how, out);
   if (how.reached)

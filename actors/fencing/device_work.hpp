@@ -77,6 +77,7 @@ struct job_over {
   bool opposite_state = false; // the device works, and reports the opposite of the state to confirm
   bool was_off = false;        // with `read_first`: the plug was off before
   duration usual_reading{};    // of a survey: how long the device needed for it before; 0: unknown
+  bool only_read = false;      // an `off` job has ended before its first `off` call
   bool operator==(const job_over&) const = default;
 };
 

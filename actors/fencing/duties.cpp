@@ -2,6 +2,7 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_proof.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -24,6 +25,7 @@ duties::outputs duties::session_is(session_id session) {
 
 void duties::configure(const config::cluster& c) {
   devices_ = c.devices;
+  nodes_ = c.nodes;
   tolerate_ = c.tolerate;
   executors_.clear();
   for (const auto& node : c.nodes)
@@ -36,6 +38,8 @@ duties::outputs duties::whole(const cluster::state& s, bool more) {
   plugs_.clear();
   for (const auto& [key, found] : s.all<cluster::plug_key>()) plugs_[key] = found.value;
   voters_ = s.constitution().voters;
+  feature_level_ = s.constitution().level;
+  followed_from_ = s.index();
   members_.clear();
   attempts_.clear();
   for (const auto& [key, found] : s.all<cluster::member_key>()) members_[key.node] = found.value;
@@ -62,6 +66,7 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
       keep(plugs_, p->key, p->now ? std::optional(p->now->value) : std::nullopt);
       if (p->now && p->now->value.distrust) off_.erase(p->key.target);
     } else if (const auto* h = std::get_if<cluster::row_change<cluster::charter_key>>(&one)) {
+      if (h->now) feature_level_ = h->now->value.level;
       if (!h->now || h->now->value.voters == voters_) continue;
       voters_ = h->now->value.voters;
       concerns_us = true;
@@ -88,6 +93,7 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
   }
   if (how.what.survey) {
     if (auto open = surveys_.find(how.what.target); open != surveys_.end()) open->second.readings.over(device, how);
+    declare_loss(device, how.what.target, out);
     take_readings(how.what.target, out);
     return out;
   }
@@ -100,6 +106,7 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
   p.proves = p.proves && how.proves;
   p.note = how.note;
   if (how.what.what == aim::off) {
+    d.may_have_sent_off = d.may_have_sent_off || (how.called && !how.only_read);
     p.tried = how.called;
     p.off = how.reached;
     p.was_off = how.was_off;
@@ -111,6 +118,7 @@ duties::outputs duties::over(const device_name& device, const job_over& said) {
   bool failed = !how.reached && how.proves && (d.at == phase::off || d.at == phase::confirming);
   if (failed && !d.closed && !d.given_up) give_up(id, d, out);
   if (!busy(d)) all_over(id, d, out);
+  forget_closed(out);
   return out;
 }
 
@@ -130,6 +138,13 @@ bool duties::may_have_switched(const device_name& device, const node_name& targe
   auto record = plugs_.find({target, device});
   return (attempt != attempts_.end() && attempt->second.value.ended == cluster::attempt::end::open) ||
          (record != plugs_.end() && record->second.power_on);
+}
+
+std::map<std::uint32_t, std::uint64_t> duties::proven_levels(const node_name& target) const {
+  return cluster::proven_levels(devices_, target, [this](const cluster::plug_key& key) {
+    const auto record = plugs_.find(key);
+    return record != plugs_.end() ? &record->second : nullptr;
+  });
 }
 
 std::string duties::distrust_text(const node_name& target) {
@@ -192,7 +207,7 @@ void duties::reconsider(outputs& out) {
     if (needless(d) && !d.closed && d.at == phase::reading) fail(id, d, "the node has rejoined", out);
     if (needless(d)) shut_outs_.give_up(id, "the node has rejoined", out);
   }
-  std::erase_if(duties_, [](const auto& each) { return each.second.closed && !busy(each.second); });
+  forget_closed(out);
   end_surveys(out);
   if (more_) return;
   power_on_failed_routes(out);
@@ -227,6 +242,10 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
   d.target = target;
   d.of = a;
   d.asked_for = row.origin.why != reason::fence_unclean;
+  d.is_test = row.origin.why == reason::operator_request && is_here(target);
+  d.may_have_sent_off = a.id <= followed_from_ || (off_.contains(target) && off_.at(target) == a.boot);
+  if (const auto node = std::ranges::find(nodes_, target, &config::node::name); d.is_test && node != nodes_.end())
+    d.level_identity = cluster::level_identity(devices_, *node, a.level);
   for (const auto& device : devices_) {
     if (!std::binary_search(device.targets.begin(), device.targets.end(), target)) continue;
     if (!config::shuts_out(device) && device.level == a.level) {
@@ -247,7 +266,8 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
     for (auto& [name, p] : kept.parts) p.tried = true; // and may have to come on again
     return is_here(target) ? listen(a.id, kept, out) : prove(a.id, kept, out);
   }
-  routes_to(target) > 1 ? read_power(a.id, kept, out) : power_off(a.id, kept, out);
+  const bool reads_first = routes_to(target) > 1 || (kept.is_test && has(feature_level_, feature::attempts_without_off));
+  reads_first ? read_power(a.id, kept, out) : power_off(a.id, kept, out);
 }
 
 // The log records the level of the attempt, and that level is powered on again. So the leader has to move on to the
@@ -268,6 +288,22 @@ void duties::close(log_index id, duty& d, outputs& out) {
   d.closed = true;
   shut_outs_.closed(id, out);
   if (d.at == phase::off || d.at == phase::confirming) give_up(id, d, out);
+}
+
+// Whoever else has closed an attempt had to assume an `off`, and has closed the target's gate for it.
+void duties::forget_closed(outputs& out) {
+  std::erase_if(duties_, [&](const auto& each) {
+    const auto& [id, d] = each;
+    if (!d.closed || busy(d)) return false;
+    const auto last = attempts_.find(d.target);
+    const auto target = members_.find(d.target);
+    if (d.may_have_sent_off || d.parts.empty() || last == attempts_.end() || target == members_.end()) return true;
+    const auto& a = last->second.value;
+    if (a.id == id && a.gate_without_off != stamp{} && target->second.acts_from > a.gate_without_off)
+      out.emplace_back(
+          say{spoken(id, command::plug_report{d.parts.begin()->first, d.target, command::plug_event::no_off_sent, id})});
+    return true;
+  });
 }
 
 } // namespace troupe::fencing

@@ -7,8 +7,9 @@
 //   read the power  ->  off and read back, all devices  ->  still off, all, if there are several
 //   ->  the target is silent  ->  proof  ->  on again, where wanted
 //
-// The first reading (level_survey.hpp) is made only if there is another route to the target (routes.hpp). If a device
-// does not answer it, the attempt fails without an `off`, and the leader chooses the next route.
+// The first reading (level_survey.hpp) is made only if there is another route to the target (routes.hpp), or if an
+// operator fences an online node. If a device does not answer it, the attempt fails without an `off`, and the leader
+// chooses the next route. The log is told that no `off` was sent, also if others have closed the attempt.
 //
 // A target that still answers is not off, whatever the devices say: the attempt fails, and its plugs are reported as
 // wrong. A level with such a plug is not called again, unless the attempt is a test of it (cluster/plug_trust.hpp).
@@ -62,8 +63,9 @@ public:
   outputs whole(const cluster::state& s, bool more);
   outputs changed(const cluster::delta& d, bool more);
   outputs over(const device_name& device, const job_over& how);
-  // The node may be lost soon. Its power is read now, so that the attempt need not wait for that.
-  outputs suspected(const node_name& target);
+  // The node may be lost soon. Its power is read now, so that the attempt need not wait for that. With `may_declare`,
+  // its proven plugs are read at each call, and it is said to be lost if those of one level are all off.
+  outputs suspected(const node_name& target, bool may_declare = false);
   outputs answers_again(const node_name& target);
   outputs fell_silent(const device_name& device, const job_silent& silent);
   outputs listened(log_index attempt, silence result);
@@ -97,6 +99,9 @@ public:
   [[nodiscard]] std::optional<log_index> online_boot(const node_name& target) const;
   // Fencing may have switched the plug off, and has not switched it on yet.
   [[nodiscard]] bool may_have_switched(const device_name& device, const node_name& target) const;
+  [[nodiscard]] std::map<std::uint32_t, std::uint64_t> proven_levels(const node_name& target) const;
+  [[nodiscard]] const std::vector<voter>& voters() const { return voters_; }
+  [[nodiscard]] const std::set<node_name>& executors() const { return executors_; }
   [[nodiscard]] static std::string distrust_text(const node_name& target);
 
 private:
@@ -127,6 +132,9 @@ private:
     node_name target;
     cluster::attempt of;
     bool asked_for = false; // by an operator, or for a failed stop: also if the target is here
+    bool is_test = false;   // an operator has asked for it while the target was online
+    bool may_have_sent_off = false;
+    std::uint64_t level_identity = 0; // of a test
     phase at = phase::off;
     bool closed = false; // the state says so
     bool given_up = false;
@@ -139,6 +147,7 @@ private:
     session_id session; // of the target
     level_survey readings{};
     bool before_attempt = false;
+    std::map<std::uint32_t, std::uint64_t> proven{}; // the levels that can declare a loss, as their readings began
   };
   struct failed_off { // the device may still have cut the power
     log_index attempt, boot;
@@ -152,6 +161,7 @@ private:
   [[nodiscard]] std::size_t routes_to(const node_name& target) const;
   void read_power(log_index id, duty& d, outputs& out);
   void take_readings(const node_name& target, outputs& out);
+  void declare_loss(const device_name& device, const node_name& target, outputs& out);
   void end_surveys(outputs& out);
   void power_off(log_index id, duty& d, outputs& out);
   [[nodiscard]] std::string proved_at_other_level(const duty& d) const; // why this level has no proof, or empty
@@ -162,12 +172,13 @@ private:
   void take_back(log_index id, duty& d, outputs& out);
   void begin(const node_name& target, const cluster::entry<cluster::attempt>& row, outputs& out);
   void close(log_index id, duty& d, outputs& out);
+  void forget_closed(outputs& out);
   void give_up(log_index id, duty& d, outputs& out);
   void order_all(log_index id, duty& d, aim what, outputs& out);
   void all_over(log_index id, duty& d, outputs& out);
   void listen(log_index id, duty& d, outputs& out);
   void report_wrong_plugs(log_index id, duty& d, outputs& out);
-  void prove(log_index id, duty& d, outputs& out);
+  void prove(log_index id, duty& d, outputs& out, bool saw_power_go = false);
   void fail(log_index id, duty& d, const std::string& why, outputs& out);
   void restore(log_index id, duty& d, outputs& out);
   [[nodiscard]] command::command spoken(log_index id, command::body what) const;
@@ -175,7 +186,7 @@ private:
   [[nodiscard]] static std::string names_of(const duty& d); // of its devices that prove something
   [[nodiscard]] static std::size_t proving(const duty& d);  // how many these are
   [[nodiscard]] std::string distrusted_plugs(const duty& d) const; // why the attempt cannot prove anything, or empty
-  [[nodiscard]] job off_job(log_index id, const duty& d, const part& p) const;
+  [[nodiscard]] job off_job(log_index id, const duty& d, const device_name& device) const;
   [[nodiscard]] bool needless(const duty& d) const;
   [[nodiscard]] bool is_here(const node_name& target) const;
   [[nodiscard]] bool still_open(log_index id, const duty& d) const;
@@ -187,6 +198,9 @@ private:
   session_id session_; // 0: not yet known
   bool more_ = false;
   std::vector<config::fence_device> devices_;
+  std::vector<config::node> nodes_;
+  std::uint32_t feature_level_ = 0;
+  log_index followed_from_{}; // an earlier actor of this session may have worked on the attempts up to here
   std::set<node_name> executors_; // by the configuration
   duration tolerate_{};
   std::map<cluster::plug_key, cluster::plug_record> plugs_;

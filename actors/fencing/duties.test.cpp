@@ -53,7 +53,8 @@ struct scene {
         if (target_is) see(mine.listened(l->attempt, *target_is));
       } else if (const auto* c = std::get_if<duties::say>(&each)) {
         if (const auto* plug = std::get_if<command::plug_report>(&c->what.what)) {
-          said += plug->event == command::plug_event::reads_off ? "READS_OFF " : "SURVIVED ";
+          using enum command::plug_event;
+          said += plug->event == no_off_sent ? "NO_OFF " : plug->event == reads_off ? "READS_OFF " : "SURVIVED ";
           reports.push_back(*plug);
           continue;
         }
@@ -284,7 +285,7 @@ TEST_CASE("closed by its target's new boot: no further call; what may go off lat
   d.follow();
   d.told();
   d.over("ipmi", aim::off, false, false);
-  CHECK(d.told().empty());
+  CHECK(d.told() == "NO_OFF ");
   CHECK(d.mine.open() == 0);
 }
 

@@ -1,5 +1,6 @@
 // What is done about one attempt, step by step.
 #include "actors/fencing/duties.hpp"
+#include "actors/fencing/last_resort.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/console/console.hpp"
 #include "messages/types/assert.hpp"
@@ -32,17 +33,17 @@ std::size_t duties::proving(const duty& d) {
 
 // An online target is read first, to tell an unused outlet from that of another machine. A lost one gets time to rejoin
 // once every level has failed.
-job duties::off_job(log_index id, const duty& d, const part& p) const {
+job duties::off_job(log_index id, const duty& d, const device_name& device) const {
   job off{id, aim::off, d.target};
-  off.single_try = d.of.failures + 1 < routes_to(d.target);
-  off.just_read = p.just_read;
+  if (d.of.failures + 1 < routes_to(d.target)) off = before_next_route(off, devices_, device);
+  off.just_read = d.parts.at(device).just_read;
   if (d.asked_for) {
     off.read_first = is_here(d.target);
     return off;
   }
   std::set<std::uint32_t> levels;
-  for (const auto& device : devices_)
-    if (config::switches_power_of(device, d.target)) levels.insert(device.level);
+  for (const auto& each : devices_)
+    if (config::switches_power_of(each, d.target)) levels.insert(each.level);
   off.read_first = d.of.failures >= levels.size();
   off.rejoin_wait = std::min(2 * tolerate_, longest_rejoin_wait);
   return off;
@@ -64,7 +65,7 @@ void duties::order_all(log_index id, duty& d, aim what, outputs& out) {
     p.reached = false;
     // No failover waits for the reading after a withdrawn `off` either.
     job other{.attempt = id, .what = what, .target = d.target, .yields = what == aim::on || d.at == phase::looking};
-    out.push_back(order{name, what == aim::off ? off_job(id, d, p) : other});
+    out.push_back(order{name, what == aim::off ? off_job(id, d, name) : other});
   }
 }
 
@@ -98,7 +99,6 @@ void duties::all_over(log_index id, duty& d, outputs& out) {
       fail(id, d, why, out);
     }
   }
-  if (d.closed && !busy(d)) duties_.erase(id);
 }
 
 void duties::listen(log_index id, duty& d, outputs& out) {
@@ -106,7 +106,8 @@ void duties::listen(log_index id, duty& d, outputs& out) {
   d.at = phase::listening;
   duration longest{};
   for (const auto& [name, p] : d.parts) longest = std::max(longest, p.off_took);
-  out.push_back(orders::listen{id, d.target, longest});
+  const bool plugs_proven = !is_here(d.target) && proven_levels(d.target).contains(d.of.level);
+  out.push_back(orders::listen{id, d.target, longest, plugs_proven});
 }
 
 duties::outputs duties::listened(log_index attempt, silence result) {
@@ -133,12 +134,12 @@ duties::outputs duties::listened(log_index attempt, silence result) {
     was_off_at(d.target, d.of.level, {});
   }
   if (why.empty() && !landed_late)
-    prove(attempt, d, out); // also if it is closed: the kernel may still need the proof for an earlier boot
+    prove(attempt, d, out, saw_power_go); // also if it is closed: the kernel may still need the proof for an earlier boot
   else if (d.closed || landed_late)
     restore(attempt, d, out);
   else
     fail(attempt, d, why, out);
-  if (d.closed && !busy(d)) duties_.erase(found);
+  forget_closed(out);
   return out;
 }
 
@@ -155,21 +156,28 @@ void duties::report_wrong_plugs(log_index id, duty& d, outputs& out) {
   }
 }
 
-void duties::prove(log_index id, duty& d, outputs& out) {
+void duties::prove(log_index id, duty& d, outputs& out, bool saw_power_go) {
   TROUPE_ASSERT(distrusted_plugs(d).empty(), "a wrong plug never confirms fencing");
   auto by = names_of(d);
-  out.push_back(
-      say{spoken(id, command::fence_proof{d.target, d.of.boot, config::proof_kind::power, id,
-                                          console::cut(by + " confirmed power off", command::max_note)})});
+  command::fence_proof proof{d.target, d.of.boot, config::proof_kind::power, id,
+                             console::cut(by + " confirmed power off", command::max_note)};
+  const bool switched_all = std::ranges::all_of(d.parts, [](const auto& each) { return each.second.off; });
+  if (saw_power_go && switched_all && has(feature_level_, feature::early_power_readings))
+    proof.tested_plugs = d.level_identity;
+  out.push_back(say{spoken(id, std::move(proof))});
   restore(id, d, out);
 }
 
 void duties::fail(log_index id, duty& d, const std::string& why, outputs& out) {
+  TROUPE_ASSERT(d.at != phase::off || !busy(d), "an attempt fails only when its `off` calls have ended");
   d.at = phase::settled;
-  if (d.shutters.empty() || needless(d))
-    out.push_back(say{spoken(id, command::fence_failed{d.target, id, console::cut(why, command::max_note)})});
-  else
+  if (d.shutters.empty() || needless(d)) {
+    const bool sent_no_off = !d.may_have_sent_off && has(feature_level_, feature::attempts_without_off);
+    out.push_back(say{spoken(id, command::fence_failed{d.target, id, console::cut(why, command::max_note), sent_no_off})});
+  } else {
+    d.may_have_sent_off = true;
     shut_outs_.begin({id, d.target, d.of.boot, std::move(d.shutters), why}, out);
+  }
   // What is known to be off is not left so: it may be half of a node's power. And what may have gone off, if the
   // target is here again. Else the next attempt decides: an `on` now would only get into its way.
   bool back = needless(d);

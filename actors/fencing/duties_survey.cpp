@@ -1,5 +1,7 @@
 // The reading that precedes the `off` of an attempt. See duties.hpp.
 #include "actors/fencing/duties.hpp"
+#include "actors/fencing/last_resort.hpp"
+#include "messages/console/console.hpp"
 
 #include <algorithm>
 
@@ -12,15 +14,50 @@ static bool can_be_read(const config::fence_device& device, const node_name& tar
   return has_power_plugs(device) && std::ranges::binary_search(device.targets, target);
 }
 
-duties::outputs duties::suspected(const node_name& target) {
+duties::outputs duties::suspected(const node_name& target, bool may_declare) {
   outputs out;
-  if (!is_here(target) || surveys_.contains(target) || routes_to(target) < 2) return out;
-  auto& open = surveys_[target] = {.session = members_.at(target).session, .before_attempt = true};
+  if (!is_here(target)) return out;
+  auto proven = proven_levels(target);
+  if (!may_declare) proven.clear();
+  if (proven.empty() && (surveys_.contains(target) || routes_to(target) < 2)) return out;
+  auto& open = surveys_.try_emplace(target, survey{.session = members_.at(target).session, .before_attempt = true})
+                   .first->second;
+  const auto is_duty = [&](const auto& each) { return each.second.target == target && !each.second.closed; };
+  if (!open.before_attempt && (proven.empty() || std::ranges::any_of(duties_, is_duty))) return out;
+  if (!std::exchange(open.before_attempt, true)) open.readings.forget_answers();
+  open.proven = std::move(proven);
   const job reading{.attempt = log_index{first_early_job + ++early_surveys_}, .target = target};
-  for (const auto& device : devices_)
-    if (can_be_read(device, target) && distrust_of(device.name, target) == nullptr)
-      if (auto call = open.readings.read_ahead(device.name, reading)) out.emplace_back(std::move(*call));
+  for (const auto& device : devices_) {
+    if (!can_be_read(device, target) || distrust_of(device.name, target) != nullptr) continue;
+    auto call = open.proven.contains(device.level) ? open.readings.read_again(device.name, reading)
+                                                   : open.readings.read_ahead(device.name, reading);
+    if (call) out.emplace_back(std::move(*call));
+  }
   return out;
+}
+
+// This is no proof yet. The attempt that follows switches the plugs off, and reads them again.
+void duties::declare_loss(const device_name& device, const node_name& target, outputs& out) {
+  const auto open = surveys_.find(target);
+  const auto own = std::ranges::find(devices_, device, &config::fence_device::name);
+  if (open == surveys_.end() || !open->second.before_attempt || own == devices_.end() || !is_here(target)) return;
+  const auto proven = open->second.proven.find(own->level);
+  if (proven == open->second.proven.end()) return;
+  std::string names;
+  for (const auto& each : devices_) {
+    if (each.level != own->level || !can_be_read(each, target)) continue;
+    if (!open->second.readings.reads_off(each.name)) return;
+    names += (names.empty() ? "" : ", ") + each.name.text;
+  }
+  command::command c;
+  c.from.why = reason::node_silent;
+  c.from.by.node = self_;
+  c.what =
+      command::node_lost{.node = target,
+                         .session = open->second.session,
+                         .evidence = console::cut("no answer, and its power is off at " + names, command::max_note),
+                         .off_plugs = proven->second};
+  out.emplace_back(say{std::move(c)});
 }
 
 duties::outputs duties::answers_again(const node_name& target) {
@@ -51,7 +88,8 @@ void duties::read_power(log_index id, duty& d, outputs& out) {
     std::optional<order> call;
     if (auto own = d.parts.find(device.name); own != d.parts.end()) {
       waits = own->second.unread = true;
-      call = open.await(device.name, {.attempt = id, .target = d.target, .for_off = true, .single_try = true});
+      const job reading{.attempt = id, .target = d.target, .for_off = true};
+      call = open.await(device.name, before_next_route(reading, devices_, device.name));
     } else if (distrust_of(device.name, d.target) == nullptr) {
       call = open.read_ahead(device.name, {.attempt = id, .target = d.target});
     }
@@ -62,6 +100,7 @@ void duties::read_power(log_index id, duty& d, outputs& out) {
 
 duties::outputs duties::fell_silent(const device_name& device, const job_silent& silent) {
   outputs out;
+  if (precedes_last_resort(devices_, silent.what.target, device)) return out;
   if (auto open = surveys_.find(silent.what.target); open != surveys_.end())
     open->second.readings.fell_silent(device, silent);
   take_readings(silent.what.target, out);

@@ -3,9 +3,11 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/detector/messages.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/fencing/fencing_boot.hpp"
 #include "actors/fencing/fencing_plugs.hpp"
 #include "actors/fencing/fencing_split.hpp"
+#include "actors/fencing/fencing_suspects.hpp"
 #include "actors/fencing/slowest_off.hpp"
 #include "actors/history/describe.hpp"
 #include "agents/alert/call.hpp"
@@ -198,7 +200,7 @@ void heard(fencing_actor* self, const command::command& said, const outcome& ans
 
 void say_it(fencing_actor* self, command::command c) {
   auto& state = self->state;
-  if (auto* lost = std::get_if<command::node_lost>(&c.what))
+  if (auto* lost = std::get_if<command::node_lost>(&c.what); lost != nullptr && lost->off_plugs == 0)
     lost->silence = std::chrono::floor<std::chrono::milliseconds>(env::now_of(self) - state.silent_since);
   // No time-out: the desk follows the command to its outcome, through whatever happens to leaders.
   self->request(state.set.ledger, caf::infinite, cluster::submit{"fence/" + target_of(c).text, c})
@@ -213,6 +215,11 @@ void say_it(fencing_actor* self, command::command c) {
 
 void carry_out_one(fencing_actor* self, duties::say& s) {
   if (std::holds_alternative<command::plug_report>(s.what.what) && !self->state.records_plugs) return;
+  if (auto* failed = std::get_if<command::fence_failed>(&s.what.what);
+      failed != nullptr && self->state.env->planted(env::plant::deny_sent_off))
+    failed->sent_no_off = true;
+  if (const auto* lost = std::get_if<command::node_lost>(&s.what.what); lost != nullptr && lost->off_plugs != 0)
+    return if_still_silent(self, std::move(s.what), [self](command::command c) { say_it(self, std::move(c)); });
   say_it(self, std::move(s.what));
 }
 
@@ -376,27 +383,6 @@ void follow_plugs(fencing_actor* self, const cluster::delta& d) {
   }
 }
 
-// Only the leader does this, because it is the usual executor, and a device may allow only one session.
-void read_suspects(fencing_actor* self) {
-  auto& state = self->state;
-  for (const auto& node : state.suspects) {
-    if (!state.leads || env::now_of(self) < state.next_early_reading) return;
-    auto readings = state.core->suspected(node);
-    if (!readings.empty()) state.next_early_reading = env::now_of(self) + early_reading_pause;
-    carry_out(self, std::move(readings));
-  }
-}
-
-void follow_opinion(fencing_actor* self, const detector::opinion& o) {
-  auto& state = self->state;
-  if (o.is == gossip::standing::suspect || o.is == gossip::standing::faulty) {
-    state.suspects.insert(o.node);
-    read_suspects(self);
-  } else if (state.suspects.erase(o.node) > 0) {
-    carry_out(self, state.core->answers_again(o.node));
-  }
-}
-
 void follow(fencing_actor* self, const cluster::delta& d, bool more) {
   follow_plugs(self, d);
   for (const auto& one : d.changes)
@@ -432,6 +418,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
   state.core = std::make_unique<duties>(set.self, set.trusts_failures);
   state.entry = std::make_unique<admission>(set.self, set.asks_nobody);
   state.power_ons = std::make_unique<power_on_retries>(set.self);
+  state.suspects = suspect_readings(set.self);
   state.set = std::move(set);
   self->send(state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self), cluster::interest::nodes});
   look_for_agents(self);
@@ -448,7 +435,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       },
       [=](const cluster::state_changed& c) { follow(self, *c.what, c.more); },
       [=](const cluster::leader_is& l) {
-        self->state.leads = l.ours;
+        self->state.suspects.leader_is(l.leader, l.ours);
         read_suspects(self);
       },
       [=](const own_session& s) {
@@ -480,6 +467,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const device_error& e) { on_call_error(self, e); },
       [=](const device_silent& d) {
         if (self->state.set.waits_out_silence) return;
+        if (self->state.env->planted(env::plant::hurry_last_resort))
+          return carry_out(self, self->state.core->over(d.device, {d.what.what, false, true, d.what.note}));
         if (split_duties::is_ours(d.what.what))
           carry_out(self, self->state.split.fell_silent(env::now_of(self), d.device, d.what));
         else
@@ -520,6 +509,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       },
       [=](env::wake w) {
         if (self->state.silence_alarm.rang(w)) return on_silence_alarm(self);
+        if (self->state.suspect_alarm.rang(w)) return read_suspects(self);
         if (self->state.power_on_alarm.rang(w)) return on_power_on_alarm(self);
         if (self->state.split_alarm.rang(w)) return on_split_alarm(self);
         if (self->state.entry_alarm.rang(w)) return look_at_entry(self);

@@ -29,6 +29,7 @@
 #include "actors/fencing/power_readings.hpp"
 #include "actors/fencing/split_duties.hpp"
 #include "actors/fencing/supply_readings.hpp"
+#include "actors/fencing/suspect_readings.hpp"
 
 namespace troupe::fencing {
 
@@ -38,9 +39,6 @@ inline constexpr duration say_again = std::chrono::seconds{1}; // the desk was f
 inline constexpr duration check_spread = std::chrono::seconds{1};
 
 inline constexpr duration list_again = std::chrono::seconds{1}; // it could not be told which agents are at work
-
-// The leader reads the power of a suspected node ahead of its loss. False suspicions must not flood the devices.
-inline constexpr duration early_reading_pause = std::chrono::seconds{5};
 
 inline constexpr duration state_patience = std::chrono::seconds{5}; // for the ledger's copy of the state
 
@@ -103,9 +101,8 @@ struct fencing_state {
   std::map<device_name, bool> obeys;                   // our own sbd, by the device's last check
   std::set<std::pair<device_name, log_index>> doubted; // jobs that wait until it is known whether their target obeys
   bool joined = false;
-  bool leads = false;
-  std::set<node_name> suspects; // by this node's detector
-  instant next_early_reading{};
+  suspect_readings suspects;
+  env::alarm suspect_alarm;
   bool say_obeys = false; // the desk was full
   std::vector<command::command> unsaid; // the desk was full
   instant say_at{};

@@ -100,7 +100,9 @@ void weigh_supplies(fencing_actor* self, const cluster::state& s, const device_r
 } // namespace plug_watch
 
 void listen_after_off(fencing_actor* self, const orders::listen& asked) {
-  self->state.silence_checks.push_back({{asked.target, env::now_of(self), asked.off_took}, asked.attempt});
+  silence_check check{asked.target, env::now_of(self), asked.off_took};
+  if (asked.plugs_proven) check.shorten();
+  self->state.silence_checks.push_back({std::move(check), asked.attempt});
   plug_watch::ask_for_contacts(self);
 }
 

@@ -22,9 +22,14 @@ std::optional<orders::order> level_survey::await(const device_name& device, job 
 }
 
 std::optional<orders::order> level_survey::read_ahead(const device_name& device, job what) {
-  if (readings_.contains(device)) return std::nullopt;
+  return readings_.contains(device) ? std::nullopt : read_again(device, std::move(what));
+}
+
+std::optional<orders::order> level_survey::read_again(const device_name& device, job what) {
+  auto& r = readings_[device];
+  if (r.running) return std::nullopt;
   what.single_try = true;
-  return start(device, readings_[device], std::move(what));
+  return start(device, r, std::move(what));
 }
 
 void level_survey::over(const device_name& device, const job_over& how) {
@@ -50,6 +55,10 @@ void level_survey::stop_waiting(const std::string& note) {
 bool level_survey::has_answer(const device_name& device) const {
   const auto found = readings_.find(device);
   return found != readings_.end() && found->second.outcome && has_answered(*found->second.outcome);
+}
+
+bool level_survey::reads_off(const device_name& device) const {
+  return has_answer(device) && readings_.at(device).outcome->reached;
 }
 
 std::vector<level_survey::result> level_survey::take_results() {

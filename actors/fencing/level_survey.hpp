@@ -23,12 +23,15 @@ public:
   std::optional<orders::order> await(const device_name& device, job reading);
   // Of another level. Each device is read ahead only once.
   std::optional<orders::order> read_ahead(const device_name& device, job reading);
+  // Unless the last reading is still running.
+  std::optional<orders::order> read_again(const device_name& device, job reading);
 
   void over(const device_name& device, const job_over& how);
   void fell_silent(const device_name& device, const job_silent& silent);
   void stop_waiting(const std::string& note); // the awaited readings count as silent
   std::vector<result> take_results();
   [[nodiscard]] bool has_answer(const device_name& device) const;
+  [[nodiscard]] bool reads_off(const device_name& device) const;
 
   void forget_answers();                                           // an `off` or a pause follows, which outdates them
   [[nodiscard]] std::vector<orders::withdraw> withdrawals() const; // of the calls in progress

@@ -20,14 +20,18 @@ core_sources += files(
   'slowest_off.cpp',
   'power_readings.cpp',
   'supply_readings.cpp',
+  'suspect_readings.cpp',
 )
-actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_plugs.cpp', 'fencing_split.cpp')
+actor_sources += files('device.cpp', 'fencing.cpp', 'fencing_boot.cpp', 'fencing_plugs.cpp', 'fencing_split.cpp',
+                       'fencing_suspects.cpp')
 
 unit_tests += [['resource', files(
+  'attempts_without_off.test.cpp',
   'device_work.test.cpp',
   'duties.test.cpp',
   'obedience.test.cpp',
   'power_on_retries.test.cpp',
+  'proven_plugs.test.cpp',
   'silence_check.test.cpp',
   'split_duties.test.cpp',
   'storage.test.cpp',

@@ -29,6 +29,7 @@ struct listen { // whether the target still answers; then duties::listened()
   log_index attempt;
   node_name target;
   duration off_took{};
+  bool plugs_proven = false; // and the target is lost
 };
 using output = std::variant<order, withdraw, say, remark, listen>;
 

@@ -1,6 +1,7 @@
 #include "actors/fencing/routes.hpp"
 
 #include "actors/cluster/device_reach.hpp"
+#include "actors/fencing/last_resort.hpp"
 
 #include <algorithm>
 #include <map>
@@ -24,9 +25,18 @@ std::optional<route> next_route(std::span<const route_option> options, const std
     return std::tuple(o.doubtful_executor, !o.has_proof, o.known_to_fail, !has_session, failures[o.way.level],
                       o.way.level, o.busy);
   };
+  const auto must_wait = [&](const route_option& o) {
+    return o.last_resort && std::ranges::any_of(options, [&](const route_option& lower) {
+             return lower.way.level < o.way.level && !tried.contains(lower.way) &&
+                    failures[lower.way.level] < executors_before_last_resort &&
+                    std::pair(lower.doubtful_executor, !lower.has_proof) <=
+                        std::pair(o.doubtful_executor, !o.has_proof);
+           });
+  };
   const route_option* best = nullptr;
   for (const auto& option : options)
-    if (!tried.contains(option.way) && (best == nullptr || rank(option) < rank(*best))) best = &option;
+    if (!tried.contains(option.way) && !must_wait(option) && (best == nullptr || rank(option) < rank(*best)))
+      best = &option;
   return best != nullptr ? std::optional(best->way) : std::nullopt;
 }
 

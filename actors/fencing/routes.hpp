@@ -22,6 +22,7 @@ struct route_option {
   bool known_to_fail = false;
   bool busy = false;      // the executor is calling a device of the level for another target
   bool has_proof = false; // the executor has fenced the target in an even split, and only has to record that
+  bool last_resort = false;
 };
 
 // The executor has reported a fault of a device of the level, or a plug of the level is distrusted.
@@ -30,6 +31,7 @@ bool is_known_to_fail(const cluster::state& s, const route& way, const node_name
 // The best route that is not among `tried`, or nothing if a round is complete. In order of importance: a sound
 // executor, one that has a proof, no known fault, the present caller of a level that has failed, a level that has
 // failed less often in this round, a lower level, an idle executor. Ties go to the earlier option.
+// A last resort waits until each lower level has been tried from the equally good executors (last_resort.hpp).
 std::optional<route> next_route(std::span<const route_option> options, const std::set<route>& tried);
 
 } // namespace troupe::fencing

@@ -19,7 +19,8 @@ std::optional<silence> silence_check::look(std::span<const consensus::member_con
     ++silent_looks_;
   }
   // Without a quorum only the looks are counted, not the time: this node may have been paused.
-  if (leader_heard < heard + tolerate / 2 && silent_looks_ < looks_per_tolerate) return std::nullopt;
+  const auto needed = is_short_ && heard < cut_at_ ? shortest(tolerate) : tolerate / 2;
+  if (leader_heard < heard + needed && silent_looks_ < looks_per_tolerate) return std::nullopt;
   return heard + 2 * interval(tolerate) >= cut_at_ ? silence::fell_silent : silence::already_silent;
 }
 

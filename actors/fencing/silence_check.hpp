@@ -26,10 +26,14 @@ public:
     , read_at_(now)
     , one_answer_suffices_(one_answer_suffices) {}
 
+  // For a lost node whose plugs are proven. It has to miss only one heartbeat.
+  void shorten() { is_short_ = true; }
+
   // Call it at once, and then every interval() until it has a result.
   std::optional<silence> look(std::span<const consensus::member_contact> contacts, instant leader_heard,
                               duration tolerate);
   [[nodiscard]] static duration interval(duration tolerate) { return tolerate / looks_per_tolerate; }
+  [[nodiscard]] static duration shortest(duration tolerate) { return 3 * interval(tolerate) / 2; }
 
 private:
   static constexpr int looks_per_tolerate = 10; // one for each heartbeat
@@ -38,6 +42,7 @@ private:
   node_name target_;
   instant cut_at_, read_at_;
   bool one_answer_suffices_;
+  bool is_short_ = false;
   std::optional<instant> heard_;
   int late_answers_ = 0;
   int silent_looks_ = 0;

@@ -1,5 +1,6 @@
 #include "actors/fencing/split_duties.hpp"
 
+#include "actors/fencing/last_resort.hpp"
 #include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
@@ -119,7 +120,9 @@ void split_duties::take_level(instant now, work& w, outputs& out) {
   const bool was_readable = std::exchange(w.readable, false);
   std::vector<route_option> options;
   for (const auto& d : w.what.devices)
-    options.push_back({.way = {d.level}, .known_to_fail = w.what.failing_levels.contains(d.level)});
+    options.push_back({.way = {d.level},
+                       .known_to_fail = w.what.failing_levels.contains(d.level),
+                       .last_resort = is_last_resort(w.what.devices, w.what.target, d.level)});
   const auto next = next_route(options, w.tried);
   if (!next) return pause(now, w, was_readable, out);
   w.job = log_index{first_job.value + ++jobs_};
@@ -164,12 +167,13 @@ void split_duties::read_power(instant now, work& w, outputs& out) {
   w.since = now;
   w.shoots = false;
   w.read_early = false;
-  const job reading{.attempt = w.job, .target = w.what.target, .single_try = has_several_levels(w)};
+  const job reading{.attempt = w.job, .target = w.what.target};
   for (const auto& d : w.what.devices) {
     std::optional<duties::order> order;
     if (auto own = w.parts.find(d.name); own != w.parts.end() && own->second.proves) {
       own->second.outstanding = true;
-      order = w.survey.await(d.name, reading);
+      order =
+          w.survey.await(d.name, has_several_levels(w) ? before_next_route(reading, w.what.devices, d.name) : reading);
     } else if (d.level != w.level && has_power_plugs(d)) {
       order = w.survey.read_ahead(d.name, reading);
     }
@@ -201,6 +205,7 @@ void split_duties::record(part& p, const job_over& how) {
 // To keep the first turn, even a device that is usually slow gets only that long, if another level has answered.
 std::optional<instant> split_duties::falls_back_at(const work& w) const {
   if (w.at != phase::reading || round_.turn != 0 || round_.fallback == duration{} || is_retry()) return std::nullopt;
+  if (precedes_last_resort(w.what.devices, w.what.target, w.parts.begin()->first)) return std::nullopt;
   const auto has_answered = [&](const auto& d) { return d.level != w.level && w.survey.has_answer(d.name); };
   return std::ranges::any_of(w.what.devices, has_answered) ? std::optional(w.since + round_.fallback) : std::nullopt;
 }
@@ -210,12 +215,14 @@ split_duties::work* split_duties::work_on(const node_name& target) {
   return w == works_.end() ? nullptr : &*w;
 }
 
-// The only level is waited for, however long it takes. So is SBD, whose status waits for a pending message.
+// The only level is waited for, however long it takes. So are the levels before a last resort, and SBD, whose status
+// waits for a pending message.
 split_duties::outputs split_duties::fell_silent(instant now, const device_name& device, const job_silent& silent) {
   outputs out;
   auto* w = work_on(silent.what.target);
   const auto has_plugs = [&](const config::fence_device& d) { return d.name == device && has_power_plugs(d); };
   if (w == nullptr || !has_several_levels(*w) || std::ranges::none_of(w->what.devices, has_plugs)) return out;
+  if (precedes_last_resort(w->what.devices, silent.what.target, device)) return out;
   w->survey.fell_silent(device, silent);
   take_readings(now, *w, out);
   return out;
@@ -319,8 +326,12 @@ instant split_duties::may_shoot(const work& w) const {
   if (w.held_until && takes_turns(w)) return std::max(from, *w.held_until);
   if (is_retry() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
   if (round_.turn == 0) return from;
-  return from + round_.fallback +
-         round_.turn * std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
+  const auto turn_lasts = std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
+  const auto first = from + round_.fallback + round_.turn * turn_lasts;
+  // The reading before a last resort may be so slow that this moment lies in a later turn of the other half.
+  const auto is_marked = [&](const auto& d) { return is_last_resort_for(d, w.what.target); };
+  const bool is_off_schedule = turn_lasts > schedule().length && std::ranges::any_of(w.what.devices, is_marked);
+  return is_off_schedule && takes_turns(w) ? std::max(first, schedule().next_turn(first)) : first;
 }
 
 const split_duties::work* split_duties::unread_beside(const work& w) const {

@@ -560,6 +560,18 @@ TEST_CASE("fencing: devices, none, off") {
        "separated by commas\n"
        "f:5:12: error: fence.f.params.password: fence agents do not accept line breaks; write one line, or pass a "
        "key or password in a file if the agent supports that\n"},
+      {"a last resort without a lower level",
+       "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\", \"n2\", \"n3\"]\nlast-resort = true\nlevel = 2\n"
+       "[fence.g]\nagent = \"fence_y\"\ntargets = [\"n1\"]\n" +
+           head + nodes,
+       "f:4:1: error: fence.f.last-resort: node 'n2' has no fence device on a lower level; give this device a higher "
+       "level than the node's other devices, or remove the key\n"},
+      {"a last resort beside an ordinary device",
+       "[fence.f]\nagent = \"fence_x\"\ntargets = [\"n1\"]\nlast-resort = true\n"
+       "[fence.g]\nagent = \"fence_y\"\ntargets = [\"n1\", \"n2\", \"n3\"]\n" +
+           head + nodes,
+       "f:4:1: error: fence.f.last-resort: device 'g' fences node 'n1' on the same level, and is no last resort; the "
+       "devices of a level act together: give this one a higher level, or mark both\n"},
       {"sbd to keep a machine off",
        "[fence.f]\nagent = \"sbd\"\ntargets = [\"n1\", \"n2\", \"n3\"]\naction = \"off\"\n" + head + nodes,
        "f:4:1: error: fence.f.action: SBD resets a node and cannot keep it off; remove it, or use a power fence "

@@ -35,8 +35,9 @@ section_spec cluster_section() {
           "How long the cluster waits for a node that has not been seen since the cluster was formed or restarted as a "
           "whole. Also how long a sole voter waits for its peer after a boot."),
       key("late-margin", &cluster::late_margin, time_span(100ms, 1h),
-          "How long a node gets no actions after a fencing attempt, because the power may still go off. If the fence "
-          "agent may still be running, the device's `timeout` is added."),
+          "How long a node gets no actions after an attempt to power it off, because the power may still go off. If "
+          "the "
+          "fence agent may still be running, the device's `timeout` is added."),
       key("no-quorum", &cluster::no_quorum, one_of<quorum>({{"stop", quorum::stop}, {"freeze", quorum::freeze}}),
           "What a node without quorum does. `stop`: stop its resources. `freeze`: keep them running and start nothing. "
           "A node that can reach a stalled quorum keeps its resources in both cases."),

@@ -10,6 +10,25 @@
 
 namespace troupe::conf::validation {
 
+static void check_last_resort(subject& s, const config::fence_device& d) {
+  const key_path at{"fence", d.name.text, "last-resort"};
+  for (const auto& target : d.targets) {
+    bool has_lower_level = false;
+    for (const auto& other : s.c.devices) {
+      if (!std::ranges::binary_search(other.targets, target)) continue;
+      has_lower_level = has_lower_level || other.level < d.level;
+      if (other.level == d.level && !other.last_resort)
+        return s.error(at,
+                       "device '" + other.name.text + "' fences node '" + target.text +
+                           "' on the same level, and is no last resort",
+                       "the devices of a level act together: give this one a higher level, or mark both");
+    }
+    if (!has_lower_level)
+      return s.error(at, "node '" + target.text + "' has no fence device on a lower level",
+                     "give this device a higher level than the node's other devices, or remove the key");
+  }
+}
+
 static void check_device(subject& s, const config::fence_device& d, std::set<node_name>& covered) {
   key_path at{"fence", d.name.text};
   for (std::size_t i = 0; i < d.targets.size(); ++i) {
@@ -29,6 +48,7 @@ static void check_device(subject& s, const config::fence_device& d, std::set<nod
     if (!d.reboot)
       s.error(at / "action", "SBD resets a node and cannot keep it off", "remove it, or use a power fence device");
   }
+  if (d.last_resort) check_last_resort(s, d);
   // They are told line by line.
   for (const auto& [name, value] : d.params)
     if (value.find('\n') != std::string::npos)

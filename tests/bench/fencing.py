@@ -3,6 +3,7 @@
 
 The node that runs the only resource loses power. Each node has a BMC on level 1, and a PDU on level 2 serves all.
 The time runs until the resource starts on another node, and includes the agents. Each run has a new cluster.
+The case "tested" has three nodes under Troupe, a long `tolerate`, and a plug that has passed a fence test.
 The first run installs Pacemaker and the fence agents in a Debian root, in build-other/pacemaker.
 """
 import argparse
@@ -17,12 +18,15 @@ sys.path.insert(0, str(SOURCE / "tools"))
 from lab import bmc, fenced_clusters, measure, network  # noqa: E402
 
 DEAD_BMC_ALLOWANCE = 6  # seconds after `tolerate`
+LONG_TOLERATE, TESTED_TARGET = 10, 4  # seconds
 MANAGERS = {"troupe": fenced_clusters.troupe, "pacemaker": fenced_clusters.pacemaker}
-BMC_STATES = {"working": "the BMC works", "dead": "the BMC loses power too"}
+BMC_STATES = {"working": "the BMC works", "dead": "the BMC loses power too",
+              "tested": f"the BMC works and has passed a fence test; tolerate is {LONG_TOLERATE} s"}
 
 
 def failover_time(manager: str, build: pathlib.Path, nodes: int, state: str) -> float:
-    with MANAGERS[manager](build, [f"n{i + 1}" for i in range(nodes)]) as c:
+    settings = {"tolerate": LONG_TOLERATE, "tested": True} if state == "tested" else {}
+    with MANAGERS[manager](build, [f"n{i + 1}" for i in range(nodes)], **settings) as c:
         if state == "dead":
             c.bmcs.unplug(c.holder)
         lost = time.monotonic()
@@ -35,8 +39,8 @@ def failover_time(manager: str, build: pathlib.Path, nodes: int, state: str) -> 
 def figure(manager: str, times: list[float], state: str) -> str:
     median = statistics.median(times)
     text = f"{median:6.1f} s   ({min(times):.1f} to {max(times):.1f}, n={len(times)})"
-    if manager == "troupe" and state == "dead":
-        target = fenced_clusters.TOLERATE + DEAD_BMC_ALLOWANCE
+    if manager == "troupe" and state != "working":
+        target = TESTED_TARGET if state == "tested" else fenced_clusters.TOLERATE + DEAD_BMC_ALLOWANCE
         text += f"   target {target} s" + ("   MISSED" if median > target else "")
     return text
 
@@ -46,7 +50,7 @@ def options() -> argparse.Namespace:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--managers", nargs="+", choices=MANAGERS, default=list(MANAGERS), help="default: both")
     parser.add_argument("--nodes", nargs="+", type=int, choices=(3, 2), default=[3, 2], help="default: both")
-    parser.add_argument("--bmc", nargs="+", choices=BMC_STATES, default=list(BMC_STATES), help="default: both")
+    parser.add_argument("--bmc", nargs="+", choices=BMC_STATES, default=list(BMC_STATES), help="default: all")
     parser.add_argument("--runs", type=int, default=1, help="of each case (default: 1)")
     parser.add_argument("--build", type=pathlib.Path, default=SOURCE / "build", help="default: build")
     o = parser.parse_args()
@@ -65,8 +69,10 @@ def main() -> int:
     failures = 0
     for nodes in o.nodes:
         for state in o.bmc:
-            print(f"{nodes} nodes, {BMC_STATES[state]}")
-            for manager in o.managers:
+            managers = [m for m in o.managers if state != "tested" or (m, nodes) == ("troupe", 3)]
+            if managers:
+                print(f"{nodes} nodes, {BMC_STATES[state]}")
+            for manager in managers:
                 try:
                     times = [failover_time(manager, o.build.resolve(), nodes, state) for _ in range(o.runs)]
                     text = figure(manager, times, state)

@@ -14,8 +14,9 @@ constexpr duration precision = 500ms;
 class scene final : public observer {
 public:
   // `db` runs on `holder`.
-  scene(std::size_t count, machine_index holder)
-    : machines(options_for(count)) {
+  scene(std::size_t count, machine_index holder, duration tolerate = config::default_tolerate)
+    : machines(options_for(count))
+    , tolerate_(tolerate) {
     machines.watch(*this);
     machines.inside().truth().subscribe([this](const truth_event& e) {
       if (e.kind == truth_kind::service_started) started_on_ = e.machine, started_at_ = e.at;
@@ -30,6 +31,13 @@ public:
     for (const auto& [key, found] : c.after->all<cluster::member_key>()) boots_[key.node] = found.value.boot;
   }
 
+  void logged(const log_line& line) override {
+    if (line.signal.kind == env::log_kind::became_leader) leader_ = name_at(line.machine);
+  }
+
+  [[nodiscard]] bool leads(machine_index m) const { return leader_ == name_at(m); }
+  [[nodiscard]] machine_index holder() const { return started_on_.value(); }
+  [[nodiscard]] instant started_at() const { return started_at_; }
   [[nodiscard]] instant now() { return machines.inside().now(); }
   void pass(duration time) { machines.run_until(now() + time); }
   void begin(fault_kind what, duration lasts) { machines.begin({now().time_since_epoch(), lasts, std::move(what)}); }
@@ -37,6 +45,16 @@ public:
   void confirm_off(machine_index target, machine_index at) {
     const auto answer = ask(at, console::fence{name_at(target), boots_.at(name_at(target)), "unplugged"});
     REQUIRE(std::holds_alternative<console::ordered>(answer));
+  }
+
+  // The device leaves the node off, so a power cut brings it back.
+  void test_fencing(machine_index target, machine_index at) {
+    const auto boot = boots_.at(name_at(target));
+    REQUIRE(std::holds_alternative<console::ordered>(ask(at, console::fence{name_at(target)})));
+    pass(30s);
+    cut_power(target, 1s);
+    pass(2min);
+    REQUIRE((boots_.at(name_at(target)) > boot));
   }
 
   // Waits until `db` has started again, and compares the time since `from` with what `survivor` reports.
@@ -83,6 +101,7 @@ private:
     c.resources[0].agent = {"ocf", "troupe", "simulated"};
     c.devices[0].targets = machine_names(count);
     c.devices[0].reboot = false;
+    c.tolerate = tolerate_;
     const auto root = machines.daemon_of(holder)->root();
     auto init = [](caf::event_based_actor* self, const caf::actor& to, const config::cluster& what) {
       self->request(to, caf::infinite, troupe::node::init_cluster{what}).then([](const troupe::node::formed_cluster&) {
@@ -91,6 +110,8 @@ private:
     root->home_system().spawn(init, root, c);
   }
 
+  duration tolerate_;
+  node_name leader_;
   std::map<node_name, log_index> boots_;
   std::optional<machine_index> started_on_;
   instant started_at_{};
@@ -117,6 +138,26 @@ TEST_CASE("failover time: it includes the time without a working fence device") 
       s.cut_power(lost);
       s.check_outage(from, survivor);
     });
+}
+
+TEST_CASE("failover time: a proven plug saves the wait for tolerate, also that of the leader") {
+  std::set<bool> lost_the_leader;
+  for (const bool tested : {false, true})
+    for (const auto lost : {n1, n2, n3}) {
+      CAPTURE(tested);
+      CAPTURE(lost.value);
+      scene s(3, lost, 10s);
+      for (const auto each : tested ? std::vector{n1, n2, n3} : std::vector<machine_index>{})
+        s.test_fencing(each, each == n1 ? n2 : n1);
+      const auto holder = s.holder();
+      if (tested) lost_the_leader.insert(s.leads(holder));
+      const auto from = s.now();
+      s.cut_power(holder);
+      s.check_outage(from, holder == n1 ? n2 : n1, 1s);
+      CHECK_MESSAGE((tested ? s.started_at() <= from + 4s : s.started_at() > from + 10s),
+                    (s.started_at() - from) / 1ms);
+    }
+  CHECK(lost_the_leader.size() == 2);
 }
 
 TEST_CASE("failover time: it includes the wait for a confirmation") {

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from . import bmc, debian_root, measure, pacemaker_cluster
 from .cluster import toml
+from .events import events
 
 TOLERATE, TOKEN = 2, 3  # seconds; the defaults of Troupe and of Corosync 3.1
 TIMEOUT = 600           # seconds for a failover
@@ -26,14 +27,28 @@ class FencedCluster:
     crash: Callable[[str], object]
 
 
+def wait_for_voters(c: measure.Bench) -> None:
+    c.wait("all nodes vote", lambda: all(len(n.says()["cluster"]["voters"]) == len(c.nodes) for n in c))
+
+
 @contextlib.contextmanager
-def troupe(build: pathlib.Path, names: Sequence[str]) -> Iterator[FencedCluster]:
+def troupe(build: pathlib.Path, names: Sequence[str], tolerate: int = TOLERATE,
+           tested: bool = False) -> Iterator[FencedCluster]:
+    """With `tested`, the node of the resource has passed a fence test."""
     with measure.Bench(build / "bin", names=names) as c, bmc.Rack(c.network, c.power, c.folder / "bmc") as bmcs:
         pdu = (f'[fence.pdu]\nagent = "fence_pid"\ntargets = {toml(list(names))}\nlevel = 2\naction = "off"\n'
                f"params = {{ switch = {toml(c.power.path)} }}\n")
-        c.form(c.config(c.services(1, on=names[-1]), fencing=bmcs.devices('action = "off"\n') + pdu))
+        c.form(c.config(c.services(1, on=names[-1]), fencing=bmcs.devices('action = "off"\n') + pdu,
+                        tolerate=f"{tolerate}s"))
         c.quiet(1, on=names[-1])
-        c.wait("all nodes vote", lambda: all(len(n.says()["cluster"]["voters"]) == len(names) for n in c))
+        if tested:
+            wait_for_voters(c)
+            c[names[0]].order("fence", names[-1])
+            c.wait("the node is fenced", lambda: events(c[names[0]], "fenced", node=names[-1]))
+            c[names[-1]].machine.boot()
+            c.wait("the node has rejoined", lambda: len(events(c[names[0]], "node_joined", node=names[-1])) > 1)
+            c.quiet(1, on=names[-1])
+        wait_for_voters(c)
         c[names[0]].order("device", "test")
         yield FencedCluster(names[-1], bmcs, c.ear, lambda name: c[name].machine.crash())
 

@@ -99,6 +99,8 @@ invariant_registry standard_invariants() {
   all.add("I9", "a silence that is tolerated stops nothing", no_needless_stops);
   all.add("I9", "a monitor's failure that is tolerated costs nothing", monitors_borne);
   all.add("I9", "no more machines are given up at once than the brake lets", loss_brake);
+  all.add("I9", "a node that is lost by a reading of its plugs has lost its power", early_losses_are_true);
+  all.add("I9", "a last resort waits for the lower fencing levels", last_resorts_come_last);
   all.add("I9", "a watchdog resets nobody who is well", no_needless_resets);
   all.add("I9", "a watchdog does not reset the survivor of two voters", survivor_is_not_reset);
   all.add("I9", "while all are well, who leads goes on to lead", steady_leader);

@@ -87,6 +87,7 @@ sim_sources += files(
   'judges/availability/sound_nodes.cpp',
   'judges/safety/stale_acts.cpp',
   'judges/availability/switched_on.cpp',
+  'judges/availability/fencing_waits.cpp',
   'judges/told_after.cpp',
   'judges/safety/votes.cpp',
   'judges/weather.cpp',
@@ -137,6 +138,7 @@ sim_sources += files(
   'scenarios/address_draws.cpp',
   'scenarios/aimed/address_faults.cpp',
   'scenarios/aimed/failing_calls.cpp',
+  'scenarios/aimed/fence_tests.cpp',
 )
 sim_command_sources += files(
   'judges/user/operation_ends.cpp',

@@ -186,6 +186,9 @@ void note_possible_victim(transaction& t, const node_name& node); // it has gone
 void clear_victim(transaction& t, const node_name& node, log_index boot); // this boot has not lost power after all
 void share_distrust(transaction& t); // with each device that has the same plug, such as a renamed one
 bool plugs_can_prove(const state& s, const node_name& target, const attempt& a);
+void forget_outdated_proofs(transaction& t); // after a change of the configuration
+void note_fence_test(transaction& t, const command::fence_proof& proof, const attempt& a);
+refusal check_off_plugs(const state& s, const command::node_lost& c);
 void note_power_off(transaction& t, const node_name& target, const attempt& a); // with its proof
 void note_interrupted_off(transaction& t, const node_name& target, const attempt& a); // its executor has not reported
 void note_staying_off(transaction& t, const node_name& target); // its proof asks for no power-on
@@ -211,7 +214,7 @@ void mark_lost(transaction& t, const node_name& node, const lost& how);
 std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const failures& f);
 // When an attempt is closed, is a call of its device known to have ended? Whoever executed it says so with what it came
 // to; others close it while the power may still be switched.
-enum class device_call : std::uint8_t { has_ended, may_go_on };
+enum class device_call : std::uint8_t { never_made, has_ended, may_go_on };
 // The session is over: what it executed for others will not be reported.
 void end_attempt_by_operator(transaction& t, const node_name& target, attempt::end how);
 void end_attempts_of(transaction& t, const node_name& executor, device_call its);

@@ -268,6 +268,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
   remove_members(t, next);
   forget_orphaned_failures(t);
   share_distrust(t);
+  forget_outdated_proofs(t);
   finish_removals(t, removed);
   trim_tracking(t);
 }

@@ -1,6 +1,7 @@
 // Fencing: [K6] a proof frees only boots up to the one it names, only what accepts its kind, and a device's counts only
 // for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
-// machine; [K7] one open attempt per target, and no acts there until late-margin after it closed.
+// machine; [K7] one open attempt per target, and no acts there until late-margin after it closed, unless its
+// executor reports that it has sent no `off`.
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -65,11 +66,14 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   auto gate = c.late_margin;
   if (follows_calls && its == device_call::may_go_on) gate += longest_call(c, target, open->level);
   if (machine_is_to_be_shot(t.now(), target)) gate = {}; // what stops it is an act, which everybody sees
+  if (its == device_call::never_made) gate = {};
   if (how != attempt::end::proved && (how == attempt::end::executor_lost || its == device_call::may_go_on))
     note_interrupted_off(t, target, *open);
   t.update(attempt_key{target}, [&](attempt& a) {
     a.ended = how;
     a.note = note;
+    if (t.now().has(feature::attempts_without_off))
+      a.gate_without_off = std::max(member_of(t.now(), target)->acts_from, t.now().now());
   });
   auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(gate);
   // The call of an earlier attempt may still go on.
@@ -207,6 +211,8 @@ refusal check(const state& s, const provenance&, const command::late_power_off& 
 void effect(transaction& t, const provenance&, const command::late_power_off& c) {
   auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(t.now().config().value.late_margin);
   t.update(member_key{c.target}, [&](member& m) { m.acts_from = std::max(m.acts_from, opens); });
+  if (const auto* last = t.now().find(attempt_key{c.target}); last != nullptr && last->value.gate_without_off != stamp{})
+    t.update(attempt_key{c.target}, [&](attempt& a) { a.gate_without_off = std::max(a.gate_without_off, opens); });
 }
 
 refusal check(const state& s, const provenance&, const command::fence_failed& c) {
@@ -217,8 +223,9 @@ refusal check(const state& s, const provenance&, const command::fence_failed& c)
 
 void effect(transaction& t, const provenance& from, const command::fence_failed& c) {
   bool its_own = from.by.node == open_attempt(t.now(), c.target)->executor;
-  end_attempt(t, c.target, attempt::end::failed, c.note,
-              its_own ? device_call::has_ended : device_call::may_go_on);
+  auto its_call = its_own ? device_call::has_ended : device_call::may_go_on;
+  if (its_own && c.sent_no_off && t.now().has(feature::attempts_without_off)) its_call = device_call::never_made;
+  end_attempt(t, c.target, attempt::end::failed, c.note, its_call);
   if (!t.now().has(feature::fence_failure_counts)) return;
   t.update(attempt_key{c.target}, [&](attempt& a) {
     ++a.failures;
@@ -271,7 +278,10 @@ void effect(transaction& t, const provenance&, const command::fence_proof& c) {
     return d.level == a->value.level && !d.reboot && config::switches_power_of(d, c.target);
   };
   if (!by_devices || std::ranges::any_of(t.now().config().value.devices, keeps_off)) note_staying_off(t, c.target);
-  if (by_devices) note_power_off(t, c.target, a->value);
+  if (by_devices) {
+    note_power_off(t, c.target, a->value);
+    note_fence_test(t, c, a->value);
+  }
   prove_dead(t, c.target, c.boot, c.kind);
 }
 

@@ -196,6 +196,7 @@ refusal check(const state& s, const provenance& from, const command::node_lost& 
   auto* m = member_of(s, c.node);
   if (auto bad = check_session(m, c.session); bad != refusal::none) return bad;
   if (c.evidence.size() > command::max_note) return refusal::too_large;
+  if (c.off_plugs != 0) return check_off_plugs(s, c);
   // Its word that it will be away has overtaken the verdict on its silence.
   auto* away = std::get_if<detached>(&m->here);
   bool by_silence = from.why == reason::node_silent || from.why == reason::daemon_away;
@@ -232,7 +233,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
   auto losses = losses_that_count(t.now());
   // Nothing is there that the brake protects.
   bool empty = config::is_witness(t.now().config().value, c.node) || machine_is_off(t.now(), c.node);
-  bool read_as_off = from.why == reason::result && t.now().has(feature::powered_off_loss); // not just silent
+  bool read_as_off = c.off_plugs != 0 || (from.why == reason::result && t.now().has(feature::powered_off_loss));
   bool spoken_for = from.by.user || empty || read_as_off || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
   auto now = t.now().now();
   if (lost_beside(t.now(), losses, c.node) >= brake(t.now(), is_guest(t.now(), c.node)) && !spoken_for) {

@@ -1,5 +1,7 @@
-// The records of plugs: which are wrong, and which still have to be powered on (messages/command/plugs.hpp).
+// The records of plugs: which are wrong, which are proven, and which still have to be powered on
+// (messages/command/plugs.hpp).
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_proof.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
@@ -15,7 +17,9 @@ template <class Change>
 void change_plug(transaction& t, const plug_key& key, Change change) {
   const auto* before = t.now().find(key);
   auto record = before != nullptr ? before->value : plug_record{};
+  const auto distrust = record.distrust;
   change(record);
+  if (record.distrust && record.distrust != distrust) record.proven = 0;
   if (record != plug_record{})
     t.put(key, std::move(record));
   else
@@ -77,6 +81,26 @@ void distrust_earlier_victims(transaction& t, const plug_key& switched) {
   }
 }
 
+refusal check_no_off_sent(const state& s, const provenance& from, const command::plug_report& c) {
+  if (!s.has(feature::attempts_without_off)) return refusal::bad_level;
+  const auto* a = s.find(attempt_key{c.target});
+  if (a == nullptr || a->value.id != c.about || a->value.gate_without_off == stamp{}) return refusal::stale_if;
+  if (from.by.node != a->value.executor) return refusal::not_its_own;
+  return member_of(s, c.target)->acts_from > a->value.gate_without_off ? refusal::none : refusal::nothing_changes;
+}
+
+// The target may have lost its power through another plug: that of an earlier attempt, or of another node.
+bool may_have_met_another_off(const state& s, const node_name& target, const attempt& tested) {
+  return std::ranges::any_of(s.all<attempt_key>(), [&](const auto& each) {
+    const auto& [key, other] = each;
+    const auto* m = member_of(s, key.target);
+    const bool may_land = m != nullptr && m->acts_from > tested.opened_at;
+    if (key.target == target) return may_land;
+    return other.value.ended == attempt::end::open || other.version > tested.id ||
+           (may_land && (other.value.ended != attempt::end::proved || other.value.by_operator));
+  });
+}
+
 } // namespace plug_detail
 
 refusal check(const state& s, const provenance& from, const command::plug_report& c) {
@@ -101,7 +125,8 @@ refusal check(const state& s, const provenance& from, const command::plug_report
     if (a == nullptr || a->value.id != c.about || a->value.ended != attempt::end::open) return refusal::attempt_closed;
     return from.by.node == a->value.executor ? refusal::none : refusal::not_its_own;
   }
-  case plug_event::no_off_sent: return refusal::bad_level;
+  case plug_event::no_off_sent:
+    return target != nullptr ? plug_detail::check_no_off_sent(s, from, c) : refusal::unknown_node;
   case plug_event::power_on_failed: return device != nullptr ? refusal::none : refusal::stale_config;
   case plug_event::powered_on:
   case plug_event::power_on_dropped: break;
@@ -113,6 +138,10 @@ void effect(transaction& t, const provenance& from, const command::plug_report& 
   using command::plug_event;
   if (c.event == plug_event::call_failed)
     return t.update(attempt_key{c.target}, [&](attempt& a) { a.last_error = c.note; });
+  if (c.event == plug_event::no_off_sent) {
+    const auto gate = t.now().find(attempt_key{c.target})->value.gate_without_off;
+    return t.update(member_key{c.target}, [&](member& m) { m.acts_from = gate; });
+  }
   plug_detail::change_plug(t, {c.target, c.device}, [&](plug_record& plug) {
     if (c.event == plug_event::reads_off || c.event == plug_event::survived_off) {
       bool survived_before = plug.distrust && plug.distrust->identity == c.identity && plug.distrust->survived_off;
@@ -157,6 +186,37 @@ void share_distrust(transaction& t) {
           !is_plug_distrusted(t.now(), d.name, key.target))
         plug_detail::change_plug(t, {key.target, d.name}, [&](plug_record& plug) { plug.distrust = distrust; });
   }
+}
+
+void forget_outdated_proofs(transaction& t) {
+  const auto& c = t.now().config().value;
+  for (const auto& [key, row] : std::map(t.now().all<plug_key>())) {
+    if (row.value.proven == 0) continue;
+    const auto* device = power_device_of(c, key);
+    if (device == nullptr || level_identity(c, key.target, device->level) != row.value.proven)
+      plug_detail::change_plug(t, key, [](plug_record& plug) { plug.proven = 0; });
+  }
+}
+
+void note_fence_test(transaction& t, const command::fence_proof& proof, const attempt& a) {
+  const auto& c = t.now().config().value;
+  if (!t.now().has(feature::early_power_readings) || proof.tested_plugs == 0) return;
+  if (a.ended != attempt::end::open || proof.tested_plugs != level_identity(c, proof.target, a.level)) return;
+  if (plug_detail::may_have_met_another_off(t.now(), proof.target, a)) return;
+  for (const auto& d : c.devices)
+    if (d.level == a.level && config::switches_power_of(d, proof.target))
+      plug_detail::change_plug(t, {proof.target, d.name}, [&](plug_record& plug) { plug.proven = proof.tested_plugs; });
+}
+
+// During a maintenance an operator may be changing the cables.
+refusal check_off_plugs(const state& s, const command::node_lost& c) {
+  if (!s.has(feature::early_power_readings)) return refusal::bad_level;
+  if (!acting_session(s, c.node)) return refusal::not_joined;
+  const bool is_proven =
+      std::ranges::any_of(proven_levels(s, c.node), [&](const auto& level) { return level.second == c.off_plugs; });
+  const bool in_maintenance =
+      fencing_rests(s, s.now()) || s.find(directive_key{command::directive_kind::maintenance, c.node.text}) != nullptr;
+  return is_proven && !in_maintenance ? refusal::none : refusal::proof_not_accepted;
 }
 
 bool plugs_can_prove(const state& s, const node_name& target, const attempt& a) {

@@ -1,11 +1,23 @@
 #include "actors/console/inquiry/plug_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_proof.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/findings/kinds.hpp"
 
 namespace troupe::console {
+
+// With the default `tolerate`, a proven plug saves about a second. Two voters read the power in any case.
+static std::optional<finding> untested_plugs(const cluster::state& s) {
+  constexpr duration notable_tolerate = std::chrono::seconds{5};
+  const auto& c = s.config().value;
+  if (!s.has(feature::early_power_readings) || c.tolerate < notable_tolerate || config::electors(c).size() == 2)
+    return std::nullopt;
+  auto nodes = cluster::nodes_with_untested_plugs(s);
+  if (nodes.empty()) return std::nullopt;
+  return finding{.kind = finding_kind::plugs_untested, .nodes = std::move(nodes), .time = c.tolerate};
+}
 
 std::vector<finding> plug_findings(const cluster::state& s) {
   std::vector<finding> out;
@@ -28,6 +40,7 @@ std::vector<finding> plug_findings(const cluster::state& s) {
     f.cause = pending->last_error;
     out.push_back(std::move(f));
   }
+  if (auto untested = untested_plugs(s)) out.push_back(std::move(*untested));
   return out;
 }
 

@@ -1,5 +1,6 @@
 // Two to four nodes and two fencing levels, with each path from a node to a device fast, slow, refusing or silent. If a
 // working route exists, the target is fenced within the bounds of docs/guide/fencing.md. A dead path gets no `off`.
+// If level 2 is a last resort, it gets an `off` only when level 1 has failed on every path, after its whole timeout.
 #include "actors/cluster/testing/script.hpp"
 #include "actors/fencing/split_duties.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
@@ -43,7 +44,7 @@ node_name node(std::size_t number) {
   return node_name{fmt::format("n{}", number)};
 }
 
-std::vector<config::fence_device> devices_of(const node_name& target) {
+std::vector<config::fence_device> devices_of(const node_name& target, bool last_resort) {
   std::vector<config::fence_device> all;
   for (const std::uint32_t level : {1U, 2U})
     all.push_back({.name = device_name{fmt::format("level-{}", level)},
@@ -54,7 +55,8 @@ std::vector<config::fence_device> devices_of(const node_name& target) {
                    .reboot = false,
                    .level = level,
                    .timeout = 60s,
-                   .budget = 120s});
+                   .budget = 120s,
+                   .last_resort = last_resort && level == 2});
   return all;
 }
 
@@ -68,8 +70,8 @@ duration time_for_routes(const paths& all, bool checked) {
 // n1 hangs with its power on, and n2 leads.
 class majority {
 public:
-  majority(const paths& all, bool checked)
-    : log_(cluster_of(all.size() / 2 + 1)) {
+  majority(const paths& all, bool checked, bool last_resort = false)
+    : log_(cluster_of(all.size() / 2 + 1, last_resort)) {
     const auto& c = log_.s.config().value;
     for (const auto& n : c.nodes) {
       log_.join(n.name.text.c_str());
@@ -109,12 +111,12 @@ public:
   world devices;
 
 private:
-  static config::cluster cluster_of(std::size_t nodes) {
+  static config::cluster cluster_of(std::size_t nodes, bool last_resort) {
     auto c = cluster::test::three_nodes();
     c.tolerate = tolerate;
     c.nodes.resize(nodes, c.nodes.front());
     c.nodes.back().name = node(nodes);
-    c.devices = devices_of(node(1));
+    c.devices = devices_of(node(1), last_resort);
     return c;
   }
 
@@ -191,14 +193,59 @@ TEST_CASE("a reading that began with the suspicion does not delay the failover")
   CHECK(dead_bmc.time_to_fence(gives_up_after) == 3s + 2 * fast_call);
 }
 
+bool works(path quality) {
+  return quality == path::fast || quality == path::slow;
+}
+
+// `lower` are the paths to level 1 of those who may have called level 2.
+void check_last_resort(const world& devices, const node_name& by, const paths& lower, instant start) {
+  const auto off = devices.first_off.find({by, device_name{"level-2"}});
+  if (off == devices.first_off.end()) return;
+  REQUIRE(std::ranges::none_of(lower, works));
+  REQUIRE(off->second - start >= std::ranges::count(lower, path::silent) * 60s);
+}
+
+TEST_CASE("three nodes use a last resort only when the lower level has failed from every node") {
+  for (const bool suspected : {false, true})
+    for (const auto& all : all_paths(2)) {
+      CAPTURE(text_of(all));
+      majority cluster(all, true, true);
+      const auto start = cluster.devices.now;
+      if (suspected) cluster.suspect_for(5s);
+      const auto took = cluster.time_to_fence(gives_up_after);
+      REQUIRE(took.has_value() == std::ranges::any_of(all, works));
+      REQUIRE(cluster.devices.offs_on_dead_paths == 0);
+      for (const std::size_t by : {2U, 3U}) check_last_resort(cluster.devices, node(by), {all[0], all[2]}, start);
+    }
+}
+
+TEST_CASE("a last resort does not go first because the lower level is known to fail") {
+  const std::vector<route_option> options{{.way = {1, node(2)}, .known_to_fail = true},
+                                          {.way = {2, node(2)}, .last_resort = true},
+                                          {.way = {1, node(3)}, .doubtful_executor = true}};
+  CHECK(next_route(options, {}) == options[0].way);
+  CHECK(next_route(options, {options[0].way}) == options[1].way);
+}
+
+TEST_CASE("a last resort waits for the lower level from at most three nodes") {
+  std::vector<route_option> options{{.way = {2, node(2)}, .last_resort = true}};
+  for (std::size_t by = 2; by < 9; ++by) options.push_back({.way = {1, node(by)}});
+  std::set<route> tried;
+  while (next_route(options, tried).value().level == 1) tried.insert(*next_route(options, tried));
+  CHECK(tried.size() == 3);
+}
+
 // Two voters have lost each other at the start. Each of `sides` runs, and n1 has the first turn.
 class voter_pair {
 public:
-  voter_pair(const std::map<std::size_t, paths>& sides, duration turn)
-    : turn_(turn) {
+  voter_pair(const std::map<std::size_t, paths>& sides, duration turn, bool last_resort = false,
+             duration slow = slow_call)
+    : turn_(turn)
+    , last_resort_(last_resort) {
+    devices.call_time[path::slow] = slow;
     for (const auto& [number, all] : sides)
       for (std::size_t i = 0; i < all.size(); ++i)
-        devices.add(node(number), devices_of(node(3 - number))[i], all[i], true);
+        devices.add(node(number), devices_of(node(3 - number), last_resort)[i], all[i], true);
     devices.on_over = [this](const auto& key, const job_over& how) {
       carry_out(key.first, halves_.at(key.first).over(devices.now, key.second, how));
     };
@@ -213,19 +260,21 @@ public:
   world devices;
   std::optional<duration> fenced_after;
   bool gave_up = false;
+  [[nodiscard]] instant start() const { return start_; }
 
 private:
   void begin(std::size_t number) {
     const auto peer = node(3 - number);
-    carry_out(node(number), halves_[node(number)].begin(start_, {.number = 1,
-                                                                 .targets = {{peer, log_index{1}, devices_of(peer)}},
-                                                                 .shoot_from = start_,
-                                                                 .turn = static_cast<int>(number) - 1,
-                                                                 .turn_lasts = turn_,
-                                                                 .turns_from = start_,
-                                                                 .first_by_name = number == 1,
-                                                                 .fallback = least_answer_wait,
-                                                                 .serves_for = serves_without_proof}));
+    carry_out(node(number),
+              halves_[node(number)].begin(start_, {.number = 1,
+                                                   .targets = {{peer, log_index{1}, devices_of(peer, last_resort_)}},
+                                                   .shoot_from = start_,
+                                                   .turn = static_cast<int>(number) - 1,
+                                                   .turn_lasts = turn_,
+                                                   .turns_from = start_,
+                                                   .first_by_name = number == 1,
+                                                   .fallback = least_answer_wait,
+                                                   .serves_for = serves_without_proof}));
   }
 
   void carry_out(const node_name& by, const split_duties::outputs& all) {
@@ -242,6 +291,7 @@ private:
   }
 
   duration turn_;
+  bool last_resort_;
   instant start_{};
   std::map<node_name, split_duties> halves_;
   std::map<node_name, instant> alarms_;
@@ -275,6 +325,20 @@ TEST_CASE("after a cut link, exactly one of two nodes is fenced if either has a 
     CHECK(pair.devices.powered_off.size() == (possible ? 1 : 0));
     CHECK(pair.fenced_after.has_value() == possible);
   }
+}
+
+TEST_CASE("two nodes use a last resort only after the lower level, and exactly one of them is fenced") {
+  for (const duration slow : {5s, 6s, 9s, 12s, 25s})
+    for (const auto& all : all_paths(2)) {
+      CAPTURE(text_of(all));
+      CAPTURE(slow / 1s);
+      const auto turn = has(all, path::slow) ? 2 * slow + tolerate / 2 : off_at_least;
+      const voter_pair pair({{1, {all[0], all[1]}}, {2, {all[2], all[3]}}}, turn, true, slow);
+      REQUIRE(pair.devices.powered_off.size() <= 1);
+      if (slow <= slow_call) REQUIRE(pair.fenced_after.has_value() == std::ranges::any_of(all, works));
+      check_last_resort(pair.devices, node(1), {all[0]}, pair.start());
+      check_last_resort(pair.devices, node(2), {all[2]}, pair.start());
+    }
 }
 
 } // namespace troupe::all_routes_test

@@ -48,4 +48,29 @@ TEST_CASE("without a device an order waits, and says for what") {
   CHECK(c.why() == fence_wait::not_covered);
 }
 
+TEST_CASE("the retries of a request leave room for actions on the online node, but not for ever") {
+  scene c;
+  const auto fail_without_off = [&] {
+    REQUIRE(c.look_and_commit().starts_with("n1 by "));
+    const auto a = c.s.s.find(cluster::attempt_key{node_name{"n1"}})->value;
+    REQUIRE(c.s.say(command::fence_failed{node_name{"n1"}, a.id, "no answer", true}, a.executor.text.c_str()) ==
+            refusal::none);
+    CHECK(c.look().empty());
+  };
+  REQUIRE(order(c, "n1") == refusal::none);
+  fail_without_off();
+  REQUIRE(c.s.stop("db", "n1") == refusal::none);
+  c.pass(5s);
+  CHECK(c.look().empty());
+  REQUIRE(c.s.done("db", "n1") == refusal::none);
+  CHECK(c.look().empty());
+  CHECK(c.plan.next_deadline() == c.now + idle_before_retry);
+  c.pass(idle_before_retry);
+  fail_without_off();
+  REQUIRE(c.s.start("db", "n1") == refusal::none);
+  CHECK(c.look().empty());
+  c.pass(longest_wait_for_actions);
+  CHECK(c.look().starts_with("n1 by "));
+}
+
 } // namespace troupe::fence_plan_test

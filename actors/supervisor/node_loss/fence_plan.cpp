@@ -379,7 +379,7 @@ void fence_plan::count_end(const view& v, pace& p, instant now) const {
   p.attempt = a.id;
   p.counted = true;
   p.proposed.reset();
-  p.not_before = now;
+  p.not_before = p.idle_since = now;
   if (a.ended != attempt::end::executor_lost) p.tried.insert({a.level, a.executor});
 }
 
@@ -422,7 +422,7 @@ void fence_plan::consider_attempt(const view& v, pace& p, instant now, std::vect
   if (!way) return;
   const auto& by = way->executor;
   command::fence_attempt c{v.target, v.node.boot, by, *acting_session(v.s, by), way->level};
-  if (waits_for_quorum(v, p, c, now)) return;
+  if (waits_for_actions(v, p, now) || waits_for_quorum(v, p, c, now)) return;
   if (p.tried.empty() && waits_for_last_retry(v, p, now)) return;
   if (!acting_session(v.s, p.proposed_to)) p.proposed.reset(); // it is gone: the kernel refuses what names it
   if (!p.proposed) p.proposed_to = by;

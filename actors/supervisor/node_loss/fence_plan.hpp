@@ -66,6 +66,9 @@ inline constexpr duration overdue_margin = std::chrono::minutes{1};
 inline constexpr duration propose_fencing_again = std::chrono::seconds{1};
 // So long after a cleanup its stop may take to begin; something else may be in its way for good.
 inline constexpr duration stop_tried_again_within = std::chrono::seconds{5};
+// Between the attempts of a request for an online node. A recovery is several actions, with short gaps between them.
+inline constexpr duration idle_before_retry = std::chrono::seconds{1};
+inline constexpr duration longest_wait_for_actions = std::chrono::seconds{30};
 
 enum class fence_wait : std::uint8_t {
   under_way,       // an attempt is open
@@ -142,6 +145,8 @@ private:
     std::optional<instant> due_since; // nothing but a last retry of its failed stops has delayed fencing since
     bool site_offline = false; // at the last look
     bool proved_by_leader = false; // in an even split
+    bool target_acts = false; // at the last look, an action was running that began after the last attempt
+    instant idle_since{};     // the end of that attempt or action
   };
   struct view { // one target in this look
     const cluster::state& s;
@@ -170,6 +175,7 @@ private:
   std::vector<fencing::route_option> open_routes(const view& v, const std::set<std::uint32_t>& levels, instant now);
   std::optional<fencing::route> choose_route(const view& v, pace& p, const std::set<std::uint32_t>& levels, instant now);
   [[nodiscard]] bool is_silent(const view& v, const node_name& node) const;
+  bool waits_for_actions(const view& v, pace& p, instant now);
   bool waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now);
   void count_end(const view& v, pace& p, instant now) const;
   void propose(const view& v, pace& p, instant now, command::body what, reason why, std::vector<command::command>& out);

@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/fencing/last_resort.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/sites.hpp"
 
@@ -107,9 +108,9 @@ std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const 
   for (const auto& [target, p] : paces_)
     if (p.pending && target != v.target) proposed.push_back(*p.pending);
   // Only the winner of an even split reports a loss as a result, and its proofs make it the leader. Any other node
-  // would power the target off again. A failed attempt can rewrite the record, so this is remembered.
+  // would power the target off again. A failed attempt rewrites the record, so it is read only before the first one.
   auto& proved = paces_[v.target].proved_by_leader;
-  proved = v.lost && (proved || v.s.find(member_key{v.target})->origin.why == reason::result);
+  proved = v.lost && (proved || (v.last == nullptr && v.s.find(member_key{v.target})->origin.why == reason::result));
   auto time = cluster_time(now);
   std::vector<fencing::route_option> able;
   std::optional<fence_obstacle> shortest;
@@ -125,7 +126,9 @@ std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const 
         const fencing::route way{level, node};
         // An operator's test of a distrusted plug must not go to another level.
         const bool fails = fencing::is_known_to_fail(v.s, way, v.target) && !would_test_plugs(v.s, v.target, level);
-        able.push_back({way, doubtful, fails, is_busy(v.s, way, v.target, proposed), proved && node == v.self});
+        const bool last_resort = fencing::is_last_resort(v.s.config().value.devices, v.target, level);
+        able.push_back(
+            {way, doubtful, fails, is_busy(v.s, way, v.target, proposed), proved && node == v.self, last_resort});
       } else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max())) {
         shortest = obstacle;
       }
@@ -152,6 +155,24 @@ void fence_plan::consider_reboot(const view& v, pace& p, instant now, std::vecto
                  std::ranges::none_of(site, [&](const node_name& n) { return is_trusted(*member_of(v.s, n)); });
   if (std::exchange(p.site_offline, offline)) p.not_before = now + c.boot_grace;
   if (!offline) consider_attempt(v, p, now, out);
+}
+
+// An open attempt blocks all actions on its target. So the retries of a request for a healthy node leave room for them.
+bool fence_plan::waits_for_actions(const view& v, pace& p, instant now) {
+  if (!v.s.has(feature::attempts_without_off) || v.order == nullptr || v.last == nullptr) return false;
+  if (!acting_session(v.s, v.target) || needs_proof(v.s, v.target) || cluster_time(now) < v.node.acts_from)
+    return false;
+  bool is_acting = false;
+  for_each_holder_on(v.s, v.target, [&](const holder_key&, const holder& h) {
+    is_acting = is_acting || (h.open && h.open->id > v.last->value.id);
+  });
+  if (std::exchange(p.target_acts, is_acting)) p.idle_since = now;
+  const auto limit = p.not_before + longest_wait_for_actions;
+  const auto until = is_acting ? limit : std::min(limit, p.idle_since + idle_before_retry);
+  if (now >= until) return false;
+  wake_at(until);
+  wait(v, fence_wait::pausing, fmt::format("the next attempt begins when no action is running on {}", v.target.text));
+  return true;
 }
 
 bool fence_plan::waits_for_quorum(const view& v, pace& p, const command::fence_attempt& wanted, instant now) {

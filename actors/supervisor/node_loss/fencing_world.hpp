@@ -28,6 +28,8 @@ public:
   instant now{1h};
   std::set<node_name> powered_off;
   std::size_t offs_on_dead_paths = 0;
+  std::map<device_key, instant> first_off;
+  std::map<path, duration> call_time{{path::fast, fast_call}, {path::slow, slow_call}};
 
   // With `checked`, the device has passed a check over a fast path.
   void add(const node_name& node, const config::fence_device& d, path quality, bool checked) {
@@ -107,11 +109,12 @@ private:
       at(now + after, [this, key, scope = call.scope, how] { answer(key, scope, how); });
     };
     if (action == "metadata") return reply(0s, {0, false, "<resource-agent name=\"x\"></resource-agent>", ""});
+    if (action == "off") first_off.try_emplace(key, now);
     const bool is_dead = d.quality == path::refusing || d.quality == path::silent;
     if (is_dead && action == "off") ++offs_on_dead_paths;
     if (d.quality == path::refusing) return reply(fast_call, {1, false, "", "Unable to connect\n"});
     if (d.quality == path::silent) return reply(call.what.timeout, {143, true, "", ""});
-    const auto takes = d.quality == path::slow ? slow_call : fast_call;
+    const auto takes = call_time.at(d.quality);
     if (action == "off") at(now + takes / 2, [this, target] { powered_off.insert(target); });
     if (action != "status") return reply(takes, {0, false, "", ""});
     const bool off = powered_off.contains(target);

@@ -26,6 +26,8 @@ std::unique_ptr<observer> calm_stays_calm();
 std::unique_ptr<observer> no_needless_fencing();
 std::unique_ptr<observer> no_needless_stops();
 std::unique_ptr<observer> loss_brake();
+std::unique_ptr<observer> early_losses_are_true();
+std::unique_ptr<observer> last_resorts_come_last();
 std::unique_ptr<observer> in_turn();
 std::unique_ptr<observer> scarcity_heeded();
 std::unique_ptr<observer> new_votes();

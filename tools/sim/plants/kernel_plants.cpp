@@ -2,6 +2,7 @@
 
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plug_proof.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/env/plant.hpp"
@@ -58,6 +59,14 @@ void add_outdated_failures(transaction& t) {
     for (const auto& n : s.config().value.nodes)
       if (n.name != key.node) t.put(failure_key{key.resource, n.name}, {.count = 1, .last = s.now()});
   }
+}
+
+void prove_all_plugs(transaction& t) {
+  const auto& c = t.now().config().value;
+  for (const auto& d : c.devices)
+    for (const auto& target : d.targets)
+      if (const plug_key key{target, d.name}; t.now().find(key) == nullptr)
+        t.put(key, plug_record{.proven = level_identity(c, target, d.level)});
 }
 
 void open_all_gates(transaction& t) {
@@ -157,6 +166,7 @@ void spoil_state(state& s, const command::command& c, applied& done, const plant
     auto* plug = s.find(key);
     if (plug && plug->value.distrust && has(plant::trust_wrong_plug)) t.erase(key);
   }
+  if (has(plant::trust_untested_plug)) prove_all_plugs(t);
   if (has(plant::forget_power_on))
     for (auto& key : keys_of<plug_key>(s))
       if (s.find(key)->value.power_on) t.update(key, [](plug_record& plug) { plug.power_on.reset(); });

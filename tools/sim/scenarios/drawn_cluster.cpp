@@ -111,6 +111,7 @@ private:
     static constexpr std::array kinds{0, 1, 2, 2, 3};
     auto kind = kinds[random_.below(kinds.size() - (drawn_.has(draw::two_supplies) ? 0 : 1))];
     if (drawn_.has("one-supply") || drawn_.has("interrupted-fencing")) kind = 3;
+    if (drawn_.has("last-resort")) kind = 2;
     std::vector<node_name> all;
     for (auto& n : c_.nodes) all.push_back(n.name);
     if (kind == 3)

@@ -65,7 +65,9 @@ void adapt_to_fencing_draws(config::cluster& c, const draws& drawn) {
     if (drawn.has("power-only") || drawn.has("interrupted-fencing")) d.reboot = true;
     if (drawn.has("one-supply")) d.reboot = d.name.text == "strip-1";
     if (drawn.has("promises")) d.params["monitor_logs_in"] = "1";
-    if (drawn.has("silent-devices")) {
+    if (drawn.has("tested-plugs")) d.reboot = true;
+    if (drawn.has("last-resort")) d.last_resort = d.level == 2;
+    if (drawn.has("silent-devices") || drawn.has("last-resort")) {
       d.timeout += fencing_draw_detail::silence_of_agents;
       d.budget += fencing_draw_detail::silence_of_agents;
     }

@@ -54,11 +54,17 @@ static const std::vector<seed_card>& seed_deck() {
 
 const seed_card& card_of_seed(std::uint64_t seed) {
   // In every second pass through the deck, these replace some of its cards.
-  static const std::map<std::string_view, seed_card> alternates{
-      {"restored-snapshot", {3, {}, {"early-snapshot"}}}, {"forked-snapshot", {2, {}, {"kept-fork"}}},
-      {"recover", {3, {}, {"second-founding"}}},          {"one-way-links", {3, {"late-units"}}},
-      {"brief-cuts", {3, {"witness-down"}, {"witness"}}}, {"only-addresses", {3, {}, {"sbd-missing"}}},
-      {"shutdown-lock", {2, {}, {"only-addresses"}}},     {"isolation", {3, {"interrupted-fencing"}}}};
+  static const std::map<std::string_view, seed_card> alternates{{"restored-snapshot", {3, {}, {"early-snapshot"}}},
+                                                                {"forked-snapshot", {2, {}, {"kept-fork"}}},
+                                                                {"recover", {3, {}, {"second-founding"}}},
+                                                                {"one-way-links", {3, {"late-units"}}},
+                                                                {"brief-cuts", {3, {"witness-down"}, {"witness"}}},
+                                                                {"only-addresses", {3, {}, {"sbd-missing"}}},
+                                                                {"shutdown-lock", {2, {}, {"only-addresses"}}},
+                                                                {"isolation", {3, {"interrupted-fencing"}}},
+                                                                {"reboot", {3, {"tested-plugs"}}},
+                                                                {"aimed-faults", {3, {"last-resort"}}},
+                                                                {"fence-outage", {3, {"failed-fence-test"}}}};
   const auto& card = seed_deck()[seed % seed_deck().size()];
   const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
   return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;

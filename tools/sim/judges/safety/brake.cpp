@@ -73,8 +73,8 @@ private:
     others.erase(loss_of(c, lost->node));
     losses_.emplace_back(lost->node, after.now());
     auto most = std::max<std::size_t>(2, c.nodes.size() / 4);
-    bool known_dead =
-        what.from.by.user || (what.from.why == reason::result && can_have_been_read_as_off(lost->node, at));
+    const bool was_read = what.from.why == reason::result || lost->off_plugs != 0;
+    bool known_dead = what.from.by.user || (was_read && can_have_been_read_as_off(lost->node, at));
     if (others.size() < most || known_dead || c.mass_loss == config::mass_loss_policy::fence) return;
     count_case();
     report(at, "I9",

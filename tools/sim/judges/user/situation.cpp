@@ -77,6 +77,11 @@ instant situation::counts_until(const operation_event& op, call_kind kind) {
   const auto key = fmt::format("{} {} {} {} {}", op.machine.value, op.slice, op.action, op.notice, op.target);
   if (++repeats_[key] > (kind == call_kind::monitor ? SIZE_MAX : max_repeats * rounds)) return {};
   if (kind != call_kind::fencing || op.action != "status") return instant::max();
+  const auto has_last_resort = [&](const config::fence_device& d) {
+    return d.last_resort && std::ranges::count(d.targets, node_name{op.target}) > 0 &&
+           !op.slice.ends_with(":" + d.name.text);
+  };
+  if (std::ranges::any_of(config().devices, has_last_resort)) return instant::max(); // it gets its whole timeout
   const auto is_other_level = [&](const config::fence_device& d) { return d.level != config().devices.front().level; };
   const auto can_fence = [&](const config::node& n) {
     return !n.witness && !n.light && log_.is<cluster::joined>(n.name);

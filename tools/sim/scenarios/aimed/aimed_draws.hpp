@@ -28,6 +28,11 @@ void fail_calls(stage& s);
 void fence_slowly(stage& s);
 void interrupt_fencing(stage& s); // the executor restarts when only one of two supplies is off
 
+// fence_tests.cpp
+void test_plugs(stage& s);
+void fail_fence_test(stage& s);
+void reach_last_resort(stage& s);
+
 // reconfigurations.cpp
 void rename_volumes(stage& s);        // or exchange their disks
 void adopt_services(stage& s);        // their probes answer in any order

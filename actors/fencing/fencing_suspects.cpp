@@ -1,0 +1,38 @@
+#include "actors/fencing/fencing_suspects.hpp"
+
+#include "actors/fencing/fencing_split.hpp"
+
+namespace troupe::fencing {
+
+void read_suspects(fencing_actor* self) {
+  auto& state = self->state;
+  carry_out(self, state.suspects.look(env::now_of(self), *state.core, state.tolerate));
+  state.suspect_alarm.set(self, state.suspects.next_look());
+}
+
+void follow_opinion(fencing_actor* self, const detector::opinion& o) {
+  auto& state = self->state;
+  if (o.is == gossip::standing::suspect || o.is == gossip::standing::faulty) {
+    state.suspects.suspect(o.node);
+    read_suspects(self);
+  } else if (state.suspects.clear(o.node)) {
+    carry_out(self, state.core->answers_again(o.node));
+  }
+}
+
+void if_still_silent(fencing_actor* self, command::command loss, std::function<void(command::command)> then) {
+  self->request(self->state.set.replica, state_patience, consensus::ask_contacts{})
+      .then(
+          [self, loss = std::move(loss), then = std::move(then)](const consensus::contact_list& contacts) mutable {
+            auto& lost = std::get<command::node_lost>(loss.what);
+            const auto contact = std::ranges::find(contacts.members, lost.node, &consensus::member_contact::node);
+            if (contact == contacts.members.end() || !contact->heard) return;
+            const auto silent_for = env::now_of(self) - *contact->heard;
+            if (silent_for < silence_check::shortest(self->state.tolerate)) return;
+            lost.silence = std::chrono::floor<std::chrono::milliseconds>(silent_for);
+            then(std::move(loss));
+          },
+          [](const caf::error&) {}); // the node is then lost after `tolerate`
+}
+
+} // namespace troupe::fencing
