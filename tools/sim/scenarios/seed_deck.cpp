@@ -62,8 +62,11 @@ const seed_card& card_of_seed(std::uint64_t seed) {
                                                                 {"only-addresses", {3, {}, {"sbd-missing"}}},
                                                                 {"shutdown-lock", {2, {}, {"only-addresses"}}},
                                                                 {"isolation", {3, {"interrupted-fencing"}}},
-                                                                {"reboot", {3, {"shutdowns-in-turn"}}},
-                                                                {"storage-outage", {2, {"unfit-survivor"}}}};
+                                                                {"switch-outage", {3, {"shutdowns-in-turn"}}},
+                                                                {"storage-outage", {2, {"unfit-survivor"}}},
+                                                                {"reboot", {3, {"tested-plugs"}}},
+                                                                {"aimed-faults", {3, {"last-resort"}}},
+                                                                {"fence-outage", {3, {"failed-fence-test"}}}};
   const auto& card = seed_deck()[seed % seed_deck().size()];
   const bool alternate = seed / seed_deck().size() % 2 == 1 && !card.others.empty();
   return alternate && alternates.contains(card.others.front()) ? alternates.at(card.others.front()) : card;

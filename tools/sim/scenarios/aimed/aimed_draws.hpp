@@ -32,6 +32,11 @@ void interrupt_fencing(stage& s); // the executor restarts when only one of two 
 void shut_down_in_turn(stage& s);      // a majority of the voters, gracefully
 void cut_link_of_unfit_node(stage& s); // it has just lost its carrier, or is being drained
 
+// fence_tests.cpp
+void test_plugs(stage& s);
+void fail_fence_test(stage& s);
+void reach_last_resort(stage& s);
+
 // reconfigurations.cpp
 void rename_volumes(stage& s);        // or exchange their disks
 void adopt_services(stage& s);        // their probes answer in any order
