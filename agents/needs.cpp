@@ -220,4 +220,14 @@ void meet_needs(config::resource& r, config::group* group, const metadata& descr
     r.promotable->max = std::min(member_count(s), config::max_instances);
 }
 
+// From the source of resource-agents 4.12. mariadb compares the GTIDs in the replicas' monitor, once no node has a
+// score. redis gives its primary 1000 and each replica 1, whatever its lag.
+replica_scoring scoring_of(const config::resource& r) {
+  if (!r.promotable) return {};
+  const auto agent = needs_detail::service_of(r).agent;
+  if (agent == "ocf:heartbeat:mariadb") return {.elects = true, .shows_lag = false, .needs_all_but_one = true};
+  const bool elects = r.promotable->agent_elects;
+  return {.elects = elects, .shows_lag = !elects && agent != "ocf:heartbeat:redis"};
+}
+
 } // namespace troupe::agents

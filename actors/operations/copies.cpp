@@ -3,6 +3,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "messages/promotion.hpp"
 
 namespace troupe::operations {
@@ -57,11 +58,9 @@ census census::of_plan(const cluster::state& now, const cluster::state& after, c
   census out;
   for (const auto& [key, found] : after.all<cluster::holder_key>()) {
     if (!copy_detail::is_working(after, key, ignored)) continue;
-    const auto* failed = now.find(cluster::failure_key{key.resource, key.node});
-    const bool runs = copy_detail::is_working(now, key, {});
-    if (failed != nullptr && failed->value.failed_starts > 0 && !runs) continue;
-    const bool promotion_fails = failed != nullptr && failed->value.failed_promotes > tolerated_failed_promotions;
-    out.add(key, promotion_fails ? config::role::started : found.value.role);
+    const auto verdict = supervisor::judge_successor(now, key.resource, key.node, found.value.role);
+    if (supervisor::cannot_start(verdict)) continue;
+    out.add(key, verdict == supervisor::takeover::promote_failed ? config::role::started : found.value.role);
   }
   return out;
 }

@@ -8,9 +8,6 @@
 
 namespace troupe::operations {
 
-// The scheduler repeats a failed promotion in place before it chooses another instance.
-inline constexpr std::uint32_t tolerated_failed_promotions = 1;
-
 struct copies {
   std::uint32_t running = 0, promoted = 0;
   std::set<std::pair<node_name, config::role>> places{};
@@ -20,7 +17,7 @@ class census {
 public:
   // The instances that are ready and have no action in progress, except those on `ignored` nodes.
   static census of_present(const cluster::state& s, const std::set<node_name>& ignored = {});
-  // A plan assumes that every action succeeds. This leaves out the instances that need an action which has failed.
+  // A plan assumes that every action succeeds. This leaves out the instances that have failed as successors.
   static census of_plan(const cluster::state& now, const cluster::state& after,
                         const std::set<node_name>& ignored = {});
 

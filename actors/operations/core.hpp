@@ -36,6 +36,7 @@ struct observations {
   stamp now{}; // cluster time
   cluster::node_faults faults{};
   std::map<check_request, check_answer> checks{}; // those that were asked for and are complete
+  bool assumes_stability = false;                 // in a dry run, every instance stays up (stability.hpp)
 };
 
 struct context {

@@ -4,6 +4,8 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
+#include "actors/supervisor/survival/successor.hpp"
+#include "messages/causes/kinds.hpp"
 
 #include <algorithm>
 
@@ -12,6 +14,7 @@ namespace troupe::operations {
 namespace cost_detail {
 
 using config::role;
+using supervisor::takeover;
 
 struct outlook {
   supervisor::plan plan;
@@ -56,10 +59,14 @@ void add_failures(const cluster::state& s, const std::optional<node_name>& excep
   const auto& all = s.all<cluster::failure_key>();
   for (auto at = all.lower_bound({found.resource}); at != all.end() && at->first.resource == found.resource; ++at) {
     const auto& f = at->second.value;
-    const bool counts = found.primary ? f.failed_promotes > tolerated_failed_promotions : f.failed_starts > 0;
-    if (!counts || at->first.node == except) continue;
+    const auto& node = at->first.node;
+    const auto verdict =
+        supervisor::judge_successor(s, found.resource, node, found.primary ? role::promoted : role::started);
+    const bool counts = found.primary ? verdict == takeover::promote_failed : supervisor::cannot_start(verdict);
+    if (!counts || node == except) continue;
+    found.is_untried = !found.primary && f.failed_starts == 0 && (found.nodes.empty() || found.is_untried);
     found.kind = loss_kind::failed;
-    found.nodes.push_back(at->first.node);
+    found.nodes.push_back(node);
     found.detail = cluster::failure_detail(f);
     found.failed_at = std::max(found.failed_at, f.last);
   }
@@ -119,6 +126,7 @@ public:
     auto with = look_at(asked_.after);
     auto without = serves_everything(with) ? outlook{{}, with.counted} : look_at(asked_.before);
     for (auto& each : differences(with_promises(without.counted), with.counted)) add(each, with.plan);
+    add_unfit_successors(without.counted, with.counted);
     add_stranded(with.plan);
     add_fenced(without.plan, with.plan);
     if (!fence_targets(with.plan).empty()) suppose_fencing_fails();
@@ -133,10 +141,22 @@ public:
 private:
   using counts = std::map<resource_name, copies>;
 
+  // A plan supposes an election only for a primary that it ends itself. An earlier step may have ended one.
+  [[nodiscard]] cluster::state with_pending_elections(cluster::state s) const {
+    std::vector<resource_name> pending;
+    for (const auto& each : asked_.promised)
+      if (each.promoted && cluster::may_be_active(s, each.resource).promoted == 0) pending.push_back(each.resource);
+    if (pending.empty()) return s;
+    cluster::transaction t(s, s.index().next(), s.now(), {});
+    for (const auto& resource : pending) supervisor::suppose_election(t, resource);
+    t.commit();
+    return s;
+  }
+
   outlook look_at(const cluster::state& s, bool fencing_succeeds = true) {
     const supervisor::plan_question question{
         .now = asked_.seen.now, .with_reasons = false, .fencing_succeeds = fencing_succeeds};
-    auto plan = supervisor::make_plan(s, question, asked_.seen.self);
+    auto plan = supervisor::make_plan(with_pending_elections(s), question, asked_.seen.self);
     out_.incomplete = out_.incomplete || plan.cut;
     auto counted = census::of_plan(s, plan.after, ignored_);
     return {std::move(plan), std::move(counted)};
@@ -196,6 +216,21 @@ private:
 
   [[nodiscard]] bool is_certain(const loss& found) const {
     return certain_.contains({found.resource, false}) || certain_.contains({found.resource, found.primary});
+  }
+
+  // Only for resources that serve now, and would be interrupted.
+  void add_unfit_successors(const census& without, const census& with) {
+    const auto present = census::of_present(asked_.before);
+    for (const auto& [resource, planned] : with.all()) {
+      const auto& now = present.of(resource);
+      if (std::ranges::includes(planned.places, now.places)) continue;
+      for (const auto& [node, as] : planned.places) {
+        if (without.of(resource).places.contains({node, as})) continue;
+        const auto verdict = supervisor::judge_successor(asked_.before, resource, node, as);
+        if (verdict == takeover::lags) out_.lagging.push_back({resource, node});
+        if (verdict == takeover::gated) out_.gated.push_back({resource, node});
+      }
+    }
   }
 
   void add_stranded(const supervisor::plan& plan) {
@@ -283,6 +318,17 @@ private:
 
 cost cost_of(const cost_question& asked) {
   return cost_detail::comparison(asked).run();
+}
+
+cause lag_cause(const cluster::state& s, const successor& lagging) {
+  return {.kind = name_of(cause_kind::replica_behind),
+          .node = lagging.node,
+          .resource = lagging.resource,
+          .detail = supervisor::lag_text(s, lagging.resource, lagging.node)};
+}
+
+cause gate_cause(const successor& gated) {
+  return {.kind = name_of(cause_kind::late_fencing), .resource = gated.resource, .nodes = {gated.node}};
 }
 
 std::set<node_name> unresponsive_nodes(const observations& seen) {

@@ -3,6 +3,7 @@
 // It compares two plans: that of the state without the request, and that of the state with it. Both have the claims of
 // the open operations. A plan assumes that everything succeeds, so the comparison is repeated for each thing that is
 // still uncertain: once with every fence device failing, and once with every pending start and health check failing.
+// The nodes that take over are judged by supervisor/survival/successor.hpp.
 //
 // Operations refuse or wait (drain.hpp, restart.cpp, switchover_plan.cpp). Other requests warn (request_warnings.hpp).
 #pragma once
@@ -14,7 +15,7 @@ namespace troupe::operations {
 
 enum class loss_kind : std::uint8_t {
   no_node,     // constraints, directives, scores or dependencies leave no node for it
-  failed,      // its start or promotion has failed on `nodes`
+  failed,      // its start or promotion has failed on `nodes`, or its agent has rejected them
   blocked,     // it would wait for `nodes`, which are unresponsive or not yet fenced
   unconfirmed, // it would have no other node if a pending start or promotion failed
   stranded,    // it cannot be moved off the departing node
@@ -30,9 +31,16 @@ struct loss {
   std::vector<node_name> nodes{};
   std::string detail{}; // of the last failure
   stamp failed_at{};
+  bool is_untried = false;  // failed: the agent has rejected `nodes` without a start
   bool delays_stop = false; // stranded: it is unmanaged, and the stop of a managed resource waits for it
 
   [[nodiscard]] bool is_outage() const { return remaining == 0; }
+};
+
+// A node that takes over a resource only because of the request.
+struct successor {
+  resource_name resource{};
+  node_name node{};
 };
 
 struct cost_question {
@@ -47,8 +55,10 @@ struct cost_question {
 struct cost {
   bool incomplete = false; // a plan is too long, so the losses are unknown
   std::vector<loss> losses{};
-  cluster::vote_check votes{};     // without the departing node
-  std::vector<node_name> fenced{}; // only because of the request
+  std::vector<successor> lagging{}; // their promotion may lose data
+  std::vector<successor> gated{};   // a plan skips the time until they may act, but the resource is down meanwhile
+  cluster::vote_check votes{};      // without the departing node
+  std::vector<node_name> fenced{};  // only because of the request
 
   // If everything succeeds.
   supervisor::plan plan{};
@@ -56,6 +66,10 @@ struct cost {
 };
 
 cost cost_of(const cost_question& asked);
+
+// The causes for cost::lagging and cost::gated.
+cause lag_cause(const cluster::state& s, const successor& lagging);
+cause gate_cause(const successor& gated);
 
 // Stalled or silent nodes. Their instances do not count.
 std::set<node_name> unresponsive_nodes(const observations& seen);

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/config/node_kinds.hpp"
 
@@ -11,11 +12,13 @@ namespace troupe::operations {
 
 namespace drain_detail {
 
-using phase = drain_status::phase;
-
 // Agents withdraw and set promotion scores while roles change, and a fencing may be about to succeed. So these losses
 // are not final at once.
 constexpr duration patience = std::chrono::seconds{10};
+// An agent elects in its monitors, so their intervals add to this.
+constexpr duration election_patience = std::chrono::minutes{2};
+// The scheduler repeats a failed promotion in place before it chooses another instance.
+constexpr std::uint32_t repeated_promotions = 1;
 
 // A failure or a primary is named first, because the other losses often follow from it.
 int rank_of(const loss& each) {
@@ -49,6 +52,7 @@ cause cause_of(const std::vector<loss>& lost, const node_name& node) {
   switch (first.kind) {
   case loss_kind::failed:
     why.kind = name_of(first.primary ? cause_kind::promote_failed : cause_kind::start_failed);
+    if (first.is_untried) why.kind = name_of(cause_kind::cannot_run);
     return why;
   case loss_kind::stranded: why.kind = name_of(cause_kind::cannot_move); return why;
   case loss_kind::unconfirmed:
@@ -70,18 +74,6 @@ bool is_on(const copies& counted, const node_name& node) {
 bool serves_alone(const cluster::state& s, const census& present, const loss& each, const node_name& node) {
   return !each.primary && cluster::standing_of(s, each.resource)->may.max != 1 &&
          is_on(present.of(each.resource), node);
-}
-
-// A plan skips the time until a node may act again. The resource would be stopped for all that time.
-std::optional<cause> gated_successor(const context& c, const node_name& node, const census& present,
-                                     const census& after) {
-  for (const auto& [resource, now] : present.all()) {
-    if (!is_on(now, node)) continue;
-    for (const auto& place : after.of(resource).places)
-      if (!now.places.contains(place) && c.state.now() < cluster::member_of(c.state, place.first)->acts_from)
-        return cause{.kind = name_of(cause_kind::late_fencing), .resource = resource, .nodes = {place.first}};
-  }
-  return std::nullopt;
 }
 
 drain_progress affected_by(const context& c, const node_name& node, const census& present, const cost& found) {
@@ -107,17 +99,43 @@ bool is_changing(const cluster::state& s, const resource_name& resource) {
   return busy;
 }
 
-drain_status status_of(const context& c, const std::vector<loss>& lost, const node_name& node) {
+bool repeats_promotion(const cluster::state& s, const loss& each) {
+  return each.primary && std::ranges::any_of(each.nodes, [&](const node_name& node) {
+           return s.find(cluster::failure_key{each.resource, node})->value.failed_promotes <= repeated_promotions;
+         });
+}
+
+hindrance hindrance_of(const context& c, const std::vector<loss>& lost, const node_name& node) {
   const auto& first = lost.front();
   auto why = cause_of(lost, node);
-  if (first.kind == loss_kind::unconfirmed) return {phase::moving, std::move(why)};
+  const cause not_promoted{name_of(cause_kind::not_promoted), {}, first.resource};
+  if (first.kind == loss_kind::unconfirmed) return {std::move(why)};
+  if (first.kind == loss_kind::failed && repeats_promotion(c.state, first)) return {not_promoted};
   if (first.kind == loss_kind::failed || (first.kind == loss_kind::no_node && !first.primary))
-    return {phase::failed, std::move(why)};
-  if (first.primary && is_changing(c.state, first.resource))
-    return {phase::moving, {name_of(cause_kind::not_promoted), {}, first.resource}};
+    return {std::move(why), true};
+  if (first.primary && is_changing(c.state, first.resource)) return {not_promoted};
   const auto detection = first.kind == loss_kind::blocked ? c.state.config().value.tolerate : duration{};
   const bool lasts = waited_for(c, why.kind) >= patience + detection;
-  return {lasts ? phase::failed : phase::moving, std::move(why)};
+  return {std::move(why), lasts};
+}
+
+// A plan supposes that the agent elects a primary. It may never do so.
+std::optional<hindrance> pending_election(const context& c, const node_name& node, const drain_progress& p,
+                                          const census& planned) {
+  const auto& s = c.state;
+  for (const auto& each : p.awaited) {
+    if (!each.promoted || planned.of(each.resource).promoted == 0 || !supervisor::agent_elects(s, each.resource) ||
+        cluster::may_be_active(s, each.resource).promoted > 0)
+      continue;
+    duration longest{};
+    for (const auto& m :
+         cluster::definition_of(s, each.resource, cluster::standing_of(s, each.resource)->defined_at)->monitors)
+      longest = std::max(longest, m.interval);
+    const cause why{name_of(cause_kind::not_promoted), {}, each.resource};
+    if (waited_for(c, why.kind) < election_patience + longest) return hindrance{why};
+    return hindrance{{name_of(cause_kind::last_primary), node, each.resource}, true};
+  }
+  return std::nullopt;
 }
 
 std::optional<cause> rest_on_node(const cluster::state& s, const node_name& node, const supervisor::plan& plan) {
@@ -169,34 +187,53 @@ drain_plan plan_drain(const context& c, const node_name& node, const outage_poli
   if (!lost.empty() && lost.front().kind != loss_kind::unconfirmed) out.obstacle = cause_of(lost, node);
   for (const auto& each : lost)
     if (!out.obstacle && serves_alone(c.state, present, each, node)) out.obstacle = cause_of({each}, node);
+  if (!out.obstacle && !found.lagging.empty()) out.obstacle = lag_cause(c.state, found.lagging.front());
   if (out.obstacle) return out;
 
   out.progress = affected_by(c, node, present, found);
   out.effects = {claim{claim_kind::standby, node.text}};
-  out.delay = lost.empty() ? gated_successor(c, node, present, found.with) : cause_of(lost, node);
+  if (!found.gated.empty()) out.delay = gate_cause(found.gated.front());
+  if (!lost.empty()) out.delay = cause_of(lost, node);
   for (const auto& step : found.plan.steps)
     if (step.kind == supervisor::step_kind::act && step.action == supervisor::step_action::promote)
-      out.promotions.emplace_back(step.resource, step.node);
+      out.promotions.push_back({step.resource, step.node});
   return out;
 }
 
-drain_status assess_drain(const context& c, const node_name& node, const drain_progress& p,
-                          const outage_policy& accepts) {
+std::optional<hindrance> assess_drain(const context& c, const node_name& node, const drain_progress& p,
+                                      const outage_policy& accepts) {
   using namespace drain_detail;
-  if (auto stopping = stop_in_progress(c.state, node, p)) return {phase::moving, *stopping};
+  for (const auto& each : coming_promotions(c.state, node))
+    if (supervisor::judge_successor(c.state, each.resource, each.node, config::role::promoted) ==
+        supervisor::takeover::lags)
+      return hindrance{lag_cause(c.state, each), true};
+  if (auto stopping = stop_in_progress(c.state, node, p)) return hindrance{*stopping};
   const auto found = cost_of({supposing(c, {undo_drain(node)}), c.state, c.seen, node, c.operation.id, p.awaited});
-  if (found.incomplete) return {phase::moving, {name_of(cause_kind::plan_incomplete), node}};
+  if (found.incomplete) return hindrance{{name_of(cause_kind::plan_incomplete), node}};
   const auto lost = unaccepted(found, [&](const loss& each) {
     const auto was_promised = [&](const awaited_resource& awaited) {
       return awaited.resource == each.resource && (awaited.promoted || !each.primary);
     };
     return accepts(each) && (each.kind == loss_kind::stranded || std::ranges::none_of(p.awaited, was_promised));
   });
-  if (!lost.empty() && is_final(lost.front())) return status_of(c, lost, node);
-  if (auto rest = rest_on_node(c.state, node, found.plan)) return {phase::moving, *rest};
-  if (!lost.empty()) return status_of(c, lost, node);
-  if (auto missing = shortage(c, p, found.with)) return {phase::moving, *missing};
-  return {phase::complete};
+  if (!lost.empty() && is_final(lost.front())) return hindrance_of(c, lost, node);
+  if (auto rest = rest_on_node(c.state, node, found.plan)) return hindrance{*rest};
+  if (auto election = pending_election(c, node, p, found.with)) return election;
+  if (!lost.empty()) return hindrance_of(c, lost, node);
+  if (auto missing = shortage(c, p, found.with)) return hindrance{*missing};
+  return unstable_successor(c, node, p.awaited);
+}
+
+std::vector<successor> coming_promotions(const cluster::state& s, const node_name& node) {
+  std::vector<successor> out;
+  cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    const auto* assigned = s.find(cluster::assignment_key{key.resource});
+    const bool has_begun = h.open || s.find(cluster::notices_key{key.resource}) != nullptr;
+    if (h.role != config::role::promoted || has_begun || assigned == nullptr) return;
+    for (const auto& place : assigned->value.places)
+      if (place.role == config::role::promoted && place.node != node) out.push_back({key.resource, place.node});
+  });
+  return out;
 }
 
 } // namespace troupe::operations

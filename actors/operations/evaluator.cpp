@@ -129,7 +129,7 @@ void run_checks(actor* self, const inquiry_ptr& q, std::vector<check_request> wa
     console::ask_node question{.node = each.node,
                                .what = console::about::check,
                                .subject = each.resource.text,
-                               .check = {console::check_task::resource, q->run, q->state->index()}};
+                               .check = {each.task, q->run, q->state->index()}};
     self->request(q->parts.peers, part_patience, std::move(question))
         .then(
             [=](const console::node_facts& facts) {

@@ -82,9 +82,7 @@ decision begin(const context& c, const leave& what, const leave_progress& p, std
 }
 
 decision finish_drain(const context& c, const leave& what, const leave_progress& p) {
-  const auto drain = assess_drain(c, what.node, p.drain, accepts);
-  if (drain.is == drain_status::phase::failed) return ending_with({ending::failed, drain.why, true});
-  if (drain.is == drain_status::phase::moving) return waiting(drain.why);
+  if (auto by = assess_drain(c, what.node, p.drain, accepts)) return held_up(*by);
   auto votes = check_votes(c, what);
   if (!votes.obstacle) return stop_daemon(c, what, p, std::move(votes.relies_on));
   if (waited_for(c, votes.obstacle->kind) < vote_patience) return waiting(*votes.obstacle);

@@ -1,5 +1,6 @@
 # The leader's decisions about operations: one core for each kind.
 operation_sources += files(
+  'compat/level_11/earlier_scores.cpp',
   'copies.cpp',
   'core.cpp',
   'cost.cpp',
@@ -13,6 +14,7 @@ operation_sources += files(
   'revoke_ticket.cpp',
   'rolling_history.cpp',
   'rolling_update.cpp',
+  'stability.cpp',
   'switchover.cpp',
   'switchover_plan.cpp',
   'switchover_route.cpp',
@@ -27,6 +29,8 @@ unit_tests += [['console', files(
   'restart.test.cpp',
   'rolling_update.test.cpp',
   'drain.test.cpp',
+  'stability.test.cpp',
+  'successors.test.cpp',
   'lost_node_removal.test.cpp',
   'record.test.cpp',
 )]]

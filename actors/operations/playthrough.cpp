@@ -26,6 +26,7 @@ public:
     : s_(s)
     , id_(id)
     , seen_(std::move(seen)) {
+    seen_.assumes_stability = true;
     for (const auto& [key, found] : s_.all<cluster::attribute_key>())
       if (!promoted_resource(key.name).empty()) scores_.emplace(key, found.value);
   }

@@ -136,9 +136,8 @@ decision next_step(const context& c, const node_name& node, const removal_progre
   if (auto ended = interruption(c)) return ending_with(*ended);
   if (p.step == removal_step::check) return begin(c, node);
   if (p.step == removal_step::shut_down && !cluster::acting_session(c.state, node)) return take_offline(c, node, p);
-  const auto drain = assess_drain(c, node, p.drain, accept_none);
-  if (drain.is == drain_status::phase::failed) return ending_with({ending::failed, drain.why, true});
-  return drain.is == drain_status::phase::moving ? waiting(drain.why) : take_offline(c, node, p);
+  if (auto by = assess_drain(c, node, p.drain, accept_none)) return held_up(*by);
+  return take_offline(c, node, p);
 }
 
 } // namespace removal_detail

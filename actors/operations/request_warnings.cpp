@@ -19,7 +19,7 @@ cause_kind kind_of(const loss& each) {
   return each.primary ? cause_kind::would_demote : cause_kind::would_stop;
 }
 
-std::vector<cause> causes_of(const cost& found) {
+std::vector<cause> causes_of(const cluster::state& before, const cost& found) {
   if (found.incomplete) return {unknown_cost().what};
   std::vector<cause> out;
   std::set<resource_name> named;
@@ -29,6 +29,15 @@ std::vector<cause> causes_of(const cost& found) {
     if (same == out.end()) same = out.insert(same, {.kind = name_of(kind_of(each)), .resource = each.resource});
     same->resources.push_back(each.resource);
     if (each.kind == loss_kind::blocked && same->nodes.empty()) same->nodes = each.nodes;
+  }
+  if (!found.lagging.empty()) {
+    auto& lag = out.emplace_back(lag_cause(before, found.lagging.front()));
+    lag.kind = name_of(cause_kind::would_lose_data);
+    for (const auto& each : found.lagging) lag.resources.push_back(each.resource);
+  }
+  if (!found.gated.empty()) {
+    auto& delay = out.emplace_back(gate_cause(found.gated.front()));
+    for (const auto& each : found.gated) delay.resources.push_back(each.resource);
   }
   if (!found.fenced.empty()) out.push_back({.kind = name_of(cause_kind::would_fence), .nodes = found.fenced});
   return out;
@@ -49,7 +58,7 @@ std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& t
   t.put(cluster::directive_key{command::directive_kind::standby, target.text}, {});
   t.commit();
   const auto found = cost_of({s, gone, seen, target});
-  auto out = causes_of(found);
+  auto out = causes_of(s, found);
   auto quorum = found.votes.obstacle;
   if (quorum && cluster::can_give_up_vote(s, target)) quorum->kind = name_of(cause_kind::gives_up_vote);
   if (quorum) out.insert(out.begin(), std::move(*quorum));
@@ -90,7 +99,7 @@ std::vector<explained_cause> warnings_for(const cluster::state& s, const command
   const auto tried = cluster::apply_request(after, asked);
   if (tried.done.answer.refused != refusal::none || tried.unchanged) return {};
   const auto target = fence_target(asked.what);
-  return with_texts(target ? causes_of_fencing(s, *target, seen) : causes_of(cost_of({s, after, seen})));
+  return with_texts(target ? causes_of_fencing(s, *target, seen) : causes_of(s, cost_of({s, after, seen})));
 }
 
 bool was_overtaken(const cluster::state& weighed, const cluster::state& now, log_index index) {
@@ -102,7 +111,7 @@ bool was_overtaken(const cluster::state& weighed, const cluster::state& now, log
 
 std::vector<explained_cause> warnings_since(const cluster::state& weighed, const cluster::state& now,
                                             const observations& seen) {
-  return warning_detail::with_texts(warning_detail::causes_of(cost_of({weighed, now, seen})));
+  return warning_detail::with_texts(warning_detail::causes_of(weighed, cost_of({weighed, now, seen})));
 }
 
 explained_cause unknown_cost() {

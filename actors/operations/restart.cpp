@@ -1,11 +1,12 @@
 // The steps of a restart (actors/cluster/restarts.hpp). Each one must leave a way back to service.
-#include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "actors/operations/cost.hpp"
+#include "actors/operations/stability.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>
@@ -15,6 +16,7 @@ namespace troupe::operations {
 namespace restart_core {
 
 using command::restart_instance, command::restart_progress, command::restart_state;
+using supervisor::takeover;
 
 // A step that resumed days later would surprise the operator.
 constexpr duration longest_obstacle = std::chrono::hours{1};
@@ -64,6 +66,7 @@ cluster::state at_step(const context& c, const restart_progress& p) {
 std::optional<cause> would_not_start(const context& c, const restart_progress& p, const restart_progress& next) {
   const auto found = cost_of({at_step(c, p), at_step(c, next), c.seen});
   if (found.incomplete) return cause{.kind = name_of(cause_kind::plan_incomplete)};
+  if (found.losses.empty() && !found.lagging.empty()) return lag_cause(c.state, found.lagging.front());
   if (found.losses.empty()) return std::nullopt;
   const auto blocked = std::ranges::find_if(
       found.losses, [](const loss& each) { return each.kind == loss_kind::blocked && !each.nodes.empty(); });
@@ -75,36 +78,49 @@ std::optional<cause> would_not_start(const context& c, const restart_progress& p
                .nodes = blocked->nodes};
 }
 
-bool can_be_promoted(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {
-  if (!cluster::is_ready(h) || h.open || !cluster::acting_session(s, key.node)) return false;
-  if (h.role == config::role::promoted) return true;
-  if (const auto said = cluster::promotion_score(s, key.resource, key.node)) return said->value() >= 0;
-  const auto* defined = cluster::definition_of(s, key.resource, h.definition);
-  return defined != nullptr && defined->promotable && defined->promotable->score;
+// The verdict on the best other instance of a primary that is to stop on `node`. Unset: it is no primary there, or has
+// no replica.
+std::optional<std::pair<takeover, node_name>> best_replica(const cluster::state& s, const resource_name& resource,
+                                                           const node_name& node) {
+  bool stops_primary = false;
+  std::optional<std::pair<takeover, node_name>> best;
+  cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    if (key.node == node) return void(stops_primary = h.role == config::role::promoted);
+    const bool works = cluster::is_ready(h) && !h.open && cluster::acting_session(s, key.node);
+    const auto verdict =
+        works ? supervisor::judge_successor(s, resource, key.node, config::role::promoted) : takeover::no_score;
+    if (!best || verdict > best->first) best = {verdict, key.node};
+  });
+  return stops_primary ? best : std::nullopt;
 }
 
-// A replica that has not caught up has no promotion score. The primary then has the only current data.
-std::optional<cause> no_promotable_replica(const cluster::state& s, const restart_progress& next) {
+// Without a successor, the primary has the only current data. A replica that lags would be promoted, and that is worse
+// than an outage.
+std::optional<cause> missing_successor(const cluster::state& s, const restart& what, const restart_progress& next) {
   for (const auto& each : next.awaited) {
-    bool stops_primary = false, has_replica = false, has_successor = false;
-    cluster::for_each_holder_of(s, each.resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
-      if (key.node == next.node) {
-        stops_primary = h.role == config::role::promoted;
-      } else {
-        has_replica = true;
-        has_successor = has_successor || can_be_promoted(s, key, h);
-      }
-    });
-    if (stops_primary && has_replica && !has_successor)
-      return cause{name_of(cause_kind::no_promotable_replica), next.node, each.resource};
+    const auto best = best_replica(s, each.resource, next.node);
+    if (!best || best->first >= takeover::agent_decides) continue;
+    if (best->first == takeover::lags) return lag_cause(s, {each.resource, best->second});
+    if (what.allow_outage) continue;
+    if (best->first == takeover::gated) return gate_cause({each.resource, best->second});
+    return cause{name_of(cause_kind::no_promotable_replica), next.node, each.resource};
   }
   return std::nullopt;
 }
 
 std::optional<cause> obstacle(const context& c, const restart& what, const restart_progress& p,
                               const restart_progress& next) {
-  if (auto why = what.allow_outage ? std::nullopt : no_promotable_replica(c.state, next)) return why;
+  if (auto why = missing_successor(c.state, what, next)) return why;
   return would_not_start(c, p, next);
+}
+
+// The instances of the last step. They will be needed when the next ones stop.
+std::vector<cluster::holder_key> restarted_instances(const cluster::state& s, const restart_progress& p) {
+  auto instances = managed_instances_on(s, p.node);
+  std::erase_if(instances, [&](const cluster::holder_key& key) {
+    return std::ranges::count(p.awaited, key.resource, &command::restart_baseline::resource) == 0;
+  });
+  return instances;
 }
 
 restart_progress with_next_step(const cluster::state& s, restart_progress p) {
@@ -117,8 +133,9 @@ std::optional<cause> refusal_of(const context& c, const restart& what, const res
   if (auto why = failing_instance(c.state, what)) return why;
   auto why = obstacle(c, what, p, with_next_step(c.state, p));
   // A replica that is still starting may have a score soon.
-  const bool passes =
-      why && why->kind == cause_kind::no_promotable_replica && cluster::first_not_back(c.state, p) != nullptr;
+  const bool passes = why &&
+                      (why->kind == cause_kind::no_promotable_replica || why->kind == cause_kind::replica_behind) &&
+                      cluster::first_not_back(c.state, p) != nullptr;
   return passes ? std::nullopt : why;
 }
 
@@ -161,6 +178,7 @@ decision decide(const context& c, const restart& what, const restart::progress& 
   if (auto why = unfinished_work(c.state, p))
     return first ? decision{{.step = p, .waits_for = why}} : waiting_at_most(c, *why, longest_step);
   if (p.remaining.empty()) return ending_with(completion(c.state, what));
+  if (auto by = instability_of(c, restarted_instances(c.state, p))) return held_up(*by);
   auto next = with_next_step(c.state, p);
   if (auto why = first ? std::nullopt : obstacle(c, what, p, next)) return waiting_at_most(c, *why, longest_obstacle);
   return {{.step = std::move(next)}};

@@ -148,7 +148,8 @@ TEST_CASE("restart: in random clusters it succeeds, and takes each instance down
       const auto id = s.index();
       std::vector<step_action> taken, expected;
       for (int round = 0; round < 20 && !cluster::find_operation(s, id)->result; ++round) {
-        if (const auto step = evaluate(s, id, {n1, s.now()}).advance) REQUIRE(w.log.say(*step) == refusal::none);
+        const observations seen{.self = n1, .now = s.now(), .assumes_stability = true};
+        if (const auto step = evaluate(s, id, seen).advance) REQUIRE(w.log.say(*step) == refusal::none);
         auto made = supervisor::make_plan(s, {}, n1);
         for (const auto& each : made.steps)
           if (each.kind == supervisor::step_kind::act && each.resource == r.name) taken.push_back(each.action);

@@ -3,6 +3,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/operations/admission.hpp"
+#include "actors/operations/compat/level_11/earlier_scores.hpp"
 #include "actors/operations/rolling_history.hpp"
 #include "messages/causes/kinds.hpp"
 
@@ -128,12 +129,11 @@ private:
   [[nodiscard]] std::optional<decision> unfinished_drain() const {
     // A node on which an earlier attempt has run the command is no fallback, so only what it serves now counts.
     const outage_policy not_served = [](const loss& each) { return each.kind != loss_kind::stranded; };
-    const auto status = assess_drain(c_, node_, p_.drain, p_.touched ? not_served : accepted_outages(c_, what_, p_));
-    if (status.is == drain_status::phase::failed) return fail(status.why);
+    const auto by = assess_drain(c_, node_, p_.drain, p_.touched ? not_served : accepted_outages(c_, what_, p_));
+    if (by && by->is_final) return held_up(*by);
     if (auto why = failure_on_patched_node(c_, p_)) return fail(*why);
     if (auto why = lagging_successor(s_, p_, coming_promotions(s_, node_))) return fail(*why);
-    if (status.is == drain_status::phase::moving) return waiting(status.why);
-    return std::nullopt;
+    return by ? std::optional(held_up(*by)) : std::nullopt;
   }
 
   [[nodiscard]] decision drain() const {
@@ -196,6 +196,7 @@ private:
     }
     if (auto why = unfinished_work(c_)) return waiting(*why);
     if (auto why = missing_primary()) return waiting(*why);
+    if (auto by = instability_of(c_, managed_instances_on(s_, node_))) return held_up(*by);
     // With more nodes to come, the next check reports it.
     if (auto why = p_.remaining.size() == 1 ? failure_on_patched_node(c_, p_) : std::nullopt) return fail(*why);
     return to_next_node(true);

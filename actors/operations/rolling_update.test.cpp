@@ -14,7 +14,9 @@ using event = rolling_event;
 struct updating : stage {
   log_index id{};
 
-  explicit updating(rolling_update what = {.nodes = {n2, n3}}, const std::function<void(stage&)>& prepare = {}) {
+  explicit updating(rolling_update what = {.nodes = {n2, n3}}, const std::function<void(stage&)>& prepare = {},
+                    std::uint32_t level = known_level)
+    : stage(cluster::test::three_nodes(), level) {
     if (prepare) prepare(*this);
     operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = n2});
     settle();
@@ -408,18 +410,23 @@ TEST_CASE("rolling update: a resource that loses its other nodes during the upda
   CHECK(c.held("db", "n3") != nullptr);
 }
 
-TEST_CASE("rolling update: a replica is promoted only when its score is near its own earlier one") {
+TEST_CASE("rolling update: a replica that has fallen behind is not promoted") {
   const auto set_score = [](stage& c, const node_name& node, int value) {
     const auto name = promotion_attribute(resource_name{"redis"});
     c.say(command::attributes{{{node, command::lifetime::reboot, name, std::to_string(value)}}}, node.text.c_str());
   };
-  for (const auto& [earlier, later] : {std::pair{1000, 5}, {1000, 990}, {1, 1}}) {
-    updating c({.nodes = {n2, n3}}, [&, first = earlier](stage& before) {
-      before.operator_says(
-          command::directive{.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
-      set_score(before, n3, 1001);
-      set_score(before, n2, first);
-    });
+  // Level 11 compares the score with its own earlier one, and later levels with that of the primary.
+  for (const auto& [level, earlier, later] :
+       {std::tuple{11U, 1000, 5}, {11U, 1000, 990}, {11U, 1, 1}, {known_level, 1000, 5}, {known_level, 1000, 990}}) {
+    updating c(
+        {.nodes = {n2, n3}},
+        [&, first = earlier](stage& before) {
+          before.operator_says(command::directive{
+              .kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
+          set_score(before, n3, 1001);
+          set_score(before, n2, first);
+        },
+        level);
     c.start_command();
     set_score(c, n2, later);
     c.complete_command();
@@ -438,6 +445,20 @@ TEST_CASE("rolling update: a replica is promoted only when its score is near its
     c.advance(c.id);
     CHECK(c.failure() == cause_kind::replica_behind);
   }
+}
+
+TEST_CASE("rolling update: a node is done only when the instances that have returned to it are stable") {
+  updating c({.nodes = {n2}});
+  c.start_command();
+  c.checks.emplace();
+  c.complete_command();
+  REQUIRE(c.held("redis", "n2") != nullptr);
+  CHECK(c.operation(c.id).waits_for.value().kind == cause_kind::stabilizing);
+  for (const auto& each : c.evaluation_of(c.id).missing_checks) {
+    CHECK(each.node == n2);
+    (*c.checks)[each] = {.lines = {{console::check_kind::monitor, console::check_result::passed}}};
+  }
+  CHECK(c.advance(c.id).result.value().how == ending::succeeded);
 }
 
 } // namespace troupe::operations::rolling_test

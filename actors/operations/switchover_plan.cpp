@@ -4,6 +4,7 @@
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "agents/services/advice.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -228,17 +229,21 @@ private:
     return cause{.kind = name_of(cause_kind::action_pending), .node = route_.from, .resource = route_.resource};
   }
 
-  // The last start or promotion there has failed. An operator who names the node may have fixed the cause.
+  // An operator who names the node may have fixed the cause.
   [[nodiscard]] std::optional<cause> earlier_failure() const {
-    for (const auto& [node, resource] : arrivals_) {
-      const auto* found = c_.state.find(cluster::failure_key{resource, node});
-      if (found == nullptr || found->value.failed_starts + found->value.failed_promotes == 0) continue;
-      return cause{.kind =
-                       name_of(found->value.failed_starts > 0 ? cause_kind::start_failed : cause_kind::promote_failed),
-                   .node = node,
-                   .resource = resource,
-                   .nodes = {node},
-                   .detail = found->value.note};
+    using supervisor::takeover;
+    for (const auto& arrival : arrivals_) {
+      const auto verdict =
+          supervisor::judge_successor(c_.state, arrival.resource, arrival.node, config::role::promoted);
+      if (verdict > takeover::promote_failed) continue;
+      const auto& past = c_.state.find(cluster::failure_key{arrival.resource, arrival.node})->value;
+      auto kind = verdict == takeover::promote_failed ? cause_kind::promote_failed : cause_kind::cannot_run;
+      if (past.failed_starts > 0) kind = cause_kind::start_failed;
+      return cause{.kind = name_of(kind),
+                   .node = arrival.node,
+                   .resource = arrival.resource,
+                   .nodes = {arrival.node},
+                   .detail = past.note};
     }
     return std::nullopt;
   }

@@ -15,9 +15,10 @@ inline const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
 
 struct stage : cluster::test::script {
   cluster::node_faults faults;
+  std::optional<std::map<check_request, check_answer>> checks; // unset: every instance stays up
 
-  explicit stage(config::cluster c = cluster::test::three_nodes())
-    : script(std::move(c)) {
+  explicit stage(config::cluster c = cluster::test::three_nodes(), std::uint32_t level = known_level)
+    : script(std::move(c), level) {
     assemble();
   }
 
@@ -34,8 +35,13 @@ struct stage : cluster::test::script {
     return s.index();
   }
   [[nodiscard]] const record& operation(log_index id) const { return *cluster::find_operation(s, id); }
+  [[nodiscard]] evaluation evaluation_of(log_index id) const {
+    observations seen{.self = n1, .now = clock, .faults = faults, .assumes_stability = !checks};
+    if (checks) seen.checks = *checks;
+    return evaluate(s, id, seen);
+  }
   [[nodiscard]] std::optional<command::operation_advanced> decision_on(log_index id) const {
-    return evaluate(s, id, {n1, clock, faults}).advance;
+    return evaluation_of(id).advance;
   }
   // Until the operation waits or has ended.
   const record& advance(log_index id) {

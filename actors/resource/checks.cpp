@@ -1,6 +1,7 @@
 #include "actors/resource/checks.hpp"
 
 #include "actors/resource/pulse.hpp"
+#include "messages/console/checks.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/backoff.hpp"
 
@@ -27,6 +28,8 @@ void checks::begin(std::shared_ptr<const config::resource> definition, const upk
   hears_ = ends::all;
   hurry_from_ = {};
   suspects_crash_ = false;
+  stable_from_ = now + console::stability_time;
+  is_stable_ = false;
   pause_ = least_hurry_pause;
   rows_.clear();
   for (std::size_t i = 0; i < definition_->monitors.size(); ++i) {
@@ -60,6 +63,14 @@ void checks::process_ended(agents::generation of, instant now) {
   if (now - hurry_from_ > 8 * pause_) pause_ = least_hurry_pause; // it has been quiet
   hurry_from_ = at + pause_;
   pause_ = next_backoff(pause_, std::max(least_hurry_pause, definition_->monitors[first.monitor].interval));
+}
+
+stability checks::prove_stability(instant now) {
+  if (!running() || !told_healthy_ || suspects_crash_) return stability::pending;
+  if (rows_.empty()) return now >= stable_from_ ? stability::unmonitored : stability::pending;
+  if (is_stable_) return stability::proven;
+  rows_.front().due = std::min(rows_.front().due, stable_from_);
+  return stability::pending;
 }
 
 std::optional<instant> checks::next_deadline() const {
@@ -96,6 +107,12 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   if (found == rows_.begin()) hears_ = ends::all;
   auto& m = definition_->monitors[monitor];
   if (said.answered) suspects_crash_ = false;
+  if (!said.good && m.on_fail != config::consequence::ignore) {
+    is_stable_ = false;
+    stable_from_ = now + console::stability_time;
+  } else if (found == rows_.begin() && r.due >= stable_from_) { // it began no earlier than it was due
+    is_stable_ = true;
+  }
   r.due = now + (said.answered ? m.interval : std::min(m.interval, after_silence));
   // In maintenance, a stopped instance may be started by hand in the other role.
   bool differs = maintained_ && r.now == health::failed && said.answered && !said.good && said.exit_code != r.exit_code;

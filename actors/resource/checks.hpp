@@ -80,8 +80,7 @@ private:
   bool told_healthy_ = true;
   bool suspects_crash_ = false;
   instant stable_from_{};
-  enum class proof : std::uint8_t { none, requested, failed, passed };
-  proof proof_ = proof::none; // by the first monitor, after `stable_from_`
+  bool is_stable_ = false; // the first monitor has passed since then, and has not failed again
 };
 
 } // namespace troupe::resource

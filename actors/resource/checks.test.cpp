@@ -36,6 +36,45 @@ TEST_CASE("failures in a row are borne as often as configured") {
   CHECK(w.says(exit_of(0)) == "healthy");
 }
 
+TEST_CASE("an instance is stable when a monitor has passed ten seconds after its start") {
+  for (const duration interval : {3s, 10s, 3600s}) {
+    watched w({monitor_every(interval)});
+    const auto began = w.now;
+    while (w.core.prove_stability(w.now) == stability::pending) {
+      w.now = w.core.next_deadline().value();
+      w.says(exit_of(0));
+    }
+    CHECK(w.now == began + 10s);
+    CHECK(w.core.next_deadline() == w.now + interval);
+  }
+}
+
+TEST_CASE("stability is lost by a tolerated failure, a crash or a new role") {
+  watched w({monitor_every(1h, 2)});
+  w.now += 1h;
+  w.says(exit_of(0));
+  REQUIRE(w.core.prove_stability(w.now) == stability::proven);
+  auto next = w.now + 10s;
+  SUBCASE("failure") {
+    w.says(exit_of(1));
+  }
+  SUBCASE("crash") {
+    w.core.process_ended(agents::generation::original, w.now);
+    next = w.now;
+  }
+  SUBCASE("role") {
+    w.core.begin(std::make_shared<const config::resource>(*w.core.definition()), {config::role::promoted}, w.now);
+  }
+  CHECK(w.core.prove_stability(w.now) == stability::pending);
+  CHECK(w.core.next_deadline() == next);
+}
+
+TEST_CASE("an instance without a monitor needs a probe after that time") {
+  watched w({});
+  CHECK(w.core.prove_stability(w.now + 9s) == stability::pending);
+  CHECK(w.core.prove_stability(w.now + 10s) == stability::unmonitored);
+}
+
 TEST_CASE("in maintenance, a failed monitor reports each new exit code") {
   for (const bool maintained : {true, false}) {
     watched w({monitor_every(10s, 0)}, {.maintained = maintained});

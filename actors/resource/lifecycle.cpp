@@ -208,6 +208,12 @@ void lifecycle::tick(instant now, effects& out) {
   proceed(now, out);
 }
 
+stability lifecycle::prove_stability(instant now, effects& out) {
+  const auto found = checks_.prove_stability(now);
+  proceed(now, out);
+  return found;
+}
+
 std::optional<instant> lifecycle::next_deadline() const {
   if (auto* c = std::get_if<calling>(&state_); c && c->again) return c->again;
   // Whatever is under way wakes us by its end; whatever waits for a turn, by the turn.

@@ -185,6 +185,11 @@ caf::behavior instance_of_resource(instance_actor* self, env::environment* env,
       [=](ask_resource) {
         return resource_activity{self->state.set.self.who, self->state.core->doing(), self->state.said};
       },
+      [=](ask_stability) {
+        stability_is answer;
+        step(self, [&](auto& core, instant now, effects& out) { answer.now = core.prove_stability(now, out); });
+        return answer;
+      },
       [=](retire) { self->quit(); },
   };
 }

@@ -28,6 +28,7 @@ planning_sources += files(
   'survival/known_faults.cpp',
   'survival/sbd_disks.cpp',
   'survival/site_loss.cpp',
+  'survival/successor.cpp',
   'survival/survival.cpp',
 )
 core_sources += files(

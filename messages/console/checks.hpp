@@ -50,8 +50,8 @@ enum class check_kind : std::uint8_t {
   monitor,   // of check_task::stability
 };
 inline const char* check_name(check_kind kind) {
-  constexpr std::array names{"node",   "agent", "validate-all", "unit",  "program",   "secret",
-                             "device", "plug",  "probe",        "start", "interface", "command", "monitor"};
+  constexpr std::array names{"node", "agent", "validate-all", "unit",      "program", "secret", "device",
+                             "plug", "probe", "start",        "interface", "command", "monitor"};
   return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -26,7 +26,8 @@ std::string explain(const leave&, const cause& c) {
     return resource + " will be unavailable until " + node + " rejoins, because it depends on a resource there";
   const bool can_be_forced = c.total > 0 || c.kind == cause_kind::last_copy || c.kind == cause_kind::last_primary ||
                              c.kind == cause_kind::plan_incomplete || c.kind == cause_kind::start_failed ||
-                             c.kind == cause_kind::promote_failed;
+                             c.kind == cause_kind::promote_failed || c.kind == cause_kind::cannot_run ||
+                             c.kind == cause_kind::replica_behind || c.kind == cause_kind::unstable;
   if (can_be_forced) return cause_text(c) + ". To stop this node anyway, add --force";
   if (c.kind == cause_kind::no_quorum)
     return "no quorum, so resources cannot be moved and the other nodes would treat this node as failed. Add --force "

@@ -50,7 +50,6 @@ constexpr std::pair<cause_kind, std::string_view> texts[] = {
      "unknown. Check {0}, then run `troupe rolling` with --resume"},
     {cause_kind::failed_after_command, "{1} failed on {0} after the command{3}. Run `troupe why {1}`"},
     {cause_kind::node_lost, "{0} was lost during the update. Check {0}, then run `troupe rolling` with --resume"},
-    {cause_kind::replica_behind, "the replica of {1} on {0} is behind{3}. Wait until it has caught up"},
     {cause_kind::reserved_for_command,
      "the update has stopped, but {0} stays reserved, because the command may still run there or reboot it. Wait, or "
      "check {0} and run `troupe rolling --cancel --force`"},

@@ -15,10 +15,10 @@ namespace troupe::outages {
 
 inline constexpr std::size_t max_listed_resources = 16; // of one outage; the others are only counted
 inline constexpr std::size_t max_listed_nodes = 8;
-inline constexpr std::size_t max_steps = 40;   // of one outage: the first 20 and the newest
-inline constexpr std::size_t max_error = 200;  // bytes
-inline constexpr std::size_t max_kept = 200;   // unplanned outages, and as many planned ones
-inline constexpr std::size_t max_ongoing = 64; // likewise; further resources are added to the newest one
+inline constexpr std::size_t max_steps = 40;       // of one outage: the first 20 and the newest
+inline constexpr std::size_t max_error = 200;      // bytes
+inline constexpr std::size_t max_kept = 200;       // unplanned outages, and as many planned ones
+inline constexpr std::size_t max_ongoing = 64;     // likewise; further resources are added to the newest one
 inline constexpr std::size_t max_quorum_gaps = 16; // the oldest is dropped
 
 using span = stamp::duration;

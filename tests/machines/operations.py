@@ -119,6 +119,18 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     assert agent.nodes("db") in (["n1"], ["n2"])
 
 
+@pytest.mark.parametrize("monitor", ['monitor.interval = "1h"', pytest.param("monitor = []", marks=pytest.mark.slow)])
+def test_a_node_stays_until_its_successor_is_stable(form, agent, monitor):
+    c = form(resource("db", monitor, prefers="n3"))
+    number = c["n3"].order("leave", "--json").json["operation"]
+    c.wait("the operation watches db", lambda: (operations(c["n1"])[0]["cause"] or {}).get("kind") == "stabilizing")
+    [successor] = agent.nodes("db")
+    agent.crash(f"db {successor}")
+    assert refusal(c["n1"], "operation", "wait", number)[0] == "unstable"
+    c.wait("db is back", lambda: agent.nodes("db") == ["n3"])
+    c["n3"].order("leave", "--settle")
+
+
 @pytest.mark.slow
 def test_the_only_primary_stays_and_a_local_resource_stops(form, agent):
     c = form(resource("db", 'promotable = {}\ntarget = "started"') + resource("local", prefers="n3"), clones=["db"])

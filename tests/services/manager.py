@@ -83,6 +83,15 @@ class Troupe(Manager):
     def outages(self, node: Any) -> list[dict[str, Any]]:
         return list(node.order("history", "--outages", "--all", "--json").json)
 
+    def doubts(self, node: Any) -> list[str]:
+        """Why the cluster is not healthy, would not survive the loss of a node, or cannot be patched."""
+        status = node.says()
+        found = [] if status["health"] == "ok" else [f"health is {status['health']}: {status['findings']}"]
+        if not (status["survival"] or {}).get("tolerated_losses"):
+            found.append(f"failover is not assured: {status['survival']}")
+        update = self.c.run("rolling", "--dry-run", "--socket", node.control, "--ssh", "true", "--", "install-updates")
+        return found + ([f"the dry run of `rolling` is refused: {update}"] if update.status != 0 else [])
+
     def current_findings(self, node: Any) -> set[str]:
         """The kinds, as alerts name them."""
         status = node.says()

@@ -8,12 +8,13 @@ from typing import Any, BinaryIO, Callable, Iterator, NamedTuple
 from lab import cluster, network
 
 from . import advice, machines
-from .manager import Manager
+from .manager import Manager, Troupe
 from .service import ADDRESS, Service
 from .watch import Watch
 from .writer import Writer
 
 LIMIT = 300.0  # seconds for anything that is awaited
+READY_WITHIN = 60.0  # seconds, for agents that score their replicas in a later monitor
 PAUSE = 0.3    # between two looks, which cost the machine more than the services do
 ENOUGH = 10    # acknowledged writes: the client writes
 
@@ -88,6 +89,13 @@ class Trial:
         wait("the service is whole", so)
         self.writes(self.mend)
 
+    def check_readiness(self, manager: Troupe) -> None:
+        """A cluster from a recipe is healthy, promises a failover, and accepts a rolling update."""
+        deadline = time.monotonic() + READY_WITHIN
+        while doubts := manager.doubts(self.c.up()[0]):
+            assert time.monotonic() < deadline, "\n".join(doubts)
+            time.sleep(PAUSE)
+
     def close(self) -> None:
         self.client.end()
         self.address.end()
@@ -124,4 +132,6 @@ def of(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterato
         service.begin(c)
         with contextlib.closing(Trial(c, service)) as t:
             t.become_whole()
+            if isinstance(service.manager, Troupe):
+                t.check_readiness(service.manager)
             yield t

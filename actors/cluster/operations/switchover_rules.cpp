@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/replica_lag.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>
@@ -69,7 +70,7 @@ std::optional<operations::cause> score_obstacle(const state& s, const operations
   if (*own < 0) return behind;
   for (const auto& node : switchover_detail::other_replicas(s, p))
     if (const auto other = effective_score(s, p.resource, node); other > own) return compared_with(node, *other);
-  if (std::int64_t{*own} * max_primary_score_ratio < p.from_score) return compared_with(p.from, p.from_score);
+  if (is_far_behind(*own, p.from_score)) return compared_with(p.from, p.from_score);
   return std::nullopt;
 }
 

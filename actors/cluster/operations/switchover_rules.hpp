@@ -5,15 +5,11 @@
 
 namespace troupe::cluster {
 
-// Scores only rank instances, and each agent has its own scale. The widest gap that Debian's agents leave between a
-// primary and a replica that is known to be current is that of pgsql: 1000 and 100.
-inline constexpr std::int32_t max_primary_score_ratio = 10;
-
 // The agent's promotion score, or else the configured one.
 std::optional<std::int32_t> effective_score(const state& s, const resource_name& resource, const node_name& node);
 
-// Why the replica on `p.to` must not be promoted. It is behind if its score is negative, is lower than that of another
-// replica, or is too far below the score that the primary had.
+// Why a switchover must not promote the replica on `p.to`. Its score must show that it does not lag (replica_lag.hpp).
+// It must also be the best replica, or the role would move on.
 std::optional<operations::cause> score_obstacle(const state& s, const operations::switched_primary& p);
 
 // The planner and the core of a switchover decide independently, so only the kernel can keep a promotion from

@@ -167,8 +167,7 @@ onset onset_finder::since_quorum_gap(onset first) const {
   // A node that was really unheard is declared lost by then.
   if (!gap || span(gap->to, today - first.age) > std::chrono::ceil<outages::span>(c.boot_grace + 3 * c.tolerate))
     return first;
-  if (const auto age = std::min(span(gap->from, today), longest_age);
-      age > first.age + onset_detail::tolerate(s_)) {
+  if (const auto age = std::min(span(gap->from, today), longest_age); age > first.age + onset_detail::tolerate(s_)) {
     first.age = age;
     first.doubt = uncertainty::estimated_begin;
   }

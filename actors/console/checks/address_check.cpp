@@ -43,6 +43,7 @@ std::vector<check_line> address_check::judge(const result<agents::address::surve
                        is_probe ? check_result::unchecked : check_result::failed, agent,
                        address_ ? found.error().text : address_.error().text}};
   const auto& own = found->addresses.at(0);
+  if (task_ == check_task::stability) return {stability_line(own.present)};
   if (is_probe) return {check_line{check_kind::probe, own.present ? check_result::failed : check_result::passed}};
 
   std::vector<check_line> out{check_line{check_kind::agent, check_result::passed, agent},
@@ -62,7 +63,7 @@ std::vector<check_line> address_check::judge(const result<agents::address::surve
 
 std::vector<agents::address::neighbour_question>
 address_check::to_ask(const result<agents::address::survey>& found) const {
-  if (task_ == check_task::probe || !address_ || !found) return {};
+  if (task_ == check_task::probe || task_ == check_task::stability || !address_ || !found) return {};
   const auto& own = found->addresses.at(0);
   if (own.mac.empty() || own.link.state != agents::address::link_state::up || (is_held_ && !own.present)) return {};
   return {{own.link.interface, address_->ip}};

@@ -6,9 +6,16 @@
 
 namespace troupe::console::checks {
 
+// The result of probing an instance without monitors, for check_task::stability.
+inline check_line stability_line(bool runs) {
+  if (runs) return {check_kind::monitor, check_result::passed};
+  return {check_kind::monitor, check_result::failed, {}, "it is not running"};
+}
+
 class address_check {
 public:
-  // `task` is check_task::resource, probe or new_address. `is_held`: the cluster has started the address somewhere.
+  // `task` is check_task::resource, probe, stability or new_address. `is_held`: the cluster has started the address
+  // somewhere.
   address_check(const config::resource& r, check_task task, const node_name& self = {}, bool is_held = false);
 
   [[nodiscard]] agents::address::question to_inspect() const;

@@ -203,13 +203,42 @@ void answer_start(const question_ptr& q, const resource::debug_outputs& kept) {
   open ? q->pending() : q->unchecked(check_kind::start, "the node rejoined the cluster during the start");
 }
 
+// An instance without monitors is probed. The version of its record keeps the result from outliving a restart.
+void probe_unmonitored(checker_actor* self, const question_ptr& q) {
+  cluster::for_each_holder_of(*q->known->state, resource_name{q->asked.subject}, [&](const auto& key, const auto&) {
+    if (key.node == self->state.here.self) q->asked.check.run += q->known->state->version_of(key).value;
+  });
+  answer_resource(self, q);
+}
+
+// Of several instances on this node, the first one answers.
+void answer_stability(checker_actor* self, const question_ptr& q, const resource::executor_activity& all) {
+  std::optional<std::uint32_t> ordinal;
+  const resource_name name{q->asked.subject};
+  cluster::for_each_holder_of(*q->known->state, name, [&](const auto& key, const auto&) {
+    if (key.node == self->state.here.self && !ordinal) ordinal = key.ordinal;
+  });
+  const auto found = std::ranges::find_if(
+      all.instances, [&](const auto& each) { return each.first.resource == name && each.first.ordinal == ordinal; });
+  if (found == all.instances.end()) return q->pending();
+  ask_part<resource::stability_is>(self, q, found->second, resource::ask_stability{}, [self, q](const auto& is) {
+    switch (is.now) {
+    case resource::stability::pending: return q->pending();
+    case resource::stability::proven: return q->complete({{check_kind::monitor, check_result::passed}});
+    case resource::stability::unmonitored: return probe_unmonitored(self, q);
+    }
+  });
+}
+
 void dispatch(checker_actor* self, const question_ptr& q) {
   if (q->known->state->index() < q->asked.check.entry) return q->pending();
   switch (q->asked.check.task) {
   case check_task::resource:
   case check_task::new_address:
   case check_task::probe: return answer_resource(self, q);
-  case check_task::stability: return q->unchecked(check_kind::monitor, "not supported");
+  case check_task::stability:
+    return ask_part<resource::executor_activity>(self, q, q->parts.executor, resource::ask_executor{},
+                                                 [self, q](const auto& all) { answer_stability(self, q, all); });
   case check_task::device:
     return ask_part<fencing::device_list>(self, q, q->parts.fencing, fencing::ask_devices{},
                                           [self, q](const auto& all) { answer_device(self, q, all); });

@@ -117,9 +117,10 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
   }
   auto how = blueprint_of(s, where, *r);
   if (r->agent.standard == "systemd") unit_ = agents::systemd::unit_name(r->agent.type);
-  if (task == check_task::probe) {
+  if (task == check_task::probe || task == check_task::stability) {
+    must_run_ = task == check_task::stability;
     // The kernel already counts an instance that the cluster knows.
-    if (cluster::may_be_active_on(s, name, here.self).active != 0) return;
+    if (!must_run_ && cluster::may_be_active_on(s, name, here.self).active != 0) return;
     if (config::is_address(*r))
       address_.emplace(*r, task);
     else
@@ -333,6 +334,8 @@ void resource_check::judge_probe(const step& done, const agents::outcome& how) {
     stopped = agents::systemd::is_down(agents::systemd::read_state(std::get<agents::exited>(how).output));
     runs = !stopped;
   }
+  if (must_run_ && (runs || stopped)) return lines_.push_back(stability_line(runs));
+  if (must_run_) return lines_.push_back(failure_line_of(check_kind::monitor, done.what, seen));
   if (stopped) return lines_.push_back({check_kind::probe, check_result::passed});
   if (runs) return lines_.push_back({check_kind::probe, check_result::failed});
   lines_.push_back(failure_line_of(check_kind::probe, done.what, seen));

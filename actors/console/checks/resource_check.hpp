@@ -19,7 +19,7 @@ std::vector<check_line> check_secrets(const cluster::state& s, const node_name& 
 
 class resource_check {
 public:
-  // `task` is check_task::resource or check_task::probe.
+  // `task` is check_task::resource or probe, or stability for an instance without monitors.
   resource_check(const cluster::state& s, const eligibility& where, const resource::agent_place& here,
                  const resource_name& name, check_task task);
   // check_task::new_address
@@ -62,6 +62,7 @@ private:
   std::set<std::string> resource_units_;
   conf::secrets passwords_; // in the arguments of the drill command
   bool advertises_validation_ = false;
+  bool must_run_ = false; // for its probe to pass
 };
 
 } // namespace troupe::console::checks

@@ -14,6 +14,7 @@
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/console/inquiry/unmanaged_findings.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
@@ -245,7 +246,7 @@ private:
       };
       if (of_promoted > 0 && f.count >= of_promoted) report(finding_kind::promotion_banned);
       if (is_there(key)) continue;
-      if (refuses(f))
+      if (cannot_run(s_, key.resource, key.node))
         report(finding_kind::resource_cannot_run);
       else if (threshold > 0 && f.count >= threshold)
         report(finding_kind::failure_threshold_reached);
@@ -254,9 +255,8 @@ private:
     }
   }
 
-  // By its agent's own word nothing can be done with it there.
-  static bool refuses(const cluster::failures& f) {
-    return agents::ocf::reach_of(f.exit_code) >= agents::ocf::reach::node;
+  static bool cannot_run(const cluster::state& s, const resource_name& r, const node_name& node) {
+    return supervisor::judge_successor(s, r, node, config::role::started) == supervisor::takeover::cannot_run;
   }
 
   // It runs there after all, or is to: what it waits for is told with it.
@@ -282,6 +282,9 @@ private:
       if (t.now().now() < cluster::member_of(t.now(), n.name)->acts_from)
         t.update(member_key{n.name}, [](cluster::member& m) { m.acts_from = {}; });
     t.update(member_key{gone}, [&](cluster::member& m) { m.here = cluster::down{}; });
+    cluster::for_each_holder_on(t.now(), gone, [&](const cluster::holder_key& key, const cluster::holder& h) {
+      if (h.role == config::role::promoted) supervisor::suppose_election(t, key.resource);
+    });
   }
 
   // As if all were here, and nothing had ever failed.
@@ -307,10 +310,8 @@ private:
   static config::role best_of(const cluster::state& s, const resource_name& r,
                               const std::vector<command::placement>& places) {
     auto best = config::role::stopped;
-    for (auto& p : places) {
-      auto* past = s.find(failure_key{r, p.node});
-      if (!past || !refuses(past->value)) best = std::max(best, p.role);
-    }
+    for (auto& p : places)
+      if (!cannot_run(s, r, p.node)) best = std::max(best, p.role);
     return best;
   }
 

@@ -17,6 +17,7 @@
 #include "actors/supervisor/actions/undone.hpp"
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/site_loss.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/events/text.hpp"
 
@@ -54,6 +55,8 @@ public:
     fencing_succeeds_ = asked.fencing_succeeds;
     if (!asked.failing.empty() || !asked.failing_sites.empty()) faults_ = asked.faults;
     const auto leases = s_.all<cluster::address_lease_key>();
+    for (auto& [key, found] : s_.all<holder_key>())
+      if (found.value.role == config::role::promoted && agent_elects(s_, key.resource)) may_elect_.insert(key.resource);
     out_.refused = suppose(asked);
     if (out_.refused.empty() && out_.quorum_obstacle) {
       out_.leaderless = true;
@@ -74,7 +77,7 @@ public:
       finish_reloads();
       std::size_t waves = 0;
       while (++waves <= max_waves && !out_.cut)
-        if (!one_wave() && !wait_for_a_gate()) break;
+        if (!one_wave() && !hold_elections() && !wait_for_a_gate()) break;
       out_.cut = out_.cut || waves > max_waves;
       undone();
       out_.examined = ready_.examined();
@@ -127,6 +130,8 @@ private:
                                              action == step_action::migrate_from);
     auto wave = begins && wave_ > 0 ? starts_in_ : wave_;
     numbered_ = std::max(numbered_, wave);
+    if (with_reasons_ && action == step_action::promote && elected_.contains(r))
+      because = "its agent elects the primary, and may choose another replica";
     out_.steps.push_back({wave, kind, r, n, action, std::move(text), std::move(because)});
   }
 
@@ -314,6 +319,16 @@ private:
     place();
     place(); // once more if a guest's machine has got another place
     act();
+    return moved_;
+  }
+
+  // Only for a primary that this plan has ended. Without one, the agent has already had its chance.
+  bool hold_elections() {
+    moved_ = false;
+    for (auto& r : may_elect_) {
+      if (cluster::may_be_active(s_, r).promoted > 0 || !elected_.insert(r).second) continue;
+      for (auto& one : election_scores(s_, r)) say(command::attributes{{one}}, one.node);
+    }
     return moved_;
   }
 
@@ -630,6 +645,7 @@ private:
   bool incremental_ = true;
   bool fencing_succeeds_ = true;
   std::map<node_name, bool> machine_off_; // of guests, as last seen
+  std::set<resource_name> may_elect_, elected_;
   target_roles targets_before_; // empty: the configuration stays
   instant now_{}; // of the fencing's pauses
   bool begun_ = false;

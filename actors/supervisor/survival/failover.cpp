@@ -5,7 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
-#include "agents/ocf/exit_codes.hpp"
+#include "actors/supervisor/survival/successor.hpp"
 #include "messages/promotion.hpp"
 
 #include <algorithm>
@@ -38,13 +38,19 @@ config::role served_role(const cluster::state& s, const resource_name& r) {
   return served_role(s, r, [](const holder_key&) { return true; });
 }
 
-// The last start on that node has failed, or the agent has rejected the node, and no instance serves there.
-bool start_is_doubtful(const cluster::state& s, const cluster::failure_key& at) {
-  const auto* past = s.find(at);
-  if (past == nullptr) return false;
-  const auto is_there = [&](const holder_key& key) { return key.node == at.node; };
-  return (past->value.failed_starts > 0 || agents::ocf::reach_of(past->value.exit_code) >= agents::ocf::reach::node) &&
-         served_role(s, at.resource, is_there) == config::role::stopped;
+// Unset if the node can take over. A plan promotes only where the score allows it.
+std::optional<obstacle_kind> obstacle_for(takeover verdict) {
+  switch (verdict) {
+  case takeover::cannot_run:
+  case takeover::start_failed:
+  case takeover::promote_failed: return obstacle_kind::start_failed;
+  case takeover::lags: return obstacle_kind::replica_behind;
+  case takeover::gated: return obstacle_kind::late_fencing;
+  case takeover::no_score:
+  case takeover::agent_decides:
+  case takeover::able: break;
+  }
+  return std::nullopt;
 }
 
 void name_resource(failover_obstacle& to, const resource_name& r) {
@@ -63,18 +69,18 @@ public:
 
   // Unset if the resource recovers.
   std::optional<failover_obstacle> of(const config::resource& r) {
-    // A plan assumes that every action succeeds. That is no basis for a promise where one has failed before.
-    node_name doubtful;
+    std::optional<failover_obstacle> unfit;
     auto role = served_role(after_, r.name, [&](const holder_key& key) {
-      if (failed_before(key)) doubtful = key.node;
-      return doubtful != key.node;
+      const auto kind = obstacle_for(judge_successor(before_, r.name, key.node, after_.find(key)->value.role));
+      if (kind) unfit = failover_obstacle{*kind, key.node};
+      return !kind;
     });
     if (role >= served_role(before_, r.name)) return std::nullopt;
     if (role >= cluster::wanted_role(after_, r, cluster::group_of(after_, r.name))) return std::nullopt;
     if (auto found = not_managed(r.name, {})) return found;
     for (const auto& node : made_.lost)
       if (cluster::may_be_active_on(after_, r.name, node).active > 0) return not_released(r.name, node);
-    if (!doubtful.empty()) return failover_obstacle{obstacle_kind::start_failed, doubtful};
+    if (unfit) return unfit;
     const auto* assigned = after_.find(cluster::assignment_key{r.name});
     if (assigned == nullptr || assigned->value.places.empty()) return not_placed(r.name);
     for (const auto& place : assigned->value.places)
@@ -89,15 +95,6 @@ public:
   }
 
 private:
-  [[nodiscard]] bool failed_before(const holder_key& key) const {
-    const cluster::failure_key at{key.resource, key.node};
-    if (start_is_doubtful(before_, at)) return true;
-    const auto* past = before_.find(at);
-    const auto* held = before_.find(key);
-    return past != nullptr && held != nullptr && past->value.failed_promotes > 0 &&
-           after_.find(key)->value.role > held->value.role;
-  }
-
   [[nodiscard]] std::optional<failover_obstacle> not_managed(const resource_name& r, const node_name& node) const {
     const auto group = cluster::group_of(after_, r);
     if (!cluster::left_alone(after_, r, node, group)) return std::nullopt;
@@ -179,7 +176,8 @@ command::attributes doubtful_promotion_scores(const cluster::state& s) {
   for (const auto& r : s.config().value.resources) {
     if (!r.promotable) continue;
     for (auto at = failures.lower_bound({r.name, {}}); at != failures.end() && at->first.resource == r.name; ++at)
-      if (cluster::acting_session(s, at->first.node) && failover_detail::start_is_doubtful(s, at->first))
+      if (cluster::acting_session(s, at->first.node) &&
+          cannot_start(judge_successor(s, r.name, at->first.node, config::role::started)))
         scores.push_back({at->first.node, command::lifetime::reboot, promotion_attribute(r.name), "-INFINITY"});
   }
   return {std::move(scores)};

@@ -22,7 +22,8 @@ bool ends_quorum(const operations::cause& warning) {
 bool announces_loss(const operations::cause& warning, const std::string& service, bool is_forced) {
   static const std::set<std::string> of_primaries{"would-demote", "last-primary", "promote-failed"};
   static const std::set<std::string> of_resources{
-      "would-stop", "start-unconfirmed", "stops-with-node", "dependent-stops", "outage", "last-copy", "start-failed"};
+      "would-stop", "start-unconfirmed", "stops-with-node", "dependent-stops",
+      "outage",     "last-copy",         "start-failed",    "cannot-run"};
   const bool stops = of_resources.contains(warning.kind) || (is_forced && warning.kind == "not-ready"); // others wait
   auto is_named = [&](const resource_name& r) {
     return (stops && service == r.text) ||
@@ -66,12 +67,29 @@ violations unannounced_costs(const test_request& request, const reply& answer, c
     if (!request.fences.contains(node_name{node}) &&
         std::ranges::none_of(answer.warnings, [&](const auto& w) { return announces_fencing(w, node_name{node}); }))
       report(node + " was powered off");
+  const auto announces_lag = [&](const operations::cause& w) {
+    return w.kind == "would-lose-data" || (is_forced && w.kind == "replica-behind");
+  };
+  for (const auto& node : only_in(observed, control, topic::lost_data))
+    if (std::ranges::none_of(answer.warnings, announces_lag))
+      report("the lagging replica on " + node + " was promoted");
   const auto* test = std::get_if<console::fence>(&request.what);
   if (test == nullptr || test->vouched || observed.contains({topic::fenced, test->target.text})) return found;
   auto stopped = only_in(observed, control, topic::interrupted);
   std::erase_if(stopped, [&](const std::string& instance) { return !instance.ends_with(" on " + test->target.text); });
   if (!stopped.empty()) report(fmt::format("the fencing failed and interrupted {}", fmt::join(stopped, ", ")));
   return found;
+}
+
+violations lost_fallback(const cluster_state& state, const test_request& request, const facts& observed) {
+  const auto* order = std::get_if<console::order>(&request.what);
+  const auto* asked = order != nullptr ? std::get_if<command::operation_requested>(&order->what) : nullptr;
+  const bool is_operation = (asked != nullptr && !std::holds_alternative<operations::revoke_ticket>(asked->what)) ||
+                            request.what == console::request{console::leave{true}};
+  const bool is_given_up =
+      observed.contains({topic::patched, busy_node.text}) || !observed.contains({topic::setting, daemon_on(busy_node)});
+  if (!state.needs_busy_node || !is_operation || !is_given_up) return {};
+  return {"the only node on which app works was given up"};
 }
 
 violations changes_despite_refusal(const facts& control, const facts& observed) {

@@ -10,9 +10,12 @@ namespace troupe::sim::request_matrix {
 using violations = std::vector<std::string>;
 
 // An accepted request stops no service permanently and powers off no node, unless it or a warning names them. A fence
-// request that does not power its node off stops nothing there.
+// request that does not power its node off stops nothing there. A lagging replica is promoted only after a warning.
 [[nodiscard]] violations unannounced_costs(const test_request& request, const reply& answer, const facts& control,
                                            const facts& observed);
+
+// No operation patches, removes or shuts down the only node on which app works.
+[[nodiscard]] violations lost_fallback(const cluster_state& state, const test_request& request, const facts& observed);
 
 // A refused request changes nothing.
 [[nodiscard]] violations changes_despite_refusal(const facts& control, const facts& observed);

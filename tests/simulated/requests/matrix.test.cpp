@@ -73,6 +73,7 @@ facts try_request(test_cluster& c, const cluster_state& state, const test_reques
   };
   for (const auto end = c.now() + recovery_limit; c.now() < end && !judge().empty();) c.pass(2s);
   auto found = judge();
+  for (auto& each : lost_fallback(state, request, c.observed())) found.push_back(std::move(each));
   for (auto& each : dry_run_differences(state, request, got)) found.push_back(std::move(each));
 
   auto result = follow_advice(c);

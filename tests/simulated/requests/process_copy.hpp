@@ -14,6 +14,8 @@ enum class topic : char {
   fenced,       // a node
   interrupted,  // "app on n1": it ran when the request was sent, and has stopped or lost its role since
   setting,      // a directive, a ticket, an attribute of an operator, the configuration, or a running daemon
+  lost_data,    // a node on which a lagging replica was promoted
+  patched,      // a node
   // What a test has found
   violation,
   accepted, // the name of a request

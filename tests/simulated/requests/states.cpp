@@ -102,6 +102,30 @@ void await_evacuation(test_cluster& c) {
   c.settle();
 }
 
+std::vector<node_name> spare_nodes(const test_cluster& c) {
+  auto nodes = machine_names(c.shape().full_nodes);
+  std::erase(nodes, busy_node);
+  return nodes;
+}
+
+void let_replicas_lag(test_cluster& c) {
+  for (const auto& node : spare_nodes(c)) c.let_db_lag(node);
+  c.pass(15s); // their monitors
+}
+
+// The end of a maintenance causes probes.
+void remove_software(test_cluster& c) {
+  c.strike(faults::agent_missing{spare_nodes(c), "app"});
+  direct(c, {directive_kind::maintenance, "web"});
+  direct(c, {directive_kind::maintenance, "web", true});
+  c.await("the failed probes", [&] { return c.log().all<cluster::failure_key>().size() == spare_nodes(c).size(); });
+  c.settle();
+}
+
+void let_starts_die(test_cluster& c) {
+  for (const auto& node : spare_nodes(c)) c.let_app_die_after_start(node);
+}
+
 void hold_at_start(test_cluster& c, operations::request what) {
   slow_down_start(c);
   begin(c, std::move(what), busy_node);
@@ -156,6 +180,9 @@ std::vector<cluster_state> cluster_states() {
       {"directives are active", set_directives},
       {"an evacuation is pending", await_evacuation},
       {"a switchover will fail", begin_failing_switchover, true, true},
+      {"the replicas lag", let_replicas_lag},
+      {"software is missing", remove_software, false, true, true},
+      {"a start will die", let_starts_die, false, true, true},
   };
   for (const auto& kind : alternatives_of<operations::request>()) {
     auto enter = [&kind](test_cluster& c) {

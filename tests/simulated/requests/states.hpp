@@ -10,6 +10,7 @@ struct cluster_state {
   std::function<void(test_cluster&)> enter;
   bool has_open_start = false;    // an operation may wait for it, where its dry run refuses
   bool has_failing_start = false; // of app, on one node
+  bool needs_busy_node = false;   // app works on no other node
 };
 
 [[nodiscard]] std::vector<cluster_state> cluster_states();

@@ -16,11 +16,16 @@ static constexpr duration poll_time = 50ms;
 static constexpr duration request_wait = 3s;          // for quorum
 static constexpr duration idle_time = 3s;             // longer than the wait for the health check
 static constexpr duration idle_time_after_loss = 12s; // of a daemon; longer than late-margin
+static constexpr duration short_life = 3s;            // of a service that dies after its start
 static constexpr duration stuck_time = 70s;           // `leave` waits a minute for votes
 static constexpr duration max_settle_time = 150s;     // one of two nodes stops after five minutes without quorum
 
 std::string primary_of(const std::string& resource) {
   return "the primary of " + resource;
+}
+
+std::string daemon_on(const node_name& node) {
+  return "a daemon on " + node.text;
 }
 
 bool is_accepted(const console::answer& a) {
@@ -105,6 +110,11 @@ void test_cluster::require(console::request what, const node_name& avoided) {
     throw std::runtime_error("a request of the preparation was refused: " + text_of(answer));
 }
 
+void test_cluster::let_db_lag(const node_name& node) {
+  db_lags_on_.insert(node);
+  world_.processes(machine(node)).fall_behind("db");
+}
+
 bool test_cluster::passes_until(const std::function<bool()>& done, duration limit) {
   for (const auto end = now() + limit; !done(); pass(poll_time)) {
     if (!world_.stuck().empty()) throw std::runtime_error(world_.stuck());
@@ -136,6 +146,12 @@ void test_cluster::see(const truth_event& event) {
   const bool ends = event.kind == truth_kind::service_stopped || event.kind == truth_kind::demoted;
   if (ends && undisturbed_.erase({event.slice, node}) > 0)
     events_.insert({topic::interrupted, event.slice + " on " + node.text});
+  if (event.kind == truth_kind::promoted && db_lags_on_.contains(node)) events_.insert({topic::lost_data, node.text});
+  if (event.kind == truth_kind::patch_began) events_.insert({topic::patched, node.text});
+  if (event.kind == truth_kind::service_started && event.slice == "app" && app_dies_on_.contains(node))
+    world_.inside().after(short_life, world_.inside().world(), [this, node] {
+      strike(faults::service_dies{node, "app"});
+    });
   if (event.kind != truth_kind::power_off) return;
   std::erase_if(starting_, [&](const instance& i) { return i.second == node; });
   if (event.cause != truth_cause::shutdown) events_.insert({topic::fenced, node.text});
@@ -230,7 +246,7 @@ void test_cluster::add_services(facts& to) {
 void test_cluster::add_settings(facts& to) {
   auto add = [&](std::string text) { to.insert({topic::setting, std::move(text)}); };
   for (const auto& node : world_.options().plan.machines)
-    if (has_daemon(node)) add("a daemon on " + node.text);
+    if (has_daemon(node)) add(daemon_on(node));
   const auto encoded = config::encode(log_.config());
   const std::string_view bytes(reinterpret_cast<const char*>(encoded.data()), encoded.size());
   add(fmt::format("the configuration {:x}", std::hash<std::string_view>{}(bytes)));

@@ -11,6 +11,7 @@ namespace troupe::sim::request_matrix {
 using namespace std::chrono_literals;
 
 [[nodiscard]] std::string primary_of(const std::string& resource); // as in topic::serves
+[[nodiscard]] std::string daemon_on(const node_name& node);        // as in topic::setting
 
 class test_cluster final : private observer {
 public:
@@ -34,6 +35,8 @@ public:
   void strike(fault_kind what, duration lasts = {}) {
     world_.begin({now().time_since_epoch(), lasts, std::move(what)});
   }
+  void let_db_lag(const node_name& node);
+  void let_app_die_after_start(const node_name& node) { app_dies_on_.insert(node); }
   void pass(duration time) { world_.run_until(now() + time); }
   bool passes_until(const std::function<bool()>& done, duration limit);
   void await(std::string_view what, const std::function<bool()>& done); // throws after a minute
@@ -66,6 +69,7 @@ private:
   log_view log_;
   instant active_at_{}, daemon_changed_at_{};
   std::set<instance> starting_, start_failed_, undisturbed_;
+  std::set<node_name> db_lags_on_, app_dies_on_;
   facts events_;
   std::set<std::pair<log_index, node_name>> patched_;
   std::function<void(const node_name&)> patch_effect_;

@@ -86,6 +86,7 @@ public:
   void kill_service(const std::string& slice, truth_detail why);
   void lose_role(const std::string& slice); // it goes on, not promoted
   void break_check(const std::string& slice);
+  void fall_behind(const std::string& slice) { lagging_.insert(slice); } // as a replica, from its next call on
   void lose_power();
   // What was stuck: the storage that it waited for is back, and KILL reaches it. An empty slice means all.
   void come_loose(const std::string& slice = {});
@@ -146,6 +147,7 @@ private:
   std::map<std::uint64_t, agents::scope_name> names_; // of what runs, by number
   std::map<std::string, std::function<void()>> watched_; // by slice, of a service that runs
   std::map<std::uint64_t, ending> ending_;            // what is being emptied
+  std::set<std::string> lagging_;
   std::uint64_t last_ = 0;
 };
 

@@ -1,0 +1,122 @@
+#include "actors/supervisor/survival/successor.hpp"
+
+#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/replica_lag.hpp"
+#include "agents/needs.hpp"
+#include "agents/ocf/exit_codes.hpp"
+
+#include <fmt/format.h>
+
+namespace troupe::supervisor {
+
+namespace successor_detail {
+
+using config::role;
+
+constexpr const char* elected_score = "1";
+
+const config::resource* configured(const cluster::state& s, const resource_name& resource) {
+  const auto* standing = cluster::standing_of(s, resource);
+  return standing != nullptr ? cluster::definition_of(s, resource, standing->defined_at) : nullptr;
+}
+
+bool is_working(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {
+  const auto* m = cluster::member_of(s, key.node);
+  return cluster::is_ready(h) && m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
+}
+
+role working_role(const cluster::state& s, const resource_name& resource, const node_name& node) {
+  auto best = role::stopped;
+  cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    if (key.node != node || !is_working(s, key, h)) return;
+    const bool is_being_promoted = h.open && h.open->action == config::action::promote;
+    best = std::max(best, is_being_promoted ? role::started : h.role);
+  });
+  return best;
+}
+
+struct scored_node {
+  node_name node;
+  std::int32_t score = 0;
+};
+
+// The primary with the highest score, on another node. Its score is 0 if there is none.
+scored_node best_primary(const cluster::state& s, const resource_name& resource, const node_name& except) {
+  scored_node best;
+  cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    if (key.node == except || h.role != role::promoted) return;
+    if (const auto said = cluster::promotion_score(s, resource, key.node); said && said->value() > best.score)
+      best = {key.node, said->value()};
+  });
+  return best;
+}
+
+// The key `promotable.score` allows a promotion without the agent's score, and shows no lag.
+takeover judge_score(const cluster::state& s, const resource_name& resource, const node_name& node) {
+  const auto* r = configured(s, resource);
+  if (r == nullptr || !r->promotable) return takeover::no_score;
+  const auto scoring = agents::scoring_of(*r);
+  const auto said = cluster::promotion_score(s, resource, node);
+  if (!said && scoring.elects) return takeover::agent_decides;
+  if (!said) return r->promotable->score ? takeover::able : takeover::no_score;
+  if (said->value() < 0) return takeover::no_score;
+  // Below this level, an agent with another scale could not be declared by `promotable.agent-elects`.
+  if (!scoring.shows_lag || !s.has(feature::successors)) return takeover::able;
+  return cluster::is_far_behind(said->value(), best_primary(s, resource, node).score) ? takeover::lags : takeover::able;
+}
+
+} // namespace successor_detail
+
+takeover judge_successor(const cluster::state& s, const resource_name& resource, const node_name& node,
+                         config::role role) {
+  using namespace successor_detail;
+  const auto present = working_role(s, resource, node);
+  if (present >= role) return takeover::able;
+  const bool promotes = role == config::role::promoted;
+  if (const auto* past = s.find(cluster::failure_key{resource, node})) {
+    const bool starts = present == config::role::stopped;
+    if (starts && agents::ocf::reach_of(past->value.exit_code) >= agents::ocf::reach::node) return takeover::cannot_run;
+    if (starts && past->value.failed_starts > 0) return takeover::start_failed;
+    if (promotes && past->value.failed_promotes > 0) return takeover::promote_failed;
+  }
+  const auto by_score = promotes ? judge_score(s, resource, node) : takeover::able;
+  const auto* m = cluster::member_of(s, node);
+  return m != nullptr && s.now() < m->acts_from ? std::min(by_score, takeover::gated) : by_score;
+}
+
+std::string lag_text(const cluster::state& s, const resource_name& resource, const node_name& node) {
+  const auto own = cluster::promotion_score(s, resource, node).value_or(score{});
+  const auto primary = successor_detail::best_primary(s, resource, node);
+  return fmt::format("its promotion score is {}, and {} has {}", own.value(), primary.node.text, primary.score);
+}
+
+bool agent_elects(const cluster::state& s, const resource_name& resource) {
+  const auto* r = successor_detail::configured(s, resource);
+  return r != nullptr && agents::scoring_of(*r).elects;
+}
+
+std::vector<command::attribute_item> election_scores(const cluster::state& s, const resource_name& resource) {
+  if (!agent_elects(s, resource)) return {};
+  std::vector<command::attribute_item> scores;
+  std::uint32_t replicas = 0;
+  cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    if (h.role == config::role::promoted || !successor_detail::is_working(s, key, h)) return;
+    ++replicas;
+    if (!cluster::promotion_score(s, resource, key.node))
+      scores.push_back(
+          {key.node, command::lifetime::reboot, promotion_attribute(resource), successor_detail::elected_score});
+  });
+  const bool needs_more = agents::scoring_of(*successor_detail::configured(s, resource)).needs_all_but_one &&
+                          replicas + 1 < cluster::standing_of(s, resource)->may.max;
+  if (needs_more) scores.clear();
+  return scores;
+}
+
+void suppose_election(cluster::transaction& t, const resource_name& resource) {
+  for (const auto& each : election_scores(t.now(), resource))
+    t.put(cluster::attribute_key{each.node, each.lasts, each.name}, {successor_detail::elected_score});
+}
+
+} // namespace troupe::supervisor
