@@ -149,8 +149,8 @@ void test_cluster::see(const truth_event& event) {
   if (event.kind == truth_kind::promoted && db_lags_on_.contains(node)) events_.insert({topic::lost_data, node.text});
   if (event.kind == truth_kind::patch_began) events_.insert({topic::patched, node.text});
   if (event.kind == truth_kind::service_started && event.slice == "app" && app_dies_on_.contains(node))
-    world_.inside().after(short_life, world_.inside().world(), [this, node] {
-      strike(faults::service_dies{node, "app"});
+    world_.inside().after(short_life, world_.inside().world(), [this, m = event.machine] {
+      strike(faults::service_dies{world_.inside().hardware(m).name, "app"});
     });
   if (event.kind != truth_kind::power_off) return;
   std::erase_if(starting_, [&](const instance& i) { return i.second == node; });
