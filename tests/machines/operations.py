@@ -119,7 +119,7 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     assert agent.nodes("db") in (["n1"], ["n2"])
 
 
-@pytest.mark.parametrize("monitor", ['monitor.interval = "1h"', pytest.param("monitor = []", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("monitor", ['monitor.interval = "1h"', pytest.param("", marks=pytest.mark.slow)])
 def test_a_node_stays_until_its_successor_is_stable(form, agent, monitor):
     c = form(resource("db", monitor, prefers="n3"))
     number = c["n3"].order("leave", "--json").json["operation"]
