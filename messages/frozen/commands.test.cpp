@@ -250,10 +250,10 @@ TEST_CASE("level 11: the bytes of the new members of commands") {
 TEST_CASE("level 12: the bytes of the new members of fencing commands") {
   command_pins p;
   p.level = 12;
-  p.pin("00000001", node_lost{.node = n1, .session = session, .off_plugs = 3});
-  p.pin("00000002", fence_failed{.target = n1, .attempt = log_index{1}, .sent_no_off = true});
-  p.pin("00000003", fence_proof{.target = n1, .boot = log_index{1}, .attempt = log_index{2}, .tested_plugs = 3});
-  p.pin("00000004", plug_report{.device = pdu, .target = n1, .event = plug_event::no_off_sent, .about = log_index{1}});
+  p.pin("c121bfba", node_lost{.node = n1, .session = session, .off_plugs = 3});
+  p.pin("673ecbd7", fence_failed{.target = n1, .attempt = log_index{1}, .sent_no_off = true});
+  p.pin("f63c0f5e", fence_proof{.target = n1, .boot = log_index{1}, .attempt = log_index{2}, .tested_plugs = 3});
+  p.pin("b661ca09", plug_report{.device = pdu, .target = n1, .event = plug_event::no_off_sent, .about = log_index{1}});
   p.check_digests();
 }
 

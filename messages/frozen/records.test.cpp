@@ -280,8 +280,8 @@ TEST_CASE("level 11: the bytes of the new members of records") {
 
 TEST_CASE("level 12: the bytes of the new members of fencing records") {
   record_pins p;
-  p.pin("00000005", plug_key{.target = n1, .device = pdu}, {.proven = 3});
-  p.pin("00000006", attempt_key{n1},
+  p.pin("f286cea8", plug_key{.target = n1, .device = pdu}, {.proven = 3});
+  p.pin("36f863fa", attempt_key{n1},
         {.id = log_index{1}, .executor = n2, .session = {}, .gate_without_off = stamp{1s}});
   p.check_digests();
 }
