@@ -154,8 +154,9 @@ TEST_CASE("failover time: a proven plug saves the wait for tolerate, also that o
       const auto from = s.now();
       s.cut_power(holder);
       s.check_outage(from, holder == n1 ? n2 : n1, 1s);
-      CHECK_MESSAGE((tested ? s.started_at() <= from + 4s : s.started_at() > from + 10s),
-                    (s.started_at() - from) / 1ms);
+      const auto took_ms = (s.started_at() - from) / 1ms;
+      CAPTURE(took_ms);
+      CHECK((tested ? took_ms <= 4000 : took_ms > 10'000));
     }
   CHECK(lost_the_leader.size() == 2);
 }
