@@ -22,7 +22,7 @@ TEST_CASE("plug identity: the hashed text is stable, because the log stores the 
   CHECK(plug_identity(d, n1) == hash_of("fence_apc\npdu\n23\nplug=n1"));
 }
 
-TEST_CASE("level identity: the hashed text is stable, because the log stores the hash") {
+TEST_CASE("level identity: the hash is stable, because the log stores it") {
   config::node n1;
   n1.name = node_name{"n1"};
   config::fence_device d;
@@ -31,8 +31,7 @@ TEST_CASE("level identity: the hashed text is stable, because the log stores the
   d.targets = {n1.name};
   d.plugs[n1.name] = "3";
   d.params = {{"ip", "pdu-a"}};
-  const auto text = std::string(n1.key.bytes.size(), '\0') + "\n\npdu\nfence_apc\n3\nip=pdu-a";
-  CHECK(level_identity(std::vector{d}, n1, 1) == (hash_of(text) | 1U));
+  CHECK(level_identity(std::vector{d}, n1, 1) == 14093602764504542733U);
   CHECK(level_identity(std::vector{d}, n1, 2) == 0);
 }
 

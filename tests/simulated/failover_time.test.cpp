@@ -66,7 +66,8 @@ public:
     const auto reported = std::get<console::node_status>(answer).last_failover.value();
     CHECK(reported.recovered == 1);
     CHECK((reported.to - reported.from) / 1ms >= (started_at_ - from - early_by) / 1ms);
-    CHECK((reported.to - reported.from) / 1ms <= (started_at_ - from + precision) / 1ms);
+    CHECK((reported.to - reported.from) / 1ms <=
+          (started_at_ - from + precision * (tolerate_ / config::default_tolerate)) / 1ms);
   }
 
   static node_name name_at(machine_index m) { return machine_names(m.value + 1).back(); }
@@ -150,13 +151,14 @@ TEST_CASE("failover time: a proven plug saves the wait for tolerate, also that o
       for (const auto each : tested ? std::vector{n1, n2, n3} : std::vector<machine_index>{})
         s.test_fencing(each, each == n1 ? n2 : n1);
       const auto holder = s.holder();
-      if (tested) lost_the_leader.insert(s.leads(holder));
+      const bool leads = s.leads(holder); // then the loss has to wait for an election
+      if (tested) lost_the_leader.insert(leads);
       const auto from = s.now();
       s.cut_power(holder);
-      s.check_outage(from, holder == n1 ? n2 : n1, 1s);
+      s.check_outage(from, holder == n1 ? n2 : n1, tested && leads ? 3s : precision);
       const auto took_ms = (s.started_at() - from) / 1ms;
       CAPTURE(took_ms);
-      CHECK((tested ? took_ms <= 4000 : took_ms > 10'000));
+      CHECK((tested ? took_ms <= (leads ? 6000 : 4000) : took_ms > 10'000));
     }
   CHECK(lost_the_leader.size() == 2);
 }
