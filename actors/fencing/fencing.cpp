@@ -436,6 +436,8 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](const cluster::state_changed& c) { follow(self, *c.what, c.more); },
       [=](const cluster::leader_is& l) {
         self->state.suspects.leader_is(l.leader, l.ours);
+        for (auto& held : std::exchange(self->state.held_losses, {}))
+          carry_out(self, duties::outputs{duties::say{std::move(held.second)}});
         read_suspects(self);
       },
       [=](const own_session& s) {

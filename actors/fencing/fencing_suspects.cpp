@@ -16,11 +16,17 @@ void follow_opinion(fencing_actor* self, const detector::opinion& o) {
     state.suspects.suspect(o.node);
     read_suspects(self);
   } else if (state.suspects.clear(o.node)) {
+    state.held_losses.erase(o.node);
     carry_out(self, state.core->answers_again(o.node));
   }
 }
 
 void if_still_silent(fencing_actor* self, command::command loss, std::function<void(command::command)> then) {
+  const auto node = std::get<command::node_lost>(loss.what).node;
+  if (!self->state.suspects.has_leader_besides(node)) {
+    self->state.held_losses.insert_or_assign(node, std::move(loss));
+    return;
+  }
   self->request(self->state.set.replica, state_patience, consensus::ask_contacts{})
       .then(
           [self, loss = std::move(loss), then = std::move(then)](const consensus::contact_list& contacts) mutable {

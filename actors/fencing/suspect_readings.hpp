@@ -26,6 +26,11 @@ public:
   void suspect(const node_name& node) { suspects_.try_emplace(node); }
   bool clear(const node_name& node) { return suspects_.erase(node) > 0; } // false: it was not suspected
 
+  // A command about this node would reach the log now.
+  [[nodiscard]] bool has_leader_besides(const node_name& node) const {
+    return !leader_.empty() && leader_ != node && (leader_ != self_ || leads_);
+  }
+
   // Call it after each input, and at next_look().
   duties::outputs look(instant now, duties& core, duration tolerate);
   [[nodiscard]] std::optional<instant> next_look() const { return next_look_; }
