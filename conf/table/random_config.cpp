@@ -49,6 +49,12 @@ table fit_to_track(table content, bool wanted, std::uint64_t host) {
   return content;
 }
 
+// A last resort needs a device on a lower level, with the same targets.
+void add_lower_level(value& root, table device) {
+  std::erase_if(device, [](const entry& e) { return e.key == "level" || e.key == "last-resort"; });
+  entry_in(entry_in(root, "fence", {{}, table{}}), "lower", {}).content = std::move(device);
+}
+
 } // namespace random_detail
 
 random_config::random_config(std::uint64_t seed, std::uint32_t level)
@@ -155,7 +161,8 @@ bool random_config::step(const section_spec& section, const key_spec& key) {
     if (const auto* track = find_key(section.keys, "track"))
       content = random_detail::fit_to_track(std::move(content), random_detail::contains(*track, &key),
                                             1 + random_.below(200));
-    auto root = with_section(section, std::move(content));
+    auto root = with_section(section, content);
+    if (key.name == "last-resort") random_detail::add_lower_level(root, std::move(content));
     diagnostics found;
     auto c = read_cluster_tree(root, {.many_on_a_node = true}, found);
     if (!found.good() || !has(level_, required_level(c).needs)) continue;

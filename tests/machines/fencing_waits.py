@@ -58,6 +58,26 @@ def test_a_slow_hypervisor_is_not_passed_over_for_a_last_resort(make_lab, names)
     assert not events(lab["n1"], "fence_failed") and "off" not in host_calls
 
 
+@pytest.mark.slow
+def test_a_fence_test_does_not_use_a_last_resort(make_lab):
+    lab = make_lab()
+    device = f'agent = "fence_pid"\ntargets = ["n1", "n2", "n3"]\nparams = {{ switch = {toml(lab.power.path)} }}\n'
+    act, host_calls = lab.power.act, []
+
+    def answer(action, plug):
+        if plug == "host":
+            host_calls.append(action)
+            return 0, "Status: ON"
+        return (1, "no such domain") if plug == "n3" else act(action, plug)
+    lab.power.act = lambda action, plug: answer(action, plug) if plug == "host" else act(action, plug)
+    form(lab, f'[fence.hypervisor]\n{device}retries = 0\n[fence.host]\n{device}level = 2\nlast-resort = true\n'
+              'plugs = { n1 = "host", n2 = "host", n3 = "host" }\nshared-plugs = true\n')
+    lab.power.act = answer
+    lab["n1"].troupe("fence", "n3")
+    lab.wait("both nodes have tried twice", lambda: "off" in host_calls or len(events(lab["n1"], "fence_failed")) >= 4)
+    assert "off" not in host_calls
+
+
 def test_a_node_is_lost_as_soon_as_its_proven_plug_reads_off(make_lab):
     lab = make_lab()
     form(lab, tolerate="6s", late_margin="1s")

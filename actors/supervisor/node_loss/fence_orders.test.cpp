@@ -48,6 +48,25 @@ TEST_CASE("without a device an order waits, and says for what") {
   CHECK(c.why() == fence_wait::not_covered);
 }
 
+TEST_CASE("a last resort is used for a lost node with resources, and not for a fence test") {
+  for (const bool is_lost : {false, true}) {
+    auto host = device("host", 2);
+    host.last_resort = true;
+    scene c({device("hypervisor", 1), host});
+    REQUIRE((is_lost ? c.s.lose("n1") : order(c, "n1")) == refusal::none);
+    std::set<std::uint32_t> levels;
+    for (int look = 0; look < 40; ++look, c.pass(30s)) {
+      c.look_and_commit();
+      const auto* a = c.s.s.find(cluster::attempt_key{node_name{"n1"}});
+      if (a == nullptr || a->value.ended != cluster::attempt::end::open) continue;
+      levels.insert(a->value.level);
+      const auto executor = a->value.executor.text;
+      c.s.say(command::fence_failed{node_name{"n1"}, a->value.id, "no such domain", true}, executor.c_str());
+    }
+    CHECK(levels == (is_lost ? std::set{1U, 2U} : std::set{1U}));
+  }
+}
+
 TEST_CASE("the retries of a request leave room for actions on the online node, but not for ever") {
   scene c;
   const auto fail_without_off = [&] {

@@ -112,6 +112,8 @@ std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const 
   auto& proved = paces_[v.target].proved_by_leader;
   proved = v.lost && (proved || (v.last == nullptr && v.s.find(member_key{v.target})->origin.why == reason::result));
   auto time = cluster_time(now);
+  // A last resort harms other machines. A fence test or the reboot of an empty node is not worth that.
+  const bool is_needed = needs_proof(v.s, v.target) || (v.order != nullptr && !acting_session(v.s, v.target));
   std::vector<fencing::route_option> able;
   std::optional<fence_obstacle> shortest;
   for (const auto& node : executors_of(v.s, v.self, v.target)) {
@@ -120,13 +122,14 @@ std::vector<fencing::route_option> fence_plan::open_routes(const view& v, const 
         v.last != nullptr && v.last->value.executor == node && v.last->value.ended == attempt::end::executor_lost;
     const bool doubtful = dropped_out || awaits_proof(v.s, node) || is_silent(v, node);
     for (auto level : levels) {
+      const bool last_resort = fencing::is_last_resort(v.s.config().value.devices, v.target, level);
+      if (last_resort && !is_needed) continue;
       auto obstacle = fence_conflict_or_delay(v.s, {v.target, v.node.boot, node, *acting_session(v.s, node), level},
                                               time, proposed);
       if (!obstacle || bugs_.ignores_conflicts) {
         const fencing::route way{level, node};
         // An operator's test of a distrusted plug must not go to another level.
         const bool fails = fencing::is_known_to_fail(v.s, way, v.target) && !would_test_plugs(v.s, v.target, level);
-        const bool last_resort = fencing::is_last_resort(v.s.config().value.devices, v.target, level);
         able.push_back(
             {way, doubtful, fails, is_busy(v.s, way, v.target, proposed), proved && node == v.self, last_resort});
       } else if (!shortest || obstacle->until.value_or(stamp::max()) < shortest->until.value_or(stamp::max())) {
