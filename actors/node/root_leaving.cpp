@@ -101,7 +101,7 @@ void tell_cost(root_actor* self, const links::links_status& s) {
   if (!ends_quorum || is_to_go(self)) return;
   bool keeps_quorum = state.seen->now().constitution().voters.size() % 2 != 0 && vote_is_needed(self);
   auto cost = operations::quorum_loss_text(*obstacle) +
-              (keeps_quorum ? ", so the cluster first reduces its voters" : ", so no resource can start or move");
+              (keeps_quorum ? ", so the cluster first reduces its voters" : "");
   say(self, env::log_level::warning, cost);
   state.leaving_why = console::cut(state.leaving_why + "; " + cost, command::max_note);
 }

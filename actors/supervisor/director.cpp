@@ -22,6 +22,8 @@ namespace {
 constexpr duration contact_patience = std::chrono::seconds{10};
 constexpr std::size_t max_unplaced = 4096; // changes kept for the planner; beyond them it gets the whole state anew
 constexpr duration elect_again = std::chrono::seconds{1}; // after a look at candidates, or a proposal
+// A UPS or a playbook shuts all nodes down within this time. The last of them must not get the only vote.
+constexpr duration joint_shutdown_spread = std::chrono::seconds{5};
 constexpr duration place_again = std::chrono::seconds{5}; // after place() has failed, or found no room in the log
 
 struct send_outbox {};
@@ -235,11 +237,21 @@ void ask_contacts(director_actor* self) {
 
 // --- who should vote ---
 
+// Its vote depends on its resources, and on the gates of the others, which open with time alone.
+bool a_voter_leaves(const cluster::state& s) {
+  return std::ranges::any_of(s.constitution().voters, [&](auto& v) {
+    return cluster::acting_session(s, v.node) && cluster::leaves_alone(s, v.node);
+  });
+}
+
 void reconsider_voters(director_actor* self) {
   auto& state = self->state;
   if (!state.follows) return;
-  state.should_vote = wanted_voters(seen(self), state.candidates);
+  const auto before = std::exchange(state.should_vote, wanted_voters(seen(self), state.candidates));
   const auto& present = seen(self).constitution().voters;
+  const bool shrinks = present.size() % 2 == 1 && state.should_vote.size() + 1 < present.size();
+  if (shrinks && before != state.should_vote && a_voter_leaves(seen(self)))
+    state.elect_at = std::max(state.elect_at, env::now_of(self) + joint_shutdown_spread);
   if (state.set.keeps_single_voter && present.size() == 1 && state.should_vote.size() == 2) state.should_vote = present;
   if (state.env->planted(env::plant::keep_needed_vote) && present.size() == 3) state.should_vote = present;
 }
@@ -254,13 +266,6 @@ bool concerns_voters(const cluster::delta& d) {
            std::holds_alternative<cluster::row_change<cluster::configuration_key>>(c) ||
            std::holds_alternative<cluster::row_change<cluster::directive_key>>(c) || // who leaves says so with one
            std::holds_alternative<cluster::row_change<cluster::charter_key>>(c);
-  });
-}
-
-// Its vote depends on its resources, and on the gates of the others, which open with time alone.
-bool a_voter_leaves(const cluster::state& s) {
-  return std::ranges::any_of(s.constitution().voters, [&](auto& v) {
-    return cluster::acting_session(s, v.node) && cluster::leaves_alone(s, v.node);
   });
 }
 

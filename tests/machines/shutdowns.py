@@ -15,8 +15,8 @@ def test_the_last_node_stops_its_resources_without_quorum(make_lab):
     c.wait("the group runs on n1", lambda: c.holders() == {"db": ["n1"], "app": ["n1"]})
     hold = pathlib.Path(c["n1"].machine.path("/run/hold-stop"))
     hold.touch()
-    for name in ("n2", "n3"):
-        assert c[name].machine.signal_daemon(signal.SIGTERM) == 0
+    assert c["n2"].machine.signal_daemon(signal.SIGTERM) == 0
+    c["n3"].machine.crash()  # a graceful shutdown would leave the only vote to n1
     c["n1"].machine.tell(str(int(signal.SIGTERM)))
     c.wait("n1 stops its resources itself",
            lambda: "stopping resources on this node" in c["n1"].machine.log.read_text())

@@ -81,6 +81,22 @@ def test_a_node_whose_peer_fails_during_its_shutdown_starts_alone(pair, fault):
     c.wait("n1 serves alone", lambda: c.run_log.starts("db")[starts:] == ["n1"])
 
 
+@pytest.mark.slow
+def test_nodes_that_shut_down_within_seconds_keep_their_votes(make_lab):
+    c = make_lab()
+    n1, n2, n3 = c
+    c.form(c.config(service(c), tolerate="2s", boot_grace="5s"))
+    c.wait("db runs", lambda: where(c, n1) == ["n1"] and len(voters(n1)) == 3)
+    shut_down(n3)
+    n2.machine.tell(str(int(signal.SIGTERM)))
+    c.wait("n2 needs an election", lambda: "first reduces its voters" in n2.machine.log.read_text())
+    shut_down(n1)
+    n2.machine.expect("ended")
+    n2.machine.start_daemon()
+    n3.machine.boot()
+    c.wait("n2 and n3 serve", lambda: len(c.run_log.starts("db")) > 1)
+
+
 def test_shutdowns_in_turn_leave_quorum_to_the_last_node(make_lab):
     c = make_lab()
     n1, n2, n3 = c

@@ -91,8 +91,10 @@ std::vector<voter> departures::remove_from(std::vector<voter> all) const {
   };
   const auto is_departing = [&](const node_name& node) { return departs(node); };
   const auto is_offline = [&](const node_name& node) { return !departure_detail::is_online(s_, node); };
-  // If all nodes shut down, they keep their votes, so that any majority can start again.
-  if (end_quorum_of(all) && leave_a_leader(all)) {
+  // If all nodes shut down or are to be fenced, they keep their votes, so that any majority can start again.
+  auto unfenced = all;
+  std::erase_if(unfenced, [&](const voter& v) { return cluster::fencing_ordered(s_, v.node) != nullptr; });
+  if (end_quorum_of(all) && leave_a_leader(unfenced)) {
     // Offline voters go first. A departing voter is the more likely one to return soon.
     while (!has_majority(all)) {
       const bool removed = remove_first(is_offline) || remove_first(is_departing);

@@ -110,6 +110,16 @@ TEST_CASE("nodes that all shut down keep their votes") {
   CHECK_FALSE(shutdown_needs_election(c.s, node_name{"n2"}));
 }
 
+TEST_CASE("a node that is to be fenced does not become the only voter") {
+  auto c = all_vote(3);
+  leave(c, "n3");
+  REQUIRE(c.operator_says(command::directive{
+              .kind = command::directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot}) == refusal::none);
+  shut_down(c, "n2");
+  CHECK(wanted_voters(c.s, {}).size() == 3);
+  CHECK_FALSE(shutdown_needs_election(c.s, node_name{"n2"}));
+}
+
 TEST_CASE("the only voter passes its vote to a node that has returned") {
   auto c = all_vote(3);
   leave(c, "n3");
