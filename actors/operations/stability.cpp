@@ -32,6 +32,21 @@ const cluster::failures* crash_during_step(const context& c, const holder_key& k
   return is_new ? &found->value : nullptr;
 }
 
+// The cost of the drain omits such a resource if ending the drain would not bring it back either.
+std::optional<cause> failed_start_during_step(const context& c, const resource_name& resource) {
+  if (cluster::may_be_active(c.state, resource).active > 0) return std::nullopt;
+  for (const auto& n : c.state.config().value.nodes) {
+    const auto* found = c.state.find(cluster::failure_key{resource, n.name});
+    if (found == nullptr || found->value.failed_starts == 0 || found->value.last <= c.operation.step_began) continue;
+    return cause{.kind = name_of(cause_kind::start_failed),
+                 .node = n.name,
+                 .resource = resource,
+                 .nodes = {n.name},
+                 .detail = cluster::failure_detail(found->value)};
+  }
+  return std::nullopt;
+}
+
 // The instance that stands for the resource: the one that has been unchanged for longest, and has not crashed.
 std::optional<holder_key> best_instance(const context& c, const node_name& except, const awaited_resource& of) {
   const auto unresponsive = unresponsive_nodes(c.seen);
@@ -115,6 +130,7 @@ std::optional<hindrance> unstable_successor(const context& c, const node_name& n
   std::set<holder_key> instances;
   for (const auto& each : needed) {
     const auto key = best_instance(c, node, each);
+    if (auto failed = key ? std::nullopt : failed_start_during_step(c, each.resource)) return hindrance{*failed, true};
     if (!key) continue; // it has been stopped or is in maintenance; the drain waits for all others
     if (const auto* crash = crash_during_step(c, *key))
       return hindrance{{.kind = name_of(cause_kind::unstable),

@@ -65,6 +65,16 @@ TEST_CASE("stability: a successor that does not stay up ends the operation") {
     c.report(c.node_of_db(), {command::monitored{db, 0, false, 7, "gone"}});
     c.settle();
   }
+  SUBCASE("its start has failed, and it would not return to the drained node either") {
+    c.answer(id, check_result::passed);
+    c.operator_says(command::directive{
+        .kind = command::directive_kind::target_role, .subject = "db", .role = config::role::stopped});
+    c.settle();
+    REQUIRE(c.start("db", "n1") == refusal::none);
+    c.done("db", "n1", command::act_end::failed, 1);
+    c.settle();
+    expected = cause_kind::start_failed;
+  }
   SUBCASE("it has no monitor, and its probe fails") {
     c.answer(id, check_result::failed);
   }

@@ -72,7 +72,8 @@ constexpr row rows[] = {
      "{resource} cannot run on {nodes}{error}. Fix the cause, then run `troupe cleanup {resource}`"},
     {cause_kind::stabilizing, "stabilizing", "{resource} must stay up on {node} for {count} s and then pass a monitor"},
     {cause_kind::unstable, "unstable",
-     "{resource} has failed on {node} soon after its start{error}. For the cause, run `troupe why {resource}`"},
+     "{resource} has failed on {node} soon after its start{error}. For the cause, run `troupe why {resource}`. "
+     "To run it elsewhere meanwhile, run `troupe ban {resource} {node}`"},
     {cause_kind::would_stop, "would-stop",
      "{resources} will be unavailable{blocked}. For the cause, run `troupe why {resource}`"},
     {cause_kind::would_demote, "would-demote",

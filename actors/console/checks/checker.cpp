@@ -6,6 +6,7 @@
 #include "actors/console/service/peers.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/resource/debug_output.hpp"
+#include "actors/resource/messages.hpp"
 #include "agents/text.hpp"
 
 #include <fmt/format.h>

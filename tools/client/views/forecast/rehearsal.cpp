@@ -125,7 +125,9 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
       }
   }
   for (const auto& service : planned.unserved) after.erase(service);
-  if (planned.obstacle)
+  if (planned.obstacle && planned.obstacle->kind == console::obstacle_kind::replica_behind)
+    out.why = "a replica that lags is promoted, which may lose data";
+  else if (planned.obstacle)
     for (const auto& service : planned.obstacle->resources) after.erase(service);
   for (const auto& [service, places] : services_in(calm))
     if (std::ranges::count(planned.served_alone, service) > 0) after[service] = places;
