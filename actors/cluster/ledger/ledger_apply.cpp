@@ -201,7 +201,9 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   of.own_changed |= std::holds_alternative<command::level_set>(read->what);
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
-  if (std::holds_alternative<command::quorum_regained>(read->what)) state.gap.note_logged();
+  // No leader logs a gap before any resource has served.
+  if (std::holds_alternative<command::quorum_regained>(read->what) || state.content.all<availability_key>().empty())
+    state.gap.note_logged();
   if (auto* removal = std::get_if<command::node_removal>(&read->what))
     if (removal->node == state.set.self && done.answer.refused == refusal::none)
       self->send(state.set.root, removal_requested{removal->session});

@@ -180,7 +180,9 @@ onset onset_finder::since_quorum_gap(onset first) const {
   // A loss comes with a measured silence, and hides whether the node has reported in its session.
   auto slack = is_trusted(*member_of(s_, node)) ? time_to_stop(s_) : onset_detail::tolerate(s_);
   if (unheard_since_gap(s_, node)) slack = time_to_stop(s_) + onset_detail::boot_grace(s_);
-  onset_detail::move_begin(first, begin_of_gap(s_, first.age, slack, last_word_of(s_, node)));
+  const auto gap = begin_of_gap(s_, first.age, slack, last_word_of(s_, node));
+  if (gap && gap->age > first.age)
+    onset_detail::move_begin(first, begin_of_gap(s_, first.age, slack, last_report_of(s_, node)));
   return first;
 }
 

@@ -106,6 +106,10 @@ private:
     const auto first = node.empty() ? std::nullopt : onsets_.evidence_about(a.resource, node);
     const auto* stored = s_.find(outage_key{a.outage});
     if (!first || stored == nullptr) return;
+    // The loss has dated it, with a measured silence. The fencing that follows knows no more.
+    if (first->why.kind == cause_kind::node_fenced && before->why.kind == cause_kind::node_lost &&
+        names_node(*before, node))
+      return;
     const auto since = book_.now(*before) - first->age;
     const auto gain = (is_down ? a.since : stored->value.began) - since;
     if (gain <= noticeable || (!is_down && first->doubt == outages::uncertainty::estimated_begin)) return;

@@ -85,6 +85,14 @@ log_index last_word_of(const state& s, const node_name& node) {
   return is_trusted(m->value) ? m->version : log_index{m->value.session.value};
 }
 
+log_index last_report_of(const state& s, const node_name& node) {
+  auto last = last_word_of(s, node);
+  for (const auto& [key, row] : s.all<holder_key>())
+    if (key.node == node && row.origin.why == reason::result && !row.value.open && row.version < s.index())
+      last = std::max(last, row.version);
+  return last;
+}
+
 outages::span time_to_stop(const state& s) {
   return 3 * std::chrono::ceil<outages::span>(s.config().value.tolerate);
 }

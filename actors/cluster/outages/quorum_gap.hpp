@@ -30,6 +30,8 @@ struct past_moment {
 
 // The latest entry that shows that the node was alive.
 [[nodiscard]] log_index last_word_of(const state& s, const node_name& node);
+// The same, with its reports about instances. This scans all holders.
+[[nodiscard]] log_index last_report_of(const state& s, const node_name& node);
 // Without quorum for so long, a node stops its resources.
 [[nodiscard]] outages::span time_to_stop(const state& s);
 

@@ -102,7 +102,10 @@ void add_onset_steps(const state& s, outages::record& o, const onset& first, sta
     add_once(step_of(step_kind::silence));
     add_once({.kind = step_kind::fencing, .node = node, .from = now, .to = now});
   } else if (kind == node_fenced) {
-    add_once(step_of(step_kind::fencing));
+    const auto has_just_ended = [&, &at = node](const outages::step& each) {
+      return each.kind == step_kind::fencing && each.node == at && each.to == now;
+    };
+    if (std::ranges::none_of(o.steps, has_just_ended)) add_once(step_of(step_kind::fencing));
   } else if (kind == node_rebooted) {
     add_once(step_of(step_kind::reboot));
   } else if (kind == lease_expired) {

@@ -40,6 +40,8 @@ public:
   using user_judge::user_judge;
 
   void see(const truth_event& e) override {
+    if (e.kind == truth_kind::daemon_up) without_quorum_.insert(name_of(e.machine));
+    if (e.kind == truth_kind::daemon_down && without_quorum_.contains(name_of(e.machine))) last_write_moved_at_ = e.at;
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
@@ -48,6 +50,15 @@ public:
     if (was_down) return void(w.gaps.back().ended = e.at);
     if (w.gaps.empty()) w.total_before = total_of(e.slice);
     w.gaps.push_back({e.at, name_of(e.machine), e.cause, is_migrating(e.slice)});
+  }
+
+  void logged(const log_line& line) override {
+    if (line.signal.kind == env::log_kind::became_leader) leader_ = name_of(line.machine);
+  }
+
+  void struck(instant at, const fault& f) override {
+    const auto* paused = std::get_if<faults::pause>(&f.what);
+    if (paused != nullptr && paused->clock_stops && paused->node == leader_) leader_clock_stopped_until_ = at + f.lasts;
   }
 
   void each_second(instant at) override {
@@ -114,6 +125,7 @@ private:
   }
 
   void fact(instant at, const command::command& c, const cluster::state& after) override {
+    without_quorum_.clear();
     records_ = after.all<cluster::availability_key>();
     if (const auto* report = std::get_if<command::report>(&c.what)) note_failed_monitors(*report);
     note_ended_migrations(at);
@@ -191,6 +203,7 @@ private:
 
   // Only dates can bridge the time in which a daemon did not run.
   [[nodiscard]] bool depends_on_wrong_clock(instant since) const {
+    if (leader_clock_stopped_until_ > since) return true; // cluster time has stood still with it
     const auto& health = world_.health();
     const bool is_wrong =
         clocks_disagreed_at_ >= since || health.had<faults::calendar_jump>(since - clocks_compared_every);
@@ -200,7 +213,7 @@ private:
 
   void judge(instant at, const service& s, const std::vector<gap>& gaps, duration total_before) {
     const auto began = gaps.front().began;
-    if (depends_on_wrong_clock(began)) return;
+    if (depends_on_wrong_clock(began) || last_write_moved_at_ > began) return;
     duration length{}, allowed{};
     for (const auto& g : gaps) {
       length += *g.ended - g.began;
@@ -219,7 +232,10 @@ private:
   static double seconds_of(duration d) { return std::chrono::duration<double>(d).count(); }
 
   std::map<std::string, watch> watched_;
-  instant clocks_disagreed_at_{};
+  instant clocks_disagreed_at_{}, leader_clock_stopped_until_{};
+  node_name leader_;
+  std::set<node_name> without_quorum_; // their daemons have started after the last command
+  instant last_write_moved_at_{};      // one of them has ended, and its successor dates the gap by its last write
   cluster::table<cluster::availability_key> records_;
 };
 
