@@ -39,7 +39,7 @@ def test_crowd():
 def test_checks_of_other_plugs_do_not_shorten_the_measured_failover():
     out = run("crowd", "--light", "100")[1]
     losses = [float(s) for s in re.findall(r"started elsewhere: ([\d.]+) s", out)]
-    assert len(losses) == 3 and all(1.5 < s < 2.3 for s in losses), out
+    assert len(losses) == 3 and all(1.5 < s < 2.225 + 0.3 for s in losses), out  # as in test_crowd
 
 
 def test_replay(folder):

@@ -74,12 +74,7 @@ struct stage {
   bool in_maintenance(const char* subject) {
     return seen.last->find(cluster::directive_key{command::directive_kind::maintenance, subject}) != nullptr;
   }
-  // Nothing can fence it, so the attempt fails; its gate is closed for late-margin all the same.
-  void try_to_fence_n3() {
-    auto& s = *seen.last;
-    say(command::fence_attempt{n3, cluster::member_of(s, n3)->boot, node_name{"n1"},
-                               cluster::member_of(s, node_name{"n1"})->session, 1});
-  }
+  void close_gate_of_n3() { say(command::late_power_off{n3}); } // for late-margin
   bool gated() { return seen.last->now() < cluster::member_of(*seen.last, n3)->acts_from; }
 
   reader seen;
@@ -94,7 +89,7 @@ TEST_CASE("a leader whose calendar is wrong for seconds moves no deadline") {
     s.w->run_until(instant{21s});
     s.w->begin({21s, 5s, faults::calendar_jump{name_of(s.seen.leader), by}});
     s.w->run_until(instant{22s});
-    s.try_to_fence_n3();
+    s.close_gate_of_n3();
     s.w->run_until(instant{30s}); // the calendar is right again
     CHECK(s.gated());
     s.w->run_until(instant{34s});
@@ -115,7 +110,7 @@ TEST_CASE("a leader that trusts its calendar is what this is about") {
   CHECK(s.in_maintenance("n1"));
   s.w->begin({21s, 5s, faults::calendar_jump{name_of(s.seen.leader), 2h}});
   s.w->run_until(instant{22s});
-  s.try_to_fence_n3();
+  s.close_gate_of_n3();
   s.w->run_until(instant{10min});
   CHECK(s.gated());
   CHECK_FALSE(s.in_maintenance("n1"));

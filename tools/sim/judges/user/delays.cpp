@@ -297,6 +297,13 @@ bool is_in_progress(const situation& w, const std::string& resource) {
            std::ranges::any_of(w.log().all<cluster::holder_key>(),
                                [&](const auto& h) { return h.first.node == node && is_of_earlier_boot(h.first); });
   };
+  // New resources that compete for capacity are placed after the probes of all of them (docs/internals/safety.md).
+  const bool is_placed_with_all =
+      w.config().placement != config::placement_policy::spread ||
+      std::ranges::any_of(w.config().resources, [](const config::resource& r) { return !r.uses.empty(); });
+  const auto is_new = [&](const std::string& r) {
+    return w.log().find(cluster::assignment_key{resource_name{r}}) == nullptr;
+  };
   auto works = [&](const situation::call* c) {
     if (w.now() > c->counts_until) return false;
     if (c->kind == fencing) return !w.quorum().contains(node_name{c->subject}) || is_gated(w, node_name{c->subject});
@@ -308,6 +315,7 @@ bool is_in_progress(const situation& w, const std::string& resource) {
       return has_repeated_losses(w, r) && std::ranges::count(assigned_nodes(w, r), c->node) > 0;
     };
     if (c->is_start && has_repeated_losses(w, c->subject) && std::ranges::any_of(related, is_next)) return true;
+    if (c->kind == probe && is_placed_with_all && is_new(resource) && is_new(c->subject)) return true;
     if (c->kind == action && (awaits_drain || lacks_drained_node(c->node))) return true;
     return c->kind != check && related.contains(c->subject) && w.log().is<cluster::joined>(c->node) &&
            !is_unrelated_start(w, resource, *c);
