@@ -290,7 +290,7 @@ void duties::close(log_index id, duty& d, outputs& out) {
   if (d.at == phase::off || d.at == phase::confirming) give_up(id, d, out);
 }
 
-// Whoever else has closed an attempt had to assume an `off`, and has closed the target's gate for it.
+// An attempt that another node has closed also closes the target's gate. Reports if no `off` was sent.
 void duties::forget_closed(outputs& out) {
   std::erase_if(duties_, [&](const auto& each) {
     const auto& [id, d] = each;

@@ -346,7 +346,7 @@ void check_quorum(root_actor* self) {
   self->request(self->state.replica, alone_limit, consensus::ask_contacts{})
       .then(
           [self](const consensus::contact_list& c) {
-            // Half of the voters may be fencing the others. If this node exits first, it cannot start alone after its boot.
+            // If this node exits while it fences the other half, it cannot start alone after its boot.
             auto since = std::max(c.leader_heard, c.search_ended.value_or(instant{}));
             if (!c.first_fencing_round && env::now_of(self) >= since + quorum_patience(self))
               return stop_locally(self, obstacle::no_quorum, "no quorum");

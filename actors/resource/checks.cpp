@@ -128,9 +128,9 @@ std::optional<verdict> checks::answered(std::size_t monitor, const verdict& said
   } else {
     ++r.failures;
     r.heard = r.heard || said.answered;
-    auto borne = most_tolerated(m, r.heard);
+    auto tolerated = most_tolerated(m, r.heard);
     bool ignored = m.on_fail == config::consequence::ignore;
-    if (r.failures > borne) r.now = ignored ? health::good : health::failed;
+    if (r.failures > tolerated) r.now = ignored ? health::good : health::failed;
   }
   auto now_is = together();
   if (has_recovered && now_is != health::failed) return said;

@@ -34,7 +34,7 @@ public:
     ended_ = has_leader ? std::optional(now) : std::nullopt;
   }
 
-  // The present leader has logged the gap, so the next one begins anew however short this contact is.
+  // The present leader has logged the gap, so the next gap is a separate one even after a short contact.
   void note_logged() { is_logged_ = ended_.has_value(); }
 
   [[nodiscard]] command::quorum_regained as_command(instant now) const {
