@@ -19,6 +19,7 @@ FAILING_ON = SOURCE / "tests/simulated/failing-on.toml"
 RARE_PLANTS = {"forget-power-on": ("I7", 7, f"--basic --scenario {shlex.quote(str(FAILING_ON))}"),
                "omit-warnings": ("I17", 36, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
                "forget-quorum-gaps": ("I16", 1, "--basic --nodes 3 --also power-cut"),
+               "skip-repair": ("I8", 87, "--basic --nodes 3 --calm --also hard-placement"),
                "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
 # Add a seed here after you have fixed the bug that it found.
 CLEAN = [1, 2, 3, 4, 6, 8, 58]
