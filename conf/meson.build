@@ -22,6 +22,7 @@ conf_sources += files(
   'table/resource_keys.cpp',
   'table/row.cpp',
   'table/track_keys.cpp',
+  'table/hook_keys.cpp',
   'table/write_keys.cpp',
   'toml/converters.cpp',
   'file_kind.cpp',

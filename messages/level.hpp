@@ -170,6 +170,8 @@ enum class feature : std::uint32_t {
   attempts_without_off = 12, // a fence attempt that has sent no `off` closes no gate
   last_resort_devices = 12, // fence key `last-resort`
   early_power_readings = 12, // a silent node is lost as soon as its own plug reads off
+  pair_failover = 12, // resource keys `pair-failover` and `ignore-arp`; a node reports the addresses that it serves
+  address_hooks = 12, // resource key `hook`
 };
 
 constexpr std::uint32_t level_for(feature f) {

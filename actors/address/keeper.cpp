@@ -191,8 +191,8 @@ void on_message(keeper_actor* self, const links::delivered& d) {
   const auto now = env::now_of(self);
   if (const auto* request = std::get_if<lease_request>(&*message))
     post(self, d.from, state.grants->answer(d.from, *request, now));
-  else
-    state.holds->answered(d.from, std::get<lease_answer>(*message), now);
+  else if (const auto* answer = std::get_if<lease_answer>(&*message))
+    state.holds->answered(d.from, *answer, now);
   settle(self);
 }
 

@@ -13,6 +13,9 @@ struct planted_bugs {
   bool never_lapses = false;
   bool never_confirms_expiry = false;
   bool needs_all_grants = false;
+  bool never_stands_in = false;
+  bool stands_in_unasked = false; // without waiting for unanswered ARP requests
+  bool never_yields = false;
 };
 
 } // namespace troupe::address

@@ -5,6 +5,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plain_pair.hpp"
 #include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reserved_attributes.hpp"
@@ -233,7 +234,7 @@ void note_rest(transaction& t, const command::command& c) {
 
 // Alert scripts know a failed monitor as the unplanned end of a resource, and the holder can no longer report one.
 void keep_expiry_news(transaction& t, const command::command& c) {
-  if (!std::holds_alternative<command::address_report>(c.what)) return;
+  if (!std::holds_alternative<command::address_report>(c.what) || served_in(c.what) != nullptr) return;
   const auto released = released_addresses(t.now(), t.touched());
   if (released.empty()) return;
   const auto& node = released.front().node;

@@ -271,6 +271,12 @@ struct of_command {
   static event_data of_address(const node_name& node, const address::lease_confirmed&) {
     return {.kind = kind::address_lease_confirmed, .node = node};
   }
+  event_data of_address(const node_name& author, const address::addresses_served& c) {
+    for (const auto& each : c.addresses)
+      add({.kind = kind::address_served, .node = c.holder, .resource = each.resource, .time = each.gap.downtime});
+    if (c.holder == author) return {.kind = kind::addresses_served, .node = author};
+    return {.kind = kind::addresses_observed, .node = c.holder, .nodes = {author}};
+  }
   event_data of_address(const node_name& node, const address::tracking_results&) {
     for (const auto& each : context.failed_conditions) {
       const auto what = each.is_link ? kind::carrier_lost : kind::track_failed;

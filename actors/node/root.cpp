@@ -239,6 +239,9 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const resource::forbidden_addresses& f) {
         if (auto executor = find_service(self, service::executor)) self->send(executor, f);
       },
+      [=](const address::local_results& r) { on_track_results(self, r); },
+      [=](const address::local_status& s) { on_address_status(self, s); },
+      [=](address::ask_local_status) { return self->state.addresses; },
       [=](const fencing::failed_conditions& f) {
         if (auto whom = find_service(self, service::fencing)) self->send(whom, f);
       },

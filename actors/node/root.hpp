@@ -10,6 +10,7 @@
 // that fails, but in order: what runs here is moved away first.
 #pragma once
 
+#include "actors/address/messages.hpp"
 #include "actors/cluster/ledger/ledger.hpp"
 #include "actors/consensus/replica_actor.hpp"
 #include "actors/detector/messages.hpp"
@@ -102,6 +103,8 @@ struct root_state {
   bool executor_ready = false;   // what an earlier life left behind is cleared: we may join
   bool leads = false;
   bool has_operations = false; // open ones
+  address::local_status addresses; // the newest of each
+  address::local_results track_results;
   caf::actor_addr peers;       // see ask_parts
   std::vector<caf::actor_addr> stopped; // services that were asked to end, and have not yet
 
@@ -211,6 +214,8 @@ void on_leadership(root_actor* self, const cluster::leader_is& l);
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
 void start_tracking(root_actor* self, std::uint32_t level); // or stop it: it runs while this node could hold an address
 void start_coordinator(root_actor* self); // or stop it: it runs on the leader while an operation is open
+void on_track_results(root_actor* self, const address::local_results& results);
+void on_address_status(root_actor* self, const address::local_status& status);
 bool on_service_end(root_actor* self, const caf::down_msg& down); // true: it was one of them, and is seen to
 caf::actor find_service(const root_actor* self, service which);   // empty: it does not run
 void tell_session(root_actor* self);

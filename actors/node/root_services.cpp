@@ -248,6 +248,14 @@ void start_tracking(root_actor* self, std::uint32_t level) {
   tell_tracking_of_session(self);
 }
 
+void on_track_results(root_actor* self, const address::local_results& results) {
+  self->state.track_results = results;
+}
+
+void on_address_status(root_actor* self, const address::local_status& status) {
+  self->state.addresses = status;
+}
+
 void tell_session(root_actor* self) {
   auto& state = self->state;
   if (!state.session) return;

@@ -276,6 +276,7 @@ section_spec resource_section() {
       monitor_key(),
       check_key(),
       track_key(),
+      hook_key(),
       drill_key(),
       operation_key(action::start, &resource::start_timeout, "Options of the start action."),
       operation_key(action::stop, &resource::stop_timeout, "Options of the stop action."),
@@ -324,6 +325,14 @@ section_spec resource_section() {
       key("monitored", &resource::monitored, boolean(),
           "If false, the resource has no `monitor` on purpose, and `check` and `status` do not report that.")
           .since(feature::unmonitored_resources),
+      key("pair-failover", &resource::pair_failover, boolean(),
+          "If true, this address survives the crash of either node of a pair that has no witness and no fence device. "
+          "If the nodes cannot reach each other at all, both serve it.")
+          .since(feature::pair_failover),
+      key("ignore-arp", &resource::ignore_arp, boolean(),
+          "With `pair-failover`: take the address over even if ARP is answered for it, as a cloud does for a dead "
+          "machine. A firewall between the nodes then lets both serve it.")
+          .since(feature::pair_failover),
   };
   return with_numbered_clones(with_address_monitors(
       section_by_name("resource", &config::cluster::resources, config::max_resources, name_of_resource(),

@@ -17,6 +17,8 @@ row<config::resource> check_key();
 row<config::resource> drill_key();
 // track_keys.cpp
 row<config::resource> track_key();
+// hook_keys.cpp
+row<config::resource> hook_key();
 // constraint_keys.cpp
 section_spec location_section();
 section_spec ticket_section();

@@ -44,6 +44,8 @@ struct lease_record {
   bool revoked = false;                  // the node is lost, so no voter grants
   bool expired = false;                  // a proof has freed addresses that may still be on the node's interfaces
   stamp lapsed_since{};                  // cluster time of the first lapse in `lapsed_at`; no rule reads it
+  // Sorted. The node is cut off, and its peer sees that it serves these. Only reports and outage records read it.
+  std::vector<resource_name> observed{};
   bool operator==(const lease_record&) const = default;
 };
 
@@ -63,6 +65,29 @@ struct lease_confirmed {
   bool operator==(const lease_confirmed&) const = default;
 };
 
+// The time in which nobody served an address, as far as one daemon knows. Durations count back from the report.
+struct interruption {
+  stamp::duration since{};     // the first begin
+  stamp::duration downtime{};  // of all interruptions since; 0: there was none
+  stamp::duration ended_ago{}; // the last end; 0 also while it lasts
+  bool is_estimated = false;   // it began before this daemon did
+  bool operator==(const interruption&) const = default;
+};
+
+struct served_address {
+  resource_name resource{};
+  interruption gap{};
+  bool operator==(const served_address&) const = default;
+};
+
+// What has happened outside the log (feature::pair_failover). If `holder` is the author, it becomes the only holder of
+// these addresses. Otherwise it is the author's peer, which is cut off, and the list replaces its `observed`.
+struct addresses_served {
+  node_name holder{};
+  std::vector<served_address> addresses{}; // sorted by resource
+  bool operator==(const addresses_served&) const = default;
+};
+
 // --- between nodes, as datagrams of transport::message_kind::lease ---
 
 struct lease_request {
@@ -76,6 +101,22 @@ struct lease_answer {
   bool granted = false;
   bool operator==(const lease_answer&) const = default;
 };
-using lease_message = std::variant<lease_request, lease_answer>;
+
+struct claim_number {       // names one pair_claims
+  std::uint64_t daemon = 0; // random, for each start
+  duration sent{};          // on the sender's monotonic clock
+  bool operator==(const claim_number&) const = default;
+};
+using address_id = std::uint32_t; // a hash of the IP address, so that all claims fit one datagram
+// Each node of a pair sends this to the other, joined or not (feature::pair_failover).
+struct pair_claims {
+  claim_number number{};
+  claim_number heard{};             // the newest from the receiver
+  bool has_log = false;             // the sender has joined, knows a leader, and its track results are in the log
+  std::uint32_t stand_ins = 0;      // how often this daemon has begun to stand in
+  std::vector<address_id> served{}; // sorted
+  bool operator==(const pair_claims&) const = default;
+};
+using lease_message = std::variant<lease_request, lease_answer, pair_claims>;
 
 } // namespace troupe::address

@@ -6,7 +6,7 @@
 
 namespace troupe::address {
 
-using report_body = std::variant<lease_lapsed, lease_confirmed, tracking_results>;
+using report_body = std::variant<lease_lapsed, lease_confirmed, tracking_results, addresses_served>;
 
 } // namespace troupe::address
 

@@ -9,7 +9,7 @@
 //   struct with `bytes`       Data
 //   std::optional<struct>     the struct, or null
 //   any other std::optional   union { unset :Void; value :T }
-//   std::vector, std::set     List of structs, texts, enums or ordinals
+//   std::vector, std::set     List of structs, texts, enums, ordinals or UInt32
 //   std::map                  List of structs (key, value)
 //   std::variant of structs   a struct that is one unnamed union
 //
@@ -203,6 +203,9 @@ void write_list(capnp::AnyPointer::Builder to, const field_layout& field, const 
   } else if constexpr (is_ordinal<item_type>) {
     auto out = to.initAs<capnp::List<std::uint64_t>>(list_size(items));
     for (auto item : items) out.set(i++, item.value);
+  } else if constexpr (std::is_same_v<item_type, std::uint32_t>) {
+    auto out = to.initAs<capnp::List<std::uint32_t>>(list_size(items));
+    for (auto item : items) out.set(i++, item);
   } else if constexpr (text<item_type>) {
     auto out = to.initAs<capnp::List<capnp::Text>>(list_size(items));
     for (const auto& item : items) out.set(i++, text_reader(string_in(item)));
@@ -298,6 +301,8 @@ T read_list(capnp::AnyPointer::Reader from, const field_layout& field) {
              [&](auto n) { return static_cast<item_type>(in_range(n, field)); });
   else if constexpr (is_ordinal<item_type>)
     read_all(from.getAs<capnp::List<std::uint64_t>>(), [](auto n) { return item_type{n}; });
+  else if constexpr (std::is_same_v<item_type, std::uint32_t>)
+    read_all(from.getAs<capnp::List<std::uint32_t>>(), [](auto n) { return n; });
   else if constexpr (text<item_type>)
     read_all(from.getAs<capnp::List<capnp::Text>>(), [&](auto t) { return item_type(read_text(t, field)); });
   else

@@ -7,7 +7,7 @@
 
 namespace troupe::binding {
 
-inline constexpr std::size_t max_members = 32;
+inline constexpr std::size_t max_members = 35;
 
 struct any_initializer {
   template <class Member>
@@ -67,6 +67,10 @@ void for_each_member(Struct& value, Visit visit) {
   TROUPE_BIND(30, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, A, B, C, D)
   TROUPE_BIND(31, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, A, B, C, D, E)
   TROUPE_BIND(32, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, A, B, C, D, E, F)
+  TROUPE_BIND(33, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, A, B, C, D, E, F, G)
+  TROUPE_BIND(34, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, A, B, C, D, E, F, G, H)
+  TROUPE_BIND(35, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, A, B, C, D, E, F, G, H,
+              I)
 #undef TROUPE_BIND
 }
 

@@ -187,6 +187,20 @@ struct track {
   bool operator==(const track&) const = default;
 };
 
+// A program that a node runs when an address enters one of these states there (level 12).
+enum class hook_state : std::uint8_t { active, backup, fault, stopped };
+inline constexpr std::size_t max_hooks = 16; // of one address
+inline constexpr std::uint32_t max_hook_retries = 100;
+struct hook {
+  std::set<hook_state> on; // at least one
+  std::vector<std::string> command;
+  duration timeout = std::chrono::seconds{60};
+  std::uint32_t retries = 0;
+  std::string user{};             // empty: the daemon's user
+  std::vector<node_name> nodes{}; // sorted: those that run it; empty: all
+  bool operator==(const hook&) const = default;
+};
+
 // A test of a node that `troupe drill` runs, such as `nginx -t` (level 10).
 inline constexpr std::chrono::seconds longest_drill_test{60};
 struct drill_test {
@@ -227,6 +241,10 @@ struct resource {
   std::vector<track> tracks{};       // of an address (level 10)
   std::optional<drill_test> drill{};
   bool monitored = true; // false: it has no monitor on purpose (level 11)
+  // Of an address (level 12):
+  bool pair_failover = false; // either node of a pair may serve it without quorum
+  bool ignore_arp = false;    // an answer to ARP does not show that the peer serves it
+  std::vector<hook> hooks{};
   bool operator==(const resource&) const = default;
 };
 

@@ -60,6 +60,32 @@ std::set<resource_name> independent_addresses(const model& m) {
   return out;
 }
 
+std::vector<std::vector<resource_name>> address_sets(const model& m) {
+  std::vector<std::vector<resource_name>> out;
+  std::set<const subject*> seen;
+  for (const auto& first : m.resources()) {
+    if (!is_address(*first.as_resource) || !seen.insert(&first).second) continue;
+    std::vector<const subject*> found{&first};
+    const auto add = [&](const subject& named) {
+      for (const auto* member : named.members)
+        if (is_address(*member->as_resource) && seen.insert(member).second) found.push_back(member);
+    };
+    const auto add_colocated = [&](const subject& named) {
+      for (const auto* all : {&named.as_what, &named.as_with})
+        for (const auto* k : *all)
+          if (k->rule.weight.must() && k->rule.by.empty()) add(k->what), add(k->with);
+    };
+    for (std::size_t i = 0; i < found.size(); ++i) { // it grows
+      add_colocated(*found[i]);
+      if (const auto* group = found[i]->parent) add(*group), add_colocated(*group);
+    }
+    auto& names = out.emplace_back();
+    for (const auto* each : found) names.push_back(each->as_resource->name);
+    std::ranges::sort(names);
+  }
+  return out;
+}
+
 result<virtual_ip> parse_virtual_ip(std::string_view text) {
   const auto slash = text.find('/');
   const std::string literal(text.substr(0, slash));

@@ -31,6 +31,9 @@ struct virtual_ip {
 // a proof that includes the lease frees them.
 [[nodiscard]] std::set<resource_name> independent_addresses(const model& m);
 
+// All addresses, in sets that a group or a mandatory colocation keeps on one node. Each set is sorted.
+[[nodiscard]] std::vector<std::vector<resource_name>> address_sets(const model& m);
+
 // "10.0.0.200/24" or "fd00::200/64". Without a prefix length it is a host address: /32 or /128.
 [[nodiscard]] result<virtual_ip> parse_virtual_ip(std::string_view text);
 // A parameter value for comparison between agents: an IP address loses its prefix length and gets one spelling.

@@ -73,6 +73,11 @@ constexpr row entries[] = {
      "the node has removed its released addresses, or its firewall matches a changed lease"},
     {kind::address_tracking, "address_tracking", "node",
      "the node's tracking results changed. `parts` has all conditions that are failed now"},
+    {kind::addresses_served, "addresses_served", "node", "the node reports the addresses in `parts`, which it serves"},
+    {kind::addresses_observed, "addresses_observed", "node, nodes",
+     "`node` is cut off, and its peer sees that it serves the addresses in `parts`"},
+    {kind::address_served, "address_served", "resource, node, time_ms",
+     "part: the address is served there. `time_ms`: how long nobody served it"},
     {kind::track_failed, "track_failed", "resource, node", "part: a `track` of the address has failed"},
     {kind::carrier_lost, "carrier_lost", "resource, node", "part: the interface of the address has no carrier"},
     // Resources

@@ -114,6 +114,9 @@ enum class event_kind : std::uint8_t {
   supply_seen_on,
   quorum_regained,
   no_power_off_sent,
+  addresses_served,
+  addresses_observed,
+  address_served,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

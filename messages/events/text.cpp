@@ -221,6 +221,9 @@ std::string without_cause(const event_data& d) {
   case kind::address_released: return resource + " released from " + node;
   case kind::address_lease_confirmed: return node + " confirmed its address lease";
   case kind::address_tracking: return "tracking: no condition has failed on " + node;
+  case kind::addresses_served: return node + " reported its addresses";
+  case kind::addresses_observed: return join_names(d.nodes) + " checked which addresses " + node + " serves";
+  case kind::address_served: return resource + " is served by " + node;
   case kind::track_failed: return "tracking: a condition of " + resource + " has failed on " + node;
   case kind::carrier_lost: return "tracking: the link for " + resource + " is down on " + node;
   case kind::evacuation_started: return "evacuation of " + node + " is in progress";
@@ -249,7 +252,7 @@ std::string text_of(const event& e, const std::string& subject) {
   auto is_asked = [&](const event_data& part) { return part.resource.text == subject; };
   bool filter = !subject.empty() && std::ranges::any_of(e.parts, is_asked);
   bool has_heading = e.data.kind == event_kind::clocks_measured || e.data.kind == event_kind::address_lease_expired ||
-                     e.data.kind == event_kind::config_changed;
+                     e.data.kind == event_kind::config_changed || e.data.kind == event_kind::addresses_observed;
   auto text = e.parts.empty() || has_heading ? text_of(e.data) : std::string();
   std::size_t shown = 0, left_out = filter ? 0 : e.parts_left_out;
   bool full = false;

@@ -36,6 +36,7 @@ struct LeaseRecord {
   revoked @4 :Bool;
   expired @5 :Bool;
   lapsedSince @6 :Int64;
+  observed @7 :List(Text) $max(63) $maxItems(256);
 }
 
 struct LeaseLapsed {
@@ -48,11 +49,29 @@ struct LeaseConfirmed {
   version @0 :UInt64;
 }
 
+struct Interruption {
+  since @0 :Int64 $min(0);
+  downtime @1 :Int64 $min(0);
+  endedAgo @2 :Int64 $min(0);
+  isEstimated @3 :Bool;
+}
+
+struct ServedAddress {
+  resource @0 :Text $min(1) $max(63);
+  gap @1 :Interruption;
+}
+
+struct AddressesServed {
+  holder @0 :Text $max(63);
+  addresses @1 :List(ServedAddress) $maxItems(256);
+}
+
 struct ReportBody {
   union {
     lapsed @0 :LeaseLapsed;
     confirmed @1 :LeaseConfirmed;
     tracking @2 :Tracking.TrackingResults;
+    served @3 :AddressesServed;
   }
 }
 
@@ -73,9 +92,23 @@ struct LeaseAnswer {
   granted @1 :Bool;
 }
 
+struct ClaimNumber {
+  daemon @0 :UInt64;
+  sent @1 :Int64;
+}
+
+struct PairClaims {
+  number @0 :ClaimNumber;
+  heard @1 :ClaimNumber;
+  hasLog @2 :Bool;
+  standIns @3 :UInt32;
+  served @4 :List(UInt32) $maxItems(256);
+}
+
 struct LeaseMessage {
   union {
     request @0 :LeaseRequest;
     answer @1 :LeaseAnswer;
+    claims @2 :PairClaims;
   }
 }

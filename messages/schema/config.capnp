@@ -157,6 +157,15 @@ struct Track {
   required @9 :Bool;
   nodes @10 :List(Text) $max(.maxName) $maxItems(.maxNodes);
 }
+enum HookState { active @0; backup @1; fault @2; stopped @3; }
+struct Hook {
+  on @0 :List(HookState) $maxItems(.maxEnumerants);
+  command @1 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);
+  timeout @2 :Int64 = 60000000000 $min(1);
+  retries @3 :UInt32 $max(100);
+  user @4 :Text $max(.maxUserOrGroup);
+  nodes @5 :List(Text) $max(.maxName) $maxItems(.maxNodes);
+}
 struct DrillTest {
   command @0 :List(Text) $max(.maxText) $maxItems(.maxCheckArguments);
   timeout @1 :Int64 = 20000000000 $min(1);
@@ -193,6 +202,9 @@ struct Resource {
   tracks @30 :List(Track) $maxItems(16);
   drill @31 :DrillTest;
   monitored @32 :Bool = true;
+  pairFailover @33 :Bool;
+  ignoreArp @34 :Bool;
+  hooks @35 :List(Hook) $maxItems(16);
 }
 
 struct Group {

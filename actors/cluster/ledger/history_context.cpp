@@ -5,6 +5,7 @@
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plain_pair.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 
@@ -93,6 +94,7 @@ history::absence absence_of(const state& before, const command::body& what) {
 
 history::command_context history_context(const state& after, const command::body& what,
                                          const std::vector<record_key>& touched) {
+  if (served_in(what) != nullptr) return {};
   if (const auto* report = std::get_if<command::address_report>(&what))
     return std::holds_alternative<address::tracking_results>(report->what)
                ? context_of_tracking(after, report->node)

@@ -4,6 +4,7 @@
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/outages/steps.hpp"
+#include "actors/cluster/plain_pair.hpp"
 
 #include <algorithm>
 
@@ -48,17 +49,23 @@ notice_kind announce(const state& s, const command::command& c, record& o) {
   return notice_kind::began;
 }
 
+// The voter of a pair has returned, and its peer may be about to report that it has long served the addresses.
+bool awaits_stand_in(const state& s, const record& o) {
+  return o.why.kind == outages::cause_kind::node_rebooted && !o.is_over() &&
+         std::ranges::all_of(o.resources, [&](const auto& each) { return fails_over_in_pair(s, each.resource); });
+}
+
 std::optional<notice_kind> decide(const state& s, const command::command& c, record& o) {
-  const bool only_lease = o.why.kind == outages::cause_kind::lease_expired;
+  const bool is_preliminary = o.why.kind == outages::cause_kind::lease_expired || awaits_stand_in(s, o);
   if (o.alert == alert_state::deferred)
-    return only_lease && s.now() < o.due_at ? std::nullopt : std::optional(announce(s, c, o));
+    return is_preliminary && s.now() < o.due_at ? std::nullopt : std::optional(announce(s, c, o));
   const auto* stored = s.find(outage_key{o.id});
   const bool was_over = stored == nullptr || stored->value.is_over();
   if (was_over != o.is_over()) o.due_at = s.now() + (o.is_over() ? hold_of(o) : overdue_after);
   // A record can be over before it is made, and can turn out not to be planned.
   const bool is_news = stored == nullptr || stored->value.is_planned() || (was_over && !o.is_over());
   if (is_news && !o.is_planned() && o.alert == alert_state::none) {
-    if (!only_lease) return announce(s, c, o);
+    if (!is_preliminary) return announce(s, c, o);
     o.alert = alert_state::deferred;
     o.due_at = s.now() + std::chrono::ceil<outages::span>(s.config().value.tolerate);
   }

@@ -7,6 +7,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
+#include "actors/cluster/plain_pair.hpp"
 #include "actors/cluster/restarts.hpp"
 #include "messages/config/model.hpp"
 
@@ -235,6 +236,7 @@ const command::report_item* onset_finder::item_about(const command::report& r, c
 std::optional<onset> onset_finder::of_restart(const resource_name& resource, const node_name& node) const {
   const auto* c = std::get_if<command::node_joined>(&c_.what);
   if (c == nullptr || c->node != node || c_.from.why != reason::daemon_away) return std::nullopt;
+  if (fails_over_in_pair(s_, resource)) return std::nullopt; // the node that serves it reports the gap
   const auto absent_for = age_of_absence(node);
   const auto gap = absent_for ? begin_of_gap(s_, *absent_for) : std::nullopt;
   const auto age = gap ? gap->age : absent_for.value_or(outages::span{});
@@ -315,6 +317,7 @@ outages::cause onset_finder::of_stop(const resource_name& resource, const node_n
 
 onset onset_finder::of(const outages::availability& before) {
   if (auto whole = of_node(before.node)) return std::move(*whole);
+  if (served_in(c_.what) != nullptr) return {{cause_kind::lease_expired, before.node}, onset_detail::tolerate(s_)};
   if (const auto gap = unheard_since_gap(s_, before.node); gap && !std::holds_alternative<command::act>(c_.what))
     return since_quorum_gap({{cause_kind::no_quorum, before.node}});
   if (const auto* r = std::get_if<command::report>(&c_.what))

@@ -5,6 +5,7 @@
 #include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/grouping.hpp"
 #include "actors/cluster/outages/notices.hpp"
+#include "actors/cluster/outages/reported_gaps.hpp"
 #include "actors/cluster/outages/scope.hpp"
 #include "actors/cluster/outages/steps.hpp"
 
@@ -29,6 +30,7 @@ public:
     , c_(c)
     , book_(t)
     , onsets_(s_, c)
+    , gaps_(s_, c)
     , grouping_(s_, book_, onsets_) {}
 
   void run() {
@@ -65,7 +67,9 @@ private:
       const auto past =
           node == a.node ? onsets_.past_interruption(resource, a.node) : onsets_.before_replacement(resource, a.node);
       if (past && past->age > noticeable) enter_outage(a, *past);
+      if (const auto missed = gaps_.missed_onset(a)) enter_outage(a, *missed);
     }
+    if (a.is == service_state::down) gaps_.correct_begin(a, book_);
     const bool was_down = a.is == service_state::down;
     if (!node && !was_down) begin_if_wanted(a, holders);
     if (a.is == service_state::down) follow_steps(a, holders, was_down);
@@ -82,6 +86,7 @@ private:
   // Only a node can end an outage. The end of maintenance resets a failed instance, before its next monitor.
   [[nodiscard]] bool is_word_of(const node_name& node) const {
     const auto* report = std::get_if<command::report>(&c_.what);
+    if (gaps_.names_holder(node)) return true;
     return report != nullptr ? report->node == node : std::holds_alternative<command::suspected>(c_.what);
   }
 
@@ -211,7 +216,7 @@ private:
 
   void leave_outage(availability& a, service_state next) {
     auto& o = book_.edit(a.outage);
-    const auto now = std::max(book_.now(o), o.changed);
+    const auto now = std::max(book_.now(o) - gaps_.served_for(a.resource), o.changed);
     (o.is_planned() ? a.planned : a.unplanned).downtime += std::max(now - a.since, outages::span{});
     a.is = next;
     a.since = date_of(s_, s_.now());
@@ -235,6 +240,7 @@ private:
   const command::command& c_;
   outage_book book_;
   onset_finder onsets_;
+  reported_gaps gaps_;
   outage_grouping grouping_;
 };
 

@@ -1,6 +1,7 @@
 #include "actors/cluster/outages/scope.hpp"
 
 #include "actors/cluster/outages/serving.hpp"
+#include "actors/cluster/plain_pair.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>
@@ -20,6 +21,7 @@ scope scope_of(const transaction& t, const command::command& c) {
         (request != nullptr && request->kind == command::directive_kind::target_role))
       out.wishes_changed = true;
   }
+  if (const auto* served = served_in(c.what)) nodes.insert(served->holder);
   std::vector<resource_name> companions;
   for (const auto& [resource, holders] : out.resources)
     std::ranges::move(companions_of(s, resource), std::back_inserter(companions));

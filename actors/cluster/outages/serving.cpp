@@ -4,6 +4,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
+#include "actors/cluster/plain_pair.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "messages/config/model.hpp"
 
@@ -61,7 +62,7 @@ bool lacks_primary_on_purpose(const state& s, const config::subject& r) {
 
 bool serves(const state& s, const holder_key& key, const holder& h, bool as_primary) {
   const auto* m = member_of(s, key.node);
-  if (m == nullptr || !is_trusted(*m) || m->boot != key.boot) return false;
+  if (m == nullptr || (!is_trusted(*m) && !is_observed(s, key)) || m->boot != key.boot) return false;
   if (arrives(h)) return !is_held_elsewhere(s, key); // until then it serves at the source of its migration
   const auto* up = std::get_if<running>(&h.now);
   if (up == nullptr || !up->healthy) return false;

@@ -169,6 +169,8 @@ refusal check_watchdog(const state& s, const command::fence_proof& c); // is tha
 void free_leased(transaction& t, const node_name& node);               // what it frees
 
 // rules_addresses.cpp
+refusal check_served(const state& s, const node_name& author, const address::addresses_served& c);
+void adopt_served(transaction& t, const address::addresses_served& c);
 refusal check(const state& s, const provenance& from, const command::address_report& c);
 void effect(transaction& t, const provenance& from, const command::address_report& c);
 void end_address_lease(transaction& t, const holder_key& freed); // before a proof frees this holder

@@ -52,6 +52,10 @@ refusal check_part(const state& s, const node_name& node, const address::trackin
   return check_tracking(s, node, c);
 }
 
+refusal check_part(const state& s, const node_name& node, const address::addresses_served& c) {
+  return check_served(s, node, c);
+}
+
 void apply_part(transaction& t, const node_name& voter, const address::lease_lapsed& c) {
   t.update(address_lease_key{c.holder}, [&](lease_record& lease) {
     if (lease.lapsed_at.empty() && !c.withdrawn) lease.lapsed_since = t.now().now();
@@ -113,9 +117,23 @@ void follow_node(transaction& t, const node_name& node, std::set<resource_name> 
     if (auto ip = config::virtual_ip_of(*defined)) addresses.push_back({resource, *ip, protection_of(t, key, lease)});
   }
   lease.addresses = std::move(addresses);
+  std::erase_if(lease.observed, [&](const resource_name& r) {
+    return !std::ranges::binary_search(lease.addresses, r, {}, &address::held_address::resource);
+  });
   lease.revoked = is_written_off(*m);
   if (lease.addresses.empty() && !lease.expired) return t.erase(address_lease_key{node});
   t.put(address_lease_key{node}, std::move(lease));
+}
+
+void apply_part(transaction& t, const node_name& node, const address::addresses_served& c) {
+  adopt_served(t, c);
+  if (c.holder == node) return;
+  std::set<resource_name> names;
+  for (const auto& each : c.addresses) names.insert(each.resource);
+  follow_node(t, c.holder, names);
+  if (t.now().find(address_lease_key{c.holder}) == nullptr) return;
+  t.update(address_lease_key{c.holder},
+           [&](lease_record& lease) { lease.observed.assign(names.begin(), names.end()); });
 }
 
 // Returns whether it has freed an address.

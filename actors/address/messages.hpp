@@ -1,0 +1,21 @@
+// What the root passes between the keeper of addresses, the tracker and the hooks. Each message is sent when it
+// changes, and the root repeats the newest one to an actor that it has restarted.
+#pragma once
+
+#include "actors/address/local_status.hpp"
+#include "actors/env/caf.hpp"
+#include "messages/address/tracking.hpp"
+
+namespace troupe::address {
+
+struct local_results { // from the tracker; newer than its record in the log
+  std::vector<condition_result> conditions;
+};
+struct ask_local_status {}; // to the root; answered with local_status
+
+} // namespace troupe::address
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::local_status)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::local_results)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_in_overrides)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::ask_local_status)
