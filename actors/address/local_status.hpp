@@ -2,6 +2,7 @@
 // without quorum. `status`, the role URLs and the hooks read it.
 #pragma once
 
+#include "messages/address/tracking.hpp"
 #include "messages/types/ids.hpp"
 
 #include <cstdint>
@@ -44,6 +45,12 @@ struct local_status {
   bool is_apart = false; // see docs/internals/safety-addresses.md
   bool has_log = false;  // this node has joined and is in contact with the voter, or is the voter
   bool operator==(const local_status&) const = default;
+};
+
+struct local_results { // from the tracker; newer than its record in the log
+  std::vector<condition_result> conditions{};       // sorted by id
+  std::map<condition_id, std::string> interfaces{}; // of each address's link that has a carrier and neighbours
+  bool operator==(const local_results&) const = default;
 };
 
 // `troupe address stand-in`. True ignores stops, bans and standby, and false forbids this node to serve the address.

@@ -4,13 +4,9 @@
 
 #include "actors/address/local_status.hpp"
 #include "actors/env/caf.hpp"
-#include "messages/address/tracking.hpp"
 
 namespace troupe::address {
 
-struct local_results { // from the tracker; newer than its record in the log
-  std::vector<condition_result> conditions;
-};
 struct ask_local_status {}; // to the root; answered with local_status
 
 } // namespace troupe::address

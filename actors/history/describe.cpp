@@ -273,7 +273,8 @@ struct of_command {
   }
   event_data of_address(const node_name& author, const address::addresses_served& c) {
     for (const auto& each : c.addresses)
-      add({.kind = kind::address_served, .node = c.holder, .resource = each.resource, .time = each.gap.downtime});
+      if (each.is_served)
+        add({.kind = kind::address_served, .node = c.holder, .resource = each.resource, .time = each.gap.downtime});
     if (c.holder == author) return {.kind = kind::addresses_served, .node = author};
     return {.kind = kind::addresses_observed, .node = c.holder, .nodes = {author}};
   }

@@ -77,6 +77,7 @@ struct interruption {
 struct served_address {
   resource_name resource{};
   interruption gap{};
+  bool is_served = true; // false: only the gap is reported, which still lasts
   bool operator==(const served_address&) const = default;
 };
 

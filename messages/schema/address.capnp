@@ -59,6 +59,7 @@ struct Interruption {
 struct ServedAddress {
   resource @0 :Text $min(1) $max(63);
   gap @1 :Interruption;
+  isServed @2 :Bool = true;
 }
 
 struct AddressesServed {

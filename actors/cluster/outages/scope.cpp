@@ -21,7 +21,10 @@ scope scope_of(const transaction& t, const command::command& c) {
         (request != nullptr && request->kind == command::directive_kind::target_role))
       out.wishes_changed = true;
   }
-  if (const auto* served = served_in(c.what)) nodes.insert(served->holder);
+  if (const auto* served = served_in(c.what)) {
+    nodes.insert(served->holder);
+    for (const auto& each : served->addresses) out.resources.try_emplace(each.resource);
+  }
   std::vector<resource_name> companions;
   for (const auto& [resource, holders] : out.resources)
     std::ranges::move(companions_of(s, resource), std::back_inserter(companions));

@@ -43,13 +43,15 @@ refusal check_served(const state& s, const node_name& author, const address::add
   if (std::ranges::adjacent_find(all, std::greater_equal{}, &address::served_address::resource) != all.end())
     return refusal::bad_config;
   const auto is_valid = [&](const address::served_address& each) {
+    if (!each.is_served) return c.holder == author;
     return may_adopt(s, each.resource, c.holder) && (c.holder == author || has_pair_failover(s, each.resource));
   };
   return std::ranges::all_of(all, is_valid) ? refusal::none : refusal::stale_if;
 }
 
 void adopt_served(transaction& t, const address::addresses_served& c) {
-  for (const auto& each : c.addresses) pair_rules::adopt(t, each.resource, c.holder);
+  for (const auto& each : c.addresses)
+    if (each.is_served) pair_rules::adopt(t, each.resource, c.holder);
 }
 
 } // namespace troupe::cluster::rules
