@@ -168,7 +168,7 @@ constexpr row entries[] = {
 };
 
 constexpr auto names = [] {
-  std::array<std::string_view, static_cast<std::size_t>(kind::no_power_off_sent) + 1> by_value{};
+  std::array<std::string_view, static_cast<std::size_t>(kind::address_served) + 1> by_value{};
   for (const auto& each : entries) by_value.at(static_cast<std::size_t>(each.is)) = each.name;
   return by_value;
 }();
