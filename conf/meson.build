@@ -42,6 +42,7 @@ conf_sources += files(
   'toml/units.cpp',
   'validate/validate.cpp',
   'validate/validate_addresses.cpp',
+  'validate/validate_pairs.cpp',
   'validate/validate_alerts.cpp',
   'validate/validate_capacity.cpp',
   'validate/validate_checks.cpp',

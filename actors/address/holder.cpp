@@ -16,8 +16,9 @@ void holder::follow(const lease_record* lease, log_index version, log_index appl
   firewall_retry_.reset();
   firewall_failures_ = 0;
   std::erase_if(stopped_, [this](const resource_name& r) { return entry_of(r) == nullptr; });
+  find_unlisted_gates();
   find_leftovers();
-  open_pinned_gates();
+  open_pinned_gates(now);
 }
 
 void holder::give_up_addresses() {
@@ -30,16 +31,16 @@ void holder::find_leftovers() {
 }
 
 // An upgrade stops the daemon right after maintenance has begun, so this does not wait for the call in progress.
-void holder::open_pinned_gates() {
+void holder::open_pinned_gates(instant now) {
   if (!gates_ || is_idle()) return;
-  const auto wanted = wanted_gates(false);
+  const auto wanted = wanted_gates(swap::none, now);
   if (std::erase_if(*gates_, [&](const auto& each) { return !wanted.contains(each.first); }) == 0) return;
   out_.emplace_back(open_gates{*gates_, places()});
   gates_in_doubt_ = true; // its result is not awaited
 }
 
 // Two resources can have the same address, for example during a rename. The later rules here override the earlier ones.
-gates holder::wanted_gates(bool has_timer) const {
+gates holder::leased_gates(bool has_timer) const {
   gates wanted;
   auto for_each = [&](protection how, auto apply) {
     if (!lease_) return;
@@ -58,6 +59,12 @@ gates holder::wanted_gates(bool has_timer) const {
     if (bugs_.gates_in_maintenance) wanted[ip] = gate::leased;
   });
   for_each(protection::guarded, [&](const auto& ip) { wanted[ip] = gate::leased; });
+  return wanted;
+}
+
+gates holder::wanted_gates(swap swaps, instant now) const {
+  auto wanted = applied_ ? leased_gates(swaps == swap::granted || renewal_.is_running(now)) : *gates_;
+  apply_orders(wanted, swaps, now);
   for (const auto& ip : leftovers_) wanted[ip] = gate::closed;
   return wanted;
 }
@@ -66,6 +73,8 @@ std::vector<config::virtual_ip> holder::places() const {
   std::vector<config::virtual_ip> all;
   if (lease_)
     for (const auto& held : lease_->addresses) all.push_back(held.ip);
+  for (const auto& [ip, each] : orders_.by_ip)
+    if (!lists(ip)) all.push_back(each.address);
   return all;
 }
 
@@ -80,10 +89,13 @@ void holder::begin_host_call(instant now) {
     if (pause && *pause <= now) pause.reset();
     return !pause;
   };
-  const bool may_use_firewall = is_over(firewall_retry_) && applied_.has_value();
+  const bool has_orders =
+      std::ranges::any_of(orders_.by_ip, [](const auto& each) { return each.second.what != order_kind::leave; });
+  const bool may_use_firewall = is_over(firewall_retry_) && (applied_.has_value() || has_orders);
   const bool may_clean = is_over(cleanup_retry_);
+  is_over(add_retry_);
   if (!gates_) {
-    if (!may_use_firewall || (!firewall_error_.empty() && !lease_)) return begin_call(now);
+    if (!may_use_firewall || (!firewall_error_.empty() && !lease_ && !has_orders)) return begin_call(now);
     busy_ = reading_gates{};
     return out_.push_back(inspect{{.with_gates = true}});
   }
@@ -92,7 +104,8 @@ void holder::begin_host_call(instant now) {
     return out_.push_back(remove_address{config::parse_virtual_ip(*leftovers_.begin()).value()});
   }
   const bool swaps = renewal_.is_granted();
-  auto wanted = wanted_gates(swaps || renewal_.is_running(now));
+  if (!swaps && may_use_firewall && begin_own_renewal(now)) return;
+  auto wanted = wanted_gates(swaps ? swap::granted : swap::none, now);
   if (swaps || (may_use_firewall && (wanted != *gates_ || gates_in_doubt_))) {
     if (swaps) renewal_.swap_begun();
     gates_ = wanted;
@@ -100,10 +113,13 @@ void holder::begin_host_call(instant now) {
     busy_ = set_gates{wanted, swaps};
     return out_.push_back(set_gates{std::move(wanted), swaps, places()});
   }
+  if (begin_order(now)) return;
   // On a slow host a round is always due, so a waiting call goes first while the timer has time left.
   if (renewal_.is_running(now + renewal_margin()) && !begin_upkeep(now)) begin_call(now);
+  if (is_idle() && own_timer_ > now) begin_upkeep(now);
   if (!is_idle()) return;
   if (auto length = renewal_.begin(now)) {
+    own_spare_.reset();
     busy_ = start_timer{*length};
     return out_.push_back(start_timer{*length});
   }
@@ -123,14 +139,17 @@ void holder::host_done(const result<void>& outcome, instant now) {
   const auto ended = std::exchange(busy_, std::monostate{});
   if (const auto* c = std::get_if<open_call>(&ended)) return call_done(*c, outcome, now);
   if (const auto* c = std::get_if<restoring>(&ended)) return restore_done(c->address, outcome, now);
+  if (const auto* c = std::get_if<adding>(&ended)) return adding_done(c->what, outcome, now);
   if (const auto* c = std::get_if<cleaning>(&ended)) {
     if (!outcome) return void(cleanup_retry_ = now + host_retry_pause);
     leftovers_.erase(c->ip);
-    announcer_.is_gone(c->ip);
+    is_gone(c->ip);
     gates_in_doubt_ = gates_->erase(c->ip) > 0 || gates_in_doubt_;
     return;
   }
   firewall_done(outcome, now);
+  if (std::holds_alternative<starting_own_timer>(ended) || std::holds_alternative<swapping_own_timer>(ended))
+    return own_timer_done(ended, outcome);
   if (const auto* set = std::get_if<set_gates>(&ended)) {
     gates_in_doubt_ = gates_in_doubt_ || !outcome;
     if (!outcome) return;
@@ -138,6 +157,7 @@ void holder::host_done(const result<void>& outcome, instant now) {
     firewall_failures_ = 0;
     if (!set->swap_timers) return;
     if (!renewal_.is_running(now)) announcer_.begin_again(now);
+    own_timer_.reset();
     return renewal_.swapped();
   }
   TROUPE_ASSERT(std::holds_alternative<start_timer>(ended), "the host answers only the call in progress");
@@ -148,6 +168,7 @@ void holder::inspected(const result<agents::address::survey>& found, instant now
   const auto ended = std::exchange(busy_, std::monostate{});
   if (const auto* c = std::get_if<open_call>(&ended)) return monitor_done(*c, found, now);
   if (const auto* c = std::get_if<surveying>(&ended)) return survey_done(*c, found, now);
+  if (const auto* c = std::get_if<looking>(&ended)) return looking_done(*c, found);
   TROUPE_ASSERT(std::holds_alternative<reading_gates>(ended), "the host answers only the call in progress");
   gates_read(found, now);
 }
@@ -158,13 +179,18 @@ void holder::gates_read(const result<agents::address::survey>& found, instant no
   gates_ = found->installed;
   firewall_error_.clear();
   firewall_failures_ = 0;
-  // An earlier daemon served these, and nothing says that they were released on purpose.
-  for (const auto& [ip, how] : *gates_) {
-    const auto has_ip = [&address = ip](const held_address& held) { return held.ip.ip == address; };
-    if (!bugs_.keeps_freed_addresses && !(lease_ && std::ranges::any_of(lease_->addresses, has_ip)))
-      leftovers_.insert(ip);
-  }
+  for (const auto& [ip, how] : *gates_) inherited_.insert(ip);
+  adopts_until_ = now + 3 * std::max(grant_time(orders_.length), 2 * renewal_margin());
+  has_unlisted_gates_ = true;
+  find_unlisted_gates();
   find_leftovers();
+}
+
+// An earlier daemon served these, and nothing says that they were released on purpose.
+void holder::find_unlisted_gates() {
+  if (!applied_ || !std::exchange(has_unlisted_gates_, false)) return;
+  for (const auto& [ip, how] : *gates_)
+    if (!bugs_.keeps_freed_addresses && !lists(ip)) leftovers_.insert(ip);
 }
 
 // --- confirmations ---
@@ -200,7 +226,7 @@ std::vector<output> holder::next(instant now) {
   end_hopeless_calls(now);
   announcer_.keep_only([this](const std::string& ip) {
     const auto has_ip = [&](const held_address& held) { return held.ip.ip == ip && held.how != protection::surplus; };
-    return lease_ && std::ranges::any_of(lease_->addresses, has_ip);
+    return order_for(ip) == order_kind::serve || (lease_ && std::ranges::any_of(lease_->addresses, has_ip));
   });
   for (auto& address : announcer_.due(now))
     if (!bugs_.skips_announcements && !is_being_removed(address.ip)) out_.emplace_back(announce{std::move(address)});
@@ -226,11 +252,14 @@ std::optional<instant> holder::next_deadline() const {
   if (!is_idle()) return earliest;
   keep_earlier(earliest, firewall_retry_);
   keep_earlier(earliest, cleanup_retry_);
+  keep_earlier(earliest, add_retry_);
+  if (!firewall_retry_ && gates_) keep_earlier(earliest, own_timer_due());
   return earliest;
 }
 
 bool holder::is_starved(instant now) const {
-  return gates_ && !gates_->empty() && !renewal_.is_running(now) && !renewal_.reaches_voters();
+  if (!gates_ || renewal_.is_running(now) || renewal_.reaches_voters()) return false;
+  return std::ranges::any_of(*gates_, [this](const auto& each) { return order_for(each.first) == order_kind::leave; });
 }
 
 } // namespace troupe::address

@@ -2,11 +2,12 @@
 // node's lease record, and carries out the operations of the agent troupe:address. Pure.
 //
 // One call of the host is in progress at a time. Before follow() is first called, only operations that need no lease
-// are carried out, and no gate is changed.
+// are carried out, and only orders change a gate.
 #pragma once
 
 #include "actors/address/announcer.hpp"
 #include "actors/address/call.hpp"
+#include "actors/address/orders.hpp"
 #include "actors/address/renewal.hpp"
 #include "agents/address/host.hpp"
 #include "agents/processes.hpp"
@@ -65,7 +66,8 @@ public:
   // This node's record, or nullptr. The daemon must have applied its own join.
   void follow(const lease_record* lease, log_index version, log_index applied, instant now);
   void advance(log_index applied) { applied_ = applied; }
-  void give_up_addresses(); // removes all that have a gate; otherwise one that leaves the record stays
+  void obey(orders given, instant now); // before each next()
+  void give_up_addresses();             // removes all that have a gate; otherwise one that leaves the record stays
   void request(std::uint64_t id, call what, instant now); // replaces a waiting call for the same resource
   void answered(const node_name& voter, const lease_answer& answer, instant now);
   void peer_returned(instant now) { announcer_.begin_again(now); }
@@ -78,6 +80,10 @@ public:
   [[nodiscard]] std::vector<output> next(instant now);
   [[nodiscard]] std::optional<instant> next_deadline() const;
 
+  [[nodiscard]] service service_of(const resource_name& resource, const std::string& ip, instant now) const;
+  // The IP address of each resource of which it is known whether this node serves it.
+  [[nodiscard]] std::map<resource_name, std::string> known_addresses(instant now) const;
+  void forget_all_but(const std::set<resource_name>& configured);
   [[nodiscard]] const std::string& firewall_error() const { return firewall_error_; }
   [[nodiscard]] std::vector<std::string> take_restored() { return std::exchange(restored_, {}); } // IP addresses
   [[nodiscard]] bool is_starved(instant now) const; // gates are closed for lack of grants
@@ -100,16 +106,31 @@ private:
   struct restoring {
     config::virtual_ip address;
   };
-  using host_call =
-      std::variant<std::monostate, reading_gates, start_timer, set_gates, cleaning, surveying, restoring, open_call>;
+  struct adding { // by an order
+    order what;
+  };
+  struct looking {
+    std::vector<order> at;
+  };
+  struct starting_own_timer {
+    instant until{};
+  };
+  struct swapping_own_timer {
+    instant until{};
+  };
+  using host_call = std::variant<std::monostate, reading_gates, start_timer, set_gates, cleaning, surveying, restoring,
+                                 open_call, adding, looking, starting_own_timer, swapping_own_timer>;
+  enum class swap : std::uint8_t { none, granted, own };
 
   // holder.cpp
-  [[nodiscard]] gates wanted_gates(bool has_timer) const;
+  [[nodiscard]] gates leased_gates(bool has_timer) const;
+  [[nodiscard]] gates wanted_gates(swap swaps, instant now) const;
   [[nodiscard]] std::vector<config::virtual_ip> places() const;
   [[nodiscard]] bool may_confirm(instant now) const;
   [[nodiscard]] duration renewal_margin() const;
   void find_leftovers();
-  void open_pinned_gates();
+  void find_unlisted_gates();
+  void open_pinned_gates(instant now);
   void begin_host_call(instant now);
   void firewall_done(const result<void>& outcome, instant now);
   void gates_read(const result<agents::address::survey>& found, instant now);
@@ -132,6 +153,21 @@ private:
   void survey_done(const surveying& asked, const result<agents::address::survey>& found, instant now);
   void restore_done(const config::virtual_ip& address, const result<void>& outcome, instant now);
 
+  // holder_orders.cpp
+  [[nodiscard]] order_kind order_for(const std::string& ip) const;
+  [[nodiscard]] bool lists(const std::string& ip) const;
+  [[nodiscard]] bool has_timer_for(const std::string& ip, instant at) const;
+  [[nodiscard]] std::optional<instant> own_timer_due() const;
+  [[nodiscard]] std::optional<bool> ordered_result(const call& c) const;
+  void apply_orders(gates& wanted, swap swaps, instant now) const;
+  void find_withdrawn();
+  bool begin_own_renewal(instant now);
+  bool begin_order(instant now);
+  void own_timer_done(const host_call& ended, const result<void>& outcome);
+  void adding_done(const order& what, const result<void>& outcome, instant now);
+  void looking_done(const looking& asked, const result<agents::address::survey>& found);
+  void is_gone(const std::string& ip);
+
   [[nodiscard]] bool is_idle() const { return std::holds_alternative<std::monostate>(busy_); }
 
   renewal renewal_;
@@ -153,6 +189,19 @@ private:
   std::optional<instant> survey_pause_;
   std::set<config::virtual_ip> missing_; // they were served, and something else has removed them
   std::vector<std::string> restored_;
+
+  orders orders_;
+  std::map<std::string, order> resuming_; // no order keeps them away any more, and the lease record has them
+  std::set<std::string> withdrawn_;       // their removal has begun
+  std::set<std::string> cannot_add_;
+  std::optional<instant> own_spare_, own_timer_; // when they end
+  std::optional<instant> add_retry_;
+
+  std::map<resource_name, std::string> known_; // IP addresses
+  std::set<std::string> present_;
+  std::set<std::string> inherited_; // an earlier daemon has left their gates
+  instant adopts_until_{};
+  bool has_unlisted_gates_ = false; // they were read before the join
 
   host_call busy_;
   std::deque<open_call> calls_; // at most one for each resource

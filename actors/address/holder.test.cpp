@@ -49,8 +49,10 @@ struct machine {
     present = true;
     core.host_done({}, now);
   }
-  void operator()(const remove_address&) { present = false, core.host_done({}, now); }
-  void operator()(const inspect&) { core.inspected(agents::address::survey{{{present}}, {}, installed}, now); }
+  void operator()(const remove_address& c) { present = present && c.address.ip != ip.ip, core.host_done({}, now); }
+  void operator()(const inspect& c) {
+    core.inspected(agents::address::survey{{c.what.addresses.size(), {present}}, {}, installed}, now);
+  }
   void operator()(const open_gates& c) { installed = c.all; }
   void operator()(const announce&) { announcements.push_back(now); }
   void operator()(const call_result& r) { answer = r.how; }
@@ -278,6 +280,60 @@ TEST_CASE("new voters are confirmed only when they have granted") {
   m.reachable = {n2};
   CHECK(m.pass(5s));
   CHECK(m.confirmations.size() == 1);
+}
+
+const resource_name pair_vip{"pair-vip"};
+const config::virtual_ip pair_ip{"10.0.0.201", 24};
+
+orders serving_pair_vip() {
+  return {{{pair_ip.ip, {pair_vip, pair_ip, order_kind::serve}}}, 2s};
+}
+
+TEST_CASE("a timer that no voter has granted serves only the ordered address") {
+  machine m;
+  m.start();
+  m.core.obey(serving_pair_vip(), m.now);
+  m.settle();
+  CHECK(m.pass(5s));
+  m.reachable = {n1};
+  m.pass(2s);
+  for (int i = 0; i < 50; ++i) {
+    m.pass(100ms);
+    REQUIRE_FALSE(m.serves());
+    REQUIRE(m.core.service_of(pair_vip, pair_ip.ip, m.now).is_active);
+    REQUIRE(m.now < m.active);
+  }
+  SUBCASE("until the voters grant again") {
+    m.reachable = {n1, n2};
+    m.pass(1s);
+    CHECK(m.serves());
+    CHECK(m.pass(5s));
+  }
+  SUBCASE("also when the next daemon finds that timer") {
+    m.core = holder{70, {}};
+    m.apply();
+    CHECK(m.now < m.active);
+    CHECK_FALSE(m.serves());
+  }
+}
+
+TEST_CASE("a withdrawn address has not failed, and returns when the order ends") {
+  machine m;
+  m.start();
+  m.core.obey({{{ip.ip, {vip, ip, order_kind::withdraw}}}}, m.now);
+  m.settle();
+  CHECK_FALSE(m.present);
+  CHECK(m.run(action::monitor) == 0);
+  bool is_stopped = false;
+  SUBCASE("as it is") {}
+  SUBCASE("unless it was stopped meanwhile") {
+    is_stopped = true;
+    REQUIRE(m.run(action::stop) == 0);
+  }
+  m.core.obey({}, m.now);
+  m.settle();
+  m.pass(1s);
+  CHECK(m.serves() != is_stopped);
 }
 
 } // namespace troupe::address::holder_test

@@ -52,7 +52,7 @@ bool holder::can_begin(const call& c, instant now) const {
   if (held == nullptr || !gates_ || gates_in_doubt_) return false;
   const auto installed = gates_->find(c.address.ip);
   if (installed == gates_->end()) return held->how == protection::pinned;
-  return installed->second == gate::leased && renewal_.is_running(now);
+  return installed->second == gate::leased && has_timer_for(c.address.ip, now);
 }
 
 std::optional<std::string> holder::cannot_succeed(const call& c) const {
@@ -64,6 +64,9 @@ std::optional<std::string> holder::cannot_succeed(const call& c) const {
 
 void holder::end_hopeless_calls(instant now) {
   auto timed_out = [&](const open_call& c) {
+    const auto ordered = order_for(c.what.address.ip);
+    if (c.what.what == action::start && (ordered == order_kind::hold_back || ordered == order_kind::withdraw))
+      return failed_with("another machine still serves " + c.what.address.ip);
     if (c.what.what == action::start && !renewal_.is_running(now))
       return failed_with(firewall_error_.empty() ? "too few voters have granted the lease" : firewall_error_);
     return agents::exited{128 + SIGTERM, true, {}, {}};
@@ -94,8 +97,13 @@ void holder::begin_call(instant now) {
 
 void holder::call_done(const open_call& c, const result<void>& outcome, instant now) {
   if (!outcome) return reply(c, failed_with(outcome.error().text));
-  announcer_.is_gone(c.what.address.ip);
-  if (c.what.what == action::start) announcer_.is_present(c.what.address, true, {}, now);
+  is_gone(c.what.address.ip);
+  known_[c.what.resource] = c.what.address.ip;
+  resuming_.erase(c.what.address.ip);
+  if (c.what.what == action::start) {
+    announcer_.is_present(c.what.address, true, {}, now);
+    present_.insert(c.what.address.ip);
+  }
   must_survey_ = true; // for the MAC address
   const auto restarts = [&](const open_call& next) {
     return next.what.resource == c.what.resource && next.what.what == action::start;
@@ -110,13 +118,16 @@ void holder::monitor_done(const open_call& c, const result<agents::address::surv
   if (!found) return reply(c, failed_with(found.error().text));
   const auto& status = found->addresses.at(0);
   const auto& address = c.what.address;
+  known_[c.what.resource] = address.ip;
+  if (const auto runs = ordered_result(c.what))
+    return reply(c, result_of(*runs ? agents::ocf::code::success : agents::ocf::code::not_running));
   const bool returns = !status.present && may_restore(address.ip) && renewal_.is_running(now);
   if (returns || (status.present && !leftovers_.contains(address.ip))) {
     stopped_.erase(c.what.resource);
     saw(address, status, now);
     return reply(c, result_of(agents::ocf::code::success));
   }
-  announcer_.is_gone(address.ip);
+  is_gone(address.ip);
   const bool expected = entry_of(c.what.resource) != nullptr;
   reply(c, result_of(agents::ocf::code::not_running, expected ? address.ip + " is not on its interface" : ""));
 }

@@ -36,10 +36,14 @@ bool holder::begin_upkeep(instant now) {
 }
 
 void holder::saw(const config::virtual_ip& address, const agents::address::address_status& status, instant now) {
-  if (status.present)
+  if (status.present) {
     announcer_.is_present(address, status.link.state == agents::address::link_state::up, status.mac, now);
-  else
+    present_.insert(address.ip);
+  } else if (order_for(address.ip) == order_kind::leave) {
     missing_.insert(address);
+  } else {
+    is_gone(address.ip); // the order adds it again
+  }
 }
 
 void holder::survey_done(const surveying& asked, const result<agents::address::survey>& found, instant now) {
@@ -49,8 +53,9 @@ void holder::survey_done(const surveying& asked, const result<agents::address::s
 }
 
 void holder::restore_done(const config::virtual_ip& address, const result<void>& outcome, instant now) {
-  announcer_.is_gone(address.ip);
+  is_gone(address.ip);
   if (!outcome) return;
+  present_.insert(address.ip);
   announcer_.is_present(address, true, {}, now);
   must_survey_ = true;
   restored_.push_back(address.ip);

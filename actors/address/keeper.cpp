@@ -10,23 +10,11 @@ namespace keeper_detail {
 constexpr const char* no_host = "this daemon cannot manage addresses";
 constexpr duration restoration_log_pause = std::chrono::minutes{1};
 
-void settle(keeper_actor* self);
-
 void say(keeper_actor* self, env::log_level level, const std::string& text) {
   self->state.env->log.write(level, "addresses", text);
 }
 
-// The host answers from any thread, perhaps after this actor has ended.
-template <class Message>
-auto answer_to(keeper_actor* self) {
-  return [here = caf::actor_cast<caf::actor_addr>(self)](auto outcome) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(outcome)});
-  };
-}
-
-// Calls `then` with the outcome, or with nullptr if the ledger has not taken the command.
-template <class Then>
-void submit(keeper_actor* self, const char* lane, report_body what, Then then) {
+void submit(keeper_actor* self, const char* lane, report_body what, std::function<void(const outcome*)> then) {
   auto& state = self->state;
   command::command c;
   c.from.why = std::holds_alternative<lease_lapsed>(what) ? reason::deadline_due : reason::result;
@@ -54,6 +42,7 @@ struct carry_out {
     run(answer_to<host_answered>(self));
   }
   void operator()(const start_timer& c) const {
+    self->state.pair.core->timer_starts();
     change([&](auto done) { host->start_timer(c.length, std::move(done)); });
   }
   void operator()(const set_gates& c) const {
@@ -113,10 +102,12 @@ void settle(keeper_actor* self) {
       if (answer != nullptr) return self->state.grants->decided(vote, answer->index);
       self->state.grants->not_submitted(vote, env::now_of(self));
     });
+  give_orders(self, now);
   for (const auto& each : state.holds->next(now)) std::visit(carry_out{self, state.env->addresses}, each);
   log_changes(self, now);
   auto deadline = state.holds->next_deadline();
   keep_earlier(deadline, state.grants->next_deadline());
+  keep_earlier(deadline, state.pair.core->next_deadline());
   state.alarm.move(self, deadline);
 }
 
@@ -124,7 +115,8 @@ void follow(keeper_actor* self, bool leases_changed) {
   auto& state = self->state;
   const bool begins = !state.follows && state.session.value != 0 && state.applied.value >= state.session.value;
   state.follows = state.follows || begins;
-  if (!state.follows) return;
+  update_view(self);
+  if (!state.follows) return settle(self);
   if (leases_changed || begins) {
     const auto now = env::now_of(self);
     const auto own = state.leases.find(state.set.self);
@@ -187,9 +179,13 @@ void on_delta(keeper_actor* self, const cluster::delta& d) {
 void on_message(keeper_actor* self, const links::delivered& d) {
   auto& state = self->state;
   const auto message = embedded::decode<lease_message>(d.payload);
-  if (!message || !state.follows) return;
+  if (!message) return;
   const auto now = env::now_of(self);
-  if (const auto* request = std::get_if<lease_request>(&*message))
+  if (const auto* claims = std::get_if<pair_claims>(&*message)) {
+    if (d.from == state.pair.core->view().peer) state.pair.core->receive(*claims, now);
+  } else if (!state.follows)
+    return;
+  else if (const auto* request = std::get_if<lease_request>(&*message))
     post(self, d.from, state.grants->answer(d.from, *request, now));
   else if (const auto* answer = std::get_if<lease_answer>(&*message))
     state.holds->answered(d.from, *answer, now);
@@ -205,7 +201,10 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
   self->publish(directory, "node/addresses", "address keeper");
   state.env = env;
   state.grants.emplace(set.self, set.bugs);
-  state.holds.emplace(env->entropy.number(), set.bugs);
+  const auto first_round = env->entropy.number();
+  state.holds.emplace(first_round, set.bugs);
+  state.pair.own = {.self = set.self, .boot = env->host.boot};
+  state.pair.core.emplace(set.self, first_round, env::now_of(self), set.bugs);
   state.set = std::move(set);
   const auto handle = caf::actor_cast<caf::actor>(self);
   self->send(state.set.ledger, cluster::watch_state{handle});
@@ -221,11 +220,28 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
         self->state.holds->links_changed();
         detail::settle(self);
       },
-      [=](const cluster::state_is& s) { detail::on_state(self, *s.whole); },
-      [=](const cluster::state_changed& c) { detail::on_delta(self, *c.what); },
-      [=](const cluster::leader_is&) {},
+      [=](const cluster::state_is& s) {
+        detail::follow_pair(self, *s.whole, s.more), detail::on_state(self, *s.whole);
+      },
+      [=](const cluster::state_changed& c) {
+        detail::follow_pair(self, *c.what, c.more), detail::on_delta(self, *c.what);
+      },
+      [=](const cluster::leader_is& l) {
+        self->state.pair.own.knows_leader = !l.leader.empty();
+        detail::update_view(self), detail::settle(self);
+      },
+      [=](const local_results& r) {
+        self->state.pair.own.results = r;
+        detail::update_view(self), detail::settle(self);
+      },
+      [=](const stand_in_overrides& o) { self->state.pair.core->set_overrides(o), detail::settle(self); },
+      [=](stand_down) { self->state.pair.core->stand_down(), detail::settle(self); },
+      [=](const suspend& s) { self->state.suspended = s.names, detail::settle(self); },
+      [=](const host_asked& h) {
+        self->state.pair.core->arp_answered(h.answers, env::now_of(self)), detail::settle(self);
+      },
       [=](const joined_as& j) {
-        self->state.session = j.session;
+        self->state.session = self->state.pair.own.session = j.session;
         detail::follow(self, false);
       },
       [=](const links::delivered& d) { detail::on_message(self, d); },

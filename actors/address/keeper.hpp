@@ -1,9 +1,11 @@
-// The keeper of addresses ("node/addresses"): drives the holder and the grantor. It is a linked child of the executor,
-// so a crash of either makes the node rejoin, which ends every vote that the keeper had in flight.
+// The keeper of addresses ("node/addresses"): drives the holder, the grantor and the stand-in. It is a linked child of
+// the executor, so a crash of either makes the node rejoin, which ends every vote that the keeper had in flight.
 #pragma once
 
 #include "actors/address/grantor.hpp"
 #include "actors/address/holder.hpp"
+#include "actors/address/messages.hpp"
+#include "actors/address/stand_in.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
@@ -19,6 +21,11 @@ struct run_call {
   agents::processes::done on_end;
 };
 
+struct suspend { // remove these addresses of the lease record until a later message omits them
+  std::set<resource_name> names;
+};
+struct stand_down {}; // the daemon is about to end
+
 // From env.addresses.
 struct host_answered {
   result<void> outcome;
@@ -27,6 +34,9 @@ struct host_inspected {
   result<agents::address::survey> found;
 };
 
+struct host_asked {
+  result<agents::address::neighbour_answers> answers;
+};
 struct host_links_changed {};
 
 struct keeper_settings {
@@ -34,10 +44,18 @@ struct keeper_settings {
   caf::actor ledger;
   caf::actor links;
   planted_bugs bugs{};
-  caf::actor owner{}; // gets lease_starved
+  caf::actor owner{}; // gets lease_starved and local_status
 };
 struct lease_starved {
   std::optional<instant> since; // when the lease ran out; unset: it runs again
+};
+
+struct pair_state {
+  std::optional<stand_in> core;
+  std::optional<cluster::mirror> seen; // only while an address has `pair-failover`
+  bool awaits_state = false;
+  bool catches_up = false;
+  own_facts own;
 };
 
 struct keeper_state {
@@ -56,12 +74,40 @@ struct keeper_state {
   bool told_starvation = false;
   instant logs_restoration_from{};
   std::set<node_name> silent_peers; // on the network of any address
+  pair_state pair;
+  std::set<resource_name> suspended;
+  local_status status; // as last sent
   env::alarm alarm;
 };
 using keeper_actor = caf::stateful_actor<keeper_state, watching::observed<caf::event_based_actor>>;
 
 caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::directory_ptr& directory,
                      keeper_settings set);
+
+namespace keeper_detail {
+
+// keeper.cpp
+void settle(keeper_actor* self);
+void say(keeper_actor* self, env::log_level level, const std::string& text);
+void post(keeper_actor* self, const node_name& to, const lease_message& message);
+// Calls `then` with the outcome, or with nullptr if the ledger has not taken the command.
+void submit(keeper_actor* self, const char* lane, report_body what, std::function<void(const outcome*)> then);
+
+// The host answers from any thread, perhaps after this actor has ended.
+template <class Message>
+auto answer_to(keeper_actor* self) {
+  return [here = caf::actor_cast<caf::actor_addr>(self)](auto outcome) {
+    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(outcome)});
+  };
+}
+
+// keeper_pair.cpp
+void follow_pair(keeper_actor* self, const cluster::state& whole, bool more);
+void follow_pair(keeper_actor* self, const cluster::delta& changed, bool more);
+void update_view(keeper_actor* self);
+void give_orders(keeper_actor* self, instant now); // and tells the owner of the local_status
+
+} // namespace keeper_detail
 
 // The state has an address, or a lease that outlives its last one.
 [[nodiscard]] bool needs_keeper(const cluster::state& s);
@@ -71,6 +117,9 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::joined_as)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::run_call)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::suspend)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_down)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_asked)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_inspected)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_links_changed)

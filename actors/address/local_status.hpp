@@ -47,7 +47,7 @@ struct local_status {
   bool operator==(const local_status&) const = default;
 };
 
-struct local_results { // from the tracker; newer than its record in the log
+struct local_results {                              // from the tracker; newer than its record in the log
   std::vector<condition_result> conditions{};       // sorted by id
   std::map<condition_id, std::string> interfaces{}; // of each address's link that has a carrier and neighbours
   bool operator==(const local_results&) const = default;

@@ -95,6 +95,10 @@ void renewal::fail(instant retry_at) {
   next_round_ = retry_at;
 }
 
+void renewal::timer_replaced(instant now) {
+  if (active_) active_->began = std::min(active_->began, now - active_->terms.length);
+}
+
 bool renewal::is_running(instant now) const {
   return goal_ && !goal_->expired && active_ && active_->lease == goal_->lease &&
          now < active_->began + active_->terms.length;

@@ -36,6 +36,7 @@ public:
   void swap_begun();                     // followed by swapped() or fail()
   void swapped();
   void fail(instant retry_at);
+  void timer_replaced(instant now); // by one that no voter has granted
 
   [[nodiscard]] bool is_running(instant now) const; // the active timer, for the present lease id
   [[nodiscard]] bool uses_newest_terms(instant now) const { return is_running(now) && active_->terms == goal_->terms; }

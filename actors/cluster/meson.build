@@ -156,6 +156,7 @@ unit_tests += [['cluster', files(
   'testing/plugs.test.cpp',
   'testing/leases.test.cpp',
   'testing/addresses.test.cpp',
+  'testing/plain_pair.test.cpp',
   'testing/maintenance.test.cpp',
   'testing/migration.test.cpp',
   'testing/new_nodes.test.cpp',

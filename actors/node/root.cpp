@@ -236,9 +236,6 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const cluster::leader_is& l) {
         if (self->state.ledger && !self->state.yielding) on_leadership(self, l), rearm(self);
       },
-      [=](const resource::forbidden_addresses& f) {
-        if (auto executor = find_service(self, service::executor)) self->send(executor, f);
-      },
       [=](const address::local_results& r) { on_track_results(self, r); },
       [=](const address::local_status& s) { on_address_status(self, s); },
       [=](address::ask_local_status) { return self->state.addresses; },

@@ -392,6 +392,8 @@ void on_leaving_time(root_actor* self) {
   if (!is_reckoned_with(self)) { // only a fenced node can still run resources then
     if (state.self && cluster::is_lost_or_dead(*state.self))
       return stop_locally(self, obstacle::final, "the cluster considers this node fenced");
+    if (std::ranges::any_of(state.addresses.addresses, [](auto& each) { return each.second.stands_in; }))
+      return stop_locally(self, obstacle::final, "no quorum");
     return end(self, caf::exit_reason::user_shutdown);
   }
   if (!state.session && !state.join_sent && !state.kept_out.empty())

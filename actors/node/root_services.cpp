@@ -191,6 +191,7 @@ void stop(root_actor* self, service which) {
 // watches the detector: it is started again with it.
 void restart(root_actor* self, service which) {
   start(self, which);
+  if (which == service::executor) self->send(find_service(self, which), self->state.track_results);
   if (which == service::executor) rejoin(self, "the executor crashed");
   if (which == service::watchdog) rejoin(self, "the watchdog component crashed");
   tell_session(self);
@@ -250,6 +251,7 @@ void start_tracking(root_actor* self, std::uint32_t level) {
 
 void on_track_results(root_actor* self, const address::local_results& results) {
   self->state.track_results = results;
+  if (auto executor = find_service(self, service::executor)) self->send(executor, results);
 }
 
 void on_address_status(root_actor* self, const address::local_status& status) {

@@ -230,7 +230,16 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         then();
       },
       [=](const stop_all& s) { on_stop_all(self, s), then(); },
-      [=](const forbidden_addresses& f) { self->state.addresses.forbidden = f.names, then(); },
+      [=](const address::local_results& r) {
+        self->state.addresses.results = r;
+        if (self->state.addresses.actor) self->send(self->state.addresses.actor, r);
+        then();
+      },
+      [=](const address::stand_in_overrides& o) {
+        self->state.addresses.overrides = o;
+        if (self->state.addresses.actor) self->send(self->state.addresses.actor, o);
+      },
+      [=](const address::local_status& s) { on_address_status(self, s); },
       [=](const lease_requested& l) { self->state.lease_requested = l.active; },
       [=](const stop_locally& s) { on_stop_locally(self, s), then(); },
       [=](const lives_here& l) { end_leftovers(self, l.found), then(); },

@@ -124,7 +124,11 @@ struct address_keeper {
   std::optional<log_index> first_state; // a session that began before it may have votes of a crashed keeper in flight
   session_id session;
   std::optional<address::lease_record> lease; // of this node
-  std::set<resource_name> forbidden;
+  address::local_results results;
+  address::stand_in_overrides overrides;
+  address::local_status status;
+  std::set<resource_name> suspended;
+  std::map<resource_name, address::gap_meter> gaps; // of suspensions, until they are reported
 };
 
 struct starting {
@@ -207,6 +211,9 @@ void follow_addresses(executor_actor* self, const cluster::state& whole);
 void follow_addresses(executor_actor* self, const cluster::delta& changed);
 void tell_keeper(executor_actor* self, session_id session);
 std::vector<holding> to_stop_without_quorum(executor_actor* self);
+void on_address_status(executor_actor* self, const address::local_status& status);
+void suspend_unfit_addresses(executor_actor* self);
+bool stand_down(executor_actor* self); // true: no stand-in is active
 
 // executor_host.cpp
 void sample_load(executor_actor* self);

@@ -1,6 +1,7 @@
 // The executor's child that keeps addresses. A cluster without addresses has none.
 #include "actors/address/keeper.hpp"
 #include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/address_tracking.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/resource/executor.hpp"
 #include "messages/config/model.hpp"
@@ -15,7 +16,15 @@ const caf::actor& keeper_of(executor_actor* self) {
   settings.owner = caf::actor_cast<caf::actor>(self);
   keeper.actor = self->spawn<caf::linked>(address::keeper, state.env, state.directory, std::move(settings));
   if (keeper.session.value != 0) self->send(keeper.actor, address::joined_as{keeper.session});
+  if (keeper.results != address::local_results{}) self->send(keeper.actor, keeper.results);
+  if (!keeper.overrides.serves.empty()) self->send(keeper.actor, keeper.overrides);
   return keeper.actor;
+}
+
+// The keeper decides about such an address when there is no quorum, and reports its gaps.
+static bool fails_over_in_pair(const executor_state& state, const resource_name& resource) {
+  const auto* configured = state.view->model().named(resource.text).as_resource;
+  return !state.addresses.status.peer.empty() && configured != nullptr && configured->pair_failover;
 }
 
 void follow_addresses(executor_actor* self, const cluster::state& whole) {
@@ -46,7 +55,7 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
   auto& state = self->state;
   if (!state.addresses.lease || !state.view->has_feature(feature::outages)) return;
   for (const auto& held : state.addresses.lease->addresses) {
-    if (held.how != address::protection::guarded) continue;
+    if (held.how != address::protection::guarded || fails_over_in_pair(state, held.resource)) continue;
     const instance what{held.resource, 0};
     if (told.since) {
       state.unserved_since.try_emplace(what, *told.since);
@@ -67,18 +76,94 @@ void add_last_service(executor_actor* self, command::probed& probe) {
     probe.call.served_until = {}; // it has not been interrupted
 }
 
-std::vector<holding> to_stop_without_quorum(executor_actor* self) {
-  const auto& state = self->state;
-  auto out = state.view->to_stop_alone();
+static std::set<resource_name> served_by_lone_holder(const executor_state& state) {
   // A daemon that has never joined renews no lease.
   if (!state.addresses.lease || state.addresses.session.value == 0 || !state.view->has_feature(feature::lone_holders) ||
       state.env->planted(env::plant::stop_address_without_quorum))
-    return out;
-  const auto served = cluster::served_without_quorum(state.view->model(), state.set.self, *state.addresses.lease);
+    return {};
+  return cluster::served_without_quorum(state.view->model(), state.set.self, *state.addresses.lease);
+}
+
+std::vector<holding> to_stop_without_quorum(executor_actor* self) {
+  const auto& state = self->state;
+  auto out = state.view->to_stop_alone();
+  const auto served = served_by_lone_holder(state);
   std::erase_if(out, [&](const holding& h) {
-    return served.contains(h.what.resource) && !state.addresses.forbidden.contains(h.what.resource);
+    return served.contains(h.what.resource) || fails_over_in_pair(state, h.what.resource);
   });
   return out;
+}
+
+// The addresses whose set has a member on this node with a failed required track.
+static std::set<resource_name> unfit_addresses(const executor_state& state) {
+  const auto& results = state.addresses.results.conditions;
+  const auto has_failed = [&](const cluster::address_condition& c) {
+    const auto found = std::ranges::find(results, c.id, &address::condition_result::id);
+    return c.track.required && c.applies_to(state.set.self) && found != results.end() && address::has_failed(found->is);
+  };
+  std::set<resource_name> held, out;
+  for (const auto& each : state.addresses.lease->addresses)
+    if (each.how != address::protection::pinned && !fails_over_in_pair(state, each.resource))
+      held.insert(each.resource);
+  const auto is_unfit = [&](const resource_name& r) {
+    return held.contains(r) &&
+           std::ranges::any_of(cluster::conditions_of(*state.view->model().named(r.text).as_resource), has_failed);
+  };
+  for (const auto& together : config::address_sets(state.view->model()))
+    if (std::ranges::any_of(together, is_unfit))
+      std::ranges::copy_if(together, std::inserter(out, out.end()), [&](const auto& r) { return held.contains(r); });
+  return out;
+}
+
+static void report_suspensions(executor_actor* self, instant now) {
+  auto& state = self->state;
+  auto& keeper = state.addresses;
+  if (keeper.gaps.empty() || !state.contact->fresh(now) || state.view->here() != standing::active) return;
+  address::addresses_served told{state.set.self};
+  for (const auto& [name, gap] : std::exchange(keeper.gaps, {}))
+    told.addresses.push_back({name, gap.as_of(now), false});
+  if (!state.view->has_feature(feature::pair_failover)) return;
+  command::command c;
+  c.from.why = reason::result;
+  c.from.by.node = state.set.self;
+  c.what = command::address_report{state.set.self, state.view->session(), std::move(told)};
+  self->request(state.set.ledger, caf::infinite, cluster::submit{"address-gaps", std::move(c)})
+      .then([](const cluster::told_outcome&) {}, [](const caf::error&) {}); // it only completes a record
+}
+
+// Without quorum, nobody could start a stopped address again. So it stays in the lease record, and only leaves the
+// interface until its track recovers.
+void suspend_unfit_addresses(executor_actor* self) {
+  auto& state = self->state;
+  auto& keeper = state.addresses;
+  const auto now = env::now_of(self);
+  std::set<resource_name> next;
+  const bool is_alone = state.contact->alone() && !state.contact->catches_up(now);
+  if (keeper.lease && (is_alone || !keeper.suspended.empty())) {
+    const auto served = is_alone ? served_by_lone_holder(state) : std::set<resource_name>{};
+    for (const auto& r : unfit_addresses(state))
+      if (served.contains(r) || keeper.suspended.contains(r)) next.insert(r);
+  }
+  if (next != keeper.suspended) {
+    for (const auto& r : next)
+      if (!keeper.suspended.contains(r)) keeper.gaps[r].begin(now);
+    for (auto& [name, gap] : keeper.gaps)
+      if (!next.contains(name)) gap.end(now);
+    keeper.suspended = std::move(next);
+    self->send(keeper_of(self), address::suspend{keeper.suspended});
+  }
+  report_suspensions(self, now);
+}
+
+void on_address_status(executor_actor* self, const address::local_status& status) {
+  self->state.addresses.status = status;
+  self->send(self->state.set.root, status);
+}
+
+bool stand_down(executor_actor* self) {
+  const auto& keeper = self->state.addresses;
+  if (keeper.actor) self->send(keeper.actor, address::stand_down{});
+  return std::ranges::none_of(keeper.status.addresses, [](const auto& each) { return each.second.stands_in; });
 }
 
 } // namespace troupe::resource

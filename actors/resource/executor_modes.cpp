@@ -145,8 +145,7 @@ void go_on_alone(executor_actor* self, alone& a) {
   if (heard && state.local_stop && state.local_stop->until_quorum) state.local_stop.reset();
   if (state.local_stop && continue_local_stop(self, a)) return;
   if (heard) a.plan.no_more();
-  const bool keeps_forbidden = std::ranges::any_of(state.addresses.forbidden, [&](auto& r) { return a.kept.contains(r); });
-  if (!heard && (a.plan.has_spared() || keeps_forbidden) && a.plan.finished() && state.contact->alone()) // it is gone again
+  if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) // it is gone again
     return be_alone(self, a.trigger, std::string(a.why), a.for_ever);
   stop_what_may_go(self, a.plan);
   if (!(a.for_ever ? a.plan.finished() : heard) || !everything_rests(self)) return;
@@ -194,6 +193,7 @@ void look_at_open(executor_actor* self) {
 void on_stop_all(executor_actor* self, const stop_all& request) {
   auto& state = self->state;
   state.stops_all = executor_state::final_stop::running;
+  stand_down(self);
   if (!state.view->follows()) return self->delayed_send(self, list_again, request); // no state yet
   if (!std::holds_alternative<alone>(state.mode)) be_alone(self, env::log_kind::stopping_on_fork, request.why, false);
 }
@@ -205,6 +205,7 @@ void on_stop_locally(executor_actor* self, const stop_locally& request) {
                !state.contact->catches_up(env::now_of(self));
   if (!ready || state.stops_all != executor_state::final_stop::none || request.number <= state.local_stop_answered)
     return;
+  if (!stand_down(self)) return;
   state.local_stop = request;
   auto* earlier = std::get_if<alone>(&state.mode);
   if (earlier && !earlier->is_partial()) return;
@@ -255,6 +256,7 @@ void change_mode(executor_actor* self) {
     follow_timers(self);
     bool stops = state.view->configuration().no_quorum == config::no_quorum_policy::stop || state.view->booted_anew();
     state.contact->stop_after(stops ? std::optional(state.set.timers.no_contact_stop) : std::nullopt);
+    suspend_unfit_addresses(self);
     if (std::holds_alternative<open>(state.mode)) look_at_open(self);
   }
   settle(self); // pictures first: what is to rest is told so before it is looked whether it does

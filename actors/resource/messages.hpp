@@ -11,9 +11,6 @@ namespace troupe::resource {
 
 // What an earlier life of the daemon left running has been ended: from now on this node may join. Once.
 struct executor_ready {};
-struct forbidden_addresses { // a required track of each has failed on this node
-  std::set<resource_name> names;
-};
 // To the executor, from the keeper of the watchdog. The other nodes may know a lease that this node's log lacks.
 struct lease_requested {
   bool active = false;
@@ -160,7 +157,6 @@ struct boot_units {
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::executor_ready)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::lease_requested)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::forbidden_addresses)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::session_is)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::rejoin_wanted)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stop_all)

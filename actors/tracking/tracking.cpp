@@ -1,9 +1,9 @@
 #include "actors/tracking/tracking.hpp"
 
+#include "actors/address/messages.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/fencing/messages.hpp"
-#include "actors/resource/messages.hpp"
 #include "agents/health/check.hpp"
 
 #include <fmt/format.h>
@@ -143,13 +143,11 @@ void log_changes(tracking_state& state, const address::tracking_results& next) {
   }
 }
 
-// Without quorum no report reaches the log, so the executor has to stop such an address itself.
-void tell_forbidden(tracking_state& state, const address::tracking_results& results) {
-  std::set<resource_name> names;
-  for (const auto& each : results.conditions)
-    for (auto [at, end] = state.required.equal_range(each.id); at != end && address::has_failed(each.is); ++at)
-      names.insert(at->second);
-  if (std::exchange(state.forbidden, names) != names) notify(state.set.root, resource::forbidden_addresses{names});
+// Without quorum no report reaches the log, so the executor, the keeper and the hooks need the results directly.
+void tell_results(tracking_state& state, const address::tracking_results& results) {
+  address::local_results local{results.conditions};
+  for (const auto& each : state.core.networks()) local.interfaces.emplace(each.link, each.interface);
+  if (std::exchange(state.told, local) != local) notify(state.set.root, std::move(local));
 }
 
 // In an even split this decides which node fences first.
@@ -165,7 +163,7 @@ void advance(tracking_actor* self);
 void report(tracking_actor* self, instant now) {
   auto& state = self->state;
   auto results = state.core.results(now);
-  tell_forbidden(state, results);
+  tell_results(state, results);
   tell_failed(state, results);
   results.networks = state.networks.report();
   // The kernel would drop the report of an address that is no longer configured.
@@ -189,14 +187,31 @@ void report(tracking_actor* self, instant now) {
             [answered](const caf::error&) { answered(std::nullopt); });
 }
 
+// Before the join, the configuration may be an old one from the log, whose commands must not run. Only a node of a pair
+// cannot wait for that. It tests its addresses with `pair-failover` when it has read its journal and has not joined
+// soon.
+void apply_configuration(tracking_actor* self, instant now) {
+  auto& state = self->state;
+  if (!state.configured) return;
+  auto logged = state.reporter.logged();
+  // A failback must not rely on the result of an earlier daemon.
+  std::erase_if(logged.conditions, [&](const address::condition_result& each) {
+    return std::ranges::count(state.of_pair, each.id, &cluster::address_condition::id) > 0;
+  });
+  if (state.reporter.has_joined()) {
+    state.core.configure(*std::exchange(state.configured, std::nullopt), logged, now);
+    state.has_joined = state.around_changed = true;
+  } else if (!state.has_joined && !state.catches_up && !state.of_pair.empty()) {
+    const auto due = state.started + state.around.tolerate / 4;
+    if (now < due) return state.alarm.set(self, due);
+    state.core.configure(state.of_pair, {}, now);
+  }
+}
+
 void advance(tracking_actor* self) {
   auto& state = self->state;
   const auto now = env::now_of(self);
-  // Before the join, the configuration may be an old one from the log, whose commands must not run.
-  if (state.configured && state.reporter.has_joined()) {
-    state.core.configure(*std::exchange(state.configured, std::nullopt), state.reporter.logged(), now);
-    state.around_changed = true;
-  }
+  apply_configuration(self, now);
   inspect_links(self, now);
   ask_neighbours(self, now);
   for (const auto& c : state.core.start_checks(now)) run_check(self, c);
@@ -208,11 +223,11 @@ void advance(tracking_actor* self) {
 
 void configure(tracking_state& state, const config::cluster& c) {
   auto& conditions = state.configured.emplace();
-  state.required.clear();
+  state.of_pair.clear();
   for (const auto* r : cluster::tracked_on(c, state.set.self))
     for (auto& each : cluster::conditions_of(*r)) {
       if (!each.applies_to(state.set.self)) continue;
-      if (each.track.required) state.required.emplace(each.id, r->name);
+      if (r->pair_failover && c.nodes.size() == 2) state.of_pair.push_back(each);
       conditions.push_back(std::move(each));
     }
   state.around.tolerate = c.tolerate;
@@ -273,6 +288,7 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
   using namespace actor_detail;
   self->publish(directory, "node/tracking", "tracking");
   self->state.env = env;
+  self->state.started = env::now_of(self);
   self->state.reporter = result_reporter(set.self);
   self->state.networks = network_watch(set.self);
   self->state.set = std::move(set);
@@ -280,16 +296,19 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
   if (env->addresses != nullptr)
     env->addresses->watch([here = caf::actor_cast<caf::actor_addr>(self)] { return notify(here, link_event{}); });
   return {
-      [=](const cluster::state_is& s) { follow(self->state, *s.whole), advance(self); },
+      [=](const cluster::state_is& s) {
+        self->state.catches_up = s.more, follow(self->state, *s.whole), advance(self);
+      },
       [=](const neighbours_answered& n) {
         self->state.networks.round_ended(n.answers, env::now_of(self)), advance(self);
       },
-      [=](const cluster::state_changed& s) { follow(self->state, *s.what), advance(self); },
+      [=](const cluster::state_changed& s) {
+        self->state.catches_up = s.more, follow(self->state, *s.what), advance(self);
+      },
       [=](const cluster::leader_is&) {},
       [=](const own_session& s) {
         self->state.reporter.session_is(s.session);
-        self->state.forbidden.reset(); // the executor may be a new one
-        self->state.failed.reset();    // and so may the fencing actor
+        self->state.failed.reset(); // the fencing actor may be a new one
         advance(self);
       },
       [=](const check_exited& e) { on_check_exit(self, e), advance(self); },

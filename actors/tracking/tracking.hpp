@@ -2,6 +2,7 @@
 // conditions to test (actors/node/root_services.cpp).
 #pragma once
 
+#include "actors/address/local_status.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/tracking/result_reporter.hpp"
@@ -19,7 +20,7 @@ struct tracking_settings {
   node_name self;
   caf::actor ledger;
   agents::variable_map variables; // of a command
-  caf::actor_addr root{};         // gets resource::forbidden_addresses and fencing::failed_conditions
+  caf::actor_addr root{};         // gets address::local_results and fencing::failed_conditions
 };
 
 struct own_session {
@@ -34,8 +35,10 @@ struct tracking_state {
   network_watch::surroundings around;
   bool around_changed = false;
   std::uint32_t level = 0;
-  std::multimap<address::condition_id, resource_name> required;
-  std::optional<std::set<resource_name>> forbidden;      // as last sent
+  std::vector<cluster::address_condition> of_pair; // of the addresses with `pair-failover`
+  instant started{};
+  bool catches_up = false, has_joined = false;
+  std::optional<address::local_results> told;            // as last sent
   std::optional<std::set<address::condition_id>> failed; // the same
   result_reporter reporter;
   std::string address;                                               // replaces {address}

@@ -91,6 +91,7 @@ std::vector<finding> validate(const config::cluster& c, const abilities& can) {
   validation::check_constraints(s);
   validation::check_order_circles(s);
   validation::check_colocation(s);
+  validation::check_pair_failover(s);
   validation::check_fencing(s);
   validation::check_alerts(s);
   return std::move(s.found);

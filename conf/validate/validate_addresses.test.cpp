@@ -139,4 +139,24 @@ TEST_CASE("an address conflicts with an IPaddr2 of the same IP, and not with ano
   CHECK(find_conflicts(accepted(address() + other("10.0.0.201") + address("", "ip = '10.0.0.9'", "b")), {}).empty());
 }
 
+TEST_CASE("pair-failover is refused where a stand-in would break a rule") {
+  const auto vip = address("pair-failover = true");
+  const auto second = [](const std::string& more) { return address(more, "ip = '10.0.0.201/24'", "vip2"); };
+  const std::string db = "[resource.db]\nagent = 'systemd:db'\nmonitor.interval = '5s'\n";
+  const std::string group = "[group.g]\nmembers = ['vip', 'vip2']\n", key = "resource.vip.pair-failover";
+  const auto is_refused = [&](const std::string& text) { return reported(text).find(key) != std::string::npos; };
+  CHECK(reported(vip + second("pair-failover = true") + group).empty());
+  CHECK(reported(vip + second("")).empty());
+  CHECK_FALSE(is_refused(vip + db + "[[colocation]]\nresource = 'vip'\nwith = 'db'\nscore = 10\n"));
+  CHECK(is_refused(vip + second("") + group));
+  CHECK(is_refused(vip + db + "[group.g]\nmembers = ['vip', 'db']\n"));
+  CHECK(is_refused(vip + db + "[[order]]\nfirst = 'vip'\nthen = 'db'\n"));
+  CHECK(is_refused(vip + db + "[[order]]\nfirst = 'db'\nthen = 'vip'\n"));
+  CHECK(is_refused(vip + db + "[[colocation]]\nresource = 'db'\nwith = 'vip'\n"));
+  CHECK(is_refused(vip + db + "[[colocation]]\nresource = 'db'\nwith = 'vip'\nscore = '-infinity'\n"));
+  CHECK(reported(vip + second("pair-failover = true\nignore-arp = true") + group) == "resource.vip2.ignore-arp");
+  CHECK(reported(address("ignore-arp = true")) == "resource.vip.ignore-arp");
+  CHECK(reported(db + "pair-failover = true\n").find("resource.db.pair-failover") != std::string::npos);
+}
+
 } // namespace troupe::conf::validate_addresses_test

@@ -65,6 +65,7 @@ void check_health_check(subject& s, const key_path& at, const config::resource& 
 // The keys `http`, `tcp` and `command` of a check, a track or a drill test.
 void check_test_target(subject& s, const key_path& at, const config::health_check& check);
 void check_addresses(subject& s);
+void check_pair_failover(subject& s); // after the constraints
 void check_groups(subject& s);
 void check_constraints(subject& s); // references, roles, duplicates
 void check_order_circles(subject& s);

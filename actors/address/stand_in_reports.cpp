@@ -1,0 +1,92 @@
+// What a node of a pair tells the log: the addresses that it serves outside the log, their downtime, and the addresses
+// that it sees its peer serving.
+#include "actors/address/stand_in.hpp"
+#include "actors/address/timing.hpp"
+
+#include <utility>
+
+namespace troupe::address {
+
+// `e.has` is still that of the last step.
+void stand_in::measure(entry& e, const service& has, instant now) {
+  // After a pause, the gate has closed one length after the last step at the latest.
+  if (e.has.is_active) e.served_at = std::min(now, e.served_at + view_.length);
+  if (has.is_active) {
+    // The log knows the gap before its own start. A restarted daemon that finds its peer knows of no gap.
+    const bool is_known = (e.is.here == logged::starting && has_log(now) && !e.missed_log) ||
+                          (e.gap.is_estimated() && !is_apart(now)) || !has.is_gated;
+    if (e.gap.lasts() && is_known) e.gap.clear();
+    e.gap.end(now);
+    e.served_at = now;
+    e.served_last = true;
+    e.missed_log = false;
+    return;
+  }
+  const bool is_claimed = peer_.claims(id_of(e.is.ip), now);
+  if (is_claimed || arp_of(e).peer_serves()) {
+    e.served_at = std::max(e.served_at, is_claimed ? peer_.heard_at() : arp_of(e).peer_answered_at());
+    e.served_last = e.missed_log = false;
+    return e.gap.clear();
+  }
+  if (e.is.forbidden == obstacle::stopped || e.is.here == logged::pinned || view_.peer.empty()) {
+    e.served_at = now;
+    return e.gap.clear();
+  }
+  e.gap.begin(e.served_at);
+  e.missed_log = e.missed_log || (e.served_last && is_late(now) && !has_log(now));
+}
+
+std::optional<addresses_served> stand_in::own_report(instant now) {
+  addresses_served out{self_};
+  for (auto& [name, e] : entries_) {
+    const bool serves = e.has.is_active && e.ordered == order_kind::serve && !e.conflict_since;
+    const bool is_news = e.is.here == logged::no || e.is.peer_holds || !e.gap.is_empty();
+    const bool reports_service = serves && is_news && e.is.may_adopt && e.is.here != logged::stopping;
+    if (!reports_service && !(e.missed_log && e.gap.lasts() && e.ordered != order_kind::serve)) continue;
+    out.addresses.push_back({name, e.gap.as_of(now), reports_service});
+    reported_gaps_[name] = std::exchange(e.gap, {});
+    e.served_at = now;
+    e.missed_log = false;
+  }
+  return out.addresses.empty() ? std::nullopt : std::optional(std::move(out));
+}
+
+// It takes fresh evidence to begin, and the end of all evidence to stop. A node that is about to stand in reports that
+// instead, with the time of the last evidence.
+bool stand_in::sees_peer_serving(const entry& e, instant now) const {
+  if (e.has.is_active || !e.is.peer_may_adopt || is_together(now)) return false;
+  if (e.is.is_observed)
+    return e.why_not == obstacle::peer_serves || e.why_not == obstacle::waiting || e.ordered == order_kind::serve;
+  const bool was_just_claimed = peer_.claims(id_of(e.is.ip), now) && now < peer_.heard_at() + view_.length / 4;
+  return (was_just_claimed && (is_late(now) || !view_.peer_is_online)) || arp_of(e).peer_answers() > 0;
+}
+
+std::optional<addresses_served> stand_in::peer_report(instant now) const {
+  if (view_.peer.empty() || !view_.is_voter) return std::nullopt;
+  addresses_served out{view_.peer};
+  bool is_news = false;
+  for (const auto& [name, e] : entries_) {
+    const bool serves = sees_peer_serving(e, now);
+    if (serves) out.addresses.push_back({name});
+    is_news = is_news || serves != e.is.is_observed;
+  }
+  return is_news ? std::optional(std::move(out)) : std::nullopt;
+}
+
+std::optional<addresses_served> stand_in::next_report(instant now) {
+  if (is_reporting_ || now < report_at_ || !has_log(now)) return std::nullopt;
+  auto report = own_report(now);
+  if (!report) report = peer_report(now);
+  is_reporting_ = report.has_value();
+  return report;
+}
+
+void stand_in::report_ended(bool accepted, instant now) {
+  is_reporting_ = false;
+  report_at_ = now + (accepted ? resend_interval(view_.length) : round_limit(view_.length));
+  for (const auto& [name, gap] : std::exchange(reported_gaps_, {}))
+    if (const auto found = entries_.find(name); !accepted && found != entries_.end() && found->second.gap.is_empty())
+      found->second.gap = gap;
+}
+
+} // namespace troupe::address

@@ -1,0 +1,154 @@
+#include "actors/cluster/plain_pair.hpp"
+
+#include "actors/cluster/state_codec.hpp"
+#include "actors/cluster/testing/address_steps.hpp"
+
+namespace troupe::cluster::plain_pair_test {
+
+using namespace test;
+using command::directive_kind;
+
+const node_name n1{"n1"}, n2{"n2"};
+const resource_name vip{"vip"}, other{"other"};
+
+// `vip` has the key. `db` and the address `other` do not.
+config::cluster with_key(std::size_t nodes = 2) {
+  auto second = address_resource();
+  second.name = other;
+  second.params = {{"ip", "10.0.0.201/24"}};
+  auto c = address_cluster({three_nodes().resources.front(), second});
+  c.resources.back().pair_failover = true;
+  c.nodes.resize(nodes);
+  c.tolerate = 2s;
+  return c;
+}
+
+struct pair_script : script {
+  explicit pair_script(const config::cluster& c = with_key()) {
+    std::vector<voter> voters;
+    for (const auto& n : c.nodes)
+      if (voters.empty() || c.nodes.size() > 2) voters.push_back({n.name, journal_id{voters.size() + 1}});
+    s = form({lineage_id{mark(1)}, stamp{1000s}, c, voters, known_level});
+    for (const auto& n : c.nodes) boot(n.name.text.c_str(), 1);
+  }
+  void boot(const char* name, unsigned number) {
+    REQUIRE(join(name, number) == refusal::none);
+    for (const auto* resource : {"db", "other", "vip"}) probe(name, resource);
+  }
+  refusal serves(const char* author, const node_name& holder, std::vector<address::served_address> addresses) {
+    const address::addresses_served what{holder, std::move(addresses)};
+    return say(command::address_report{node_name{author}, session(author), what}, author);
+  }
+  [[nodiscard]] std::vector<outages::record> outages() const {
+    std::vector<outages::record> all;
+    for (const auto& [key, each] : s.all<outage_key>()) all.push_back(each.value);
+    return all;
+  }
+};
+
+TEST_CASE("the log adopts a stand-in's address from an unfenced node, and frees nothing else") {
+  pair_script c;
+  for (const auto* resource : {"db", "other", "vip"}) c.run(resource, "n2");
+  c.lose("n2");
+  CHECK(c.serves("n1", n1, {{other}}) == refusal::stale_if);
+  CHECK(c.serves("n1", n1, {{resource_name{"db"}}}) == refusal::stale_if);
+  CHECK(c.serves("n2", n2, {{vip}}) == refusal::not_joined);
+  REQUIRE(c.serves("n1", n1, {{vip}}) == refusal::none);
+  CHECK(c.held("vip", "n1") != nullptr);
+  CHECK(c.held("vip", "n2") == nullptr);
+  CHECK(c.s.all<failure_key>().empty());
+  CHECK(c.start("db", "n1") == refusal::would_run_twice);
+  CHECK(c.start("other", "n1") == refusal::would_run_twice);
+  CHECK_FALSE(has_expired_lease(c.s, n2));
+  CHECK(decode_snapshot(encode_snapshot(c.s)).value().content() == c.s.content());
+}
+
+TEST_CASE("an address in maintenance is not adopted, nor one that another node of a larger cluster holds") {
+  pair_script two;
+  two.run("vip", "n2");
+  REQUIRE(two.operator_says(command::directive{directive_kind::maintenance, "n2"}) == refusal::none);
+  CHECK(two.serves("n1", n1, {{vip}}) == refusal::stale_if);
+
+  pair_script three(with_key(3));
+  three.run("vip", "n2");
+  CHECK(three.serves("n1", n1, {{vip}}) == refusal::stale_if);
+  CHECK(three.serves("n1", n2, {{vip}}) == refusal::not_its_own);
+}
+
+TEST_CASE("a report of a lasting gap makes no holder") {
+  pair_script c;
+  c.run("vip", "n1");
+  REQUIRE(c.serves("n2", n2, {{vip, {}, false}}) == refusal::none);
+  CHECK(c.held("vip", "n1") != nullptr);
+  CHECK(c.held("vip", "n2") == nullptr);
+}
+
+TEST_CASE("the stand-in's report dates the outage of a voter that was off for an hour") {
+  pair_script c;
+  c.run("vip", "n1");
+  c.clock += 2h;
+  c.boot("n1", 2);
+  REQUIRE(c.start("vip", "n1") == refusal::none);
+  REQUIRE(c.serves("n2", n2, {{vip, {1h, 2100ms, 1h - 2100ms}}}) == refusal::none);
+  CHECK(c.held("vip", "n1") == nullptr);
+  const auto all = c.outages();
+  REQUIRE(all.size() == 1);
+  CHECK(all[0].is_over());
+  CHECK(all[0].downtime == 2100ms);
+  CHECK(all[0].began == c.clock - 1h);
+  CHECK(all[0].doubt == outages::uncertainty::none);
+  CHECK(c.s.find(availability_key{vip})->value.unplanned.downtime == 2100ms);
+}
+
+TEST_CASE("a holder's own gap is recorded with its length") {
+  pair_script c;
+  c.run("vip", "n2");
+  c.clock += 2h;
+  REQUIRE(c.serves("n2", n2, {{vip, {10min, 5s, 10min - 5s}}}) == refusal::none);
+  REQUIRE(c.outages().size() == 1);
+  CHECK(c.outages()[0].downtime == 5s);
+  CHECK(c.outages()[0].began == c.clock - 10min);
+}
+
+TEST_CASE("an address that the voter sees on its lost peer has no outage until that ends") {
+  pair_script c;
+  c.run("vip", "n2");
+  c.clock += 1h;
+  REQUIRE(c.serves("n1", n2, {{vip}}) == refusal::none);
+  c.lose("n2");
+  CHECK(is_observed(c.s, {vip, 0, n2, c.node("n2").boot}));
+  CHECK(c.outages().empty());
+  c.clock += 1h;
+  REQUIRE(c.serves("n1", n2, {}) == refusal::none);
+  REQUIRE(c.outages().size() == 1);
+  CHECK_FALSE(c.outages()[0].is_over());
+  CHECK(c.outages()[0].began == c.clock - 2s);
+}
+
+TEST_CASE("a stop, a ban, maintenance and an operator's standby forbid a stand-in") {
+  pair_script c;
+  c.run("vip", "n1");
+  CHECK(prohibitions_on(c.s, n2).empty());
+  command::directive request;
+  prohibition expected{};
+  SUBCASE("stop") {
+    request = {.kind = directive_kind::target_role, .subject = "vip", .role = config::role::stopped};
+    expected = prohibition::stopped;
+  }
+  SUBCASE("ban") {
+    request = {.kind = directive_kind::ban, .subject = "vip", .to = n2};
+    expected = prohibition::banned;
+  }
+  SUBCASE("maintenance of the holder") {
+    request = {directive_kind::maintenance, "n1"};
+    expected = prohibition::maintenance;
+  }
+  SUBCASE("standby") {
+    request = {directive_kind::standby, "n2"};
+    expected = prohibition::standby;
+  }
+  REQUIRE(c.operator_says(request) == refusal::none);
+  CHECK(prohibitions_on(c.s, n2) == std::map<resource_name, prohibition>{{vip, expected}});
+}
+
+} // namespace troupe::cluster::plain_pair_test
