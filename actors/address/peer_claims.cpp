@@ -22,6 +22,7 @@ bool peer_claims::receive(const pair_claims& told, instant now) {
   heard_at_ = now;
   current_until_ = now + grant_time(length_);
   confirmed_ = told.heard.daemon == daemon_ ? std::optional(instant{told.heard.sent}) : std::nullopt;
+  was_in_contact_ = was_in_contact_ || is_in_contact(now);
   // Only the first message after a silence is answered at once, so two daemons never keep each other busy.
   if (follows_silence) send_soon();
   return has_stood_in;

@@ -29,7 +29,7 @@ public:
   // The peer has answered a recent message. A message that has waited through a pause of this daemon shows nothing.
   [[nodiscard]] bool is_in_contact(instant now) const { return confirmed_ && now < *confirmed_ + length_ / 2; }
   [[nodiscard]] bool has_log() const { return last_ && last_->has_log; }
-  [[nodiscard]] bool was_heard() const { return last_.has_value(); }
+  [[nodiscard]] bool was_in_contact() const { return was_in_contact_; }
   [[nodiscard]] instant heard_at() const { return heard_at_; }
 
 private:
@@ -38,7 +38,8 @@ private:
   std::optional<pair_claims> last_; // of the peer
   instant heard_at_{}, current_until_{};
   std::optional<instant> confirmed_; // when the newest message that the peer has heard was sent
-  pair_claims sent_;                 // without numbers
+  bool was_in_contact_ = false;
+  pair_claims sent_; // without numbers
   instant send_at_{};
 };
 

@@ -69,9 +69,12 @@ bool stand_in::has_log(instant now) const {
   return view_.has_log && (view_.is_voter || view_.peer.empty() || is_together(now));
 }
 
-// Nodes that boot together, and hear each other only by ARP, must not begin together.
+// Nodes that hear each other only by ARP must not begin together. A survivor goes first, then a new daemon on the first
+// node by name, and then one on the second.
 instant stand_in::begins_from() const {
-  return together_at_ + (view_.is_first || peer_.was_heard() ? 1 : 2) * grant_time(view_.length);
+  const auto apart_from = together_at_ + grant_time(view_.length);
+  if (peer_.was_in_contact()) return apart_from;
+  return apart_from + (view_.is_first ? 2 * fast_ask_interval(view_.length) : grant_time(view_.length));
 }
 
 void stand_in::receive(const pair_claims& told, instant now) {
@@ -197,7 +200,8 @@ duration stand_in::ask_interval(instant now) const {
   const bool is_urgent = std::ranges::any_of(entries_, [&](const auto& each) {
     const entry& e = each.second;
     const bool is_open = e.why_not == obstacle::waiting || arp_of(e).is_in_doubt();
-    return !e.has.is_active && asks_for(e) && (is_early || is_open);
+    const bool may_have_tied = now < e.began_at + round_limit(view_.length);
+    return asks_for(e) && (e.has.is_active ? may_have_tied : is_early || is_open);
   });
   return is_urgent ? fast_ask_interval(view_.length) : slow_ask_interval;
 }
@@ -240,7 +244,7 @@ pair_step stand_in::next(const service_of& services, instant now) {
   for (auto& [name, e] : entries_) {
     if (peer_.claims(id_of(e.is.ip), now)) claimed_sets_.insert(e.is.first);
     const auto has = services(e.is);
-    if (has.is_active && !e.has.is_active && has.is_gated && is_apart(now)) ++stand_ins_;
+    if (has.is_active && !e.has.is_active && has.is_gated && is_apart(now)) ++stand_ins_, e.began_at = now;
     measure(e, has, now);
     e.has = has;
     if (name == e.is.first && !has.is_active && e.is.here != logged::starting && rule_against(e, now) != obstacle::none)

@@ -65,7 +65,8 @@ private:
     order_kind ordered = order_kind::leave;
     obstacle why_not = obstacle::none;
     std::optional<instant> conflict_since{};
-    arp_watch arp{}; // only that of `is.first` is used
+    instant began_at{}; // as a stand-in
+    arp_watch arp{};    // only that of `is.first` is used
     gap_meter gap{};
     instant served_at{};      // the last sign that either node served it
     bool served_last = false; // this node did

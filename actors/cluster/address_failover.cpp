@@ -2,6 +2,7 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plain_pair.hpp"
 
 #include <algorithm>
 
@@ -63,6 +64,9 @@ bool fails_over_by_lease(const state& s) {
 bool is_lost_and_removable(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (!s.has(feature::addresses) || m == nullptr || !std::holds_alternative<lost>(m->here)) return false;
+  // A node of a plain pair can stand in without an action in the log.
+  if (is_plain_pair(s) && std::ranges::any_of(s.config().value.resources, &config::resource::pair_failover))
+    return false;
   if (s.config().value.fencing == config::fencing_policy::devices || is_guest(s, node)) return false;
   return !is_braked(s, *m) && !is_unclean_if_lost(s, node) && config::needs_only_leases(s.model());
 }

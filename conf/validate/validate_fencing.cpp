@@ -75,8 +75,10 @@ static void check_address_pair(subject& s) {
   const auto voters = config::electors(s.c);
   if (s.c.nodes.size() < 2 || voters.size() > 2) return;
   if (voters.size() == 2 && std::ranges::all_of(voters, is_fenced)) return;
+  const auto lacks_key = [](const config::resource& r) { return config::is_address(r) && !r.pair_failover; };
+  if (s.c.nodes.size() == 2 && std::ranges::none_of(s.c.resources, lacks_key)) return;
   s.warning({"fence"}, "with fewer than three voters, an address does not fail over when its node crashes",
-            "two nodes need a witness, or a fence device for each node");
+            "two nodes need a witness, a fence device for each node, or `pair-failover = true` for the address");
 }
 
 static void check_policy(subject& s, bool needs_fencing) {

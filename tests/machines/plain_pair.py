@@ -17,6 +17,7 @@ REQUIRED = ('track = { command = ["/usr/bin/test", "!", "-e", "/run/unhealthy"],
 
 
 def addresses(keys):
+    keys += "stickiness = 1000\n"
     return (f'[resource.vip]\nagent = "troupe:address"\nparams = {{ ip = "{IPV4}/24" }}\n{keys}'
             f'[resource.vip6]\nagent = "troupe:address"\nparams = {{ ip = "{IPV6}/64", interface = "eth0" }}\n{keys}'
             f'{REQUIRED}[group.front]\nmembers = ["vip", "vip6"]\n')
@@ -25,7 +26,7 @@ def addresses(keys):
 class Pair:
     def __init__(self, c, wire, keys):
         self.c, self.wire = c, wire
-        c.form(c.config(addresses(keys), fencing="", tolerate=f"{TOLERATE}s", stickiness=1000))
+        c.form(c.config(addresses(keys), fencing="", tolerate=f"{TOLERATE}s"))
         self.voter = c[c.settled()]
         self.other = next(node for node in c if node is not self.voter)
         wire.expect(*c.nodes)
@@ -42,9 +43,9 @@ class Pair:
         """Both nodes are online, and the log has only this holder, without a failure."""
         self.c.settled()
         self.c.wait(f"the log has {holder.name} as the holder", lambda: all(
-            sorted((held["resource"], held["node"]) for held in node.says()["holders"]) ==
+            sorted((held["resource"], held["node"]) for held in node.says()["cluster"]["holders"]) ==
             [("vip", holder.name), ("vip6", holder.name)] for node in self.c))
-        assert self.voter.says()["failures"] == []
+        assert self.voter.says()["cluster"]["failures"] == []
 
     def outages(self):
         return [each for each in self.voter.order("history", "--outages", "--json").json if not each["planned"]]

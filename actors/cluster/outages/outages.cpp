@@ -37,6 +37,7 @@ public:
     const auto [resources, wishes_changed] = scope_of(t_, c_);
     follow_fencing(s_, c_, book_);
     if (const auto* lost = std::get_if<command::node_lost>(&c_.what)) explain_expiry(lost->node);
+    for (const auto& [resource, holders] : resources) enter_reported_gap(resource);
     std::vector<const decltype(scope::resources)::value_type*> in_order;
     for (const auto& each : resources) in_order.push_back(&each);
     // The outages in progress first, because the command may give them a new cause.
@@ -61,13 +62,14 @@ private:
     const bool was_primary = std::exchange(a.as_primary, needs_primary(s_, resource));
     if (a.as_primary && !was_primary && a.is == service_state::serving) a.is = service_state::unwanted;
     auto node = serving_node(s_, a);
-    if (node && a.is == service_state::down && was_primary == a.as_primary && !is_word_of(*node)) node.reset();
+    if (node && a.is == service_state::down && was_primary == a.as_primary && !is_word_of(*node) &&
+        !gaps_.has(resource))
+      node.reset();
     if (a.outage != 0) begin_earlier(a);
     if (node && a.is == service_state::serving) {
       const auto past =
           node == a.node ? onsets_.past_interruption(resource, a.node) : onsets_.before_replacement(resource, a.node);
       if (past && past->age > noticeable) enter_outage(a, *past);
-      if (const auto missed = gaps_.missed_onset(a)) enter_outage(a, *missed);
     }
     if (a.is == service_state::down) gaps_.correct_begin(a, book_);
     const bool was_down = a.is == service_state::down;
@@ -83,10 +85,20 @@ private:
     if (stored != nullptr || a.is != service_state::unwanted) t_.put(availability_key{resource}, std::move(a));
   }
 
+  // All begin before the first one ends, so that the addresses of one report share an outage.
+  void enter_reported_gap(const resource_name& resource) {
+    const auto* stored = gaps_.has(resource) ? s_.find(availability_key{resource}) : nullptr;
+    if (stored == nullptr || stored->value.is != service_state::serving) return;
+    auto a = stored->value;
+    const auto missed = gaps_.missed_onset(a);
+    if (!missed) return;
+    enter_outage(a, *missed);
+    t_.put(availability_key{resource}, std::move(a));
+  }
+
   // Only a node can end an outage. The end of maintenance resets a failed instance, before its next monitor.
   [[nodiscard]] bool is_word_of(const node_name& node) const {
     const auto* report = std::get_if<command::report>(&c_.what);
-    if (gaps_.names_holder(node)) return true;
     return report != nullptr ? report->node == node : std::holds_alternative<command::suspected>(c_.what);
   }
 

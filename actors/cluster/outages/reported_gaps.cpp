@@ -36,7 +36,8 @@ std::optional<onset> reported_gaps::missed_onset(const outages::availability& be
   const auto* gap = find(before.resource);
   if (gap == nullptr || gap->downtime <= outages::span{}) return std::nullopt;
   outages::cause why{before.node == told_->holder ? cause_kind::no_quorum : cause_kind::lease_expired, before.node};
-  if (is_unfit(s_, before.resource, before.node)) why = {cause_kind::address_unfit, before.node, before.resource};
+  for (const auto& each : told_->addresses)
+    if (is_unfit(s_, each.resource, before.node)) why = {cause_kind::address_unfit, before.node, each.resource};
   return onset{why, gaps_detail::age_of(*gap),
                gap->is_estimated ? outages::uncertainty::estimated_begin : outages::uncertainty::none};
 }

@@ -11,7 +11,7 @@ class reported_gaps {
 public:
   reported_gaps(const state& s, const command::command& c);
 
-  [[nodiscard]] bool names_holder(const node_name& node) const { return told_ != nullptr && told_->holder == node; }
+  [[nodiscard]] bool has(const resource_name& resource) const { return find(resource) != nullptr; }
   // For an address that counted as serving until this command.
   [[nodiscard]] std::optional<onset> missed_onset(const outages::availability& before) const;
   // Corrects the begin of the outage of an address that is down.

@@ -120,6 +120,9 @@ void follow_node(transaction& t, const node_name& node, std::set<resource_name> 
   std::erase_if(lease.observed, [&](const resource_name& r) {
     return !std::ranges::binary_search(lease.addresses, r, {}, &address::held_address::resource);
   });
+  // The scheduler has assigned them elsewhere while the node was lost, but they have never left it.
+  if (lease.revoked && !is_written_off(*m))
+    for (const auto& resource : lease.observed) t.put(assignment_key{resource}, {{command::placement{node}}});
   lease.revoked = is_written_off(*m);
   if (lease.addresses.empty() && !lease.expired) return t.erase(address_lease_key{node});
   t.put(address_lease_key{node}, std::move(lease));

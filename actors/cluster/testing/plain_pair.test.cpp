@@ -1,5 +1,6 @@
 #include "actors/cluster/plain_pair.hpp"
 
+#include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/address_steps.hpp"
 
@@ -88,6 +89,7 @@ TEST_CASE("the stand-in's report dates the outage of a voter that was off for an
   c.run("vip", "n1");
   c.clock += 2h;
   c.boot("n1", 2);
+  confirm_lease(c, "n1");
   REQUIRE(c.start("vip", "n1") == refusal::none);
   REQUIRE(c.serves("n2", n2, {{vip, {1h, 2100ms, 1h - 2100ms}}}) == refusal::none);
   CHECK(c.held("vip", "n1") == nullptr);
@@ -125,6 +127,27 @@ TEST_CASE("an address that the voter sees on its lost peer has no outage until t
   CHECK(c.outages()[0].began == c.clock - 2s);
 }
 
+TEST_CASE("an observed address stays assigned to its node when that rejoins") {
+  pair_script c;
+  c.run("vip", "n2");
+  REQUIRE(c.serves("n1", n2, {{vip}}) == refusal::none);
+  c.lose("n2");
+  REQUIRE(c.say(command::assigned{{{vip, {command::placement{n1}}}}}) == refusal::none);
+  REQUIRE(c.join("n2") == refusal::none);
+  CHECK(c.s.find(assignment_key{vip})->value.places == std::vector{command::placement{n2}});
+}
+
+TEST_CASE("a lost node that holds nothing in the log is not removable if it may stand in") {
+  for (const bool has_key : {false, true}) {
+    auto only_vip = with_key();
+    only_vip.resources = {only_vip.resources.back()};
+    only_vip.resources[0].pair_failover = has_key;
+    pair_script c(only_vip);
+    c.lose("n2");
+    CHECK(is_lost_and_removable(c.s, n2) != has_key);
+  }
+}
+
 TEST_CASE("a stop, a ban, maintenance and an operator's standby forbid a stand-in") {
   pair_script c;
   c.run("vip", "n1");
@@ -136,7 +159,7 @@ TEST_CASE("a stop, a ban, maintenance and an operator's standby forbid a stand-i
     expected = prohibition::stopped;
   }
   SUBCASE("ban") {
-    request = {.kind = directive_kind::ban, .subject = "vip", .to = n2};
+    request = {.kind = directive_kind::ban, .subject = "vip", .node = n2};
     expected = prohibition::banned;
   }
   SUBCASE("maintenance of the holder") {
