@@ -26,12 +26,13 @@ def test_each_node_gets_its_own_includes(folder):
         (folder / node / "keepalived.conf").write_text(INSTANCE % "include /etc/keepalived/{d,e}/*.conf\nuse_vmac")
     done = run(folder, "n1/keepalived.conf", "other=n2/keepalived.conf", "-o", "out.toml")
     assert (done.returncode, done.stdout) == (0, "")
-    assert "2 items may behave differently" in done.stderr and "`troupe apply --add out.toml`" in done.stderr
+    assert "1 item may behave differently" in done.stderr and "`troupe apply --add out.toml`" in done.stderr
     text = (folder / "out.toml").read_text()
     assert "# differs: use_vmac: n1/keepalived.conf:6, n2/keepalived.conf:6: " in text
-    assert "# differs: two nodes: " in text
+    assert "# note: two nodes: " in text
     result = tomllib.loads(text)
     assert set(result) == {"resource", "location"}
+    assert result["resource"]["vip"]["pair-failover"] is True
     assert [(each["node"], each["score"]) for each in result["location"][:2]] == [("n1", 70), ("other", 90)]
 
 

@@ -2,6 +2,8 @@
 
 #include "conf/cluster/defaults.hpp"
 #include "messages/types/utf8.hpp"
+#include "tools/keepalived/hooks.hpp"
+#include "tools/keepalived/pairs.hpp"
 #include "tools/keepalived/preferences.hpp"
 #include "tools/keepalived/script_effects.hpp"
 #include "tools/keepalived/tracks.hpp"
@@ -103,8 +105,14 @@ const sync_group* agreed_group(const service& s, notes& found) {
   return group_of(*s.candidates.front().of, s.candidates.front().first());
 }
 
-// The scores of a group's members add up. Only the first member has the tracks and the stickiness, so they count once.
-void add_service(const service& s, names& known, config::cluster& out, notes& found) {
+struct site {
+  std::size_t files = 0;
+  bool is_pair = false;
+};
+
+// The scores of a group's members add up. Only the first member has the tracks, the stickiness and the hooks, so they
+// count once.
+void add_service(const service& s, const site& whole, names& known, config::cluster& out, notes& found) {
   const auto addresses = addresses_of(s, found);
   const auto& first = s.candidates.front().first();
   if (out.resources.size() + addresses.size() > config::max_virtual_ips)
@@ -114,10 +122,14 @@ void add_service(const service& s, names& known, config::cluster& out, notes& fo
   const bool grouped = addresses.size() > 1;
   const auto name = known.take(grouped && synced != nullptr ? synced->name : first.name);
   config::group group{config::group_name{name}, {}, {}};
+  const bool ignore_arp = ignores_arp(s, whole.is_pair, found);
   for (const auto& shared : addresses) {
     auto r = resource_of(grouped ? known.take(shared.name) : name, agreed_value(shared, s, found), out);
     r.stickiness = score{0};
+    r.pair_failover = whole.is_pair;
+    r.ignore_arp = ignore_arp;
     if (group.members.empty()) {
+      r.hooks = hooks_of(s, whole.files, found);
       r.tracks = tracks_of(s, found);
       r.stickiness = stickiness_of(s, std::ranges::any_of(r.tracks, [](auto& t) { return t.weight != 0; }), found);
     }
@@ -126,6 +138,22 @@ void add_service(const service& s, names& known, config::cluster& out, notes& fo
   }
   if (grouped) out.groups.push_back(std::move(group));
   for (auto& l : locations_of(s, name, found)) out.locations.push_back(std::move(l));
+}
+
+// It is an error if the node has no address at all.
+void report_missing_addresses(const node_file& file, const settings& node, notes& found) {
+  if (node.instances.empty() && node.without_address.empty())
+    found.add(note_kind::error, {file.path, 0}, "",
+              "no vrrp_instance with an address. Give the node's keepalived.conf, with the files that it includes");
+  const auto kind = node.instances.empty() ? note_kind::error : note_kind::differs;
+  const bool groups_notify = std::ranges::any_of(node.groups, [](const auto& g) { return !g.notifies.empty(); });
+  for (const auto& each : node.without_address)
+    found.add(kind, each.at, "vrrp_instance",
+              each.notifies.empty() && !groups_notify
+                  ? "not converted: it has no address. Add one to virtual_ipaddress"
+                  : "not converted: it has notify scripts but no address, and a hook needs an address. If the scripts "
+                    "move an IP address, as in a cloud, add it to virtual_ipaddress. To run a service on one node, "
+                    "promote a database or mount a disk, use a resource with fencing");
 }
 
 } // namespace converting
@@ -144,17 +172,12 @@ conversion convert(const std::vector<node_file>& nodes, const file_access& files
     if (out.found.failed()) return out;
     all.push_back(read_settings(n.node, parse(lines, out.found), out.found));
     if (out.found.failed()) return out;
-    if (all.back().instances.empty())
-      out.found.add(
-          note_kind::error, {n.path, 0}, "",
-          "no vrrp_instance with an address. Give the node's keepalived.conf, with the files that it includes");
-    report_unused_scripts(all.back(), out.found);
+    converting::report_missing_addresses(n, all.back(), out.found);
+    report_untracked(all.back(), out.found);
     report_script_effects(n, all.back(), files, out.found);
-    if (nodes.size() == 2)
-      out.found.add(note_kind::differs, {n.path, 0}, "two nodes",
-                    "an address survives the crash of its node only with a witness or fence devices. Add a witness");
   }
-  for (const auto& s : find_services(all)) converting::add_service(s, known, out.additions, out.found);
+  const converting::site whole{nodes.size(), is_pair(nodes, all, out.found)};
+  for (const auto& s : find_services(all)) converting::add_service(s, whole, known, out.additions, out.found);
   std::ranges::sort(out.additions.resources, {}, &config::resource::name);
   std::ranges::sort(out.additions.groups, {}, &config::group::name);
   return out;

@@ -60,9 +60,7 @@ config::track track_of(const std::string& script, const std::string& use = "s") 
 }
 
 texts differences(const conversion& c) {
-  auto all = reported(c.found, note_kind::differs);
-  CHECK(std::erase_if(all, [](const std::string& text) { return text.ends_with(" two nodes"); }) == 2);
-  return all;
+  return reported(c.found, note_kind::differs);
 }
 
 texts scores(const conversion& c) {
@@ -209,6 +207,177 @@ TEST_CASE("a script that stops Keepalived is a difference, and one that cannot b
   CHECK(notes_for("/usr/bin/test -e /run/ok", "", note_kind::remark) == 0);
 }
 
+conversion of_nodes(const texts& contents) {
+  std::vector<node_file> nodes;
+  file_map files;
+  for (const auto& text : contents) {
+    const auto name = "n" + std::to_string(nodes.size() + 1);
+    nodes.push_back({name, name, name});
+    files[name] = text;
+  }
+  return convert(nodes, in_memory(files));
+}
+
+bool has(const conversion& c, note_kind kind, const std::string& where) {
+  return std::ranges::count(reported(c.found, kind), where) > 0;
+}
+
+// "PAIR-FAILOVER IGNORE-ARP" of each address.
+texts pair_keys(const conversion& c) {
+  texts out;
+  for (const auto& r : c.additions.resources)
+    out.push_back(std::string(r.pair_failover ? "pair" : "-") + (r.ignore_arp ? " ignore" : " -"));
+  return out;
+}
+
+std::string unicast(const std::string& peers, const std::string& source = "") {
+  return vrrp("unicast_peer {\n" + peers + "\n}\n" + (source.empty() ? "" : "unicast_src_ip " + source));
+}
+
+TEST_CASE("two files are a pair, and three are not") {
+  const auto pair = of(vrrp(""));
+  CHECK(pair_keys(pair) == texts{"pair -"});
+  CHECK(differences(pair).empty());
+  CHECK(reported(pair.found, note_kind::remark) == texts{"a two nodes", "b two nodes"});
+  const auto three = of_nodes({unicast("B\nC"), unicast("A\nC"), unicast("A\nB")});
+  CHECK(pair_keys(three) == texts{"- -"});
+  CHECK(differences(three).empty());
+  CHECK(has(three, note_kind::not_needed, "n1:2 unicast_peer"));
+}
+
+TEST_CASE("unicast sets ignore-arp for all addresses of its group, and for no others") {
+  const auto rest = vrrp("", "w", 2) + vrrp("", "x", 3) + "vrrp_sync_group g { group { w vip } }";
+  const auto c = of(unicast("B") + rest, vrrp("") + rest);
+  CHECK(pair_keys(c) == texts{"pair ignore", "pair ignore", "pair -"});
+  CHECK(has(c, note_kind::remark, "a:2 unicast_peer"));
+  CHECK(pair_keys(of(unicast(""))) == texts{"pair -"});
+}
+
+TEST_CASE("unicast peers show that a file is missing") {
+  CHECK(pair_keys(of(unicast("A\nB"))) == texts{"pair ignore"});                      // both list both
+  CHECK(pair_keys(of(unicast("B", "a"), unicast("A", "b"))) == texts{"pair ignore"}); // NAT
+  const auto c = of(unicast("B\nC"), unicast("A\nC"));
+  CHECK(pair_keys(c) == texts{"- -"});
+  CHECK(differences(c) == texts{"b:2 unicast_peer"});
+}
+
+TEST_CASE("one file is a pair only if it names one peer") {
+  for (const auto& text : {unicast("B"), unicast("A\nB", "A")}) {
+    CHECK(pair_keys(of_nodes({text})) == texts{"pair ignore"});
+    CHECK(has(of_nodes({text}), note_kind::differs, "n1 one file"));
+  }
+  for (const auto& text : {vrrp(""), unicast("A\nB")}) {
+    CHECK(pair_keys(of_nodes({text})) == texts{"- -"});
+    CHECK(has(of_nodes({text}), note_kind::differs, "n1 one file"));
+  }
+  CHECK(has(of_nodes({unicast("B\nC", "A")}), note_kind::differs, "n1:2 unicast_peer"));
+}
+
+using state = config::hook_state;
+
+config::hook hook_for(const std::string& lines, const std::string& globals = "") {
+  const auto hooks = named(of(vrrp(lines) + "global_defs {\n" + globals + "\n}"), "vip").hooks;
+  REQUIRE(hooks.size() == 1);
+  return hooks.front();
+}
+
+// The expectations about Keepalived in these cases are what version 2.2.7 does.
+TEST_CASE("each notify script becomes a hook with the same arguments and user") {
+  CHECK(hook_for("notify_master /bin/x") == config::hook{{state::active}, {"/bin/x"}});
+  CHECK(hook_for(R"(notify_backup "/bin/x 'a b' \"c d\" > $HOME")") ==
+        config::hook{{state::backup}, {"/bin/x", "a b", "c d", ">", "$HOME"}});
+  CHECK(hook_for(R"(notify_fault "logger x")") == config::hook{{state::fault}, {"/usr/bin/env", "logger", "x"}});
+  CHECK(hook_for("notify_stop /bin/x\nnotify_stop /bin/y") == config::hook{{state::stopped}, {"/bin/x"}});
+
+  CHECK(hook_for("notify_master /bin/x", "script_user u").user == "u");
+  CHECK(hook_for("notify_master /bin/x v", "script_user u g").user == "v");
+  CHECK(hook_for("notify_master /bin/x root root", "script_user u") == config::hook{{state::active}, {"/bin/x"}});
+  CHECK(hook_for("notify_master /bin/x u g") ==
+        config::hook{{state::active}, {"/sbin/runuser", "-u", "u", "-g", "g", "--", "/bin/x"}});
+
+  CHECK(differences(of(vrrp("notify_master /bin/x"))).empty());
+  CHECK(differences(of(vrrp("notify ./x"), vrrp("notify /bin/x u g more"))) == texts{"b:2 notify", "a:2 notify"});
+  CHECK(reported(of(vrrp("notify\nnotify_stop \"/bin/x")).found, note_kind::error) ==
+        texts{"a:2 notify", "a:3 notify_stop"});
+}
+
+TEST_CASE("notify becomes four hooks on the first member, after the scripts of the states") {
+  const auto c = of(vrrp("notify \"/bin/x own\"") + vrrp("notify_master /bin/m", "w", 2) +
+                    "vrrp_sync_group g {\ngroup { vip w }\nnotify /bin/y\nnotify_master /bin/m\n}");
+  CHECK(named(c, "w").hooks.empty());
+  CHECK(named(c, "vip").hooks ==
+        std::vector<config::hook>{{{state::active}, {"/bin/m"}},
+                                  {{state::active}, {"/bin/x", "own", "INSTANCE", "vip", "MASTER", "0"}},
+                                  {{state::backup}, {"/bin/x", "own", "INSTANCE", "vip", "BACKUP", "0"}},
+                                  {{state::fault}, {"/bin/x", "own", "INSTANCE", "vip", "FAULT", "0"}},
+                                  {{state::stopped}, {"/bin/x", "own", "INSTANCE", "vip", "STOP", "0"}},
+                                  {{state::active}, {"/bin/y", "GROUP", "g", "MASTER", "0"}},
+                                  {{state::backup}, {"/bin/y", "GROUP", "g", "BACKUP", "0"}},
+                                  {{state::fault}, {"/bin/y", "GROUP", "g", "FAULT", "0"}},
+                                  {{state::stopped}, {"/bin/y", "GROUP", "g", "STOP", "0"}}});
+  CHECK(differences(c).empty());
+}
+
+TEST_CASE("a hook runs only on the nodes that had its script") {
+  const auto hooks =
+      named(of(vrrp("notify /bin/x\nnotify_master /bin/a"), vrrp("notify /bin/x\nnotify_master /bin/b")), "vip").hooks;
+  REQUIRE(hooks.size() == 6);
+  CHECK(hooks[0].nodes == std::vector{node_name{"n1"}});
+  CHECK(hooks[1].nodes == std::vector{node_name{"n2"}});
+  CHECK(hooks[2].nodes.empty());
+  const auto lone = of(vrrp("") + vrrp("notify_backup /bin/x", "w", 2), vrrp(""));
+  CHECK(named(lone, "w").hooks.at(0).nodes == std::vector{node_name{"n1"}});
+}
+
+TEST_CASE("too many hooks, FIFOs and a notify script that stops Keepalived are differences") {
+  texts files;
+  for (const auto* program : {"a", "b", "c", "d", "e"}) files.push_back(vrrp(std::string("notify /bin/") + program));
+  const auto many = of_nodes(files);
+  CHECK(named(many, "vip").hooks.size() == config::max_hooks);
+  CHECK(differences(many) == texts{"n5:2 notify"});
+  CHECK(differences(of("global_defs { vrrp_notify_fifo /run/f }\n" + vrrp(""), vrrp(""))) ==
+        texts{"a:1 vrrp_notify_fifo"});
+
+  const auto differs = [](const std::string& text) {
+    const file_map both{{"n1/a", vrrp("notify_fault /etc/keepalived/x")}, {"n1/x", text}};
+    return has(convert({{"n1", "n1/a", "n1"}}, in_memory(both)), note_kind::differs, "n1/a:2 notify_fault");
+  };
+  CHECK(differs("systemctl restart keepalived"));
+  CHECK(differs("echo failed; pkill keepalived"));
+  CHECK_FALSE(differs("logger keepalived is backup\nsystemctl stop nginx"));
+}
+
+TEST_CASE("an instance with scripts and no address is explained") {
+  const std::string bare = "vrrp_instance bare {\nnotify_master /bin/x\n}\n";
+  const auto errors = error_lines(of_nodes({bare}));
+  REQUIRE(errors.size() == 1);
+  CHECK(errors[0].starts_with("n1:1: vrrp_instance: not converted: it has notify scripts but no address"));
+  CHECK(differences(of(bare + vrrp(""), vrrp(""))) == texts{"a:1 vrrp_instance"});
+}
+
+TEST_CASE("a process that is tracked by name becomes a command") {
+  const auto with = [](const std::string& lines, const std::string& use = "p") {
+    return of("vrrp_track_process p {\n" + lines + "\n}\n" + vrrp("track_process { " + use + " }"));
+  };
+  const auto plain = with("process php-fpm8.2\nquorum 1");
+  const auto& track = named(plain, "vip").tracks.at(0);
+  CHECK(track.command == texts{"/usr/bin/pgrep", "-x", "--", R"(php-fpm8\.2)"});
+  CHECK((track.required && track.fall == 1 && track.rise == 1 && track.interval == 1s));
+  CHECK(differences(plain).empty());
+  CHECK(named(with("process x\nweight 254"), "vip").tracks.at(0).weight == 2540);
+  const auto reversed = named(with("process x\nweight 2", "p weight 5 reverse"), "vip").tracks.at(0);
+  CHECK(reversed.command == texts{"/bin/sh", "-c", R"(! "$@")", "sh", "/usr/bin/pgrep", "-x", "--", "x"});
+  CHECK(reversed.weight == -50);
+
+  CHECK(differences(with("process x\ndelay 3")) == texts{"a:3 delay", "b:3 delay"});
+  CHECK(has(with("process x", "other"), note_kind::not_needed, "a:1 vrrp_track_process"));
+  for (const auto* lines : {"process x -f", "process x\nquorum 2", "process x\nfull_command", "process /bin/x",
+                            "process sixteen-letters-", ""}) {
+    CHECK(named(with(lines), "vip").tracks.empty());
+    CHECK(differences(with(lines)) == texts{"a:1 vrrp_track_process", "b:1 vrrp_track_process"});
+  }
+}
+
 TEST_CASE("advert_int is related to tolerate") {
   CHECK(differences(of(vrrp("advert_int 1"))).empty());
   CHECK(differences(of(vrrp("advert_int 0.1"))) == texts{"a:2 advert_int", "b:2 advert_int"});
@@ -216,11 +385,11 @@ TEST_CASE("advert_int is related to tolerate") {
 }
 
 TEST_CASE("nothing is dropped silently") {
-  const auto c = of(vrrp("notify_master /bin/x\nuse_vmac\nnew_keyword 1\npriority 5 nopreempt\ngarp_master_delay 1\n"
+  const auto c = of(vrrp("notify_deleted /bin/x\nuse_vmac\nnew_keyword 1\npriority 5 nopreempt\ngarp_master_delay 1\n"
                          "virtual_ipaddress { 10.0.0.8 label eth0:1 scope global }\ntrack_script { later }") +
                         "virtual_server 10.0.0.1 80 {\nlb_algo rr\n}\nvrrp_script later { script /bin/x }\n",
                     vrrp("virtual_ipaddress { 10.0.0.8 }"));
-  CHECK(differences(c) == texts{"a:2 notify_master", "a:3 use_vmac", "a:4 new_keyword", "a:5 priority", "a:7 label",
+  CHECK(differences(c) == texts{"a:2 notify_deleted", "a:3 use_vmac", "a:4 new_keyword", "a:5 priority", "a:7 label",
                                 "a:8 track_script", "a:13 virtual_server"});
   CHECK(reported(c.found, note_kind::not_needed) == texts{"a:6 garp_master_delay", "a:16 vrrp_script"});
 }

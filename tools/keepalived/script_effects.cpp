@@ -15,13 +15,23 @@ namespace script_effects {
 
 constexpr std::string_view configuration_directory = "/etc/keepalived/";
 
+// Notify scripts often log a line such as "keepalived: stop".
+bool is_comment_or_message(std::string_view line) {
+  constexpr std::array printers{"echo ", "logger ", "printf "};
+  constexpr std::array further_commands{";", "&&", "||", "$(pid", "kill"};
+  return line.starts_with('#') ||
+         (std::ranges::any_of(printers, [&](const char* each) { return line.starts_with(each); }) &&
+          std::ranges::none_of(further_commands,
+                               [&](const char* each) { return line.find(each) != std::string_view::npos; }));
+}
+
 // It errs towards yes: the name of the daemon and the command that ends it may be on different lines.
 bool may_stop_keepalived(const std::string& text) {
   constexpr std::array verbs{"stop", "kill", "restart", "reload", "disable"};
   bool names_it = false, ends_something = false;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
-    if (trimmed(line, blanks).starts_with('#')) continue;
+    if (is_comment_or_message(trimmed(line, blanks))) continue;
     for (std::size_t at = 0; (at = line.find("keepalived", at)) != std::string::npos; ++at) {
       const auto rest = std::string_view(line).substr(at + std::string_view("keepalived").size());
       const bool is_file = rest.starts_with('/') || rest.starts_with(".log") || rest.starts_with('_');
@@ -47,10 +57,11 @@ std::optional<std::string> copy_of(const std::string& path, const node_file& mai
   return text ? std::optional(std::move(*text)) : std::nullopt;
 }
 
-void examine(const script& s, const node_file& main, const file_access& files, notes& found) {
-  const auto report = [&](note_kind kind, const char* text) { found.add(kind, s.at, "vrrp_script", text); };
-  bool stops = may_stop_keepalived(s.command), is_unread = false, is_program = true;
-  for (const auto& word : split(s.command, braces::are_text).tokens) {
+enum class verdict : std::uint8_t { harmless, unread, stops_keepalived };
+
+verdict examine(const std::string& command, const node_file& main, const file_access& files) {
+  bool stops = may_stop_keepalived(command), is_unread = false, is_program = true;
+  for (const auto& word : split(command, braces::are_text).tokens) {
     const bool names_file = word.text.starts_with('/') && !is_system_program(word.text);
     const auto text = names_file && is_program ? copy_of(word.text, main, files) : std::nullopt;
     stops = stops || (text && may_stop_keepalived(*text));
@@ -60,20 +71,43 @@ void examine(const script& s, const node_file& main, const file_access& files, n
                  (word.text.ends_with("sh") || word.text.starts_with('-') || word.text.ends_with("env") ||
                   word.text.ends_with("sudo") || word.text.find("python") != std::string::npos);
   }
-  if (stops)
+  if (stops) return verdict::stops_keepalived;
+  return is_unread ? verdict::unread : verdict::harmless;
+}
+
+void report_tracked(const script& s, verdict is, notes& found) {
+  const auto report = [&](note_kind kind, const char* text) { found.add(kind, s.at, "vrrp_script", text); };
+  if (is == verdict::stops_keepalived)
     report(note_kind::differs,
            "it seems to stop Keepalived, which moves no address in Troupe. Make it exit with 1 instead");
-  else if (is_unread)
+  else if (is == verdict::unread)
     report(note_kind::remark,
            "the script is not in the node's directory, and was not examined. It must report a failure "
            "by its exit code, and not by stopping Keepalived");
 }
 
+void report_notify(const notify_script& s, verdict is, notes& found) {
+  if (is == verdict::stops_keepalived)
+    found.add(note_kind::differs, s.at, s.keyword,
+              "it seems to stop or restart Keepalived, which moves no address in Troupe. Remove that command, and "
+              "let a `track` fail instead");
+  else if (is == verdict::unread)
+    found.add(note_kind::remark, s.at, "notify scripts",
+              "the script is not in the node's directory, and was not examined. It must not stop or restart "
+              "Keepalived");
+}
+
 } // namespace script_effects
 
 void report_script_effects(const node_file& main, const settings& node, const file_access& files, notes& found) {
+  using namespace script_effects;
   for (const auto& s : node.scripts)
-    if (is_tracked(node, s)) script_effects::examine(s, main, files, found);
+    if (is_tracked(node, track_kind::script, s.name)) report_tracked(s, examine(s.command, main, files), found);
+  const auto report_notifies = [&](const auto& owner) {
+    for (const auto& s : owner.notifies) report_notify(s, examine(s.command, main, files), found);
+  };
+  std::ranges::for_each(node.instances, report_notifies);
+  std::ranges::for_each(node.groups, report_notifies);
 }
 
 } // namespace troupe::keepalived

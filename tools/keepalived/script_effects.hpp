@@ -1,4 +1,4 @@
-// Finds scripts that cause a failover by stopping Keepalived, instead of by their exit code.
+// Finds scripts that cause a failover by stopping Keepalived.
 #pragma once
 
 #include "tools/keepalived/input.hpp"
@@ -6,7 +6,7 @@
 
 namespace troupe::keepalived {
 
-// Reads the copies of the tracked scripts, which lie in the directory of the node's file.
+// Reads the copies of the tracked scripts and notify scripts, which lie in the directory of the node's file.
 void report_script_effects(const node_file& main, const settings& node, const file_access& files, notes& found);
 
 } // namespace troupe::keepalived

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 namespace troupe::keepalived {
 
@@ -49,16 +50,84 @@ bool flag(const statement& s, const char* keyword, notes& found) {
 
 // Returns whether `s` is a block of tracks.
 bool read_tracks(const statement& s, const settings& known, std::vector<tracked>& tracks, notes& found) {
-  const bool is_script = s.keyword == "track_script";
-  if (!is_script && s.keyword != "track_interface") return false;
+  static const std::map<std::string, track_kind> kinds{{"track_interface", track_kind::interface},
+                                                       {"track_script", track_kind::script},
+                                                       {"track_process", track_kind::process}};
+  if (!kinds.contains(s.keyword)) return false;
+  const auto kind = kinds.at(s.keyword);
   for (const auto& entry : entries_of(s, found)) {
-    if (is_script && std::ranges::count(known.scripts, entry.keyword, &script::name) == 0)
+    const auto ignore = [&](const char* definition) {
       found.add(note_kind::differs, entry.at, s.keyword,
-                fmt::format("ignored, as in Keepalived, because no vrrp_script {} precedes it", entry.keyword));
+                fmt::format("ignored, as in Keepalived, because no {} {} precedes it", definition, entry.keyword));
+    };
+    if (kind == track_kind::script && std::ranges::count(known.scripts, entry.keyword, &script::name) == 0)
+      ignore("vrrp_script");
+    else if (kind == track_kind::process && std::ranges::count(known.processes, entry.keyword, &process::name) == 0)
+      ignore("vrrp_track_process");
     else
-      append(tracks, {entry.at, entry.keyword, is_script, weighting_of(entry, entry.arguments, found)}, s, found);
+      append(tracks, {entry.at, entry.keyword, kind, weighting_of(entry, entry.arguments, kind, found)}, s, found);
   }
   return true;
+}
+
+// Returns whether `s` is a notify script that a hook can replace: KEYWORD COMMAND [USER [GROUP]].
+bool read_notify(const statement& s, std::vector<notify_script>& scripts, notes& found) {
+  using state = config::hook_state;
+  static const std::map<std::string, std::optional<state>> states{{"notify", std::nullopt},
+                                                                  {"notify_master", state::active},
+                                                                  {"notify_backup", state::backup},
+                                                                  {"notify_fault", state::fault},
+                                                                  {"notify_stop", state::stopped}};
+  constexpr std::size_t most_words = 3;
+  if (!states.contains(s.keyword)) return false;
+  if (s.arguments.empty()) {
+    found.add(note_kind::error, s.at, s.keyword, "the script is missing. Add it");
+  } else if (s.unmatched_quote) {
+    found.add(note_kind::error, s.at, s.keyword, "a quote is not closed. Close it");
+  } else if (std::ranges::count(scripts, s.keyword, &notify_script::keyword) > 0) {
+    found.add(note_kind::remark, s.at, s.keyword, "ignored, as in Keepalived, because only the first one counts");
+  } else {
+    expect_at_most(most_words, s, found);
+    std::vector<std::string> user(s.arguments.begin() + 1, s.arguments.end());
+    user.resize(std::min(user.size(), most_words - 1));
+    scripts.push_back({s.at, s.keyword, states.at(s.keyword), s.arguments.front(), std::move(user)});
+  }
+  return true;
+}
+
+// Returns whether `s` is the list of peers. The source address is also reported as not needed.
+bool read_unicast(const statement& s, unicast_settings& out) {
+  if (s.keyword == "unicast_src_ip" && !s.arguments.empty()) out.source = s.arguments.front();
+  if (s.keyword != "unicast_peer") return false;
+  out.at = s.at;
+  for (const auto& entry : s.block)
+    if (out.peers.size() < max_entries) out.peers.insert(entry.keyword);
+  return true;
+}
+
+weighting read_weight(const statement& s, track_kind kind, notes& found) {
+  auto words = s.arguments;
+  words.insert(words.begin(), s.keyword);
+  return weighting_of(s, words, kind, found);
+}
+
+process read_process(const statement& block, notes& found) {
+  process out;
+  for (const auto& s : block.block) {
+    if (s.keyword == "process" && !s.arguments.empty()) {
+      out.program = s.arguments.front();
+      out.by_name_only = out.by_name_only && s.arguments.size() == 1;
+    } else if (s.keyword == "weight") {
+      out.weighted = read_weight(s, track_kind::process, found);
+    } else if (s.keyword == "quorum") {
+      out.by_name_only = word_of(s, found) == "1" && out.by_name_only;
+    } else if (s.keyword == "quorum_max" || s.keyword == "param_match" || s.keyword == "full_command") {
+      out.by_name_only = false;
+    } else {
+      report_unconverted(s, found);
+    }
+  }
+  return out;
 }
 
 // Unset for 0.
@@ -93,9 +162,7 @@ script read_script(const statement& block, notes& found) {
     } else if (s.keyword == "fall" || s.keyword == "rise") {
       (s.keyword == "fall" ? out.fall : out.rise) = number_of(s, 1, most_repeats, found);
     } else if (s.keyword == "weight") {
-      auto words = s.arguments;
-      words.insert(words.begin(), s.keyword);
-      out.weighted = weighting_of(s, words, found);
+      out.weighted = read_weight(s, track_kind::script, found);
     } else if (s.keyword == "user") {
       out.user = user_of(s, found);
     } else {
@@ -137,7 +204,8 @@ instance read_instance(const statement& block, const settings& known, notes& fou
     } else if (s.keyword == "virtual_ipaddress" || s.keyword == "virtual_ipaddress_excluded") {
       for (const auto& entry : entries_of(s, found))
         if (auto read = address_of(entry, found)) append(out.addresses, std::move(*read), s, found);
-    } else if (!read_tracks(s, known, out.tracks, found)) {
+    } else if (!read_tracks(s, known, out.tracks, found) && !read_notify(s, out.notifies, found) &&
+               !read_unicast(s, out.unicast)) {
       report_unconverted(s, found);
     }
   }
@@ -156,7 +224,7 @@ sync_group read_group(const statement& block, const settings& known, notes& foun
       }
     } else if (flag(s, "sync_group_tracking_weight", found) || flag(s, "global_tracking", found)) {
       out.member_weights = true;
-    } else if (!read_tracks(s, known, out.tracks, found)) {
+    } else if (!read_tracks(s, known, out.tracks, found) && !read_notify(s, out.notifies, found)) {
       report_unconverted(s, found);
     }
   }
@@ -166,7 +234,7 @@ sync_group read_group(const statement& block, const settings& known, notes& foun
 void complete_instances(settings& out, const std::string& default_interface, notes& found) {
   std::set<std::string> seen;
   for (auto& each : out.instances) {
-    if (each.addresses.empty()) found.add(note_kind::differs, each.at, "vrrp_instance", "not converted: no address");
+    if (each.addresses.empty()) out.without_address.push_back(each);
     for (auto& [at, value] : each.addresses) {
       if (value.interface.empty()) value.interface = each.interface.empty() ? default_interface : each.interface;
       if (value.interface.size() > config::max_interface_name)
@@ -198,6 +266,8 @@ settings read_settings(const std::string& node, const std::vector<statement>& fi
   for (const auto& s : file) {
     if (s.keyword == "vrrp_script") {
       reading::define(out.scripts, reading::read_script(s, found), s, found);
+    } else if (s.keyword == "vrrp_track_process") {
+      reading::define(out.processes, reading::read_process(s, found), s, found);
     } else if (s.keyword == "vrrp_instance") {
       reading::define(out.instances, reading::read_instance(s, out, found), s, found);
     } else if (s.keyword == "vrrp_sync_group") {

@@ -25,11 +25,35 @@ struct script {
   std::vector<std::string> user{}; // the user, and perhaps a group
 };
 
-struct tracked { // an entry of track_script or track_interface
+struct process { // a vrrp_track_process
   place at{};
   std::string name{};
-  bool is_script = false;
+  std::string program{};
+  bool by_name_only = true; // neither arguments nor the number of processes count
+  weighting weighted{};     // the default is 0, although keepalived.conf(5) says 1
+};
+
+enum class track_kind : std::uint8_t { interface, script, process };
+
+struct tracked { // an entry of track_interface, track_script or track_process
+  place at{};
+  std::string name{};
+  track_kind kind = track_kind::interface;
   weighting weighted{};
+};
+
+struct notify_script {
+  place at{};
+  std::string keyword{};
+  std::optional<config::hook_state> state{}; // unset: `notify`, which runs in every state
+  std::string command{};
+  std::vector<std::string> user{}; // the user, and perhaps a group
+};
+
+struct unicast_settings {
+  place at{}; // of unicast_peer; line 0: there is none
+  std::set<std::string> peers{};
+  std::string source{};
 };
 
 struct address {
@@ -45,8 +69,10 @@ struct instance {
   int router_id = 0;
   int priority = 100;
   bool preempts = true;
-  std::vector<address> addresses{}; // at least one, each with its interface
+  std::vector<address> addresses{}; // each with its interface
   std::vector<tracked> tracks{};
+  std::vector<notify_script> notifies{};
+  unicast_settings unicast{};
 };
 
 struct sync_group {
@@ -55,13 +81,16 @@ struct sync_group {
   std::vector<std::string> members{};
   std::vector<tracked> tracks{};
   bool member_weights = false; // the weights of the members' own tracks count
+  std::vector<notify_script> notifies{};
 };
 
 struct settings {
   std::string node{};
   std::vector<std::string> script_user{};
   std::vector<script> scripts{};
-  std::vector<instance> instances{};
+  std::vector<process> processes{};
+  std::vector<instance> instances{};       // each has an address
+  std::vector<instance> without_address{}; // they are not converted
   std::vector<sync_group> groups{};
 };
 

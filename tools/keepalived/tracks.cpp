@@ -1,6 +1,7 @@
 #include "tools/keepalived/tracks.hpp"
 
 #include "messages/types/utf8.hpp"
+#include "tools/keepalived/process_track.hpp"
 #include "tools/keepalived/script_track.hpp"
 
 #include <fmt/format.h>
@@ -54,19 +55,31 @@ private:
 
   void add(const tracked& t, const instance& of, bool weights_count) {
     if (out_.size() > max_entries) return; // max_tracks is exceeded, which is reported
-    t.is_script ? add_script(t, weights_count) : add_interface(t, of, weights_count);
+    const auto& node = *candidate_.of;
+    switch (t.kind) {
+    case track_kind::interface: return add_interface(t, of, weights_count);
+    case track_kind::script: {
+      const auto& s = *std::ranges::find(node.scripts, t.name, &script::name);
+      return add_test(t, "track_script", s.weighted, weights_count,
+                      [&](bool reversed) { return script_track(s, node, reversed, found_); });
+    }
+    case track_kind::process: {
+      const auto& p = *std::ranges::find(node.processes, t.name, &process::name);
+      return add_test(t, "track_process", p.weighted, weights_count,
+                      [&](bool reversed) { return process_track(p, reversed, found_); });
+    }
+    }
   }
 
-  void add_script(const tracked& t, bool weights_count) {
-    const auto& s = *std::ranges::find(candidate_.of->scripts, t.name, &script::name);
-    const int weight = t.weighted.weight.value_or(s.weighted.weight.value_or(0));
-    const bool reversed = t.weighted.reverse.value_or(s.weighted.reverse.value_or(false));
+  template <class Convert>
+  void add_test(const tracked& t, const char* keyword, const weighting& defaults, bool weights_count, Convert convert) {
+    const int weight = t.weighted.weight.value_or(defaults.weight.value_or(0));
+    const bool reversed = t.weighted.reverse.value_or(defaults.reverse.value_or(false));
     if (weight != 0 && !weights_count)
-      return found_.add(note_kind::remark, t.at, "track_script",
+      return found_.add(note_kind::remark, t.at, keyword,
                         "ignored, as in Keepalived: it has a weight, and its instance is in a sync group or has "
                         "priority 255");
-    if (auto track = script_track(s, *candidate_.of, reversed, found_))
-      keep({t.at, "track_script", std::move(*track)}, reversed ? -weight : weight);
+    if (auto track = convert(reversed)) keep({t.at, keyword, std::move(*track)}, reversed ? -weight : weight);
   }
 
   void add_interface(const tracked& t, const instance& of, bool weights_count) {
@@ -129,16 +142,20 @@ std::vector<config::track> tracks_of(const service& s, notes& found) {
   return out;
 }
 
-bool is_tracked(const settings& node, const script& s) {
+bool is_tracked(const settings& node, track_kind kind, const std::string& name) {
   const auto tracks_it = [&](const auto& owner) {
-    return std::ranges::any_of(owner.tracks, [&](const tracked& t) { return t.is_script && t.name == s.name; });
+    return std::ranges::any_of(owner.tracks, [&](const tracked& t) { return t.kind == kind && t.name == name; });
   };
   return std::ranges::any_of(node.instances, tracks_it) || std::ranges::any_of(node.groups, tracks_it);
 }
 
-void report_unused_scripts(const settings& node, notes& found) {
+void report_untracked(const settings& node, notes& found) {
   for (const auto& s : node.scripts)
-    if (!is_tracked(node, s)) found.add(note_kind::not_needed, s.at, "vrrp_script", "nothing tracks it");
+    if (!is_tracked(node, track_kind::script, s.name))
+      found.add(note_kind::not_needed, s.at, "vrrp_script", "nothing tracks it");
+  for (const auto& p : node.processes)
+    if (!is_tracked(node, track_kind::process, p.name))
+      found.add(note_kind::not_needed, p.at, "vrrp_track_process", "nothing tracks it");
 }
 
 } // namespace troupe::keepalived

@@ -10,8 +10,8 @@ inline constexpr int score_per_priority = 10;
 
 [[nodiscard]] std::vector<config::track> tracks_of(const service& s, notes& found);
 
-[[nodiscard]] bool is_tracked(const settings& node, const script& s);
-// Reports the scripts that nothing tracks.
-void report_unused_scripts(const settings& node, notes& found);
+[[nodiscard]] bool is_tracked(const settings& node, track_kind kind, const std::string& name);
+// Reports the scripts and processes that nothing tracks.
+void report_untracked(const settings& node, notes& found);
 
 } // namespace troupe::keepalived

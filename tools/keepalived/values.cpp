@@ -54,8 +54,8 @@ std::vector<std::string> user_of(const statement& s, notes& found) {
   return {s.arguments[0], s.arguments[1]};
 }
 
-weighting weighting_of(const statement& s, const std::vector<std::string>& words, notes& found) {
-  constexpr int heaviest = 253;
+weighting weighting_of(const statement& s, const std::vector<std::string>& words, track_kind kind, notes& found) {
+  const int heaviest = kind == track_kind::process ? 254 : 253;
   weighting out;
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (words[i] == "weight")

@@ -78,7 +78,10 @@ void add_import_keepalived(CLI::App& troupe, work& chosen) {
                       "Give one file for each node. Without NODE=, the node is the name of the file\n"
                       "without .conf, or the directory of a keepalived.conf. Comments at the top of\n"
                       "the result list the settings that were not converted. Add the result to a\n"
-                      "cluster with `troupe apply --add`.");
+                      "cluster with `troupe apply --add`.\n\n"
+                      "Notify scripts become hooks. The addresses of two nodes get `pair-failover`:\n"
+                      "if the nodes cannot reach each other at all, both serve them, as with\n"
+                      "Keepalived.");
   auto o = std::make_shared<keepalived_import::options>();
   sub.add_option("FILE", o->files, "The keepalived.conf of a node, as [NODE=]FILE")->required();
   sub.add_option("--config-id", o->config_ids, "The node's id in @ID lines (default: its name)")
