@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A virtual IP in front of HAProxy on three machines: Debian's Keepalived against Troupe without fence devices.
+"""A virtual IP in front of HAProxy on three machines or a pair: Debian's Keepalived against Troupe without fencing.
 
 Each trial has new machines. A client opens a connection every 5 ms, and an observer sends SYNs to every machine.
   gap   the longest time between two answers to the client, from the fault until shortly after its repair
@@ -35,10 +35,13 @@ FAILOVER_LIMIT = 20
 AFTER_TAKEOVER, AFTER_REPAIR = 1, 2  # for how long a trial goes on
 LONGEST_PERIOD = 1  # of the contenders' adverts and checks
 TARGET_OVER_TOLERATE, TARGET_FASTEST, TARGET_GRACEFUL = 0.15, 0.3, 0.05
+PAIR_TARGET_OVER_TOLERATE = 0.5
 
 FAULTS = {
     "power": "the holder loses power",
     "power-leader": "the same, and it is Troupe's leader",
+    "pair": "the holder of a pair loses power, and Troupe's voter survives",
+    "pair-voter": "the holder of a pair loses power, and it is Troupe's only voter",
     "proxy": "HAProxy is killed on the holder",
     "stop": "the holder's manager stops gracefully",
     "move": "troupe move",
@@ -47,6 +50,8 @@ FAULTS = {
     "idle": "no fault and no client",
 }
 ONLY_TROUPE = ("power-leader", "move")
+IN_PAIR = ("pair", "pair-voter")
+HOLDER_LEADS = ("power-leader", "pair-voter")  # the only voter is always the leader
 CONTENDERS = ("keepalived", "keepalived-tuned", "troupe", "troupe-tuned")
 
 
@@ -66,7 +71,7 @@ def contender_named(name, fastest):
 def inflict(fault, contender, holder):
     """Returns the repair, if the trial includes one."""
     c = holder.cluster
-    if fault in ("power", "power-leader"):
+    if fault in ("power", "power-leader", *IN_PAIR):
         holder.machine.crash()
     elif fault == "proxy":
         send(holder, "haproxy", signal.SIGKILL)
@@ -84,15 +89,15 @@ def inflict(fault, contender, holder):
 
 
 @contextlib.contextmanager
-def serving(programs, contender, holder_leads=False):
-    with Cluster(programs, switched=True) as c:
+def serving(programs, contender, fault):
+    with Cluster(programs, switched=True, names=("n1", "n2") if fault in IN_PAIR else ("n1", "n2", "n3")) as c:
         c.poll_interval = 0.1
         address_client.wire(c)
-        yield contender.start(c, holder_leads)
+        yield contender.start(c, fault in HOLDER_LEADS)
 
 
 def trial(programs, contender, fault):
-    with (serving(programs, contender, fault == "power-leader") as holder,
+    with (serving(programs, contender, fault) as holder,
           Observer(c := holder.cluster, [IPV4], PROBE_INTERVAL) as wire,
           address_client.Client(c, IPV4, CLIENT_INTERVAL, count_holders=False) as client):
         client.next_answer()
@@ -112,6 +117,8 @@ def trial(programs, contender, fault):
 def target_of(contender, fault):
     if contender.tolerate is None:
         return None
+    if fault in IN_PAIR:
+        return contender.tolerate + PAIR_TARGET_OVER_TOLERATE
     if fault in ("power", "power-leader"):
         return TARGET_FASTEST if contender.tuned else contender.tolerate + TARGET_OVER_TOLERATE
     return TARGET_GRACEFUL if fault in ("stop", "move") else None
@@ -138,7 +145,7 @@ def cpu_seconds(node, name):
 
 
 def report_idle(programs, contender, seconds):
-    with serving(programs, contender) as holder:
+    with serving(programs, contender, "idle") as holder:
         c = holder.cluster
         leader = c.leader() if contender.tolerate else None
         before = {node.name: cpu_seconds(node, contender.process) for node in c}

@@ -1,4 +1,4 @@
-"""Keepalived or Troupe with one virtual IP in front of HAProxy on three lab machines, for `tools/bench address`."""
+"""Keepalived or Troupe with one virtual IP in front of HAProxy on lab machines, for `tools/bench address`."""
 import abc
 import pathlib
 import signal
@@ -102,7 +102,8 @@ class TroupeContender(Contender):
         first.order("init", c.config("", fencing="", tolerate=f"{round(self.tolerate * 1000)}ms"))
         c.settled()
         quick = ["--fall", "1"] if self.tuned else []  # Keepalived's default
-        first.order("address", "add", "vip", f"{IPV4}/24", "--check", "http://127.0.0.1/", *quick, "--settle")
+        pair = ["--pair-failover"] if len(c.nodes) == 2 else []
+        first.order("address", "add", "vip", f"{IPV4}/24", "--check", "http://127.0.0.1/", *quick, *pair, "--settle")
         leader = c.leader()
         holder: Node = next(node for node in c if (node.name == leader) == holder_leads)
         first.order("move", "vip", holder.name, "--settle")
