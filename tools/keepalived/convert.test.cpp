@@ -296,6 +296,8 @@ TEST_CASE("each notify script becomes a hook with the same arguments and user") 
         config::hook{{state::active}, {"/sbin/runuser", "-u", "u", "-g", "g", "--", "/bin/x"}});
 
   CHECK(differences(of(vrrp("notify_master /bin/x"))).empty());
+  CHECK(differences(of(vrrp("notify_master /bin/sh /etc/x.sh"), vrrp("notify_master /bin/x -v"))) ==
+        texts{"a:2 notify_master", "b:2 notify_master"});
   CHECK(differences(of(vrrp("notify ./x"), vrrp("notify /bin/x u g more"))) == texts{"b:2 notify", "a:2 notify"});
   CHECK(reported(of(vrrp("notify\nnotify_stop \"/bin/x")).found, note_kind::error) ==
         texts{"a:2 notify", "a:3 notify_stop"});
