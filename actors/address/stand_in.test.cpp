@@ -73,7 +73,9 @@ void check_situation(const situation& s) {
   begin_fault(w, s.what, s.victim);
   w.pass(9s);
   CHECK(w.nobody <= longest_gap(s));
-  if (is_exclusive) CHECK(w.both == 0ms);
+  // The old gate of a restarted holder closes at about the time when its new daemon may begin.
+  const bool can_tie = !s.claims_pass() && s.what == fault::restart && s.victim == s.holder;
+  if (is_exclusive) CHECK(w.both <= (can_tie ? 1s : 0s));
   CHECK((w.serves(0) || w.serves(1)));
   if (is_exclusive || s.some_claims_pass()) CHECK(w.serves(0) != w.serves(1));
 
