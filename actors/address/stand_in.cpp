@@ -172,7 +172,10 @@ std::optional<obstacle> stand_in::against_beginning(const entry& e, instant now)
 }
 
 void stand_in::decide(entry& e, instant now) {
-  const auto set = [&](order_kind what, obstacle why) { e.ordered = what, e.why_not = why; };
+  const auto set = [&](order_kind what, obstacle why) {
+    if (std::exchange(e.ordered, what) != what) e.ordered_at = now;
+    e.why_not = why;
+  };
   // One without a gate is in maintenance, or has just been found by a probe.
   const bool is_ungated = e.has.is_active && !e.has.is_gated;
   const bool is_ordinary = view_.peer.empty() && (e.is.here != logged::no || e.ordered == order_kind::leave);

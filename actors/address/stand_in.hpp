@@ -63,6 +63,7 @@ private:
     pair_address is;
     service has{};
     order_kind ordered = order_kind::leave;
+    instant ordered_at{};
     obstacle why_not = obstacle::none;
     std::optional<instant> conflict_since{};
     instant began_at{}; // as a stand-in

@@ -171,6 +171,20 @@ TEST_CASE("a stand-in reports all its downtime when the voter returns") {
   CHECK_FALSE(gap.is_estimated);
 }
 
+TEST_CASE("a voter that was paused reports its gap when the log stops the address") {
+  auto w = running_pair(0, 0);
+  w.crash(1);
+  w.nodes[0].is_frozen = true;
+  w.pass(10s);
+  w.nodes[0].is_frozen = false;
+  w.pass(1s);
+  w.nodes[0].is_fit = false;
+  w.pass(1s);
+  REQUIRE(w.reports.size() == 1);
+  CHECK_FALSE(w.reports[0].addresses.at(0).is_served);
+  CHECK(std::chrono::abs(w.reports[0].addresses.at(0).gap.downtime - 9s) <= renewal_interval(tolerate));
+}
+
 TEST_CASE("the voter reports a peer that serves behind a firewall, and later its own takeover") {
   auto w = running_pair(0, 1);
   cut(w, 0b0011);

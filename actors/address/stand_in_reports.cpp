@@ -33,16 +33,27 @@ void stand_in::measure(entry& e, const service& has, instant now) {
     return e.gap.clear();
   }
   e.gap.begin(e.served_at);
-  e.missed_log = e.missed_log || (e.served_last && is_late(now) && !has_log(now));
+  const bool counts_as_served = e.is.here == logged::running || (e.is.here == logged::no && !has_log(now));
+  e.missed_log = e.missed_log || (e.served_last && e.has.is_active && !has.is_stopped && counts_as_served);
 }
 
 std::optional<addresses_served> stand_in::own_report(instant now) {
+  // The log would restart the members of a group that it adopts before an earlier one.
+  const auto is_beginning = [now, this](const auto& each) {
+    const entry& e = each.second;
+    return e.ordered == order_kind::serve && !e.has.is_active && e.is.here == logged::no &&
+           now < e.ordered_at + round_limit(view_.length);
+  };
+  if (std::ranges::any_of(entries_, is_beginning)) return std::nullopt;
   addresses_served out{self_};
   for (auto& [name, e] : entries_) {
     const bool serves = e.has.is_active && e.ordered == order_kind::serve && !e.conflict_since;
     const bool is_news = e.is.here == logged::no || e.is.peer_holds || !e.gap.is_empty();
     const bool reports_service = serves && is_news && e.is.may_adopt && e.is.here != logged::stopping;
-    if (!reports_service && !(e.missed_log && e.gap.lasts() && e.ordered != order_kind::serve)) continue;
+    // While the log has it running, the gap can still end here.
+    const bool reports_gap =
+        e.missed_log && e.gap.lasts() && e.is.here != logged::running && e.ordered != order_kind::serve;
+    if (!reports_service && !reports_gap) continue;
     out.addresses.push_back({name, e.gap.as_of(now), reports_service});
     reported_gaps_[name] = std::exchange(e.gap, {});
     e.served_at = now;
