@@ -26,6 +26,7 @@ inline constexpr std::size_t max_captured_output =
 // What slices of fence devices begin with. No instance of a resource has such a one: its name has no ':', and what
 // follows one in a slice ("db:1") is a number.
 inline constexpr std::string_view device_slices = "fence::";
+inline constexpr std::string_view hook_slices = "hook::"; // followed by the name of an address
 
 struct scope_name { // "slice/act": the resource's name and what runs, e.g. "vip/4711"
   std::string slice;
@@ -40,6 +41,7 @@ struct command {
   duration timeout{};                             // then TERM to the scope, and after `grace` KILL; 0: none
   duration grace{};
   bool output_is_prose = false; // no program parses it, so every secret of the node can be masked in it
+  bool merges_output = false;   // standard output goes to standard error, of which the end is kept
 };
 
 struct exited {

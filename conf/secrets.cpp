@@ -117,6 +117,8 @@ static void for_each_sensitive(Cluster& c, Visit visit) {
       visit("resource", owner + " http", "", r.tracks[i].http);
       visit_list("resource", owner, r.tracks[i].command);
     }
+    for (std::size_t i = 0; i < r.hooks.size(); ++i)
+      visit_list("resource", r.name.text + " hook " + std::to_string(i), r.hooks[i].command);
     if (r.drill) visit_list("resource", r.name.text + " drill", r.drill->command);
     if (!r.check) continue;
     visit("resource", r.name.text + " http", "", r.check->http);

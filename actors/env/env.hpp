@@ -69,6 +69,7 @@ struct environment {
   const plant_hooks* plants = nullptr;        // null except in a simulation with planted bugs
   bool has_cgroups = true;                    // false: a process can escape from `processes`
   bool has_systemd = false;                   // the machine was booted with it
+  env::disk* runtime_disk = nullptr;          // for the state of hooks, until the next boot; null: it is not kept
 
   [[nodiscard]] bool planted(plant which) const;
 };

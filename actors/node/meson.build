@@ -8,6 +8,7 @@ actor_sources += files(
   'root_fork.cpp',
   'root.cpp',
   'root_formation.cpp',
+  'root_hooks.cpp',
   'root_leaving.cpp',
   'root_membership.cpp',
   'root_services.cpp',

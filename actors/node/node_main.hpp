@@ -3,6 +3,7 @@
 // process is to end; an exit message (user_shutdown) asks it to leave in order.
 #pragma once
 
+#include "actors/address/hook_failure.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
@@ -106,6 +107,7 @@ struct node_parts {
   std::string kept_out;              // why not; empty: nothing is wrong
   console::agent_folders agents;
   caf::actor alerts{}; // while alerts are configured
+  std::vector<address::hook_failure> hook_failures{};
 };
 
 } // namespace troupe::node

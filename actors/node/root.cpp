@@ -11,6 +11,8 @@ namespace troupe::node {
 
 namespace {
 
+constexpr const char* exit_waits_for_hooks = "the daemon is shutting down, and waits for its `stopped` hooks";
+
 struct root_disk_said {
   disk_step step{};
   env::disk_result result;
@@ -116,6 +118,7 @@ void on_delivered(root_actor* self, const links::delivered& d) {
 
 caf::result<cluster::told_outcome> delegate_command(root_actor* self, operator_command& asked) {
   auto& state = self->state;
+  if (state.waits_for_hooks) return caf::make_error(caf::sec::runtime_error, exit_waits_for_hooks);
   if (state.yielding)
     return caf::make_error(caf::sec::runtime_error, "the log of this node has forked and is stale; use another node");
   if (!state.ledger)
@@ -191,8 +194,9 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         rearm(self);
         return caf::delegated<formed_cluster>{};
       },
-      [=](const ask_parts& asked) {
+      [=](const ask_parts& asked) -> caf::result<node_parts> {
         auto& s = self->state;
+        if (s.waits_for_hooks) return caf::make_error(caf::sec::runtime_error, exit_waits_for_hooks);
         if (asked.peers) s.peers = asked.peers;
         auto part = [self](service which) { return find_service(self, which); };
         return node_parts{s.links,
@@ -208,7 +212,8 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
                           s.kept_out,
                           {s.options.resource_agents.folders, s.options.fence_agents.folders,
                            s.options.resource_agents.no_commands},
-                          part(service::alerts)};
+                          part(service::alerts),
+                          s.hooks.failures};
       },
       [=](operator_command& asked) { return delegate_command(self, asked); },
       [=](cluster::close_lane& c) { // by the way of the commands in it, so that it comes after them
@@ -239,6 +244,11 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       [=](const address::local_results& r) { on_track_results(self, r); },
       [=](const address::local_status& s) { on_address_status(self, s); },
       [=](address::ask_local_status) { return self->state.addresses; },
+      [=](const address::hook_report& r) {
+        if (self->current_sender() != find_service(self, service::hooks)) return; // of an actor that was stopped
+        self->state.hooks = r;
+        start_hooks(self);
+      },
       [=](const fencing::failed_conditions& f) {
         if (auto whom = find_service(self, service::fencing)) self->send(whom, f);
       },

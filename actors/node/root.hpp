@@ -10,6 +10,7 @@
 // that fails, but in order: what runs here is moved away first.
 #pragma once
 
+#include "actors/address/hooks.hpp"
 #include "actors/address/messages.hpp"
 #include "actors/cluster/ledger/ledger.hpp"
 #include "actors/consensus/replica_actor.hpp"
@@ -55,6 +56,7 @@ enum class service : std::uint8_t {
   director,
   coordinator,
   tracking,
+  hooks,
 };
 
 // On the way out, from the first to the last.
@@ -105,6 +107,7 @@ struct root_state {
   bool has_operations = false; // open ones
   address::local_status addresses; // the newest of each
   address::local_results track_results;
+  address::hook_report hooks;
   caf::actor_addr peers;       // see ask_parts
   std::vector<caf::actor_addr> stopped; // services that were asked to end, and have not yet
 
@@ -168,6 +171,7 @@ struct root_state {
   instant may_go{};       // after a refusal
   std::string rejoin_if_kept; // why a session was asked for while the last word was on its way: if that is refused
   bool standby_sent = false;
+  bool waits_for_hooks = false; // all else has ended
   instant may_drain{}; // after a standby that was asked for
 };
 using root_actor = caf::stateful_actor<root_state, watching::observed<caf::event_based_actor>>;
@@ -213,6 +217,7 @@ void stop_deciding(root_actor* self); // the director and fencing
 void on_leadership(root_actor* self, const cluster::leader_is& l);
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
 void start_tracking(root_actor* self, std::uint32_t level); // or stop it: it runs while this node could hold an address
+void start_hooks(root_actor* self); // or stop them: they run while any are configured, or are left to run
 void start_coordinator(root_actor* self); // or stop it: it runs on the leader while an operation is open
 void on_track_results(root_actor* self, const address::local_results& results);
 void on_address_status(root_actor* self, const address::local_status& status);

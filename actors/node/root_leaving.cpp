@@ -21,6 +21,7 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
+#include "actors/node/root_hooks.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/watchdog/watchdog.hpp"
 #include "messages/config/trust.hpp"
@@ -160,7 +161,7 @@ bool is_reckoned_with(const root_actor* self) {
 
 void say_goodbye(root_actor* self) {
   auto whom = find_service(self, service::detector);
-  auto ended = [self] { end(self, caf::exit_reason::user_shutdown); };
+  auto ended = [self] { exit_after_hooks(self); };
   if (!whom) return ended();
   self->request(whom, farewell, detector::leave{})
       .then([ended](const detector::departed&) { ended(); }, [ended](const caf::error&) { ended(); });
@@ -186,6 +187,7 @@ void go(root_actor* self, command::body last_word, bool drained = false) {
   self->request(state.ledger, caf::infinite, cluster::submit{"node", spoken(self, std::move(last_word))})
       .then(
           [self, drained](const cluster::told_outcome& told) {
+            if (self->state.waits_for_hooks) return;
             if (told.answer.refused == refusal::none && drained && self->state.seen &&
                 has_resources_to_stop(self->state.seen->now(), self->state.options.name)) {
               self->state.leaving = leaving_step::draining;
@@ -247,6 +249,7 @@ void begin_leaving(root_actor* self, std::string why) {
   if (!state.ledger) return end(self, caf::exit_reason::user_shutdown);
   say(self, env::log_level::info, "leaving the cluster: moving or stopping resources first");
   state.leaving = leaving_step::draining;
+  tell_hooks(self, address::daemon_leaves{});
   state.drain = drain_deadline(env::now_of(self));
   state.leave_by.reset();
   state.stopping.reset();
@@ -314,7 +317,7 @@ void exit_without_leaving(root_actor* self, const std::string& why, const std::s
   say(self, harmless ? env::log_level::info : env::log_level::warning,
       fmt::format("could not leave the cluster gracefully: {}. {}", why, outcome), env::log_kind::leave_failed);
   tell_watchdog(self, watchdog::let_go_if_unleased{});
-  write_down(self, [](root_actor* it) { end(it, caf::exit_reason::user_shutdown); });
+  write_down(self, exit_after_hooks);
 }
 
 enum class obstacle : std::uint8_t { no_quorum, stalled, final };
@@ -394,7 +397,7 @@ void on_leaving_time(root_actor* self) {
       return stop_locally(self, obstacle::final, "the cluster considers this node fenced");
     if (std::ranges::any_of(state.addresses.addresses, [](auto& each) { return each.second.stands_in; }))
       return stop_locally(self, obstacle::final, "no quorum");
-    return end(self, caf::exit_reason::user_shutdown);
+    return exit_after_hooks(self);
   }
   if (!state.session && !state.join_sent && !state.kept_out.empty())
     return stop_locally(self, obstacle::final, state.kept_out);

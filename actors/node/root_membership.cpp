@@ -176,6 +176,7 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
     state.configured_at = told.index;
     live_by(self, *told.configuration);
     start_alerts(self);
+    start_hooks(self);
   }
   if (std::exchange(state.certificates.level, told.level) != told.level || told.configuration_changed) {
     review_certificates(self);

@@ -1,10 +1,12 @@
 // The actors that follow the ledger. They hold no facts, so one that crashed is started again and begins with the state.
+#include "actors/address/hook_subjects.hpp"
 #include "actors/alerts/alerts.hpp"
 #include "actors/attributes/attributes.hpp"
 #include "actors/detector/detector.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/fencing/fencing.hpp"
 #include "actors/node/root.hpp"
+#include "actors/node/root_hooks.hpp"
 #include "actors/operations/coordinator.hpp"
 #include "actors/resource/executor.hpp"
 #include "actors/supervisor/director.hpp"
@@ -28,6 +30,7 @@ const char* name_of(service which) {
   case service::director: return "director";
   case service::coordinator: return "operation coordinator";
   case service::tracking: return "address tracking";
+  case service::hooks: return "hook runner";
   }
   return "";
 }
@@ -175,6 +178,7 @@ void start(root_actor* self, service which) {
   case service::director: made = spawn_director(self); break;
   case service::coordinator: made = spawn_coordinator(self); break;
   case service::tracking: made = spawn_tracking(self); break;
+  case service::hooks: made = spawn_hooks(self, static_cast<bool>(made)); break;
   }
   if (which == service::detector || which == service::fencing) tell_of_detector(self);
 }
@@ -249,13 +253,23 @@ void start_tracking(root_actor* self, std::uint32_t level) {
   tell_tracking_of_session(self);
 }
 
+void start_hooks(root_actor* self) {
+  auto& state = self->state;
+  if (!state.configuration) return;
+  const bool runs = state.services.contains(service::hooks);
+  const bool wanted = address::has_hooks(*state.configuration, state.options.name) || (runs && state.hooks.is_needed);
+  if (wanted != runs) wanted ? start(self, service::hooks) : stop(self, service::hooks);
+}
+
 void on_track_results(root_actor* self, const address::local_results& results) {
   self->state.track_results = results;
   if (auto executor = find_service(self, service::executor)) self->send(executor, results);
+  tell_hooks(self, results);
 }
 
 void on_address_status(root_actor* self, const address::local_status& status) {
   self->state.addresses = status;
+  tell_hooks(self, status);
 }
 
 void tell_session(root_actor* self) {
@@ -270,6 +284,9 @@ void tell_session(root_actor* self) {
 
 void stop_cluster(root_actor* self) {
   auto& state = self->state;
+  stop(self, service::hooks);
+  state.addresses = {};
+  state.hooks = {};
   for (auto which : {service::tracking, service::alerts, service::coordinator, service::director, service::watchdog,
                      service::fencing, service::executor, service::attributes, service::detector})
     stop(self, which);

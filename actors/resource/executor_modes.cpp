@@ -27,6 +27,10 @@ void end_leftovers(executor_actor* self, const result<agents::living>& found) {
   }
   for (auto& scope : found->operations) {
     if (scope.slice.starts_with(agents::device_slices)) continue;
+    if (scope.slice.starts_with(agents::hook_slices)) { // the join does not wait for a hook
+      state.env->processes.end_scope(scope, duration{}, [](const agents::outcome&) {});
+      continue;
+    }
     ++s.left;
     say(self, env::log_level::info, fmt::format("killing leftover agent call {}/{}", scope.slice, scope.scope));
     state.env->processes.end_scope(scope, kill_grace,

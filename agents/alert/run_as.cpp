@@ -89,7 +89,7 @@ void run_as_user_if_requested(int argc, char** argv) {
   const std::string name = effective_name(argv[2]);
   const passwd* user = ::getpwnam(name.c_str());
   if (user == nullptr)
-    give_up("user " + name + " does not exist on this node. Create the user, or change `user` of the alert");
+    give_up("user " + name + " does not exist on this node. Create the user, or change the key `user`");
   auto environment = environment_of(*user);
   if (!switch_to(name, user->pw_uid, user->pw_gid))
     give_up("cannot switch to user " + name + ": " + std::strerror(errno));

@@ -87,6 +87,7 @@ std::vector<finding> validate(const config::cluster& c, const abilities& can) {
   validation::check_capacity(s);
   validation::check_resources(s);
   validation::check_addresses(s);
+  validation::check_hooks(s);
   validation::check_groups(s);
   validation::check_constraints(s);
   validation::check_order_circles(s);

@@ -11,6 +11,11 @@ static bool is_one_word(const std::string& text) {
   return std::ranges::none_of(text, [](unsigned char c) { return c <= ' '; });
 }
 
+void check_user_name(subject& s, const key_path& at, const std::string& user) {
+  if (!is_one_word(user) || user.find_first_of(":/") != std::string::npos || user.starts_with('-'))
+    s.error(at, "not a user name", "use a name from `getent passwd`; the user's own groups apply");
+}
+
 static void check_webhook(subject& s, const key_path& at, const config::alert& a) {
   if (!a.url.starts_with("https://") && !a.url.starts_with("http://"))
     s.error(at / "url", "not an HTTP URL", "start it with https:// or http://");
@@ -36,8 +41,7 @@ static void check_alert(subject& s, const config::alert& a) {
     s.error(at, a.url.empty() ? "has neither program nor url" : "has both program and url",
             "set one of them: program = \"/usr/local/bin/alert\", or url = \"https://...\"");
   a.url.empty() ? check_program(s, at, a) : check_webhook(s, at, a);
-  if (!is_one_word(a.user) || a.user.find_first_of(":/") != std::string::npos || a.user.starts_with('-'))
-    s.error(at / "user", "not a user name", "use a name from `getent passwd`; the user's own groups apply");
+  check_user_name(s, at / "user", a.user);
   std::set<std::string> recipients;
   for (std::size_t i = 0; i < a.recipients.size(); ++i)
     if (a.recipients[i].empty() || !recipients.insert(a.recipients[i]).second)

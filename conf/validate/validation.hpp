@@ -62,10 +62,11 @@ void check_restricted_nodes(subject& s);
 void check_capacity(subject& s);
 void check_resources(subject& s);
 void check_health_check(subject& s, const key_path& at, const config::resource& r);
-// The keys `http`, `tcp` and `command` of a check, a track or a drill test.
+// The keys `http`, `tcp` and `command` of a check, a track, a hook or a drill test.
 void check_test_target(subject& s, const key_path& at, const config::health_check& check);
 void check_addresses(subject& s);
 void check_pair_failover(subject& s); // after the constraints
+void check_hooks(subject& s);
 void check_groups(subject& s);
 void check_constraints(subject& s); // references, roles, duplicates
 void check_order_circles(subject& s);
@@ -73,5 +74,6 @@ void check_colocation(subject& s); // contradictions
 void check_fencing(subject& s);
 void check_storage(subject& s); // part of it
 void check_alerts(subject& s);
+void check_user_name(subject& s, const key_path& at, const std::string& user); // of an alert or a hook
 
 } // namespace troupe::conf::validation

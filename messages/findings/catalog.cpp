@@ -579,6 +579,8 @@ constexpr kind_entry entries[] = {
      "systemctl disable {name}"},
     {alert_failing, "alert-failing", warning, scope::none, general, "{cause}", "", "Run {command} on {node}",
      "troupe alert test {name}"},
+    {hook_failed, "hook-failed", warning, scope::none, general, "Hook {name} of {resource} failed on {node}: {cause}",
+     "", "Fix the hook. The next successful run on {node} clears this warning"},
     {clock_skew, "clock-skew", notice, scope::none, general, "Clock skew: {node} is {time} {direction}",
      "Timestamps in its logs are wrong", "Check time synchronization with {command} on {node}", "timedatectl"},
 };

@@ -228,6 +228,7 @@ enum class finding_kind : std::uint8_t {
   pacemaker_running,
   pacemaker_enabled,
   alert_failing,
+  hook_failed,
   clock_skew,
 };
 

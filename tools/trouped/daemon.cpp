@@ -102,6 +102,7 @@ struct world {
   loop::loop_network network;
   loop::loop_control control;
   std::unique_ptr<env::posix_disk> disk;
+  std::unique_ptr<env::posix_disk> runtime_disk; // may be null
   loop::event_loop runner_loop;
   agents::process_runner processes;
   env::posix_entropy entropy;
@@ -159,6 +160,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   what.node.on_applied = [&keys](const node::applied_command& c) { keys.follow(c); };
   env::environment environment{real.network, *real.disk, processes, real.entropy, real.calendar, log, what.host,
                                what.watchdog.empty() ? nullptr : &real.watchdog, real.addresses.get()};
+  environment.runtime_disk = real.runtime_disk.get();
   environment.has_cgroups = real.processes.exact();
   environment.has_systemd = ::access("/run/systemd/system", F_OK) == 0; // as in sd_booted(3)
   auto directory = std::make_shared<watching::actor_directory>();
@@ -207,6 +209,13 @@ static void make_scratch_folder(env::log_sink& log) {
     log.write(
         env::log_level::warning, "trouped",
         fmt::format("cannot create {} for resource agents: {}", agents::ocf::scratch_folder, wrong.message()));
+}
+
+static std::unique_ptr<env::posix_disk> open_hook_directory(const settings& what, env::log_sink& log) {
+  auto opened = env::posix_disk::open(std::filesystem::path(what.control).replace_filename("hooks"));
+  if (opened) return std::move(*opened);
+  log.write(env::log_level::warning, "trouped", opened.error().text + ". Hooks will run again after each restart.");
+  return nullptr;
 }
 
 // What works all the same, but less well.
@@ -278,6 +287,8 @@ result<ending> run(settings what, env::posix_log& log) {
   places.umask = what.agent_umask;
   places.on_thread_start = precedence::try_to_raise_this_thread;
   world real(on, std::move(*disk), places, what, std::move(readers)); // gone before the system
+  if (what.instance.empty()) // a witness runs no hooks
+    ours.over_others([&] { real.runtime_disk = open_hook_directory(what, log); });
   // Leases are renewed on its thread, so it needs the priority of the event loop.
   real.addresses = agents::address::make_linux_host(
       {agents::address::table_name(what.node.name.text, what.data), [&ours] { ours.raise_this_thread(); }});

@@ -4,6 +4,7 @@
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/resource/verdict.hpp"
+#include "agents/alert/run_as.hpp"
 #include "agents/health/check.hpp"
 #include "agents/lsb/script.hpp"
 #include "agents/metadata.hpp"
@@ -11,6 +12,7 @@
 #include "agents/systemd/boot_units.hpp"
 #include "agents/systemd/shutdown_order.hpp"
 #include "agents/systemd/triggers.hpp"
+#include "agents/text.hpp"
 #include "conf/sealed.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -159,6 +161,7 @@ void resource_check::plan_drill(const resource::agent_place& here, const resourc
     for (const auto& t : r.tracks)
       if (!t.command.empty() && (t.nodes.empty() || std::ranges::count(t.nodes, here.self) > 0))
         plan_program(t.command.front());
+    plan_hooks(r, here.self);
   } else if (!unit_.empty()) {
     steps_.push_back({purpose::unit, unit_query(unit_)});
   } else if (r.agent.standard == agents::lsb::standard) {
@@ -192,6 +195,21 @@ void resource_check::plan_command(const resource::agent_place& here, const resou
 void resource_check::plan_program(const std::string& path) {
   if (path.starts_with('/'))
     steps_.push_back({purpose::program, plain_call({{"/usr/bin/test", "-x", path}, {}, {}}, path)});
+}
+
+// With a user, the test also shows that the user exists and may run the program.
+void resource_check::plan_hooks(const config::resource& r, const node_name& self) {
+  std::set<std::pair<std::string, std::string>> programs; // with their users
+  for (const auto& h : r.hooks)
+    if (h.nodes.empty() || std::ranges::count(h.nodes, self) > 0) programs.emplace(h.command.at(0), h.user);
+  for (const auto& [path, user] : programs) {
+    if (user.empty()) {
+      plan_program(path);
+      continue;
+    }
+    auto test = agents::alert::as_user(user, {{"/usr/bin/test", "-x", path}, {}, {}});
+    steps_.push_back({purpose::user_program, plain_call(std::move(test), path)});
+  }
 }
 
 std::optional<agents::address::question> resource_check::inspection() const {
@@ -237,6 +255,7 @@ void resource_check::ended(const agents::outcome& how) {
   case purpose::unit: return judge_unit(done, how);
   case purpose::trigger: return judge_trigger(done, how);
   case purpose::probe: return judge_probe(done, how);
+  case purpose::user_program: return judge_user_program(done, how);
   case purpose::program:
     if (exits_with(how, code::success))
       return add_dependent({check_kind::program, check_result::passed, done.what.agent});
@@ -290,6 +309,16 @@ void resource_check::judge_command(const step& done, const agents::outcome& how)
   line.output = passwords_.masked(line.output);
   // `nginx -t` binds to the virtual IP, but no address explains a missing program.
   if (std::holds_alternative<agents::exited>(how)) line.missing_dependency = missing_address_;
+  add_dependent(std::move(line));
+}
+
+void resource_check::judge_user_program(const step& done, const agents::outcome& how) {
+  if (exits_with(how, code::success)) return add_dependent({check_kind::program, check_result::passed, done.what.agent});
+  auto line = failure_line_of(check_kind::program, done.what, how);
+  // `test` is silent. Any output tells why the user could not be changed.
+  if (line.exit_code)
+    line.detail = line.output.empty() ? "missing, or not executable for the user of the hook"
+                                      : agents::sentence(std::exchange(line.output, {}));
   add_dependent(std::move(line));
 }
 

@@ -36,7 +36,7 @@ public:
   [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
 
 private:
-  enum class purpose : std::uint8_t { metadata, validate, script, unit, trigger, program, command, probe };
+  enum class purpose : std::uint8_t { metadata, validate, script, unit, trigger, program, user_program, command, probe };
   struct step {
     purpose is{};
     resource::agent_call what;
@@ -45,9 +45,11 @@ private:
   void plan_drill(const resource::agent_place& here, const resource::blueprint& how, bool is_held);
   void plan_command(const resource::agent_place& here, const resource::blueprint& how, const config::node& self);
   void plan_program(const std::string& path);
+  void plan_hooks(const config::resource& r, const node_name& self);
   void judge_agent(const step& done, const agents::outcome& how);
   void judge_validation(const step& done, const agents::outcome& how);
   void judge_command(const step& done, const agents::outcome& how);
+  void judge_user_program(const step& done, const agents::outcome& how);
   void judge_unit(const step& done, const agents::outcome& how);
   void judge_trigger(const step& done, const agents::outcome& how);
   void judge_probe(const step& done, const agents::outcome& how);

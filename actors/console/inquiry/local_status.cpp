@@ -32,6 +32,9 @@ static void forget_early_rejections(node_status& out) {
 node_status joined_status(local_status local, std::optional<cluster_status> whole) {
   auto& out = local.status;
   out.cluster = std::move(whole);
+  if (out.cluster) // a success without quorum cannot clear the published finding
+    std::erase_if(out.cluster->findings,
+                  [&](const finding& f) { return f.kind == finding_kind::hook_failed && f.node == out.node; });
   for (const auto& f : local.observed) add_observed(out, f);
   if (out.cluster) forget_early_rejections(out);
   if (local.replica) {

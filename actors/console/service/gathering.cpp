@@ -3,6 +3,7 @@
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/health/settled.hpp"
+#include "actors/console/inquiry/hook_findings.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/partial_status.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
@@ -179,6 +180,7 @@ void take_unreachable(knowing& k, links::links_status& s) {
 }
 
 void gather_troubles(caf::event_based_actor* self, const gathering_ptr& g, const node::node_parts& parts) {
+  for (auto& f : hook_findings(g->where.self, parts.hook_failures)) g->local.observed.push_back(std::move(f));
   if (parts.fencing) ask_one<fencing::device_troubles>(self, g, parts.fencing, fencing::ask_troubles{}, take_troubles);
   if (parts.executor)
     ask_one<resource::boot_units>(self, g, parts.executor, resource::ask_boot_units{},

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/console/inquiry/hook_findings.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/lasting_warnings.hpp"
@@ -163,6 +164,7 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
   round.ask<consensus::replica_status>(parts.replica, consensus::ask_status{}, on_replica);
   round.ask<resource::boot_units>(parts.executor, resource::ask_boot_units{look_due},
                                   [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
+  round.update(observer_part::hooks, hook_findings(self->state.self, parts.hook_failures));
   check_cluster(round);
   if (!look_due) return;
   round.update(observer_part::agents, finding_kind::agent_commands_missing, parts.agents.no_commands);
