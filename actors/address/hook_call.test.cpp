@@ -1,0 +1,20 @@
+#include "actors/address/hook_call.hpp"
+
+#include <doctest/doctest.h>
+
+namespace troupe::address::hook_call_test {
+
+TEST_CASE("the failure of a hook is one masked line that ends with the end of its output") {
+  conf::secrets known;
+  known.learn_value("hunter22");
+  CHECK_FALSE(hook_failure_in(agents::exited{0, false, {}, "done\n"}, known));
+  CHECK(hook_failure_in(agents::exited{0, true, {}, {}}, known) == "timed out");
+  CHECK(hook_failure_in(agents::not_started{2, "/a: No such file"}, known) == "cannot run /a: No such file");
+  const auto output = std::string(60'000, 'x') + "\nrefused hunter22\n";
+  const auto cause = hook_failure_in(agents::exited{3, false, {}, output}, known).value();
+  CHECK(cause.starts_with("exit code 3: "));
+  CHECK(cause.ends_with("x; refused " + std::string(conf::mask)));
+  CHECK(cause.size() < 640);
+}
+
+} // namespace troupe::address::hook_call_test
