@@ -49,7 +49,7 @@ def form(c, resources):
 
 
 def apply(c, resources):
-    c["n1"].order("apply", config(c, resources), "--yes")
+    c["n1"].order("apply", config(c, resources))
 
 
 def await_holder(c, name):
