@@ -1,5 +1,6 @@
 #include "agents/secret_processes.hpp"
 
+#include "agents/alert/run_as.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "agents/ocf/operation.hpp"
 #include "conf/secrets.hpp"
@@ -51,6 +52,7 @@ void reveal_input(command& run, const secret_processes::finder& find, revealed& 
 bool is_password(std::string_view name, std::string_view value) {
   constexpr std::size_t shortest = 4;
   constexpr std::string_view of_resource = "OCF_RESKEY_";
+  if (name.starts_with(alert::variable_prefix)) name.remove_prefix(alert::variable_prefix.size());
   if (name.starts_with(of_resource)) name.remove_prefix(of_resource.size());
   return conf::is_secret_name(name) && value.size() >= shortest && !conf::is_file_parameter(name);
 }

@@ -44,9 +44,8 @@ std::optional<hook_state> hook_state_watch::state_of(const hook_subject& subject
   namespace detail = hook_state_detail;
   if (subject.is_removed || !subject.is_wanted || here.phase != daemon_phase::running)
     return is_stopped(subject, here, has_state) ? std::optional(hook_state::stopped) : std::nullopt;
-  // A probe has found it, and the log does not say so yet.
-  if (!has_state && !subject.is_held && detail::serves(here, name_) && !detail::find(here, name_)->stands_in)
-    return std::nullopt;
+  // The keeper knows the result of a probe before the log does, but only the log tells whether it is an adoption.
+  if (!has_state && subject.awaits_probe && !here.status.is_apart) return std::nullopt;
   if (is_active(subject, here)) return hook_state::active;
   // A missing member that was served belongs to a keeper that has restarted.
   const auto is_unknown = [&](const resource_name& m) {

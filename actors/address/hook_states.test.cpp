@@ -11,7 +11,7 @@ const resource_name vip{"vip"}, other{"other"};
 constexpr condition_id link{7};
 
 struct bench {
-  hook_subject subject{.members = {vip}, .conditions = {link}, .is_held = true};
+  hook_subject subject{.members = {vip}, .conditions = {link}};
   local_view here{.results = {{link, verdict::holds}}};
   hook_state_watch watch{vip};
   hook_queue queue{{config::hook{{active, backup, fault, stopped}, {"/a"}}}};
@@ -103,9 +103,11 @@ TEST_CASE("an exit runs stopped, except in maintenance") {
 TEST_CASE("the first state runs no hook for an adopted address, or if the hooks came later") {
   bench b;
   SUBCASE("adopted") {
-    b.subject.is_held = false;
+    b.subject.awaits_probe = true;
+    CHECK(b.serve(vip, false).empty());
     CHECK(b.serve(vip, true).empty());
-    b.subject.is_held = b.subject.was_found = true;
+    b.subject.awaits_probe = false;
+    b.subject.was_found = true;
     CHECK(b.serve(vip, false).empty());
   }
   SUBCASE("established") {

@@ -74,10 +74,13 @@ bool changes_hook_subjects(const cluster::delta& d) {
   });
 }
 
-void read_progress(hook_subject& subject, const cluster::state& s, const resource_name& name, const node_name& node) {
+void read_progress(hook_subject& subject, const cluster::state& s, const resource_name& name, const node_name& node,
+                   const boot_id& boot) {
   const auto* self = cluster::member_of(s, node);
-  const auto* held = self != nullptr ? s.find(cluster::holder_key{name, 0, node, self->boot}) : nullptr;
+  const bool knows_boot = self != nullptr && self->boot_mark == boot;
+  const auto* held = knows_boot ? s.find(cluster::holder_key{name, 0, node, self->boot}) : nullptr;
   subject.is_left_alone = cluster::left_alone(s, name, node, cluster::group_of(s, name));
+  subject.awaits_probe = knows_boot && cluster::not_inventoried(s, name, node);
   subject.is_held = held != nullptr;
   subject.was_found = held != nullptr && held->value.found;
 }

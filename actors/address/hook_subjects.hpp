@@ -19,7 +19,8 @@ struct hook_subject {
 
   // Set by read_progress():
   bool is_left_alone = false; // in maintenance, or unmanaged
-  bool is_held = false;       // by this node
+  bool awaits_probe = false;  // on this boot of this node
+  bool is_held = false;       // the same
   bool was_found = false;     // it is held because a probe found it here
 };
 
@@ -30,6 +31,7 @@ struct hook_subject {
 [[nodiscard]] bool changes_hook_subjects(const cluster::delta& d);
 
 // Cheap enough for every delta. It also applies to an address that was removed.
-void read_progress(hook_subject& subject, const cluster::state& s, const resource_name& name, const node_name& node);
+void read_progress(hook_subject& subject, const cluster::state& s, const resource_name& name, const node_name& node,
+                   const boot_id& boot);
 
 } // namespace troupe::address

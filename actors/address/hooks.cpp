@@ -143,7 +143,7 @@ void follow_log(hooks_state& state) {
   }
   if (std::exchange(state.subjects_changed, false)) configure(state, s);
   state.unclaimed.clear();
-  for (auto& [name, a] : state.addresses) read_progress(a.subject, s, name, state.set.self);
+  for (auto& [name, a] : state.addresses) read_progress(a.subject, s, name, state.set.self, state.env->host.boot);
 }
 
 void take_step(hooks_actor* self, hooked_address& a, instant now) {

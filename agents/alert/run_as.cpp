@@ -17,8 +17,6 @@ namespace troupe::agents::alert {
 namespace run_as_detail {
 
 constexpr std::string_view option = "--run-as-user";
-// Keeps variables such as LD_LIBRARY_PATH without effect while the process is still root.
-constexpr std::string_view variable_prefix = "TROUPE_PASS_";
 constexpr int cannot_execute = 126;
 constexpr const char* viewers_group = "troupe";
 
@@ -78,7 +76,7 @@ std::string effective_name(const char* configured) {
 command as_user(const std::string& user, command run) {
   run.arguments.insert(run.arguments.begin(), {"/proc/self/exe", std::string(run_as_detail::option), user});
   std::map<std::string, std::string> passed;
-  for (const auto& [name, value] : run.environment) passed[std::string(run_as_detail::variable_prefix) + name] = value;
+  for (const auto& [name, value] : run.environment) passed[std::string(variable_prefix) + name] = value;
   run.environment = std::move(passed);
   return run;
 }

@@ -9,6 +9,9 @@
 
 namespace troupe::agents::alert {
 
+// Keeps variables such as LD_LIBRARY_PATH without effect while the process is still root.
+inline constexpr std::string_view variable_prefix = "TROUPE_PASS_";
+
 command as_user(const std::string& user, command run);
 
 // Call this first in main(). It returns only if the process was not started by as_user().

@@ -1,4 +1,5 @@
 """The hooks of an address, with real scripts. They write into /run, which each machine has of its own."""
+import json
 import signal
 import subprocess
 import time
@@ -6,7 +7,7 @@ import time
 import pytest
 
 from lab import address_client, machine
-from lab.cluster import DEADLINE, toml
+from lab.cluster import DEADLINE
 from lab.events import actions
 from lab.keepalived import inside
 from lab.network import Switch
@@ -25,7 +26,7 @@ def c(make_lab):
 
 def hook(script=NOTE, on=STATES, **keys):
     keys = {"on": list(on), "command": ["/bin/sh", "-c", script], **keys}
-    return "{ " + ", ".join(f"{key} = {toml(value)}" for key, value in keys.items()) + " }"
+    return "{ " + ", ".join(f"{key} = {json.dumps(value)}" for key, value in keys.items()) + " }"
 
 
 def address(*hooks, more="", name="vip", ip=IP):
@@ -54,6 +55,10 @@ def apply(c, resources):
 
 def await_holder(c, name):
     c.wait(f"{name} has the address", lambda: address_client.holders(c, IP) == [name])
+
+
+def add_by_hand(node):
+    subprocess.run([*inside(node), "ip", "address", "add", f"{IP}/24", "dev", "eth0"], check=True, timeout=DEADLINE)
 
 
 def file(node, name):
@@ -219,7 +224,7 @@ def test_a_new_member_does_not_interrupt_an_active_group(c):
 @pytest.mark.slow
 def test_an_adopted_address_runs_no_hook_on_its_holder(c):
     c.form(config(c, ""))
-    subprocess.run([*inside(c["n1"]), "ip", "address", "add", f"{IP}/24", "dev", "eth0"], check=True, timeout=DEADLINE)
+    add_by_hand(c["n1"])
     apply(c, address(hook()))
     expect(c["n2"], "backup")
     c.wait("all is well", lambda: c.holders() == {"vip": ["n1"]} and c["n1"].says()["health"] == "ok")
@@ -296,12 +301,18 @@ def test_hooks_run_and_warn_without_quorum(c):
 @pytest.mark.slow
 def test_a_stand_in_runs_its_hooks(make_lab):
     c = make_lab(names=("n1", "n2"))
-    n1, n2 = form(c, address(hook(), more="pair-failover = true\n"))
-    start_afresh(n1, n2)
+    c.form(config(c, ""))
+    n1, n2 = c
+    add_by_hand(n1)
+    apply(c, address(hook(), more="pair-failover = true\n"))
+    expect(n2, "backup")
+    c.wait("n1 has adopted the address", lambda: c.holders() == {"vip": ["n1"]} and n1.says()["health"] == "ok")
+    assert calls(n1) == []
     n1.machine.crash()
-    expect(n2, "active")
+    expect(n2, "backup", "active")
     assert n2.machine.signal_daemon(signal.SIGTERM) == 0
-    assert calls(n2) == ["active", "stopped"]
-    n2.machine.crash()
-    n2.machine.boot()
-    expect(n2, "active")
+    assert calls(n2) == ["backup", "active", "stopped"]
+    for node in (n2, n1):  # each boots alone, although the log has n1 as the adopted holder
+        n2.machine.crash()
+        node.machine.boot()
+        expect(node, "active")
