@@ -77,6 +77,12 @@ void hook_state_watch::update(const hook_subject& subject, const local_view& her
   queue.set_paused(subject.is_left_alone);
   if (here.phase == daemon_phase::exiting) queue.end_retries();
   if (subject.is_left_alone) return;
+  // The keeper counts an address as inactive for a moment while it gets its gate. That is no new activation.
+  if (subject.awaits_gate && here.phase == daemon_phase::running && !here.status.is_apart) {
+    for (auto& [member, count] : served_)
+      if (const auto* found = hook_state_detail::find(here, member)) count = found->activations;
+    return;
+  }
   const bool has_state = !is_first_ || queue.record().has_value();
   const auto state = state_of(subject, here, has_state);
   if (!state) return;

@@ -57,6 +57,17 @@ TEST_CASE("an address is active for hooks while it is served, and again at each 
   CHECK(b.serve(vip, false) == "fault");
 }
 
+TEST_CASE("an address that gets its gate after maintenance runs no hook") {
+  bench b;
+  CHECK(b.serve(vip, true) == "active");
+  b.subject.awaits_gate = true;
+  CHECK(b.serve(vip, false).empty());
+  CHECK(b.serve(vip, true).empty());
+  b.subject.awaits_gate = false;
+  CHECK(b.run().empty());
+  CHECK(b.serve(vip, true) == "active");
+}
+
 TEST_CASE("a group is active with all its addresses, and stays so while a new one starts") {
   bench b;
   SUBCASE("from the start") {

@@ -81,6 +81,10 @@ void read_progress(hook_subject& subject, const cluster::state& s, const resourc
   const auto* held = knows_boot ? s.find(cluster::holder_key{name, 0, node, self->boot}) : nullptr;
   subject.is_left_alone = cluster::left_alone(s, name, node, cluster::group_of(s, name));
   subject.awaits_probe = knows_boot && cluster::not_inventoried(s, name, node);
+  const auto* lease = knows_boot ? s.find(cluster::address_lease_key{node}) : nullptr;
+  subject.awaits_gate = lease != nullptr && std::ranges::any_of(lease->value.addresses, [&](const held_address& a) {
+                          return a.how == protection::unguarded && std::ranges::count(subject.members, a.resource) > 0;
+                        });
   subject.is_held = held != nullptr;
   subject.was_found = held != nullptr && held->value.found;
 }

@@ -21,6 +21,7 @@ struct hook_subject {
   bool is_left_alone = false; // in maintenance, or unmanaged
   bool awaits_probe = false;  // on this boot of this node
   bool is_held = false;       // the same
+  bool awaits_gate = false;   // a member was found here or has left maintenance, and its gate is not confirmed yet
   bool was_found = false;     // it is held because a probe found it here
 };
 
