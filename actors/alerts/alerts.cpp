@@ -7,6 +7,7 @@
 #include "actors/threads/offload.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/types/text.hpp"
 
 namespace troupe::alerts {
 
@@ -117,6 +118,9 @@ void follow(alerts_actor* self, const cluster::alert_progress_key& key, const co
 void configure(alerts_actor* self, const config::cluster& c, log_index version) {
   auto& state = self->state;
   state.cluster = c.name;
+  state.pair_addresses.clear();
+  for (const auto& r : c.resources)
+    if (r.pair_failover && c.nodes.size() == 2) state.pair_addresses.push_back(r.name);
   state.reader.configure(c);
   state.light = config::is_light(c, state.set.self);
   state.room.configure(c.alerts, version);
@@ -150,6 +154,9 @@ void take(alerts_actor* self, const consensus::quorum_change& change) {
   auto e = state.reader.about_node(lost ? quorum_lost : quorum_regained, state.set.self,
                                    lost ? "quorum lost" : "quorum regained",
                                    "Node " + state.set.self.text + ": " + text_of(change));
+  if (lost && change.voters == 1 && !state.pair_addresses.empty())
+    e.text += " Addresses with pair-failover need no quorum: " + join_names(state.pair_addresses) +
+              ". Run `troupe address list` on " + state.set.self.text + " to see who serves them.";
   e.at = state.applied;
   if (!lost) e.ends_fault = traits_of(e.type).severity;
   // No log numbers this event. A random part keeps it distinct for recipients that drop duplicates.

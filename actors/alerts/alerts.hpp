@@ -30,6 +30,7 @@ struct alerts_state {
   std::map<std::string, std::string> failing; // the cause, by alert
   attributes::finding_publisher findings;
   std::string cluster;
+  std::vector<resource_name> pair_addresses; // those with `pair-failover`, if there are two nodes
   log_index applied{};
   bool light = false; // there may be thousands of light nodes, so they send nothing
   bool watches_quorum = false;

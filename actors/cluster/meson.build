@@ -66,6 +66,7 @@ kernel_sources += files(
   'rules/rules_addresses.cpp',
   'rules/rules_tracking.cpp',
   'plain_pair.cpp',
+  'pair_loss.cpp',
   'outages/reported_gaps.cpp',
   'rules/rules_pair.cpp',
   'address_reach.cpp',

@@ -4,6 +4,7 @@
 #include "messages/types/digest.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 namespace troupe::node {
 
@@ -86,6 +87,22 @@ env::disk_request write_members(const saved_members& members) {
   const auto nodes = config::encode(members.nodes);
   content.insert(content.end(), nodes.begin(), nodes.end());
   return replace_whole(members_file, content);
+}
+
+env::disk_request write_overrides(const address::stand_in_overrides& overrides) {
+  std::string text;
+  for (const auto& [resource, serves] : overrides.serves) text += resource.text + (serves ? " on\n" : " off\n");
+  const auto bytes = std::as_bytes(std::span(text));
+  return replace_whole(overrides_file, {bytes.begin(), bytes.end()});
+}
+
+std::optional<address::stand_in_overrides> parse_overrides(const byte_buffer& whole) {
+  const auto content = checked(whole);
+  if (!content) return std::nullopt;
+  address::stand_in_overrides out;
+  std::istringstream lines(std::string(reinterpret_cast<const char*>(content->data()), content->size()));
+  for (std::string name, word; lines >> name >> word;) out.serves[resource_name{name}] = word == "on";
+  return out;
 }
 
 } // namespace troupe::node

@@ -9,6 +9,7 @@
 // is the same everywhere. A damaged reservation is none: the journal then begins under an id that nobody counts on.
 #pragma once
 
+#include "actors/address/local_status.hpp"
 #include "actors/env/disk.hpp"
 #include "actors/node/peer_list.hpp"
 #include "messages/command/genesis.hpp"
@@ -20,6 +21,7 @@ namespace troupe::node {
 inline const std::string genesis_file = "genesis";
 inline const std::string reservation_file = "reservation";
 inline const std::string members_file = "members";
+inline const std::string overrides_file = "stand-in";
 
 env::disk_request read_charter();
 struct charter_on_disk {
@@ -34,5 +36,9 @@ charter_on_disk parse_charter(const env::disk_answer& answer);
 env::disk_request write_genesis(const genesis& g, const std::string& file = genesis_file);
 env::disk_request write_reservation(journal_id journal);
 env::disk_request write_members(const saved_members& members);
+
+// The overrides of `troupe address stand-in` have a file of the same form. nullopt: it is damaged.
+env::disk_request write_overrides(const address::stand_in_overrides& overrides);
+std::optional<address::stand_in_overrides> parse_overrides(const byte_buffer& whole);
 
 } // namespace troupe::node

@@ -10,6 +10,7 @@ actor_sources += files(
   'root_formation.cpp',
   'root_leaving.cpp',
   'root_membership.cpp',
+  'root_overrides.cpp',
   'root_services.cpp',
   'root_succession.cpp',
 )

@@ -3,6 +3,7 @@
 // process is to end; an exit message (user_shutdown) asks it to leave in order.
 #pragma once
 
+#include "actors/address/own_addresses.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
@@ -88,6 +89,15 @@ struct leave_for_good { // the same, as an operator says it to this node
   std::string user;
 };
 
+// `troupe address stand-in`. Answered with override_result, when the override is durable.
+struct set_override {
+  console::override_stand_in what;
+  std::string user;
+};
+struct override_result {
+  std::optional<console::failed> error{};
+};
+
 // Who does what here; for the console, which asks each by itself. Answered with node_parts.
 struct ask_parts {
   caf::actor_addr peers{}; // set by the console's actor that reaches other nodes; operations run their checks through it
@@ -106,12 +116,15 @@ struct node_parts {
   std::string kept_out;              // why not; empty: nothing is wrong
   console::agent_folders agents;
   caf::actor alerts{}; // while alerts are configured
+  address::own_addresses addresses{};
 };
 
 } // namespace troupe::node
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::leave)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::leave_for_good)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::set_override)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::override_result)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::ask_parts)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::node_parts)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::init_cluster)

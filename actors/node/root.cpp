@@ -3,6 +3,7 @@
 #include "actors/history/history.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "actors/node/root_fork.hpp"
+#include "actors/node/root_overrides.hpp"
 #include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
@@ -208,8 +209,14 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
                           s.kept_out,
                           {s.options.resource_agents.folders, s.options.fence_agents.folders,
                            s.options.resource_agents.no_commands},
-                          part(service::alerts)};
+                          part(service::alerts),
+                          own_addresses_of(self)};
       },
+      [=](const set_override& asked) -> caf::result<override_result> {
+        on_override_request(self, asked, self->make_response_promise());
+        return caf::delegated<override_result>{};
+      },
+      [=](const override_disk_result& d) { on_override_disk(self, d); },
       [=](operator_command& asked) { return delegate_command(self, asked); },
       [=](cluster::close_lane& c) { // by the way of the commands in it, so that it comes after them
         if (self->state.ledger) self->send(self->state.ledger, std::move(c));
@@ -237,13 +244,14 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         if (self->state.ledger && !self->state.yielding) on_leadership(self, l), rearm(self);
       },
       [=](const address::local_results& r) { on_track_results(self, r); },
-      [=](const address::local_status& s) { on_address_status(self, s); },
+      [=](const address::local_status& s) { on_address_status(self, s), follow_overrides(self); },
       [=](address::ask_local_status) { return self->state.addresses; },
       [=](const fencing::failed_conditions& f) {
         if (auto whom = find_service(self, service::fencing)) self->send(whom, f);
       },
       [=](resource::executor_ready) {
         self->state.executor_ready = true;
+        tell_overrides(self);
         stop_stale_resources(self);
         on_membership_time(self), rearm(self);
       },

@@ -23,6 +23,7 @@
 #include "actors/resource/local_stop.hpp"
 #include "actors/resource/messages.hpp"
 
+#include <deque>
 #include <map>
 
 namespace troupe::node {
@@ -85,6 +86,13 @@ struct certificate_state { // root_certificates.hpp
   duration ask_pause{};
   std::map<node_name, public_key> admitted; // by their certificates, until this node joins again
   std::set<log_index> outdated;             // versions that were shown, and that the log has had
+};
+
+struct override_state { // root_overrides.hpp
+  bool read_begun = false;
+  bool read_done = false;
+  address::stand_in_overrides active;
+  std::deque<caf::response_promise> unsaved; // one for each write, in their order
 };
 
 struct root_state {
@@ -151,6 +159,7 @@ struct root_state {
   std::optional<std::pair<session_id, std::optional<journal_id>>> fork_reported;
 
   certificate_state certificates;
+  override_state overrides;
 
   std::optional<leaving_step> leaving;
   std::string leaving_why;             // in the log

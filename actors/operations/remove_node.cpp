@@ -2,6 +2,7 @@
 // ends the operation when the node has no vote (remove_node_rules.cpp).
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/operations/admission.hpp"
 #include "actors/operations/drain.hpp"
@@ -24,7 +25,8 @@ constexpr duration patience_after_shutdown = std::chrono::minutes{30};
 constexpr stamp::duration max_wait_for_exit = std::chrono::seconds{5};
 
 bool is_off(const cluster::state& s, const node_name& node) {
-  if (cluster::is_lost_and_removable(s, node)) return true;
+  // A lost node of a pair may stand in, whatever the log says.
+  if (cluster::is_lost_and_removable(s, node)) return cluster::pair_addresses(s).empty();
   return cluster::is_away(*cluster::member_of(s, node)) && !cluster::holds_anything(s, node);
 }
 

@@ -3,6 +3,7 @@
 #include "actors/cluster/decisive_attributes.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/rules/request_effect.hpp"
 #include "actors/operations/cost.hpp"
 #include "messages/causes/kinds.hpp"
@@ -65,6 +66,25 @@ std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& t
   return out;
 }
 
+// The other node of a pair serves by the last state that it has applied.
+std::optional<cause> change_missed_by_peer(const cluster::state& before, const cluster::state& after,
+                                           const observations& seen) {
+  const auto addresses = cluster::pair_addresses(before);
+  if (addresses.empty()) return std::nullopt;
+  const auto peer = cluster::peer_in_pair(before, before.constitution().voters.front().node).value();
+  if (cluster::acting_session(before, peer) && !unresponsive_nodes(seen).contains(peer)) return std::nullopt;
+  if (config::find_node(after.config().value, peer) == nullptr) return std::nullopt;
+  const auto was = cluster::prohibitions_on(before, peer), is = cluster::prohibitions_on(after, peer);
+  cause missed{.kind = name_of(cause_kind::peer_misses_change), .node = peer};
+  for (const auto& r : addresses) {
+    const bool is_forbidden = is.contains(r) && (!was.contains(r) || is.at(r) < was.at(r));
+    if (is_forbidden || !cluster::has_pair_failover(after, r)) missed.resources.push_back(r);
+  }
+  if (missed.resources.empty()) return std::nullopt;
+  missed.resource = missed.resources.front();
+  return missed;
+}
+
 bool decides_nothing(const cluster::state& s, const command::body& what) {
   const auto* set = std::get_if<command::attributes>(&what);
   if (set == nullptr) return false;
@@ -99,7 +119,9 @@ std::vector<explained_cause> warnings_for(const cluster::state& s, const command
   const auto tried = cluster::apply_request(after, asked);
   if (tried.done.answer.refused != refusal::none || tried.unchanged) return {};
   const auto target = fence_target(asked.what);
-  return with_texts(target ? causes_of_fencing(s, *target, seen) : causes_of(s, cost_of({s, after, seen})));
+  auto causes = target ? causes_of_fencing(s, *target, seen) : causes_of(s, cost_of({s, after, seen}));
+  if (auto missed = change_missed_by_peer(s, after, seen)) causes.push_back(std::move(*missed));
+  return with_texts(causes);
 }
 
 bool was_overtaken(const cluster::state& weighed, const cluster::state& now, log_index index) {

@@ -1,5 +1,6 @@
 // The steps of a rolling update. The client only logs in and runs the command (task_of()).
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/operations/admission.hpp"
@@ -44,6 +45,9 @@ cluster::vote_check votes_without(const context& c, const rolling_update& what, 
   if (!cluster::acting_session(c.state, node)) return {cause{name_of(cause_kind::node_offline), node}};
   auto votes = admit(c, node);
   if (what.allow_outage && !(votes.obstacle && votes.obstacle->kind == cause_kind::reserved)) return {};
+  const bool has_only_vote = votes.obstacle && votes.obstacle->kind == cause_kind::only_voter;
+  if (has_only_vote && unresponsive_nodes(c.seen).empty() && cluster::pair_can_spare(c.state, node, c.operation.id))
+    return {};
   return votes;
 }
 

@@ -85,6 +85,9 @@ constexpr row rows[] = {
     {cause_kind::would_fence, "would-fence", "{nodes} will be fenced"},
     {cause_kind::gives_up_vote, "gives-up-vote",
      "{loss}. So the cluster first reduces its voters, and tolerates no further failure until {node} has rejoined"},
+    {cause_kind::peer_misses_change, "peer-misses-change",
+     "{node} is offline or cut off, so it misses this change and may still serve {resources}. If it runs, or boots "
+     "alone, run `troupe address stand-in {resource} off` there"},
     {cause_kind::node_offline, "node-offline", "{node} is offline"},
     {cause_kind::node_lost, "node-lost", "{node} has failed or restarted"},
     {cause_kind::no_quorum, "no-quorum", "no quorum. Run `troupe status` for the next step"},

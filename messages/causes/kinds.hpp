@@ -55,6 +55,7 @@ enum class cause_kind : std::uint8_t {
   would_lose_data,   // resource; node: its lagging replica; detail: the scores
   would_fence,       // nodes
   gives_up_vote,     // as for admission
+  peer_misses_change, // node; resources: the addresses with `pair-failover` that it may still serve
 
   // Nodes
   node_offline, // node

@@ -102,6 +102,7 @@ static void fields(wire_fields& w, plan_answer& x) {
   if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
   if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts);
   if (w.reads() || !x.served_alone.empty()) w("servedAlone", x.served_alone);
+  if (w.reads() || !x.pair_addresses.empty()) w("pairAddresses", x.pair_addresses);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);

@@ -177,6 +177,7 @@ TEST_CASE("requests come back as they were") {
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
   CHECK(to_hex(digest_of({bytes})) == "349b865cc3f24f6ab26a2e71deede728459f97dadcf60b8a785b31961df489db"); // programs of other versions read them
+  all.emplace_back(override_stand_in{resource_name{"vip"}, true, true});
   all.emplace_back(leave{true});
   all.emplace_back(
       ask_plan{.tried = {order{command::directive{.subject = "n1"}}, fence{node_name{"n2"}}}, .only_outcomes = true});
@@ -237,6 +238,16 @@ TEST_CASE("a status carries the health and the last failover") {
   auto read = decode_answer(encode(status));
   REQUIRE(read);
   CHECK(*read == answer{status});
+}
+
+TEST_CASE("a status carries what is known of a pair") {
+  auto status = full_status();
+  auto& holder = status.cluster->holders.at(0);
+  auto& service = status.cluster->services.at(0);
+  holder.pair_failover = holder.observed = holder.stands_in = service.pair_failover = service.unserved = true;
+  service.stand_in_override = false;
+  status.cluster->survives.emplace().pair_addresses = {service.resource};
+  CHECK(decode_answer(encode(status)).value() == answer{status});
 }
 
 TEST_CASE("a clone on as many nodes as there may be is in the status") {

@@ -71,6 +71,7 @@ struct survival {
   std::optional<failover_obstacle> obstacle{}; // why the number is not higher
   std::vector<site_survival> sites{};          // of the sites that have an online node
   std::vector<node_name> unmeasured{};         // voters whose power-off may outlast a turn of an even split
+  std::vector<resource_name> pair_addresses{}; // those that survive the loss of either node by `pair-failover`
   bool operator==(const survival&) const = default;
 };
 

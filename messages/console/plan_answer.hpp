@@ -78,6 +78,7 @@ struct plan_answer {
   std::vector<resource_name> served_alone{}; // if `leaderless`: addresses that `no-quorum` does not stop
   std::vector<ordered> tried{};              // one for each of ask_plan::tried
   std::vector<conflict_line> conflicts{};    // for the first resources that stay down
+  std::vector<resource_name> pair_addresses{}; // those whose `pair-failover` acts
   TROUPE_DECLARE_SPECIAL_MEMBERS(plan_answer);
   bool operator==(const plan_answer&) const = default;
 };

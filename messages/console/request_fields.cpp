@@ -43,6 +43,11 @@ static void fields(wire_fields& w, debug_start& x) {
   w("node", x.node);
   w("trace", x.trace);
 }
+static void fields(wire_fields& w, override_stand_in& x) {
+  w("resource", x.resource);
+  w("serves", x.serves);
+  w("dryRun", x.dry_run);
+}
 static void fields(wire_fields& w, reseal& x) {
   w("name", x.name, command::max_attribute_name);
   w("sealed", x.sealed, command::max_attribute_value);
@@ -126,6 +131,9 @@ static bool is(wire_fields& w, ask_node& x) {
 }
 static bool is(wire_fields& w, debug_start& x) {
   return w.member("debugStart", x);
+}
+static bool is(wire_fields& w, override_stand_in& x) {
+  return w.member("overrideStandIn", x);
 }
 static bool is(wire_fields& w, ask_operations& x) {
   return w.member("operations", x.id);

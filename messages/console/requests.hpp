@@ -142,6 +142,13 @@ struct debug_start { // answered with `ordered`: the start action
   bool trace = false;
   bool operator==(const debug_start&) const = default;
 };
+// `troupe address stand-in`, for the answering node. It needs no quorum, and is answered with `noted`.
+struct override_stand_in {
+  resource_name resource{};
+  bool serves = false;
+  bool dry_run = false;
+  bool operator==(const override_stand_in&) const = default;
+};
 struct ask_operations { // answered with operation_list
   log_index id{};       // 0: all
   bool operator==(const ask_operations&) const = default;
@@ -175,7 +182,7 @@ struct watch {
 using any_request =
     std::variant<ask_status, ask_actors, ask_history, init, order, fence, ask_why, ask_plan, ask_attribute,
                  note_attribute, ask_attributes, ask_config, leave, ask_versions, ask_node, watch, ask_evacuations,
-                 ask_tokens, ask_backup, reseal, debug_start, ask_operations, ask_preview>;
+                 ask_tokens, ask_backup, reseal, debug_start, ask_operations, ask_preview, override_stand_in>;
 struct request : any_request {
   using any_request::any_request;
   TROUPE_DECLARE_SPECIAL_MEMBERS(request);

@@ -59,6 +59,9 @@ struct holder_line {
   std::int32_t exit_code = 0;
   std::optional<config::action> open{}; // the act that is on its way
   bool unready = false;                 // it waits for its health check; not sent by daemons up to level 9
+  bool pair_failover = false;           // the key acts, so nothing waits for the fencing of this holder
+  bool observed = false;                // the answering node sees that it serves, whatever the log says of its node
+  bool stands_in = false;               // the answering node serves it outside the log
   bool operator==(const holder_line&) const = default;
 };
 struct failure_line {
@@ -133,6 +136,9 @@ struct service_line {
   // If it can run nowhere: a dependency that is down, or an offline node that could run it.
   resource_name needs_resource{};
   node_name needs_node{};
+  bool pair_failover = false;              // the key acts
+  bool unserved = false;                   // the pair is apart, and the answering node sees nobody serve it
+  std::optional<bool> stand_in_override{}; // on the answering node
   bool operator==(const service_line&) const = default;
 };
 struct wait_line { // what an instance that is not as it should be waits for

@@ -23,6 +23,7 @@ void fields(wire_fields& w, survival& x) {
   w("toleratedLosses", x.tolerated_losses);
   w("sites", x.sites, config::max_nodes);
   w("unmeasured", x.unmeasured);
+  if (w.reads() || !x.pair_addresses.empty()) w("pairAddresses", x.pair_addresses);
   w.maybe("hasObstacle", "obstacle", x.obstacle);
 }
 void fields(wire_fields& w, dead_address& x) {
@@ -92,6 +93,9 @@ static void fields(wire_fields& w, holder_line& x) {
   w("exitCode", x.exit_code);
   w.maybe("hasOpen", "open", x.open);
   w("unready", x.unready);
+  w("pairFailover", x.pair_failover);
+  w("observed", x.observed);
+  w("standsIn", x.stands_in);
 }
 static void fields(wire_fields& w, failure_line& x) {
   w("resource", x.resource);
@@ -156,6 +160,9 @@ static void fields(wire_fields& w, service_line& x) {
   w("tooMany", x.too_many);
   w("needsResource", x.needs_resource);
   w("needsNode", x.needs_node);
+  w("pairFailover", x.pair_failover);
+  w("unserved", x.unserved);
+  w.maybe("hasStandInOverride", "standInOverride", x.stand_in_override);
 }
 void fields(wire_fields& w, wait_line& x) {
   w("resource", x.resource);

@@ -77,6 +77,7 @@ enum class finding_kind : std::uint8_t {
 
   // Nodes
   node_given_up,
+  address_on_lost_node,
   node_unclean,
   node_lost,
   witness_lost,
@@ -119,6 +120,10 @@ enum class finding_kind : std::uint8_t {
   start_failed,
   promote_failed,
   resource_failed,
+  address_not_served,
+  address_stand_in_pending,
+  address_stand_in,
+  address_overridden,
   no_carrier_on_holder,
   address_unreachable,
   address_duplicate,

@@ -35,6 +35,7 @@ struct Request @0xc3a58e2f70d1964b {
     debugStart @28 :DebugStart;
     operations @34 :UInt64; # an id, or 0
     previewOperation @35 :PreviewQuestion;
+    overrideStandIn @52 :StandInOverride;
   }
   wait @13 :UInt32;         # milliseconds; 0: it does not say
   unlessNeeded @20 :Bool;   # of leave
@@ -230,6 +231,9 @@ struct Holder @0x98fad374c526eb90 {
   hasOpen @6 :Bool;
   open @7 :UInt8;
   unready @8 :Bool;
+  pairFailover @9 :Bool;
+  observed @10 :Bool;
+  standsIn @11 :Bool;
 }
 
 struct Failure @0xa90be485d637fca1 {
@@ -301,6 +305,10 @@ struct Service @0xd2b7f9e8409c3156 {
   tooMany @11 :Bool;
   needsResource @12 :Text;
   needsNode @13 :Text;
+  pairFailover @14 :Bool;
+  unserved @15 :Bool;
+  hasStandInOverride @16 :Bool;
+  standInOverride @17 :Bool;
 }
 
 struct Wait @0xe3c80af951ad4267 {
@@ -551,6 +559,7 @@ struct Plan @0x8d62a493fb47ec01 {
   tried @22 :List(TriedChange);
   conflicts @23 :List(RuleConflict);
   servedAlone @24 :List(Text);
+  pairAddresses @25 :List(Text);
 }
 
 struct RuleConflict @0xe81b42b75d1ca923 {
@@ -584,6 +593,7 @@ struct Survival @0xa94c07e5d2b8f163 {
   obstacle @2 :Obstacle;
   sites @3 :List(SiteSurvival);
   unmeasured @4 :List(Text);
+  pairAddresses @5 :List(Text);
 }
 
 struct SiteSurvival @0xb6e41d7a93c25f08 {
@@ -655,6 +665,12 @@ struct DebugStart @0xc81d5e7a30f4b962 {
   resource @0 :Text;
   node @1 :Text;
   trace @2 :Bool;
+}
+
+struct StandInOverride {
+  resource @0 :Text;
+  serves @1 :Bool;
+  dryRun @2 :Bool;
 }
 
 struct CheckLine @0xe27b90c4d15a6f38 {

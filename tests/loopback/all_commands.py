@@ -109,7 +109,7 @@ NOTHING_TO_DO = {
 # --if-needed does not hide these.
 REFUSED = ["unstandby nx", "unmove nx", "unban app nx", "maintenance off nx", "cleanup nx", "fence nx",
            "evacuation start n3", "operation cancel 99999", "ticket grant nx", "set cluster.tolerate never",
-           "apply DIR/next.toml --version 99999", "start app --role promoted"]
+           "apply DIR/next.toml --version 99999", "start app --role promoted", "address stand-in vip on"]
 WALKED_ALONE = {"token revoke", "recover"}
 
 

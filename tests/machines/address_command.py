@@ -28,8 +28,9 @@ def test_an_address_is_added_listed_drilled_and_removed(c):
     c.wait("n2 has the address", lambda: c.holders() == {"vip": ["n2"]})
     n1.order("resource", "add", "vip6", "troupe:address", "ip=FD00::9", "interface=none0", "--stopped")
     listed = n1.order("address", "list", "--json").json["addresses"]
-    assert listed == [{"name": "vip", "ip": IP, "prefix": 24, "interface": None, "node": "n2"},
-                      {"name": "vip6", "ip": "fd00::9", "prefix": 128, "interface": "none0", "node": None}]
+    assert listed == [{"name": "vip", "ip": IP, "prefix": 24, "interface": None, "node": "n2", "stand_in": False},
+                      {"name": "vip6", "ip": "fd00::9", "prefix": 128, "interface": "none0", "node": None,
+                       "stand_in": False}]
     assert_documented("address list", listed[0])
 
     checks = n1.troupe("drill", "--json").json["checks"]

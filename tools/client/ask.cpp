@@ -93,6 +93,7 @@ no_answer unreachable_at(const std::string& socket, const std::string& why) {
 
 bool changes_something(const console::request& r) {
   if (const auto* fence = std::get_if<console::fence>(&r)) return !fence->site || !fence->site->dry_run;
+  if (const auto* stand_in = std::get_if<console::override_stand_in>(&r)) return !stand_in->dry_run;
   return std::holds_alternative<console::order>(r) || std::holds_alternative<console::init>(r) ||
          std::holds_alternative<console::leave>(r) || std::holds_alternative<console::note_attribute>(r) ||
          std::holds_alternative<console::debug_start>(r);

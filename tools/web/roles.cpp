@@ -41,13 +41,15 @@ bool is_role_method(std::string_view method) {
 }
 
 role_table::role_table(const console::node_status& s) {
-  if (!roles_detail::is_current(s)) return;
+  if (!s.cluster) return;
   const auto& c = *s.cluster;
-  has_all_names_ = c.left_out == 0 || c.services.size() < console::max_rows;
+  const bool is_current = roles_detail::is_current(s);
+  const bool is_complete = c.left_out == 0 || c.services.size() < console::max_rows;
+  has_all_names_ = is_current && is_complete;
 
   std::map<resource_name, entry> ready;
   for (const auto& h : c.holders)
-    if (h.node == s.node && h.now == console::phase::running && !h.open && !h.unready)
+    if (h.node == s.node && h.now == console::phase::running && !h.open && !h.unready && (is_current || h.observed))
       ready[h.resource] = {true, h.role == config::role::promoted};
 
   std::map<std::string, roles_detail::group_tally> groups;
@@ -63,7 +65,7 @@ role_table::role_table(const console::node_status& s) {
       tally.all_promoted &= own.promoted || !service.promotable;
     }
   }
-  if (!has_all_names_) return; // a member may be missing from the list
+  if (!is_complete) return; // a member may be missing from the list
   for (const auto& [name, tally] : groups)
     entries_[name] = {tally.all_running, tally.all_running && tally.any_promotable && tally.all_promoted};
 }

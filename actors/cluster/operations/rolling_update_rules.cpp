@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/console/console.hpp"
 
@@ -212,7 +213,8 @@ refusal check_report(const state& s, const command::provenance& from, const oper
   // The client may have been suspended since the leader's check.
   if (!acting_session(s, report.node)) return refusal::not_joined;
   if (holds_anything(s, report.node)) return refusal::still_holds;
-  const bool spare = std::get<rolling_update>(r.what).allow_outage || !can_spare(s, report.node, {}, r.id).obstacle;
+  const bool spare = std::get<rolling_update>(r.what).allow_outage || pair_can_spare(s, report.node, r.id) ||
+                     !can_spare(s, report.node, {}, r.id).obstacle;
   return spare ? refusal::none : refusal::few_voters;
 }
 

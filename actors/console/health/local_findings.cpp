@@ -16,6 +16,7 @@ constexpr duration rejection_is_current = std::chrono::minutes{1}; // a rejected
 finding lost_quorum(const node_status& s, const quorum_view& q) {
   const auto& c = *s.cluster;
   finding f{.count = q.votes, .votes_needed = q.needed, .votes_total = q.total, .time = s.unled};
+  f.resources = pair_addresses_in(c);
   std::vector<node_name> silent, without_journal;
   for (const auto& v : c.voters) {
     if (std::ranges::any_of(s.links, [&](const auto& l) { return l.peer == v.node && !l.datagrams; }))
@@ -56,12 +57,14 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
 }
 
 void add_policy(const cluster_status& c, finding_kind lost, finding_list& out) {
-  if (!c.no_quorum) return;
+  const auto exempt = pair_addresses_in(c);
+  if (!c.no_quorum || (!exempt.empty() && exempt.size() == c.services.size())) return;
   if (*c.no_quorum == config::no_quorum_policy::freeze) return out.push_back({.kind = finding_kind::no_quorum_freeze});
   config::cluster limits;
   limits.tolerate = c.limits.tolerate;
   const bool keeps_serving = lost == finding_kind::quorum_needs_fencing && c.fencing != config::fencing_policy::off;
   out.push_back({.kind = finding_kind::no_quorum_stop,
+                 .resources = exempt,
                  .time = keeps_serving ? fencing::serves_without_proof : conf::timers_of(limits).no_contact_stop});
 }
 

@@ -42,6 +42,10 @@ void add_member(const node_status& s, const member_line& m, finding_list& out) {
     out.push_back({.kind = kind, .node = m.node, .cause = cause});
   };
   if (m.given_up) return report(finding_kind::node_given_up);
+  const auto still_serves = [&](const finding& f) {
+    return f.kind == finding_kind::address_on_lost_node && f.node == m.node;
+  };
+  if (std::ranges::any_of(c.findings, still_serves) && !is_waited_for(c, m.node)) return;
   // A node that shuts down puts itself in standby and gives the reason.
   const auto* standby = find_directive(c, command::directive_kind::standby, m.node.text);
   const bool own_standby = standby != nullptr && standby->origin.kind == command::origin_kind::node_shutdown;

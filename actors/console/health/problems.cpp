@@ -166,6 +166,8 @@ private:
     if (depth > max_chain) return std::nullopt;
     const auto [known, is_new] = traced_.try_emplace(r); // an empty entry also ends a cycle
     if (!is_new) return known->second;
+    if (services_.contains(r) && services_.at(r)->unserved) // its finding names the cause
+      return known->second = existing({finding_scope::resource, r.text});
     auto outside = blocking_node(r);
     if (!outside) outside = blocking_resource(r, depth);
     if (outside) affected_[*outside].push_back(r);

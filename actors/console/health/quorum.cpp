@@ -84,7 +84,7 @@ node_status without_stale_reports(node_status s) {
   }
   std::set<resource_name> affected;
   for (auto& h : s.cluster->holders) {
-    if (!stale.contains(h.node) || (h.now != phase::running && h.now != phase::starting)) continue;
+    if (!stale.contains(h.node) || h.observed || (h.now != phase::running && h.now != phase::starting)) continue;
     h.now = phase::unknown;
     affected.insert(h.resource);
   }

@@ -101,12 +101,20 @@ std::string runs_on(const cluster_status& c, const service_line& s) {
 std::string state_text(const cluster_status& c, const service_line& s) {
   using namespace resource_words;
   std::size_t running = 0;
-  for_each_holder(c, s.resource, [&](auto& h) { running += h.now == phase::running; });
+  bool stands_in = false;
+  for_each_holder(c, s.resource, [&](auto& h) {
+    running += h.now == phase::running;
+    stands_in = stands_in || h.stands_in;
+  });
   auto trouble = failed_instances(c, s);
   join(trouble, unknown_instances(c, s));
   std::string out;
   if (s.too_many)
     out = "TOO MANY ACTIVE";
+  else if (s.unserved)
+    return "NOT SERVED";
+  else if (stands_in)
+    out = "running (stand-in)";
   else if (trouble.empty())
     out = plain_state(c, s, running);
   else if (running > 0)

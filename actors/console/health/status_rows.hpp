@@ -39,8 +39,15 @@ void for_each_holder(const cluster_status& c, const resource_name& r, Visit visi
 
 // Something may still run on this node, or waits for a proof of its death.
 inline bool is_waited_for(const cluster_status& c, const node_name& node) {
-  return std::ranges::count(c.holders, node, &holder_line::node) > 0 ||
+  return std::ranges::any_of(c.holders, [&](const holder_line& h) { return h.node == node && !h.pair_failover; }) ||
          std::ranges::count(c.proofs, node, &proof_line::node) > 0;
+}
+
+[[nodiscard]] inline std::vector<resource_name> pair_addresses_in(const cluster_status& c) {
+  std::vector<resource_name> out;
+  for (const auto& s : c.services)
+    if (s.pair_failover) out.push_back(s.resource);
+  return out;
 }
 
 // An operator has requested it, or something waits for it. The record of a failed attempt outlasts both.

@@ -3,6 +3,7 @@
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>
@@ -29,6 +30,7 @@ void add_blocked(cluster_status& out, const cluster::state& s, const node_name& 
       cluster::can_prove_expiry(s, node) ? finding_kind::address_lease_expiring : finding_kind::address_lease_unproved;
   std::map<finding_kind, std::vector<resource_name>> blocked;
   for (const auto& held : lease.addresses) {
+    if (cluster::fails_over_in_pair(s, held.resource)) continue;
     const auto of_others =
         held.how == protection::pinned ? finding_kind::address_pinned : finding_kind::address_unguarded;
     blocked[held.how == protection::guarded ? of_guarded : of_others].push_back(held.resource);
@@ -56,7 +58,12 @@ void add_missing_witness(cluster_status& out, const cluster::state& s) {
   for (const auto& v : voters)
     if (has_no_power_fencing(s, v)) f.nodes.push_back(v);
   for (const auto& r : c.resources)
-    if (config::is_address(r)) f.resources.push_back(r.name);
+    if (config::is_address(r) && !cluster::fails_over_in_pair(s, r.name)) f.resources.push_back(r.name);
+  if (cluster::is_plain_pair(s)) {
+    const auto independent = config::independent_addresses(s.model());
+    const auto first = std::ranges::find_if(f.resources, [&](const auto& r) { return independent.contains(r); });
+    if (first != f.resources.end()) f.resource = *first;
+  }
   if (!f.nodes.empty() && !f.resources.empty()) add(out.findings, std::move(f));
 }
 
@@ -70,7 +77,7 @@ bool has_no_power_fencing(const cluster::state& s, const node_name& node) {
 
 void add_address_findings(cluster_status& out, const cluster::state& s, stamp now) {
   using namespace address_view;
-  out.fails_over_by_lease = cluster::fails_over_by_lease(s);
+  out.fails_over_by_lease = cluster::fails_over_by_lease(s) || cluster::has_only_pair_addresses(s);
   add_missing_witness(out, s);
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>()) {
     const bool online = cluster::acting_session(s, key.node).has_value();

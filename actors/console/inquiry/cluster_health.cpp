@@ -5,6 +5,7 @@
 #include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
+#include "actors/console/inquiry/pair_status.hpp"
 #include "actors/console/inquiry/plug_findings.hpp"
 #include "actors/console/inquiry/service_advice.hpp"
 #include "actors/console/inquiry/services.hpp"
@@ -37,6 +38,7 @@ std::vector<finding> cluster_findings(const cluster::state& s, stamp now) {
   // The view of a follower that has joined, hears a leader, and has nothing of its own to report.
   node_status view{.session = session_id{}, .cluster = whole_status(s, now)};
   view.replica = {.as = part::follower, .leader = s.constitution().voters.front().node};
+  correct_pair_status(*view.cluster, s, {});
   add_next_losses(*view.cluster, s, now);
   cluster::show_dates(*view.cluster, s, now);
   return flattened(assess_health(view).problems);

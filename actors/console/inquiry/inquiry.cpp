@@ -7,6 +7,7 @@
 #include "actors/console/health/status_answer.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
+#include "actors/console/inquiry/pair_status.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -25,6 +26,7 @@ node_status status(const inquire_status& asked) {
   auto out = whole_status(*s, now, *cache->analysis(*s, now));
   out.halted = cut(asked.halted, max_shown);
   add_stopped(out, known);
+  correct_pair_status(out, *s, known);
   const auto losses = cache->next_losses(*s);
   out.findings.insert(out.findings.end(), losses->begin(), losses->end());
   cluster::show_dates(out, *s, now);

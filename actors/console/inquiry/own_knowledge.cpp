@@ -2,6 +2,7 @@
 
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/plain_pair.hpp"
 #include "conf/timers.hpp"
 
 #include <fmt/format.h>
@@ -44,7 +45,9 @@ static std::vector<cluster::holder_key> addresses_in_doubt(const cluster::state&
   const auto* lease = s.find(cluster::address_lease_key{holder});
   if (!known.unled || lease == nullptr || cluster::can_be_renewed(lease->value, {holder})) return {};
   if (known.unled_for + conf::timers_of(s.config().value).tick < lease->value.terms.back().length) return {};
-  return cluster::guarded_addresses(s, holder);
+  auto guarded = cluster::guarded_addresses(s, holder);
+  std::erase_if(guarded, [&](const auto& key) { return cluster::fails_over_in_pair(s, key.resource); }); // pair_view.hpp
+  return guarded;
 }
 
 own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known) {

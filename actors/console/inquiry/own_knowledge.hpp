@@ -2,6 +2,7 @@
 // is corrected by that, so that none of them speaks of what is long over as if it were so. Pure.
 #pragma once
 
+#include "actors/address/own_addresses.hpp"
 #include "actors/cluster/changes.hpp"
 #include "transport/endpoint.hpp"
 
@@ -33,6 +34,7 @@ struct own_knowledge {
   std::vector<std::pair<node_name, transport::endpoint>> unreachable{}; // addresses of online peers
   duration unled_for{};
   std::set<node_name> answering{}; // peers whose datagrams arrive
+  address::own_addresses addresses{};
 };
 
 // Those of `unheard` that the log takes for joined.

@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
+#include "actors/console/inquiry/pair_status.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
@@ -37,6 +38,7 @@ public:
     find_corrections();
     for (const auto& [key, found] : s_.all<cluster::holder_key>()) add_holder(key, found.value);
     for (const auto& [key, found] : s_.all<cluster::failure_key>()) add_failure(key, found.value);
+    correct_pair_holders(out_.holders, s_, view_of_pair(s_, known_));
     add_directives([](const std::string&) { return true; });
     add_device_findings();
   }
@@ -52,6 +54,9 @@ public:
       for (auto at = failures.lower_bound({resource}); at != failures.end() && at->first.resource == resource; ++at)
         add_failure(at->first, at->second.value);
     }
+    auto seen = view_of_pair(s_, known_);
+    std::erase_if(seen, [&](const auto& each) { return !names.contains(each.first.text); });
+    correct_pair_holders(out_.holders, s_, seen);
     add_directives([&](const std::string& subject) { return names.contains(subject); });
     if (std::ranges::count(c.devices, device_name{id}, &config::fence_device::name) > 0) add_device_findings();
   }

@@ -4,6 +4,7 @@
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/supervisor/survival/failover.hpp"
@@ -145,11 +146,14 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
     if (supervisor::fences_itself_without_quorum(s, key.node)) out.self_fencing.push_back(key.node);
   auto running = runs_after(made.after, made.lost);
   std::erase_if(running, [&](const running_line& line) { return made.unserved.contains(line.resource); });
+  for (const auto& [name, node] : made.served_by_survivor)
+    if (!made.served_alone.contains(name)) running.push_back({name, node, config::role::started});
+  out.pair_addresses = cluster::pair_addresses(made.after);
   for (const auto& line : running) append(out.after, out.left_out, line);
   for (const auto& name : made.unserved) append(out.unserved, out.left_out, name);
   for (const auto& name : made.served_alone) append(out.served_alone, out.left_out, name);
   if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after, running);
-  out.fails_over_by_lease = cluster::fails_over_by_lease(made.after);
+  out.fails_over_by_lease = cluster::fails_over_by_lease(made.after) || cluster::has_only_pair_addresses(made.after);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration, running);
   return out;
 }

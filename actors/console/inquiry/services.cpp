@@ -7,6 +7,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/left_over.hpp"
 #include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/power_cycle.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
@@ -272,10 +273,14 @@ void proofs(cluster_status& out, const cluster::state& s) {
     bool suspected = cluster::is_braked(s, m.value);
     if (!cluster::needs_proof(s, key.node) && !(suspected && cluster::is_unclean_if_lost(s, key.node))) continue;
     if (cluster::waits_only_for_expiry(s, key.node) && has_no_power_fencing(s, key.node)) continue;
+    const bool is_online = std::holds_alternative<cluster::joined>(m.value.here);
+    const bool is_optional = !is_online && has_no_power_fencing(s, key.node); // for addresses with `pair-failover`
+    if (is_optional && cluster::holds_only_pair_addresses(s, key.node)) continue;
+    const auto waits = [&](const resource_name& r) { return !is_optional || !cluster::fails_over_in_pair(s, r); };
     proof_line line;
     line.node = key.node;
     line.boot = m.value.boot;
-    line.here = std::holds_alternative<cluster::joined>(m.value.here);
+    line.here = is_online;
     if (auto* a = s.find(cluster::attempt_key{key.node})) {
       line.attempt = a->value.ended == cluster::attempt::end::open;
       bool failed = !line.attempt && a->value.boot == line.boot && a->value.ended != cluster::attempt::end::proved;
@@ -289,10 +294,10 @@ void proofs(cluster_status& out, const cluster::state& s) {
       for (auto* d : shutters) line.devices.push_back(d->name);
     if (auto obstacle = obstacle_of(s, line)) set_obstacle(line, std::move(*obstacle));
     for (auto& [at, h] : s.all<holder_key>())
-      if (at.node == key.node) hold(line, at.resource);
+      if (at.node == key.node && waits(at.resource)) hold(line, at.resource);
     if (auto* unseen = s.find(cluster::inventory_key{key.node}))
       for (auto& r : unseen->value.pending)
-        if (!s.find(holder_key{r, 0, key.node, unseen->value.boot})) hold(line, r);
+        if (!s.find(holder_key{r, 0, key.node, unseen->value.boot}) && waits(r)) hold(line, r);
     append(out.proofs, out.left_out, std::move(line));
   }
 }

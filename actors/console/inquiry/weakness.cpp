@@ -7,6 +7,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/left_over.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/instance_findings.hpp"
@@ -213,6 +214,7 @@ private:
   void without_devices() {
     auto& c = s_.config().value;
     if (c.fencing != config::fencing_policy::devices || cluster::fails_over_by_lease(s_)) return;
+    if (cluster::has_only_pair_addresses(s_)) return;
     std::set<node_name> targets;
     for (auto& d : c.devices) targets.insert(d.targets.begin(), d.targets.end());
     bool uses_watchdogs =

@@ -6,11 +6,13 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/failure_outputs.hpp"
+#include "actors/console/inquiry/pair_view.hpp"
 #include "actors/console/inquiry/placement_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
@@ -87,7 +89,8 @@ struct presence_text {
     return fmt::format("{} is suspected since {}{}", n.text, when(s, u.since), note_of(u.evidence));
   }
   std::string operator()(const cluster::lost& l) const {
-    if (!cluster::is_unclean_if_lost(s, n) || cluster::waits_only_for_expiry(s, n))
+    if (!cluster::is_unclean_if_lost(s, n) || cluster::waits_only_for_expiry(s, n) ||
+        cluster::holds_only_pair_addresses(s, n))
       return fmt::format("{} is offline since {}{}", n.text, when(s, l.since), note_of(l.evidence));
     return fmt::format("{} is unclean (lost, not yet fenced) since {}{}", n.text, when(s, l.since), note_of(l.evidence));
   }
@@ -130,8 +133,11 @@ std::string instance_text(const holder_key& key, const cluster::holder& h, bool 
 
 class explainer {
 public:
-  explainer(const cluster::state& s, const std::vector<event>& history, const std::string& subject)
+  explainer(const cluster::state& s, const std::vector<event>& history, const std::string& subject,
+            const own_knowledge& known)
     : s_(s)
+    , self_(known.self)
+    , pair_(view_of_pair(s, known))
     , subject_(subject)
     , back_(history, group_named(s, subject) ? std::string() : subject) { // a group: of its members everything counts
     out_.subject = subject;
@@ -151,7 +157,7 @@ public:
     auto placed = scheduler::place_cluster(s_);
     for (auto& r : g->members) {
       about(r, sees);
-      if (auto why = scheduler::explain(placed, r)) add_lines(*why);
+      if (auto why = scheduler::explain(placed, r); why && !pair_.contains(r)) add_lines(*why);
     }
     add_conflicts(placed, g->members);
     directives({"", subject_});
@@ -164,7 +170,7 @@ public:
     supervisor::situation sees(s_);
     if (!about(r, sees)) return std::nullopt;
     directives({"", subject_, cluster::group_of(s_, r)});
-    if (cluster::standing_of(s_, r)) placement(r);
+    if (cluster::standing_of(s_, r) && !pair_.contains(r)) placement(r);
     back_.follow(out_);
     return std::move(out_);
   }
@@ -180,9 +186,10 @@ public:
     std::vector<std::string> runs;
     cluster::for_each_holder_on(s_, n, [&](const holder_key& key, const cluster::holder& h) {
       bool away = key.boot != m->value.boot || !std::holds_alternative<cluster::joined>(m->value.here);
-      if (runs.size() < max_rows / 2)
-        runs.push_back(instance_text(key, h, away));
+      if (runs.size() < max_rows / 2 && !pair_.contains(key.resource)) runs.push_back(instance_text(key, h, away));
     });
+    for (const auto& [r, seen] : pair_)
+      if (seen.serving == n || (seen.why && n == self_)) runs.push_back(cut(text_of(r, seen, self_), max_shown));
     out_.now.insert(out_.now.end(), runs.begin(), runs.end());
     if (auto* unseen = s_.find(cluster::inventory_key{n}))
       say(fmt::format("{} resources are not yet probed on this node", unseen->value.pending.size()), {});
@@ -205,6 +212,7 @@ public:
 private:
   // False: there is no such resource.
   bool about(const resource_name& r, supervisor::situation& sees) {
+    if (pair_.contains(r)) return about_pair_address(r), true;
     bool anywhere = false;
     cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const cluster::holder& h) {
       held(key, h);
@@ -217,6 +225,9 @@ private:
     else
       say(r.text + " is no longer configured", s_.version_of(cluster::configuration_key{}));
     failures(r);
+    if (const auto why = why_no_plain_pair(s_); !why.empty() && cluster::has_pair_failover(s_, r))
+      if (const auto note = "`pair-failover` is set, but does not act: " + why; std::ranges::count(out_.now, note) == 0)
+        say(note, {});
     if (cluster::first_promotion_waits(s_, r))
       out_.others.push_back(r.text + ": promotion waits for the starts in progress");
     auto advice = supervisor::advise(sees, r);
@@ -225,6 +236,15 @@ private:
       if (out_.waits.size() < max_rows)
         out_.waits.push_back({w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
     return true;
+  }
+
+  // The assignment and the waits follow from holders that are out of date.
+  void about_pair_address(const resource_name& r) {
+    say(text_of(r, pair_.at(r), self_), {});
+    cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const cluster::holder&) {
+      back_.from(s_.version_of(key));
+    });
+    failures(r);
   }
 
   void failures(const resource_name& r) {
@@ -337,7 +357,8 @@ private:
   }
 
   void fencing(const node_name& n) {
-    if (cluster::waits_only_for_expiry(s_, n) && has_no_power_fencing(s_, n)) return;
+    const bool is_optional = cluster::waits_only_for_expiry(s_, n) || cluster::holds_only_pair_addresses(s_, n);
+    if (is_optional && has_no_power_fencing(s_, n)) return;
     supervisor::fence_plan fences;
     (void)fences.look(s_, node_name{}, instant{});
     for (auto& f : fences.waiting())
@@ -413,25 +434,32 @@ private:
   }
 
   const cluster::state& s_;
+  node_name self_;
+  pair_view pair_;
   std::string subject_;
   causes back_;
   std::set<node_name> members_;
   explanation out_;
 };
 
+std::optional<explanation> explain_any(const cluster::state& s, const std::vector<event>& history,
+                                       const std::string& subject, const own_knowledge& known) {
+  if (auto found = explainer(s, history, subject, known).resource()) return found;
+  if (auto found = explainer(s, history, subject, known).group()) return found;
+  if (auto found = explainer(s, history, subject, known).node()) return found;
+  return explainer(s, history, subject, known).left_behind();
+}
+
 } // namespace why_detail
 
 std::optional<explanation> explain(const cluster::state& s, const std::vector<event>& history,
                                    const std::string& subject) {
-  if (auto found = why_detail::explainer(s, history, subject).resource()) return found;
-  if (auto found = why_detail::explainer(s, history, subject).group()) return found;
-  if (auto found = why_detail::explainer(s, history, subject).node()) return found;
-  return why_detail::explainer(s, history, subject).left_behind();
+  return why_detail::explain_any(s, history, subject, {});
 }
 
 std::optional<explanation> explain(const cluster::state_ptr& s, const std::vector<event>& history,
                                    const std::string& subject, const own_knowledge& known) {
-  auto found = explain(*as_known_here(s, known), history, subject);
+  auto found = why_detail::explain_any(*as_known_here(s, known), history, subject, known);
   if (!found) return found;
   found->outputs = failure_outputs(*s, subject);
   if (known.unled) found->unled = cluster::date_of(*s, s->now());

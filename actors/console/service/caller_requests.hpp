@@ -10,6 +10,7 @@ void carry_out(caller_actor* self, init& asked);
 void carry_out(caller_actor* self, order& asked);
 void carry_out(caller_actor* self, const debug_start& asked);
 void carry_out(caller_actor* self, const leave& asked);
+void carry_out(caller_actor* self, const override_stand_in& asked);
 void carry_out(caller_actor* self, const ask_operations& asked);
 void carry_out(caller_actor* self, const ask_preview& asked);
 

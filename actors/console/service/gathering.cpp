@@ -243,6 +243,7 @@ void gather_knowledge(caf::event_based_actor* self, const node_name& here, const
                       std::function<void(own_knowledge)> then) {
   using namespace status_parts;
   auto k = std::make_shared<knowing>(knowing{std::move(then), {here, true, {}, {}}, 1});
+  k->so_far.addresses = parts.addresses;
   if (parts.replica) {
     ask_one<consensus::replica_status>(self, k, parts.replica, consensus::ask_status{}, take_leader);
     ask_one<consensus::contact_list>(self, k, parts.replica, consensus::ask_contacts{}, take_unheard);

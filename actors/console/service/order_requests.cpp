@@ -2,6 +2,7 @@
 #include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
+#include "actors/console/inquiry/pair_view.hpp"
 #include "actors/console/inquiry/secret_removal.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
@@ -102,6 +103,15 @@ void carry_out(caller_actor* self, const leave& asked) {
   if (asked.unless_needed) return with_channel(self, leave_unless_needed);
   self->send(self->state.set.root, node::leave_for_good{self->state.user});
   reply(self, noted{});
+}
+
+void carry_out(caller_actor* self, const override_stand_in& asked) {
+  with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts&) {
+    if (auto refused = override_refusal(*s, asked.resource)) return reply(self, std::move(*refused));
+    self->request(self->state.set.root, caf::infinite, node::set_override{asked, self->state.user})
+        .then([self](const node::override_result& done) { reply(self, done.error ? answer{*done.error} : noted{}); },
+              fail(self));
+  });
 }
 
 void carry_out(caller_actor* self, const ask_operations& asked) {

@@ -72,6 +72,7 @@ struct table {
   need operator()(const ask_node& r) const { return r.what == about::check ? need{root_only{}} : may_look{}; }
   need operator()(const watch& r) const { return r.node ? (*this)(*r.node) : may_look{}; }
   need operator()(const debug_start&) const { return root_only{}; }
+  need operator()(const override_stand_in&) const { return root_only{}; }
   need operator()(const ask_backup&) const { return root_only{}; }
   need operator()(const reseal&) const { return root_only{}; }
   need operator()(const init&) const { return root_only{}; }
@@ -104,6 +105,7 @@ struct teller {
   std::string operator()(const ask_backup&) const { return "backup or restore"; }
   std::string operator()(const reseal& r) const { return "export of secret " + r.name; }
   std::string operator()(const debug_start& r) const { return "debug start of " + r.resource.text; }
+  std::string operator()(const override_stand_in& r) const { return "stand-in override of " + r.resource.text; }
   std::string operator()(const ask_preview& r) const { return operations::describe(r.what).title; }
   std::string operator()(const init&) const { return "cluster creation"; }
   std::string operator()(const leave&) const { return "shutdown of this node"; }

@@ -42,7 +42,8 @@ std::vector<std::pair<request, need>> one_of_each() {
           {reseal{}, root_only{}},
           {debug_start{}, root_only{}},
           {ask_operations{}, may_look{}},
-          {ask_preview{operations::switchover{}}, right::move}};
+          {ask_preview{operations::switchover{}}, right::move},
+          {override_stand_in{}, root_only{}}};
 }
 
 TEST_CASE("a dry run needs the right of its requests") {

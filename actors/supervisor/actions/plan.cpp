@@ -1,6 +1,7 @@
 #include "actors/supervisor/actions/plan.hpp"
 
 #include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/fence_conflicts.hpp"
@@ -66,6 +67,7 @@ public:
       restored.commit();
       out_.unserved = unserved_addresses(s_, [&](auto& n) { return is_gone(n); });
       out_.served_alone = addresses_served_alone(s_, [&](auto& n) { return is_gone(n); });
+      out_.served_by_survivor = served_by_survivor(s_, [&](auto& n) { return is_gone(n); });
       say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
     } else if (out_.refused.empty()) {
       if (incremental_) ready_.skip_unaffected();
@@ -311,6 +313,7 @@ private:
     wave_ = numbered_ + 1;
     follow_machines();
     follow_leases();
+    stand_in_for_lost_peer();
     fence();
     follow_machines(); // those of a host that was fenced just now
     let_in();
@@ -369,6 +372,28 @@ private:
       if (s_.find(key) == nullptr)
         note(step_kind::release, key.resource, node, fmt::format("release {} from {}", key.resource.text, node.text),
              "its address lease expires");
+  }
+
+  // The voter of a plain pair takes over without a proof, unless it sees that its peer still serves.
+  void stand_in_for_lost_peer() {
+    if (!cluster::is_plain_pair(s_)) return;
+    const auto voter = s_.constitution().voters.front().node;
+    const auto peer = cluster::peer_in_pair(s_, voter).value();
+    const auto session = cluster::acting_session(s_, voter);
+    if (!session || (cluster::is_trusted(*cluster::member_of(s_, peer)) && !supposed_gone_.contains(peer))) return;
+    for (const auto& r : cluster::servable_alone(s_, voter)) {
+      bool is_abandoned = false;
+      cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const holder&) {
+        if (key.node == peer) is_abandoned = supposed_gone_.contains(peer) || !cluster::is_observed(s_, key);
+      });
+      if (!is_abandoned || !room()) continue;
+      const address::addresses_served served{voter, {{r}}};
+      if (say(command::address_report{voter, *session, served}, voter) != refusal::none) continue;
+      note(step_kind::release, r, peer, fmt::format("release {} from {}", r.text, peer.text), "pair-failover");
+      starts_in_ = wave_;
+      note(step_kind::act, r, voter, fmt::format("start {} on {}", r.text, voter.text), "pair-failover",
+           step_action::start);
+    }
   }
 
   void confirm_lease(const node_name& node, const address::lease_record& lease) {

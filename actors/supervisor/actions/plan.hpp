@@ -73,6 +73,7 @@ struct plan {
   bool only_whole_sites = false; // no other node was asked to fail
   std::set<resource_name> unserved{}; // if `leaderless`: see unserved_addresses()
   std::set<resource_name> served_alone{}; // if `leaderless`: see addresses_served_alone()
+  std::map<resource_name, node_name> served_by_survivor{}; // if `leaderless`: see the function
   std::size_t placements = 0, examined = 0; // the work: runs of place(), and resources and instances that ready() read
 };
 

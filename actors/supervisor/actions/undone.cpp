@@ -2,6 +2,7 @@
 
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 
@@ -30,6 +31,21 @@ std::vector<std::string> overruled_targets(const cluster::state& s, const target
   return out;
 }
 
+std::map<resource_name, node_name> served_by_survivor(const cluster::state& s,
+                                                      const std::function<bool(const node_name&)>& gone) {
+  std::map<resource_name, node_name> out;
+  if (!cluster::is_plain_pair(s)) return out;
+  for (const auto& n : s.config().value.nodes) {
+    if (gone(n.name)) continue;
+    for (const auto& r : cluster::servable_alone(s, n.name)) out.emplace(r, n.name);
+    const auto forbidden = cluster::prohibitions_on(s, n.name);
+    for (const auto& [r, why] : forbidden)
+      if (why == cluster::prohibition::maintenance && cluster::may_be_active_on(s, r, n.name).active > 0)
+        out.emplace(r, n.name);
+  }
+  return out;
+}
+
 std::set<resource_name> unserved_addresses(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
   std::set<node_name> remaining;
   for (const auto& [key, m] : s.all<member_key>())
@@ -39,6 +55,12 @@ std::set<resource_name> unserved_addresses(const cluster::state& s, const std::f
     if (cluster::can_be_renewed(lease.value, gone(key.node) ? std::set{key.node} : remaining)) continue;
     for (const auto& held : cluster::guarded_addresses(s, key.node)) out.insert(held.resource);
   }
+  const auto served = served_by_survivor(s, gone);
+  for (const auto& r : cluster::pair_addresses(s))
+    if (served.contains(r))
+      out.erase(r);
+    else if (cluster::is_held(s, r))
+      out.insert(r);
   return out;
 }
 
@@ -48,6 +70,9 @@ std::set<resource_name> addresses_served_alone(const cluster::state& s,
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
     if (s.has(feature::lone_holders) && !gone(key.node))
       out.merge(cluster::served_without_quorum(s.model(), key.node, lease.value));
+  for (const auto& r : cluster::pair_addresses(s)) out.erase(r);
+  for (const auto& [r, node] : served_by_survivor(s, gone))
+    if (cluster::may_be_active_on(s, r, node).active > 0) out.insert(r);
   return out;
 }
 
@@ -59,6 +84,9 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
   const auto unserved = unserved_addresses(s, gone);
   const auto served = addresses_served_alone(s, gone);
+  for (const auto& [r, node] : served_by_survivor(s, gone))
+    if (!served.contains(r))
+      out.push_back(fmt::format("{} would still take over {} as a stand-in (pair-failover)", node.text, r.text));
   for (auto& [key, m] : s.all<member_key>()) {
     std::string held, lapsed, kept;
     cluster::for_each_holder_on(s, key.node, [&](const cluster::holder_key& at, const cluster::holder&) {
@@ -66,7 +94,9 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
       list += (list.empty() ? "" : ", ") + at.resource.text;
     });
     if (!lapsed.empty() && !gone(key.node))
-      out.push_back(fmt::format("{} would stop serving {}: too few voters renew its lease", key.node.text, lapsed));
+      out.push_back(fmt::format("{} would stop serving {}: {}", key.node.text, lapsed,
+                                cluster::has_only_pair_addresses(s) ? "it is not allowed or not fit to serve alone"
+                                                                    : "too few voters renew its lease"));
     if (!kept.empty() && !gone(key.node)) out.push_back(fmt::format("{} would keep serving {}", key.node.text, kept));
     if (held.empty() || gone(key.node)) continue;
     if (!stops && fences_itself_without_quorum(s, key.node)) {

@@ -20,6 +20,9 @@ std::set<resource_name> unserved_addresses(const cluster::state& s, const std::f
 // The addresses that the remaining nodes keep serving, whatever `no-quorum` says.
 std::set<resource_name> addresses_served_alone(const cluster::state& s,
                                                const std::function<bool(const node_name&)>& gone);
+// The addresses that a remaining node of a plain pair serves by `pair-failover`, each with that node.
+std::map<resource_name, node_name> served_by_survivor(const cluster::state& s,
+                                                      const std::function<bool(const node_name&)>& gone);
 // No majority is left, so nothing is committed: no loss, no fencing, no start. What the nodes that are not `gone` do,
 // each does by itself.
 std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone);

@@ -3,8 +3,10 @@
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/storage_access.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
+#include "actors/supervisor/actions/undone.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/promotion.hpp"
 
@@ -28,7 +30,8 @@ config::role served_role(const cluster::state& s, const resource_name& r, Counts
   cluster::for_each_holder_of(s, r, [&](const holder_key& key, const holder& h) {
     const auto* runs = std::get_if<cluster::running>(&h.now);
     const auto* m = cluster::member_of(s, key.node);
-    bool serves = runs != nullptr && runs->healthy && m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
+    bool serves = runs != nullptr && runs->healthy && m != nullptr && m->boot == key.boot &&
+                  (cluster::is_trusted(*m) || cluster::is_observed(s, key));
     if (serves && !cluster::is_unfit(s, r, key.node) && counts(key)) best = std::max(best, h.role);
   });
   return best;
@@ -60,15 +63,43 @@ void name_resource(failover_obstacle& to, const resource_name& r) {
     ++to.more;
 }
 
+// Why a plain pair would not serve the address after this loss. Unset: it would, or it does not serve it now.
+std::optional<failover_obstacle> pair_obstacle(const cluster::state& before, const std::vector<node_name>& lost,
+                                               const std::map<resource_name, node_name>& served,
+                                               const resource_name& r) {
+  if (served_role(before, r) == config::role::stopped) return std::nullopt;
+  const auto survivor = cluster::peer_in_pair(before, lost.front()).value_or(lost.front());
+  if (lost.size() > 1) return failover_obstacle{obstacle_kind::no_quorum};
+  if (!cluster::is_trusted(*cluster::member_of(before, survivor)))
+    return failover_obstacle{obstacle_kind::no_quorum, survivor};
+  if (served.contains(r)) return std::nullopt;
+  const auto forbidden = cluster::prohibitions_on(before, survivor);
+  if (!forbidden.contains(r)) return failover_obstacle{obstacle_kind::unfit_node, survivor};
+  switch (forbidden.at(r)) {
+  case cluster::prohibition::stopped: return std::nullopt;
+  case cluster::prohibition::standby: return failover_obstacle{obstacle_kind::standby, survivor};
+  case cluster::prohibition::banned: return failover_obstacle{obstacle_kind::no_node};
+  case cluster::prohibition::maintenance: break;
+  }
+  for (const auto& subject : {std::string{}, survivor.text, lost.front().text, cluster::group_of(before, r), r.text})
+    if (before.find(directive_key{directive_kind::maintenance, subject}) != nullptr)
+      return failover_obstacle{.kind = obstacle_kind::maintenance, .directive_subject = subject};
+  return failover_obstacle{obstacle_kind::unmanaged};
+}
+
 class diagnosis {
 public:
   diagnosis(const cluster::state& before, const plan& made)
     : before_(before)
     , made_(made)
-    , after_(made.after) {}
+    , after_(made.after)
+    , served_(served_by_survivor(before, [&](const node_name& n) { return std::ranges::count(made.lost, n) > 0; })) {}
 
   // Unset if the resource recovers.
   std::optional<failover_obstacle> of(const config::resource& r) {
+    if (!made_.lost.empty() && cluster::fails_over_in_pair(after_, r.name) && cluster::fails_over_in_pair(before_, r.name))
+      return pair_obstacle(before_, made_.lost, served_, r.name);
+    if (made_.leaderless) return std::nullopt; // a new address of a pair, which does not run yet
     std::optional<failover_obstacle> unfit;
     auto role = served_role(after_, r.name, [&](const holder_key& key) {
       const auto kind = obstacle_for(judge_successor(before_, r.name, key.node, after_.find(key)->value.role));
@@ -139,6 +170,7 @@ private:
   const cluster::state& before_;
   const plan& made_;
   const cluster::state& after_;
+  std::map<resource_name, node_name> served_;
   std::optional<std::vector<command::assignment>> unrestricted_;
 };
 
@@ -183,8 +215,21 @@ command::attributes doubtful_promotion_scores(const cluster::state& s) {
   return {std::move(scores)};
 }
 
+std::vector<resource_name> surviving_pair_addresses(const cluster::state& s) {
+  auto out = cluster::pair_addresses(s);
+  if (out.empty()) return out;
+  for (const auto& n : s.config().value.nodes) {
+    const auto servable = cluster::servable_alone(s, n.name);
+    const bool is_online = cluster::is_trusted(*cluster::member_of(s, n.name));
+    std::erase_if(out, [&](const resource_name& r) {
+      return !is_online || !servable.contains(r) || failover_detail::served_role(s, r) == config::role::stopped;
+    });
+  }
+  return out;
+}
+
 std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::state& before, const plan& made) {
-  auto found = made.quorum_obstacle;
+  auto found = cluster::has_only_pair_addresses(made.after) ? std::nullopt : made.quorum_obstacle;
   if (made.cut || !made.refused.empty()) found = {console::obstacle_kind::not_checked};
   if (!found) {
     failover_detail::diagnosis cause(before, made);

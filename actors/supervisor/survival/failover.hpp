@@ -12,6 +12,9 @@ std::optional<console::failover_obstacle> present_outage(const cluster::state& s
 // its old score would take the primary from the replica that really takes over.
 command::attributes doubtful_promotion_scores(const cluster::state& s);
 
+// The addresses that are served now, and that either node of a plain pair would serve alone.
+std::vector<resource_name> surviving_pair_addresses(const cluster::state& s);
+
 // Unset if every resource that runs in `before` has a healthy instance in the same role at the end of the plan.
 // Of several causes, the one that comes first in obstacle_kind is named.
 std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::state& before, const plan& made);

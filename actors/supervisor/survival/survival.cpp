@@ -65,6 +65,7 @@ std::optional<console::failover_obstacle> general_obstacle(const cluster::state&
 console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
   const auto general = survival_detail::general_obstacle(s);
   auto out = general ? console::survival{0, general} : survival_detail::of_nodes(s, faults, self, now);
+  out.pair_addresses = surviving_pair_addresses(s);
   std::size_t work = 0;
   for (const auto& site : config::sites_of(s.config().value)) {
     auto online = std::ranges::count_if(config::nodes_in(s.config().value, site),

@@ -79,7 +79,7 @@ held_row held_on(const console::holder_line& h) {
     row.how = progress_word(*h.open);
     row.is = health::busy;
   } else if (h.now == console::phase::running) {
-    row.how = h.role == config::role::promoted ? "promoted" : "running";
+    row.how = h.role == config::role::promoted ? "promoted" : h.stands_in ? "stand-in" : "running";
     row.is = health::good;
   } else if (h.now == console::phase::starting) {
     row.is = health::busy;
@@ -143,7 +143,11 @@ std::string presence_text(const console::node_status& s, const console::member_l
   case presence::joined: return has_stalled(s, m) ? "STALLED" : "online";
   case presence::detached: return "restarting";
   case presence::suspected: return "UNREACHABLE";
-  case presence::lost: return is_waited_for(*s.cluster, m.node) ? "UNCLEAN" : "offline";
+  case presence::lost:
+    if (is_waited_for(*s.cluster, m.node)) return "UNCLEAN";
+    return std::ranges::any_of(s.cluster->holders, [&](const auto& h) { return h.node == m.node && h.observed; })
+               ? "UNREACHABLE"
+               : "offline";
   case presence::down: return s.cluster->fencing == config::fencing_policy::off ? "offline" : "offline, fenced";
   case presence::left: break;
   }

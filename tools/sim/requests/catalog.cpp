@@ -30,7 +30,7 @@ public:
     , random_(random) {}
 
   template <any_type_of<console::ask_actors, console::ask_attributes, console::ask_versions, console::ask_evacuations,
-                        console::ask_tokens, console::ask_backup>
+                        console::ask_tokens, console::ask_backup, console::override_stand_in>
                 WithoutArguments>
   void operator()(WithoutArguments&) {}
   void operator()(console::ask_status& r) { r = {one_in(random_, 4), coin()}; }
@@ -238,6 +238,8 @@ const std::vector<console::request>& request_kinds() {
     auto kinds =
         default_alternatives<console::request>(std::make_index_sequence<std::variant_size_v<console::any_request>>{});
     std::erase_if(kinds, [](const auto& r) { return std::holds_alternative<console::order>(r); });
+    // Only a node of a plain pair without quorum accepts it.
+    std::erase_if(kinds, [](const auto& r) { return std::holds_alternative<console::override_stand_in>(r); });
     request_draws::add_orders(kinds);
     return kinds;
   }();

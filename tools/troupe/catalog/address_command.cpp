@@ -1,4 +1,4 @@
-// troupe address add, list, show and remove: `troupe resource` for the agent troupe:address.
+// troupe address: `troupe resource` for the agent troupe:address, and the override of a stand-in.
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/virtual_ip.hpp"
@@ -8,7 +8,9 @@
 #include "tools/troupe/catalog/check_client.hpp"
 #include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/catalog/resource_command.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/configured_pair.hpp"
 
 #include <fmt/format.h>
 
@@ -25,7 +27,8 @@ constexpr duration question_limit = std::chrono::seconds{5};
 struct options : resource_command::options {
   std::optional<std::string> interface, prefer, interval, timeout;
   std::optional<std::uint32_t> fall, rise;
-  std::vector<std::string> checks, commands, interfaces;
+  std::vector<std::string> checks, commands, interfaces, hooks;
+  bool pair_failover = false, ignore_arp = false;
 };
 
 std::vector<std::string> command_words(const std::string& line) {
@@ -49,6 +52,46 @@ std::vector<config::track> tracks_of(const options& o) {
   for (const auto& line : o.commands) out.emplace_back(common).command = command_words(line);
   for (const auto& name : o.interfaces) out.emplace_back(common).interface = name;
   return out;
+}
+
+// STATE[,STATE]=COMMAND
+result<config::hook> parse_hook(const std::string& text) {
+  using enum config::hook_state;
+  static const std::map<std::string, config::hook_state> states{
+      {"active", active}, {"backup", backup}, {"fault", fault}, {"stopped", stopped}};
+  const auto equals = text.find('=');
+  config::hook out;
+  if (equals != std::string::npos) out.command = command_words(text.substr(equals + 1));
+  if (out.command.empty()) return failure("expected STATE=COMMAND, such as active=/usr/local/bin/claim-ip");
+  for (const auto& name : split_at_commas({text.substr(0, equals)})) {
+    if (!states.contains(name)) return failure("unknown state '" + name + "'; use active, backup, fault or stopped");
+    out.on.insert(states.at(name));
+  }
+  return out;
+}
+
+// Validation refuses a group whose addresses differ in these keys.
+void advise_on_group(const options& o, const config::cluster& c) {
+  const auto group = std::ranges::find(c.groups, config::group_name{o.group}, &config::group::name);
+  if (group == c.groups.end() || !o.keys.empty()) return; // --set may give the keys
+  std::vector<std::string> changes;
+  for (const auto& r : c.resources) {
+    if (!config::is_address(r) || std::ranges::count(group->members, r.name) == 0) continue;
+    if (r.pair_failover != o.pair_failover)
+      changes.push_back(fmt::format("resource.{}.pair-failover={}", r.name.text, o.pair_failover));
+    if (r.ignore_arp != o.ignore_arp)
+      changes.push_back(fmt::format("resource.{}.ignore-arp={}", r.name.text, o.ignore_arp));
+  }
+  if (!changes.empty())
+    fail(fmt::format("note: all addresses of group {} need the same --pair-failover and --ignore-arp. Use the options "
+                     "of its members, or first run `troupe set {}`.",
+                     o.group, fmt::join(changes, " ")));
+}
+
+void describe_pair_failover(const options& o, const config::cluster& c) {
+  fail(fmt::format("note: if the two nodes cannot reach each other{}, both serve {}.",
+                   o.ignore_arp ? " on the cluster network" : " at all", o.name));
+  if (!is_configured_as_plain_pair(c)) fail(fmt::format("note: {}.", idle_pair_failover));
 }
 
 // A node that has the address will keep it, so its answers are expected.
@@ -97,6 +140,11 @@ int add(const options& o) {
   if (o.interface) plain.arguments.push_back("interface=" + *o.interface);
   const auto amend = [&](config::resource& r, config::cluster& c) {
     r.tracks = tracks;
+    r.pair_failover = o.pair_failover;
+    r.ignore_arp = o.ignore_arp;
+    for (const auto& text : o.hooks) r.hooks.push_back(parse_hook(text).value());
+    if (o.pair_failover) describe_pair_failover(o, c);
+    advise_on_group(o, c);
     if (!o.prefer) return;
     if (c.stickiness >= preference) r.stickiness = score{1};
     const config::location preferred{r.name.text, node_name{*o.prefer}, preference};
@@ -129,12 +177,43 @@ int remove(const options& o) {
   });
 }
 
-// Empty if no node is known to serve it.
-std::string serving_node(const console::node_status& s, const resource_name& name) {
-  if (!s.cluster) return {};
+int stand_in(const options& o) {
+  if (o.arguments.size() != 1 || (o.arguments.front() != "on" && o.arguments.front() != "off"))
+    return fail(o, "`stand-in` needs a name, and on or off, as in `troupe address stand-in vip off`", usage);
+  if (const auto why = conf::name_fault(o.name); !why.empty()) return refuse_unknown(o, o.name);
+  if (o.settle) return fail(o, "`stand-in` does not take --settle. Run `troupe status` to see the result.", usage);
+  const auto& word = o.arguments.front();
+  const console::override_stand_in request{resource_name{o.name}, word == "on", o.dry_run};
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& before) {
+    const bool changes = !before.cluster || std::ranges::none_of(before.cluster->services, [&](const auto& s) {
+      return s.resource == request.resource && s.stand_in_override == request.serves;
+    });
+    // An unchanged override is sent too, because its last write may have failed.
+    return ask_for<console::noted>(o, request, [&](const console::noted&) {
+      const auto& node = before.node.text;
+      const nlohmann::ordered_json fields{{"resource", o.name}, {"node", node}, {"override", word}};
+      if (o.dry_run) return end_dry_run(o, changes, fields);
+      if (!changes) return unchanged(o, fmt::format("the stand-in for {} is already {} on {}", o.name, word, node), fields);
+      if (o.json)
+        print(with_changed(o, fields, true));
+      else if (request.serves)
+        fmt::print("Until it has quorum again, {} may serve {} in spite of a stop, ban or standby. It still needs its "
+                   "link and tracks, and waits while another machine serves. Run `troupe status` for the result.\n",
+                   node, o.name);
+      else
+        fmt::print("Until it has quorum again, {} does not serve {}, also after a reboot.\n", node, o.name);
+      return int{good};
+    });
+  });
+}
+
+// nullptr: no node is known to serve it.
+const console::holder_line* serving_holder(const console::node_status& s, const resource_name& name) {
+  if (!s.cluster) return nullptr;
   for (const auto& h : s.cluster->holders)
-    if (h.resource == name && h.now == console::phase::running) return h.node.text;
-  return {};
+    if (h.resource == name && h.now == console::phase::running && (!h.pair_failover || h.observed || !s.unled))
+      return &h;
+  return nullptr;
 }
 
 int print_list(const options& o, const config::cluster& c, const console::node_status& s) {
@@ -147,14 +226,18 @@ int print_list(const options& o, const config::cluster& c, const console::node_s
     if (!config::is_address(r) || (!names.empty() && std::ranges::count(names, r.name.text) == 0)) continue;
     const auto address = config::virtual_ip_of(r);
     if (!address) return fail(o, r.name.text + ": " + address.error().text);
-    const auto node = serving_node(s, r.name);
+    const auto* holder = serving_holder(s, r.name);
+    const auto node = holder != nullptr ? holder->node.text : "";
+    const bool stands_in = holder != nullptr && holder->stands_in;
     items.push_back({{"name", r.name.text},
                      {"ip", address->ip},
                      {"prefix", address->prefix},
                      {"interface", or_null(address->interface)},
-                     {"node", or_null(node)}});
+                     {"node", or_null(node)},
+                     {"stand_in", stands_in}});
     rows.push_back({r.name.text, config::to_text(*address),
-                    address->interface.empty() ? "automatic" : address->interface, node.empty() ? "-" : node});
+                    address->interface.empty() ? "automatic" : address->interface,
+                    node.empty() ? "-" : node + (stands_in ? " (stand-in)" : "")});
   }
   if (o.json)
     print({{"addresses", items}});
@@ -207,8 +290,28 @@ void declare_track_options(CLI::App& sub, options& o) {
   sub.add_option("--rise", o.rise, "Successes until it passes again (default: 2)")->check(count)->group(add_only);
 }
 
+void declare_pair_and_hook_options(CLI::App& sub, options& o) {
+  auto* pair = sub.add_flag("--pair-failover", o.pair_failover,
+                            "Fail over between two nodes; both serve if they cannot reach each other at all")
+                   ->group(add_only);
+  sub.add_flag("--ignore-arp", o.ignore_arp, "Also take over if ARP is answered, as clouds do for dead machines")
+      ->needs(pair)
+      ->group(add_only);
+  const auto is_hook = [](const std::string& text) {
+    if (!valid_utf8(text)) return std::string("must be valid UTF-8");
+    const auto parsed = parse_hook(text);
+    return parsed ? std::string() : parsed.error().text;
+  };
+  sub.add_option("--hook", o.hooks, "Run a command when a node becomes active, backup, fault or stopped")
+      ->type_name("STATE[,STATE]=COMMAND")
+      ->allow_extra_args(false)
+      ->check(is_hook)
+      ->group(add_only);
+}
+
 int run(const options& o) {
   if (is_listing(o.action)) return list(o);
+  if (o.action == "stand-in") return stand_in(o);
   return o.action == "add" ? add(o) : remove(o);
 }
 
@@ -221,21 +324,27 @@ void add_address(CLI::App& troupe, work& chosen) {
                       "  troupe address add vip 10.0.0.200/24 --check http://127.0.0.1/alive\n"
                       "  troupe address add vip6 fd00::200/64 --interface eth0 --prefer n1\n"
                       "  troupe address add api 10.0.0.201/24 --check-command '/usr/bin/pgrep haproxy'\n"
+                      "  troupe address add vip 10.0.0.200/24 --pair-failover --hook active=/usr/local/bin/claim-ip\n"
                       "  troupe address list\n"
                       "  troupe address show vip\n"
-                      "  troupe address remove vip\n\n"
+                      "  troupe address remove vip\n"
+                      "  troupe address stand-in vip off\n\n"
                       "An address has one holder, and fails over without a fence device if the cluster\n"
                       "has three voters. Every node runs the checks. If they fail everywhere, the\n"
                       "address stays where it is. `add` and `remove` show the plan and, on a terminal,\n"
-                      "ask for confirmation. `troupe rollback` undoes the change.");
+                      "ask for confirmation. `troupe rollback` undoes the change.\n\n"
+                      "With two nodes, use --pair-failover. On a node of such a pair that has no quorum,\n"
+                      "`stand-in NAME on` ignores a stop, ban or standby, and `stand-in NAME off`\n"
+                      "withdraws the address. Both survive a reboot, and end when quorum returns.");
   auto o = std::make_shared<impl::options>();
-  catalog::declare_action(sub, o->action, {"add", "list", "show", "remove"}, catalog::resource_guesses());
+  catalog::declare_action(sub, o->action, {"add", "list", "show", "remove", "stand-in"}, catalog::resource_guesses());
   sub.add_option("RESOURCE", o->name, "The name of the address");
-  sub.add_option("ARGUMENTS", o->arguments, "For add: IP[/PREFIX]. Otherwise: more names");
+  sub.add_option("ARGUMENTS", o->arguments, "For add: IP[/PREFIX]. For stand-in: on or off. Otherwise: more names");
   sub.add_option("--interface", o->interface, "The interface (default: the one in the address's network)")
       ->type_name("INTERFACE")
       ->group(add_only);
   impl::declare_track_options(sub, *o);
+  impl::declare_pair_and_hook_options(sub, *o);
   sub.add_option("--prefer", o->prefer, "Run it on this node when possible, with failback")
       ->type_name("NODE")
       ->check([](const std::string& name) { return conf::name_fault(name); })

@@ -42,16 +42,16 @@ tl::expected<std::vector<check_job>, no_answer> jobs_for(const options& o, const
 // A failed device has its own report. A node that has none at all would otherwise go unmentioned.
 void add_nodes_without_device(const options& o, const cluster_view& view, std::vector<check_report>& reports) {
   if (view.status.fails_over_by_lease) return;
+  const bool has_exception = std::ranges::any_of(view.status.services, &console::service_line::pair_failover);
+  const auto text = std::string("no fence device, so there is no automatic failover from this node") +
+                    (has_exception ? ", except for addresses with pair-failover" : "") + ". Run `troupe device add`";
   for (const auto& m : view.status.members) {
     auto fences_it = [&](const auto& d) { return std::ranges::count(d.targets, m.node) > 0; };
     if (!m.unprovable || !o.covers(m.node) || std::ranges::any_of(view.configuration.devices, fences_it)) continue;
     reports.push_back({m.node,
                        console::check_task::device,
                        {},
-                       {console::check_kind::device,
-                        console::check_result::warning,
-                        {},
-                        "no fence device, so there is no automatic failover from this node. Run `troupe device add`"}});
+                       {console::check_kind::device, console::check_result::warning, {}, text}});
   }
 }
 

@@ -11,6 +11,7 @@
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/configured_pair.hpp"
 #include "tools/troupe/path_check.hpp"
 
 #include <nlohmann/json.hpp>
@@ -44,8 +45,17 @@ std::string asked_text(const agent_check& asked) {
   return out;
 }
 
+// Facts that need no change.
+std::vector<std::string> notes_on(const conf::checked& answer) {
+  const auto& c = answer.cluster;
+  if (!c || is_configured_as_plain_pair(*c) || std::ranges::none_of(c->resources, &config::resource::pair_failover))
+    return {};
+  return {std::string(idle_pair_failover) + ", so it has no effect here"};
+}
+
 void print_text(const std::string& file, const conf::checked& answer, const agent_check& asked) {
   const auto& found = answer.found;
+  for (const auto& note : notes_on(answer)) std::printf("note: %s\n", note.c_str());
   auto kind = answer.kind ? std::string(conf::name_of(*answer.kind)) + " file, " : std::string();
   std::printf("%s%s: %s%s, %s%s\n", found.text(file).c_str(), printable(file).c_str(), kind.c_str(),
               counted(found.errors(), "error").c_str(), counted(found.warnings(), "warning").c_str(),
@@ -60,6 +70,7 @@ void print_json(const std::string& file, const conf::checked& answer, const agen
   out["errors"] = answer.found.errors();
   out["warnings"] = answer.found.warnings();
   out["diagnostics"] = json_of(answer.found);
+  out["notes"] = notes_on(answer);
   out["agents"] = {{"compared", asked.checked}, {"not_compared", asked.not_checked}};
   // A file's name need not be UTF-8, JSON must be.
   std::printf("%s\n", printable_json(out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace)).c_str());

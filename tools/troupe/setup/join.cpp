@@ -7,6 +7,7 @@
 #include "conf/toml/units.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/configured_pair.hpp"
 #include "tools/troupe/setup/daemon_control.hpp"
 #include "tools/troupe/setup/network.hpp"
 #include "tools/troupe/setup/node_files.hpp"
@@ -118,10 +119,17 @@ void wait_for_election(const local_node& node, const config::cluster& c) {
 // A new machine that has fence devices already has inherited them from the machine that it replaces.
 void print_fencing_advice(const config::cluster& c, const config::node& self, bool is_new_machine) {
   const auto devices = devices_of(c, self.name);
+  const bool is_pair = is_configured_as_plain_pair(c);
+  if (is_pair && !c.resources.empty() && std::ranges::all_of(c.resources, &config::resource::pair_failover))
+    return fmt::print("The addresses survive the loss of either node. Changes of the configuration need the voter.\n");
   if (devices.empty() && !self.witness && c.fencing != config::fencing_policy::off)
     fmt::print(
         "{} has no fence device yet, so its resources cannot fail over automatically. See `troupe device --help`.\n",
         self.name.text);
+  if (devices.empty() && is_pair && c.fencing != config::fencing_policy::off)
+    std::puts(std::ranges::any_of(c.resources, &config::resource::pair_failover)
+                  ? "Addresses with pair-failover need none: they survive the loss of either node."
+                  : "A virtual IP needs none if you add it with `troupe address add --pair-failover`.");
   if (!devices.empty() && is_new_machine)
     fmt::print("Fence devices of {}: {}. If this machine has another BMC or plug, correct them now with `troupe set`.\n"
                "Then run `troupe device test`.\n",

@@ -101,6 +101,7 @@ int report(const options& o, const local_node& node, const console::node_status&
   }
   if (c.fencing == config::fencing_policy::none)
     text += "When three nodes have joined, add a virtual IP with `troupe address add`.\n"
+            "With two nodes, also give it the option --pair-failover.\n"
             "Other resources need fencing to fail over: run `troupe device add`.\n";
   o.json ? print(out) : fmt::print("{}", text);
   return good;

@@ -112,7 +112,13 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   bool all_stop = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
   if (planned.leaderless)
     out.why = all_stop ? "no quorum, so every node stops its resources" : "no quorum, so no resource is recovered";
-  if (all_stop && !planned.served_alone.empty()) out.why += ", except for addresses that need only their lease";
+  const auto& paired = planned.pair_addresses;
+  if (planned.leaderless && !paired.empty() && planned.fails_over_by_lease)
+    out.why = "no quorum, so the configuration cannot change";
+  else if (planned.leaderless && !paired.empty())
+    out.why += ", except for addresses with pair-failover";
+  else if (all_stop && !planned.served_alone.empty())
+    out.why += ", except for addresses that need only their lease";
   // Who is cut off and not dead goes on, if that is what no-quorum says.
   bool cut_off = planned.leaderless && kind == lost_thing::network;
   auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
@@ -130,7 +136,11 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   else if (planned.obstacle)
     for (const auto& service : planned.obstacle->resources) after.erase(service);
   for (const auto& [service, places] : services_in(calm))
-    if (std::ranges::count(planned.served_alone, service) > 0) after[service] = places;
+    if (std::ranges::count(planned.served_alone, service) > 0 || (cut_off && std::ranges::count(paired, service) > 0))
+      after[service] = places;
+  for (const auto& [service, places] : services_in(planned))
+    if (planned.leaderless && std::ranges::count(paired, service) > 0) after[service] = places;
+  if (cut_off && !paired.empty()) out.why += "; if ARP does not pass either, both nodes serve the addresses";
   auto fenced = planned.watchdog_wait ? length_of_time{*planned.watchdog_wait} : times.noticed() + times.proved();
   time_away takes(c, planned, times);
   auto interrupted = interrupted_by(planned);
@@ -147,6 +157,8 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
       auto begins = died ? fenced : length_of_time{}; // else it is only moved
       // A lease expires just before its node is declared lost.
       if (died && is_released(planned, service) && !takes.follows_others(service)) begins = times.noticed();
+      if (planned.leaderless && std::ranges::count(paired, service) > 0) // a stand-in is no step of the plan
+        begins = times.noticed() + times.of(config::action::start, service);
       out.harmed.push_back(
           {service, goes_on(before, now, {}) ? fate::restarts : fate::moves, there, begins + takes.of(service)});
     } else if (now.nodes.size() < before.nodes.size()) {

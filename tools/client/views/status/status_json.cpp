@@ -49,6 +49,8 @@ ordered_json json_of(const service_line& s) {
           {"managed", s.managed},
           {"state", word_of(s.now)},
           {"too_many", s.too_many},
+          {"pair_failover", s.pair_failover},
+          {"stand_in_override", or_null(s.stand_in_override.has_value(), s.stand_in_override == true ? "on" : "off")},
           {"again", s.again ? ordered_json(text_of(*s.again)) : ordered_json()},
           {"assigned", s.assigned.value == 0 ? ordered_json() : ordered_json(s.assigned.value)},
           {"places", places}};
@@ -127,6 +129,7 @@ ordered_json cluster_json(const console::cluster_status& c, const node_builds& b
                         {"phase", name_of(h.now)},
                         {"role", name_of(h.role)},
                         {"exit_code", h.exit_code},
+                        {"stand_in", h.stands_in},
                         {"open_act", h.open ? ordered_json(name_of(*h.open)) : ordered_json()}};
   });
   out["failures"] = list_of(c.failures, [](auto& f) {

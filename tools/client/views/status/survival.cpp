@@ -2,6 +2,7 @@
 
 #include "messages/level.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
+#include "tools/client/views/names.hpp"
 
 #include <fmt/format.h>
 
@@ -66,6 +67,16 @@ std::string with_cut_link_risk(std::string promise, const cluster_status& c) {
                      names.size() == 1 ? "" : " for each in turn");
 }
 
+// Continues a verdict that is not a promise.
+std::string pair_survival_text(const console::survival& forecast) {
+  constexpr std::size_t most_named = 4;
+  const auto& all = forecast.pair_addresses;
+  if (all.empty()) return {};
+  const auto names = all.size() > most_named ? fmt::format("{} addresses", all.size())
+                                             : fmt::format("{}", fmt::join(texts_of(all), ", "));
+  return fmt::format(" With pair-failover, {} survive{} the loss of either node.", names, all.size() == 1 ? "s" : "");
+}
+
 } // namespace
 
 std::string cost_across_cut(const console::cluster_status& c, const node_name& going) {
@@ -90,10 +101,14 @@ std::string survival_text(const console::node_status& s) {
   if (tolerated > 0) {
     std::string lost = c.members.size() == 2 ? "either node" : "any one node";
     if (tolerated > 1) lost = fmt::format("any {} nodes", tolerated);
+    if (c.voters.size() == 1 && c.fails_over_by_lease)
+      return fmt::format("survives the loss of {} (pair-failover). Changes need {}, the only voter.", lost,
+                         c.voters.front().node.text);
     return with_cut_link_risk("survives the loss of " + lost + site_survival_text(c), c);
   }
   auto obstacle = c.survives->obstacle.value_or(console::failover_obstacle{console::obstacle_kind::not_checked});
-  return (obstacle.lost.empty() ? "not assured: " : "not assured. ") + obstacle_text(obstacle, words_in(c, obstacle));
+  return (obstacle.lost.empty() ? "not assured: " : "not assured. ") + obstacle_text(obstacle, words_in(c, obstacle)) +
+         pair_survival_text(*c.survives);
 }
 
 nlohmann::ordered_json survival_json(const console::node_status& s) {
@@ -104,6 +119,7 @@ nlohmann::ordered_json survival_json(const console::node_status& s) {
   return {{"tolerated_losses", s.cluster->survives->tolerated_losses},
           {"obstacle", obstacle_json(s.cluster->survives->obstacle)},
           {"sites", sites},
+          {"pair_addresses", texts_of(s.cluster->survives->pair_addresses)},
           {"unmeasured", unmeasured_names(*s.cluster->survives)}};
 }
 

@@ -163,6 +163,7 @@ struct answer_check {
     return is<ordered>([&](const auto& a) { return a.what.index <= log.index(); });
   }
   bool operator()(const leave&) const { return is<noted>(); } // see assurances.cpp
+  bool operator()(const override_stand_in&) const { return is<noted>(); }
   bool operator()(const init&) const {
     return is<formed>([&](const auto& a) { return a.lineage == past.lineage; });
   }
