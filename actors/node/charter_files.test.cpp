@@ -89,4 +89,12 @@ TEST_CASE("damage at any byte is seen, and the file is as good as none") {
         "the file genesis is damaged: checksum mismatch; so is the file reservation");
 }
 
+TEST_CASE("overrides come back as they were, unless their file is damaged") {
+  const address::stand_in_overrides overrides{{{resource_name{"api"}, true}, {resource_name{"vip"}, false}}};
+  auto stored = content_of(write_overrides(overrides));
+  CHECK(parse_overrides(stored) == overrides);
+  stored.pop_back();
+  CHECK_FALSE(parse_overrides(stored));
+}
+
 } // namespace troupe::node::charter_files_test

@@ -32,6 +32,7 @@ unit_tests += [['console', files(
   'stability.test.cpp',
   'successors.test.cpp',
   'lost_node_removal.test.cpp',
+  'plain_pair.test.cpp',
   'record.test.cpp',
 )]]
 unit_tests += [['console', files('switchover.test.cpp')]]

@@ -37,6 +37,17 @@ TEST_CASE("role URLs answer for their own node") {
   CHECK(answers(s, "front") == down);
 }
 
+TEST_CASE("without quorum or a session, only an address that the node sees itself serve is running") {
+  auto s = healthy();
+  s.session.reset();
+  s.replica.leader = {};
+  auto& own = *std::ranges::find(s.cluster->holders, s.node, &console::holder_line::node);
+  CHECK(answers(s, own.resource.text) == down);
+  own.observed = true;
+  CHECK(answers(s, own.resource.text) == replica);
+  CHECK(answers(s, "other") == down);
+}
+
 TEST_CASE("an instance that is not ready is down, and so is its group") {
   auto s = healthy();
   auto& member = s.cluster->holders.at(1);

@@ -2,7 +2,6 @@
 
 #include "messages/level.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
-#include "tools/client/views/names.hpp"
 
 #include <fmt/format.h>
 
