@@ -18,7 +18,8 @@ std::vector<resource_name> pair_addresses(const state& s) {
 
 bool has_only_pair_addresses(const state& s) {
   const auto& c = s.config().value;
-  return is_plain_pair(s) && !c.resources.empty() && std::ranges::all_of(c.resources, &config::resource::pair_failover) &&
+  return is_plain_pair(s) && !c.resources.empty() &&
+         std::ranges::all_of(c.resources, &config::resource::pair_failover) &&
          std::ranges::none_of(c.nodes, &config::node::is_always_fenced);
 }
 
@@ -32,12 +33,19 @@ bool holds_only_pair_addresses(const state& s, const node_name& node) {
   return only;
 }
 
+static bool fails_required_condition(const state& s, const resource_name& resource, const node_name& node) {
+  return std::ranges::any_of(conditions_of(*s.model().named(resource.text).as_resource), [&](const auto& c) {
+    const auto* found = result_of(s, node, c.id);
+    return (c.link || c.track.required) && c.applies_to(node) && found != nullptr && address::has_failed(found->is);
+  });
+}
+
 std::set<resource_name> servable_alone(const state& s, const node_name& node) {
   std::set<resource_name> out;
   if (!peer_in_pair(s, node)) return out;
   const auto forbidden = prohibitions_on(s, node);
   for (const auto& together : config::address_sets(s.model())) {
-    if (std::ranges::any_of(together, [&](const resource_name& r) { return is_unfit(s, r, node); })) continue;
+    if (std::ranges::any_of(together, [&](const auto& r) { return fails_required_condition(s, r, node); })) continue;
     for (const auto& r : together)
       if (has_pair_failover(s, r) && !forbidden.contains(r)) out.insert(r);
   }

@@ -76,7 +76,8 @@ void on_override_request(root_actor* self, const set_override& asked, caf::respo
     return;
   }
   say(self, env::log_level::warning,
-      fmt::format("{} ran `troupe address stand-in {} {}`", asked.user, what.resource.text, what.serves ? "on" : "off"));
+      fmt::format("{} ran `troupe address stand-in {} {}`", asked.user, what.resource.text,
+                  what.serves ? "on" : "off"));
   overrides.active.serves[what.resource] = what.serves;
   overrides.unsaved.push_back(std::move(promise));
   override_detail::send_to_executor(self);

@@ -1,4 +1,6 @@
 """What an operator, a load balancer and an alert recipient see of a pair whose address has `pair-failover`."""
+import contextlib
+import http.client
 import os
 import re
 import shutil
@@ -12,7 +14,7 @@ from json_page import assert_documented
 from lab import address_client
 from lab.cluster import DEADLINE, Answer
 from lab.keepalived import inside
-from lab.network import Switch
+from lab.network import Switch, free_ports
 
 IP = f"{Switch.PREFIX}200"
 
@@ -63,9 +65,27 @@ def firewall(node, action):
         assert run(node, "iptables-nft", action, *rule, peer, "-j", "DROP").status == 0
 
 
+@contextlib.contextmanager
+def role_url(node):
+    """A function that returns the HTTP status of the address's role URL on this boot of the node."""
+    port, = free_ports(1)
+    command = [node.cluster.bin / "troupe-web", "--socket", node.control, "--roles", f"127.0.0.1:{port}", "--no-page"]
+
+    def fetch():
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=DEADLINE)) as connection:
+            connection.request("GET", "/v1/resources/vip/running")
+            return connection.getresponse().status
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as web:
+        try:
+            assert "/v1/resources/" in web.stderr.readline()
+            yield fetch
+        finally:
+            web.kill()
+
+
 def record_alerts(c):
     log, program = c.folder / "alerts", c.folder / "alert"
-    program.write_text(f'#!/bin/sh\necho "$TROUPE_ALERT_TEXT" >>{log}\n')
+    program.write_text(f'#!/bin/sh\necho "$CRM_alert_text" >>{log}\n')
     program.chmod(0o755)
     log.touch()
     c["n1"].order("alert", "add", "log", f"program={program}")
@@ -84,8 +104,11 @@ def test_the_stand_in_is_named_while_the_voter_is_dead(start):
     assert n2.troupe("address", "stand-in", "vip", "off", "--json").json["kind"] == "wrong-state"
     alerts = record_alerts(c)
 
-    n1.machine.crash()
-    await_holder(c, "n2", stand_in=True)
+    with role_url(n2) as fetch:
+        assert fetch() == 503
+        n1.machine.crash()
+        await_holder(c, "n2", stand_in=True)
+        c.wait("the role URL names the stand-in", lambda: fetch() == 200)
     status = n2.troupe("status")
     assert status.status == 1 and re.search(r"(?m)^  vip +n2 +running \(stand-in\)$", status.out), status
     assert kinds(n2) == {"quorum-needs-peer", "peers-unreachable", "address-stand-in"}
@@ -150,6 +173,8 @@ def test_an_override_survives_a_reboot_and_ends_with_quorum(start):
     n2.machine.boot()
     await_holder(c, "n2", stand_in=True)
     assert n2.findings("address-overridden", name="on") and not n2.says()["session"]
+    with role_url(n2) as fetch:
+        c.wait("the role URL names the stand-in", lambda: fetch() == 200)
 
     n1.machine.boot()
     await_holder(c, "n1")

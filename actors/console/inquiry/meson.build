@@ -13,7 +13,7 @@ status_sources += files(
   'fence_order.cpp',
   'partial_status.cpp',
   'pair_status.cpp',
-  'pair_view.cpp',
+  'pair_sightings.cpp',
   'status_cache.cpp',
   'local_status.cpp',
   'missing_needs.cpp',

@@ -10,7 +10,7 @@ namespace troupe::console {
 
 namespace pair_rows {
 
-void correct_service(cluster_status& out, service_line& line, const pair_address& seen, const node_name& self) {
+void correct_service(cluster_status& out, service_line& line, const pair_sighting& seen, const node_name& self) {
   line.too_many = false;
   line.again.reset();
   line.needs_node = {};
@@ -31,7 +31,7 @@ void correct_service(cluster_status& out, service_line& line, const pair_address
 }
 
 // The log's word on the holder no longer applies. Without quorum, its track results are out of date too.
-bool is_superseded(const finding& f, const pair_view& seen, bool has_quorum) {
+bool is_superseded(const finding& f, const pair_sightings& seen, bool has_quorum) {
   using enum finding_kind;
   if (!seen.contains(f.resource)) return false;
   return f.kind == no_carrier_on_holder || f.kind == track_failed_on_holder || f.kind == address_unreachable ||
@@ -39,7 +39,8 @@ bool is_superseded(const finding& f, const pair_view& seen, bool has_quorum) {
          ((f.kind == no_carrier || f.kind == track_failed) && (!has_quorum || seen.at(f.resource).why));
 }
 
-void add_findings(cluster_status& out, const cluster::state& s, const own_knowledge& known, const pair_view& seen) {
+void add_findings(cluster_status& out, const cluster::state& s, const own_knowledge& known,
+                  const pair_sightings& seen) {
   const auto peer = cluster::peer_in_pair(s, known.self);
   const auto peers = peer ? std::vector{*peer} : std::vector<node_name>{};
   finding stand_in{.kind = finding_kind::address_stand_in, .node = known.self, .nodes = peers};
@@ -65,7 +66,7 @@ void add_findings(cluster_status& out, const cluster::state& s, const own_knowle
 
 } // namespace pair_rows
 
-void correct_pair_holders(std::vector<holder_line>& holders, const cluster::state& s, const pair_view& seen) {
+void correct_pair_holders(std::vector<holder_line>& holders, const cluster::state& s, const pair_sightings& seen) {
   // A peer that this node does not see may still serve, so its row stays.
   std::erase_if(holders, [&](const holder_line& h) {
     const auto found = seen.find(h.resource);
@@ -88,7 +89,7 @@ void correct_pair_holders(std::vector<holder_line>& holders, const cluster::stat
 
 void correct_pair_status(cluster_status& out, const cluster::state& s, const own_knowledge& known) {
   using namespace pair_rows;
-  const auto seen = view_of_pair(s, known);
+  const auto seen = sightings_of(s, known);
   if (seen.empty() && !cluster::is_plain_pair(s)) return;
   correct_pair_holders(out.holders, s, seen);
   const auto is_seen = [&](const auto& line) { return seen.contains(line.resource); };

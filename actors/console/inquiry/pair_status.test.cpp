@@ -101,7 +101,9 @@ TEST_CASE("a logged holder without quorum shows what it really does") {
 
 TEST_CASE("an address that nobody serves has a finding with the failed rule") {
   auto config = plain_pair();
-  config.resources.back().tracks.emplace_back().tcp = "127.0.0.1:80";
+  auto& track = config.resources.back().tracks.emplace_back();
+  track.tcp = "127.0.0.1:80";
+  track.required = true;
   auto c = running_pair("n1", config);
   auto known = apart(n2, {.why_not = obstacle::track_failed});
   known.addresses.failed_conditions = {

@@ -38,7 +38,7 @@ public:
     find_corrections();
     for (const auto& [key, found] : s_.all<cluster::holder_key>()) add_holder(key, found.value);
     for (const auto& [key, found] : s_.all<cluster::failure_key>()) add_failure(key, found.value);
-    correct_pair_holders(out_.holders, s_, view_of_pair(s_, known_));
+    correct_pair_holders(out_.holders, s_, sightings_of(s_, known_));
     add_directives([](const std::string&) { return true; });
     add_device_findings();
   }
@@ -54,7 +54,7 @@ public:
       for (auto at = failures.lower_bound({resource}); at != failures.end() && at->first.resource == resource; ++at)
         add_failure(at->first, at->second.value);
     }
-    auto seen = view_of_pair(s_, known_);
+    auto seen = sightings_of(s_, known_);
     std::erase_if(seen, [&](const auto& each) { return !names.contains(each.first.text); });
     correct_pair_holders(out_.holders, s_, seen);
     add_directives([&](const std::string& subject) { return names.contains(subject); });

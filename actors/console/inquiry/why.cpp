@@ -12,7 +12,7 @@
 #include "actors/console/inquiry/address_findings.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/failure_outputs.hpp"
-#include "actors/console/inquiry/pair_view.hpp"
+#include "actors/console/inquiry/pair_sightings.hpp"
 #include "actors/console/inquiry/placement_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
@@ -137,7 +137,7 @@ public:
             const own_knowledge& known)
     : s_(s)
     , self_(known.self)
-    , pair_(view_of_pair(s, known))
+    , pair_(sightings_of(s, known))
     , subject_(subject)
     , back_(history, group_named(s, subject) ? std::string() : subject) { // a group: of its members everything counts
     out_.subject = subject;
@@ -435,7 +435,7 @@ private:
 
   const cluster::state& s_;
   node_name self_;
-  pair_view pair_;
+  pair_sightings pair_;
   std::string subject_;
   causes back_;
   std::set<node_name> members_;

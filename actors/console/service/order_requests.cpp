@@ -2,7 +2,7 @@
 #include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
-#include "actors/console/inquiry/pair_view.hpp"
+#include "actors/console/inquiry/pair_sightings.hpp"
 #include "actors/console/inquiry/secret_removal.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"

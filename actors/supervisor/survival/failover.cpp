@@ -72,7 +72,7 @@ std::optional<failover_obstacle> pair_obstacle(const cluster::state& before, con
   if (lost.size() > 1) return failover_obstacle{obstacle_kind::no_quorum};
   if (!cluster::is_trusted(*cluster::member_of(before, survivor)))
     return failover_obstacle{obstacle_kind::no_quorum, survivor};
-  if (served.contains(r)) return std::nullopt;
+  if (served.contains(r) && !cluster::is_unfit(before, r, survivor)) return std::nullopt;
   const auto forbidden = cluster::prohibitions_on(before, survivor);
   if (!forbidden.contains(r)) return failover_obstacle{obstacle_kind::unfit_node, survivor};
   switch (forbidden.at(r)) {
@@ -97,7 +97,8 @@ public:
 
   // Unset if the resource recovers.
   std::optional<failover_obstacle> of(const config::resource& r) {
-    if (!made_.lost.empty() && cluster::fails_over_in_pair(after_, r.name) && cluster::fails_over_in_pair(before_, r.name))
+    if (!made_.lost.empty() && cluster::fails_over_in_pair(after_, r.name) &&
+        cluster::fails_over_in_pair(before_, r.name))
       return pair_obstacle(before_, made_.lost, served_, r.name);
     if (made_.leaderless) return std::nullopt; // a new address of a pair, which does not run yet
     std::optional<failover_obstacle> unfit;
@@ -222,7 +223,8 @@ std::vector<resource_name> surviving_pair_addresses(const cluster::state& s) {
     const auto servable = cluster::servable_alone(s, n.name);
     const bool is_online = cluster::is_trusted(*cluster::member_of(s, n.name));
     std::erase_if(out, [&](const resource_name& r) {
-      return !is_online || !servable.contains(r) || failover_detail::served_role(s, r) == config::role::stopped;
+      return !is_online || !servable.contains(r) || cluster::is_unfit(s, r, n.name) ||
+             failover_detail::served_role(s, r) == config::role::stopped;
     });
   }
   return out;

@@ -193,7 +193,8 @@ int stand_in(const options& o) {
       const auto& node = before.node.text;
       const nlohmann::ordered_json fields{{"resource", o.name}, {"node", node}, {"override", word}};
       if (o.dry_run) return end_dry_run(o, changes, fields);
-      if (!changes) return unchanged(o, fmt::format("the stand-in for {} is already {} on {}", o.name, word, node), fields);
+      if (!changes)
+        return unchanged(o, fmt::format("the stand-in for {} is already {} on {}", o.name, word, node), fields);
       if (o.json)
         print(with_changed(o, fields, true));
       else if (request.serves)

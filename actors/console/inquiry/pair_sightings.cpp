@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/pair_view.hpp"
+#include "actors/console/inquiry/pair_sightings.hpp"
 
 #include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -51,7 +51,7 @@ std::string failure_detail(const cluster::state& s, const own_knowledge& known, 
     for (const auto& member : together)
       for (const auto& c : cluster::conditions_of(*s.model().named(member.text).as_resource)) {
         const auto found = std::ranges::find(failed, c.id, &address::condition_result::id);
-        if (found != failed.end() && c.link.has_value() == of_link && c.track.weight == 0 && c.applies_to(known.self))
+        if (found != failed.end() && (of_link ? c.link.has_value() : c.track.required) && c.applies_to(known.self))
           return found->cause;
       }
   }
@@ -81,38 +81,38 @@ finding finding_of(const cluster::state& s, const own_knowledge& known, const re
   return f;
 }
 
-std::optional<pair_address> by_keeper(const cluster::state& s, const own_knowledge& known,
-                                      const resource_name& resource) {
+std::optional<pair_sighting> by_keeper(const cluster::state& s, const own_knowledge& known,
+                                       const resource_name& resource) {
   const auto& status = known.addresses.status;
   const auto found = status.addresses.find(resource);
   if (found == status.addresses.end()) return std::nullopt;
   const auto& local = found->second;
-  if (local.stands_in) return pair_address{known.self, true};
+  if (local.stands_in) return pair_sighting{known.self, true};
   if (status.peer.empty()) return std::nullopt;
-  if (local.is_active) return status.has_log ? std::nullopt : std::optional(pair_address{known.self});
-  const bool is_alone = status.is_apart || !status.has_log;
+  const bool is_alone = status.is_apart || known.unled;
+  if (local.is_active) return is_alone && !status.has_log ? std::optional(pair_sighting{known.self}) : std::nullopt;
   if (local.why_not == obstacle::peer_serves) {
     const bool has_yielded = cluster::may_be_active_on(s, resource, known.self).active > 0;
-    return is_alone || has_yielded ? std::optional(pair_address{status.peer}) : std::nullopt;
+    return is_alone || has_yielded ? std::optional(pair_sighting{status.peer}) : std::nullopt;
   }
   if (!is_alone || local.why_not == obstacle::none) return std::nullopt;
-  if (local.why_not == obstacle::stopped) return pair_address{.is_stopped = true};
-  return pair_address{.why = finding_of(s, known, resource, local.why_not)};
+  if (local.why_not == obstacle::stopped) return pair_sighting{.is_stopped = true};
+  return pair_sighting{.why = finding_of(s, known, resource, local.why_not)};
 }
 
-std::optional<pair_address> by_log(const cluster::state& s, const resource_name& resource) {
-  std::optional<pair_address> out;
+std::optional<pair_sighting> by_log(const cluster::state& s, const resource_name& resource) {
+  std::optional<pair_sighting> out;
   cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder&) {
-    if (cluster::is_observed(s, key) && !cluster::acting_session(s, key.node)) out = pair_address{key.node};
+    if (cluster::is_observed(s, key) && !cluster::acting_session(s, key.node)) out = pair_sighting{key.node};
   });
   return out;
 }
 
 } // namespace pair_reading
 
-pair_view view_of_pair(const cluster::state& s, const own_knowledge& known) {
+pair_sightings sightings_of(const cluster::state& s, const own_knowledge& known) {
   using namespace pair_reading;
-  pair_view out;
+  pair_sightings out;
   for (const auto& r : s.config().value.resources) {
     if (!r.pair_failover) continue;
     auto seen = by_keeper(s, known, r.name);
@@ -127,7 +127,7 @@ pair_view view_of_pair(const cluster::state& s, const own_knowledge& known) {
   return out;
 }
 
-std::string text_of(const resource_name& resource, const pair_address& seen, const node_name& self) {
+std::string text_of(const resource_name& resource, const pair_sighting& seen, const node_name& self) {
   if (seen.why) return text_of(*seen.why);
   if (seen.is_stopped) return resource.text + " is stopped";
   const auto runs = fmt::format("{} runs on {}", resource.text, seen.serving.text);
