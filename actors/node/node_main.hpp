@@ -94,8 +94,10 @@ struct set_override {
   console::override_stand_in what;
   std::string user;
 };
+enum class override_end : std::uint8_t { done, has_log, busy, not_saved };
 struct override_result {
-  std::optional<console::failed> error{};
+  override_end how{};
+  std::string disk_error{};
 };
 
 // Who does what here; for the console, which asks each by itself. Answered with node_parts.

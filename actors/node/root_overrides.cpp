@@ -1,7 +1,5 @@
 #include "actors/node/root_overrides.hpp"
 
-#include "messages/causes/kinds.hpp"
-
 #include <fmt/format.h>
 
 namespace troupe::node {
@@ -35,18 +33,10 @@ void on_read(root_actor* self, const env::disk_result& result) {
   tell_overrides(self);
 }
 
-std::optional<console::failed> refusal_of(const root_state& state, const resource_name& resource) {
-  using console::because;
-  const auto& name = state.options.name.text;
-  if (state.addresses.has_log)
-    return console::failed{fmt::format("{} has quorum, so it needs no override. Use `troupe start`, `stop`, `ban`, "
-                                       "`unban` or `unstandby`.",
-                                       name),
-                           because(cause_kind::wrong_state, {{"node", name}, {"resource", resource.text}})};
-  if (!state.overrides.read_done || state.overrides.unsaved.size() >= max_unsaved_overrides)
-    return console::failed{"the daemon is starting, or its data disk is slow. Try again.",
-                           because(cause_kind::in_progress, {{"node", name}})};
-  return std::nullopt;
+override_end admission(const root_state& state) {
+  if (state.addresses.has_log) return override_end::has_log;
+  const bool is_busy = !state.overrides.read_done || state.overrides.unsaved.size() >= max_unsaved_overrides;
+  return is_busy ? override_end::busy : override_end::done;
 }
 
 } // namespace override_detail
@@ -70,9 +60,8 @@ void tell_overrides(root_actor* self) {
 void on_override_request(root_actor* self, const set_override& asked, caf::response_promise promise) {
   auto& overrides = self->state.overrides;
   const auto& what = asked.what;
-  auto refused = override_detail::refusal_of(self->state, what.resource);
-  if (refused || what.dry_run) {
-    promise.deliver(override_result{std::move(refused)});
+  if (const auto how = override_detail::admission(self->state); how != override_end::done || what.dry_run) {
+    promise.deliver(override_result{how});
     return;
   }
   say(self, env::log_level::warning,
@@ -91,12 +80,8 @@ void on_override_disk(root_actor* self, const override_disk_result& done) {
   if (done.step != override_step::write) return;
   auto& unsaved = self->state.overrides.unsaved;
   TROUPE_ASSERT(!unsaved.empty(), "each write has a caller");
-  override_result result;
-  if (failure != nullptr)
-    result.error = console::failed{"the override is active, but ends with this daemon: " + failure->what +
-                                       ". Fix the data disk, then run the command again.",
-                                   console::because(cause_kind::failed)};
-  unsaved.front().deliver(std::move(result));
+  unsaved.front().deliver(failure != nullptr ? override_result{override_end::not_saved, failure->what}
+                                             : override_result{});
   unsaved.pop_front();
 }
 

@@ -15,7 +15,8 @@ struct pair_stage : stage {
   }
   [[nodiscard]] bool warns_of_peer(command::body what) const {
     command::command asked;
-    asked.from = {.at = clock, .level = known_level};
+    asked.from.at = clock;
+    asked.from.level = known_level;
     asked.from.by = {n1, "alice (1000)"};
     asked.what = std::move(what);
     return std::ranges::any_of(warnings_for(s, asked, {.self = n1, .now = clock}), [](const auto& each) {

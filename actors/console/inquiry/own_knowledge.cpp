@@ -46,7 +46,7 @@ static std::vector<cluster::holder_key> addresses_in_doubt(const cluster::state&
   if (!known.unled || lease == nullptr || cluster::can_be_renewed(lease->value, {holder})) return {};
   if (known.unled_for + conf::timers_of(s.config().value).tick < lease->value.terms.back().length) return {};
   auto guarded = cluster::guarded_addresses(s, holder);
-  std::erase_if(guarded, [&](const auto& key) { return cluster::fails_over_in_pair(s, key.resource); }); // pair_sightings.hpp
+  std::erase_if(guarded, [&](const auto& key) { return cluster::fails_over_in_pair(s, key.resource); });
   return guarded;
 }
 

@@ -105,11 +105,28 @@ void carry_out(caller_actor* self, const leave& asked) {
   reply(self, noted{});
 }
 
+static answer answer_of(const node::override_result& result, const node_name& node) {
+  switch (result.how) {
+  case node::override_end::done: break;
+  case node::override_end::has_log:
+    return failed{node.text + " has quorum, so it needs no override. Use `troupe start`, `stop`, `ban`, `unban` or "
+                              "`unstandby`.",
+                  because(refusal_kind::wrong_state, {{"node", node.text}})};
+  case node::override_end::busy:
+    return failed{"the daemon is starting, or its data disk is slow. Try again.", because(refusal_kind::in_progress)};
+  case node::override_end::not_saved:
+    return failed{cut("the override is active, but ends with this daemon: " + result.disk_error, max_noted) +
+                      ". Fix the data disk, then run the command again.",
+                  because(refusal_kind::failed)};
+  }
+  return noted{};
+}
+
 void carry_out(caller_actor* self, const override_stand_in& asked) {
   with_state(self, [self, asked](const cluster::state_ptr& s, const node::node_parts&) {
     if (auto refused = override_refusal(*s, asked.resource)) return reply(self, std::move(*refused));
     self->request(self->state.set.root, caf::infinite, node::set_override{asked, self->state.user})
-        .then([self](const node::override_result& done) { reply(self, done.error ? answer{*done.error} : noted{}); },
+        .then([self](const node::override_result& done) { reply(self, answer_of(done, self->state.set.self)); },
               fail(self));
   });
 }
