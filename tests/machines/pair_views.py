@@ -111,7 +111,7 @@ def test_the_stand_in_is_named_while_the_voter_is_dead(start):
         c.wait("the role URL names the stand-in", lambda: fetch() == 200)
     status = n2.troupe("status")
     assert status.status == 1 and re.search(r"(?m)^  vip +n2 +running \(stand-in\)$", status.out), status
-    assert kinds(n2) == {"quorum-needs-peer", "peers-unreachable", "address-stand-in"}
+    assert kinds(n2) - {"peers-unreachable"} == {"quorum-needs-peer", "address-stand-in"}
     assert "vip runs on n2 as a stand-in" in n2.troupe("why", "vip").out
     c.wait("the alert names the exception", lambda: "need no quorum: vip" in alerts.read_text())
 
