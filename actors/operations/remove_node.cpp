@@ -2,7 +2,6 @@
 // ends the operation when the node has no vote (remove_node_rules.cpp).
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/operations/admission.hpp"
 #include "actors/operations/drain.hpp"
@@ -25,8 +24,7 @@ constexpr duration patience_after_shutdown = std::chrono::minutes{30};
 constexpr stamp::duration max_wait_for_exit = std::chrono::seconds{5};
 
 bool is_off(const cluster::state& s, const node_name& node) {
-  // A lost node of a pair may stand in, whatever the log says.
-  if (cluster::is_lost_and_removable(s, node)) return cluster::pair_addresses(s).empty();
+  if (cluster::is_lost_and_removable(s, node)) return true;
   return cluster::is_away(*cluster::member_of(s, node)) && !cluster::holds_anything(s, node);
 }
 

@@ -98,6 +98,7 @@ def test_the_stand_in_is_named_while_the_voter_is_dead(start):
     healthy = n1.says()
     assert (healthy["findings"], healthy["survival"]["tolerated_losses"]) == ([], 1)
     assert n1.order("rehearse").out.startswith("Any one node can fail.\n")
+    assert "n2 would still take over vip" in n1.order("plan", "--fail", "n1").out
     assert "warning" not in n1.order("drill").out
     rolling = c.run("rolling", "--socket", n1.control, "--dry-run", "--ssh", "true", "--", "true")
     assert rolling.status == 0, rolling
@@ -128,8 +129,9 @@ def test_a_peer_behind_a_firewall_is_shown_as_serving(start):
     c.wait("n1 sees that n2 serves", lambda: n1.findings("address-on-lost-node", node="n2"))
     c.wait("n2 has lost quorum", lambda: n2.findings("quorum-needs-peer"))
     assert listed(n1) == listed(n2) == [("n2", False)]
-    for text in (n1.troupe("status").out, n1.troupe("why", "vip").out, n1.troupe("why", "n2").out):
-        assert not re.search("(?i)confirmed-off|blocked|unclean", text), text
+    for text in (n1.troupe("status").out, n1.troupe("why", "vip").out, n1.troupe("why", "n2").out,
+                 n1.troupe("plan").out):
+        assert not re.search("(?i)confirmed-off|blocked|unclean|take over", text), text
     c.wait("the loss is reported", lambda: "n2 is lost" in alerts.read_text())
     assert "vip" not in next(line for line in alerts.read_text().splitlines() if "n2 is lost" in line)
     assert n1.troupe("node", "remove", "n2", "--yes", "--json").json["kind"] == "node-unclean"

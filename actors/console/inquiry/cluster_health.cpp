@@ -38,8 +38,8 @@ std::vector<finding> cluster_findings(const cluster::state& s, stamp now) {
   // The view of a follower that has joined, hears a leader, and has nothing of its own to report.
   node_status view{.session = session_id{}, .cluster = whole_status(s, now)};
   view.replica = {.as = part::follower, .leader = s.constitution().voters.front().node};
-  correct_pair_status(*view.cluster, s, {});
   add_next_losses(*view.cluster, s, now);
+  correct_pair_status(*view.cluster, s, {});
   cluster::show_dates(*view.cluster, s, now);
   return flattened(assess_health(view).problems);
 }

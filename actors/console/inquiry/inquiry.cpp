@@ -26,9 +26,9 @@ node_status status(const inquire_status& asked) {
   auto out = whole_status(*s, now, *cache->analysis(*s, now));
   out.halted = cut(asked.halted, max_shown);
   add_stopped(out, known);
-  correct_pair_status(out, *s, known);
   const auto losses = cache->next_losses(*s);
   out.findings.insert(out.findings.end(), losses->begin(), losses->end());
+  correct_pair_status(out, *s, known);
   cluster::show_dates(out, *s, now);
   if (asked.survives) out.outages = cluster::recent_outages(*s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);

@@ -34,8 +34,8 @@ void correct_service(cluster_status& out, service_line& line, const pair_sightin
 bool is_superseded(const finding& f, const pair_sightings& seen, bool has_quorum) {
   using enum finding_kind;
   if (!seen.contains(f.resource)) return false;
-  return f.kind == no_carrier_on_holder || f.kind == track_failed_on_holder || f.kind == address_unreachable ||
-         f.kind == address_duplicate ||
+  return (f.kind == no_failover_node && f.node != seen.at(f.resource).serving) || f.kind == no_carrier_on_holder ||
+         f.kind == track_failed_on_holder || f.kind == address_unreachable || f.kind == address_duplicate ||
          ((f.kind == no_carrier || f.kind == track_failed) && (!has_quorum || seen.at(f.resource).why));
 }
 

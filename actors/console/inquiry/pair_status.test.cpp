@@ -139,6 +139,10 @@ TEST_CASE("the voter asks for no fencing of a cut-off peer that serves") {
   CHECK(s.row() == "n2 running");
   CHECK(s.found() == lines{"address-on-lost-node n2 [vip]"});
   CHECK(found_in(c) == s.found());
+  CHECK(forecast_of(c).obstacle == failover_obstacle{obstacle_kind::no_quorum, n2, {}, {}, {n1}});
+  const auto planned = answer_plan(c.s, {}, n1, {}, c.clock);
+  CHECK(planned.others.empty());
+  CHECK(std::ranges::count(planned.waits, wait_reason::unclean, &wait_line::why) == 0);
   request(c, {.kind = command::directive_kind::target_role, .subject = "vip", .role = config::role::stopped});
   const shown missed(c, apart(n1, {.why_not = obstacle::peer_serves}));
   CHECK(missed.row() == "n2 waiting");

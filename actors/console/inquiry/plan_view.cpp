@@ -5,6 +5,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/pair_loss.hpp"
+#include "actors/console/inquiry/pair_sightings.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/supervisor/survival/failover.hpp"
@@ -78,6 +79,18 @@ void add_deferred_stops(plan_answer& out, const cluster::state& before, const co
   }
 }
 
+// An address that a cut-off peer still serves waits for that peer, and not for its fencing.
+void add_waits(plan_answer& out, const supervisor::plan& made, const node_name& self) {
+  const auto seen = made.refused.empty() ? sightings_of(made.after, own_knowledge{self, false, {}, {}}) : pair_sightings{};
+  for (auto& w : made.waits)
+    if (!seen.contains(w.at.resource))
+      append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
+  for (const auto& [r, each] : seen)
+    if (std::ranges::any_of(made.waits, [&, &name = r](const auto& w) { return w.at.resource == name; }))
+      append(out.waits, out.left_out,
+             {r, 0, each.serving, wait_reason::not_joined, text_of(r, each, self), each.serving});
+}
+
 // For the resources that lack an instance or a primary when the plan ends.
 void add_rule_conflicts(plan_answer& out, const cluster::state& after, const std::vector<running_line>& running) {
   std::map<resource_name, config::role> reached;
@@ -136,8 +149,7 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   out.cut = made.cut;
   add_steps(out, made.steps);
   if (made.refused.empty()) promotions_to_come(out, made);
-  for (auto& w : made.waits)
-    append(out.waits, out.left_out, {w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
+  add_waits(out, made, self);
   for (auto& o : made.others) append(out.others, out.left_out, cut(o, max_shown));
   out.leaderless = made.leaderless;
   if (!made.lost.empty() && made.refused.empty()) out.obstacle = supervisor::failover_obstacle_of(s, made);

@@ -650,6 +650,8 @@ private:
     for (auto& f : fences_.waiting()) {
       // Nothing waits for the reboot of an empty node, and the devices of a lost site are expected to fail.
       if (!out_.lost_sites.empty() && cluster::may_be_revived(s_, f.target)) continue;
+      if (cluster::holds_only_pair_addresses(s_, f.target) && !config::can_be_proved_dead(s_.config().value, f.target))
+        continue;
       out_.others.push_back(f.target.text + ": " + f.text);
     }
     say_all(left_to_nodes(s_));

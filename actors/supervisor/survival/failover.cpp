@@ -87,6 +87,15 @@ std::optional<failover_obstacle> pair_obstacle(const cluster::state& before, con
   return failover_obstacle{obstacle_kind::unmanaged};
 }
 
+// Such an address outlasts the voter, although that loss ends quorum.
+bool stays_on_cut_off_peer(const cluster::state& s, const std::vector<node_name>& lost, const resource_name& r) {
+  bool stays = false;
+  cluster::for_each_holder_of(s, r, [&](const holder_key& key, const holder&) {
+    stays = stays || (cluster::is_observed(s, key) && std::ranges::count(lost, key.node) == 0);
+  });
+  return stays;
+}
+
 class diagnosis {
 public:
   diagnosis(const cluster::state& before, const plan& made)
@@ -239,7 +248,8 @@ std::optional<console::failover_obstacle> failover_obstacle_of(const cluster::st
       auto own = cause.of(r);
       if (!own) continue;
       if (!found || own->kind < found->kind) found = own;
-      if (own->kind == found->kind) failover_detail::name_resource(*found, r.name);
+      if (own->kind == found->kind && !failover_detail::stays_on_cut_off_peer(before, made.lost, r.name))
+        failover_detail::name_resource(*found, r.name);
     }
   }
   if (found) found->lost = made.lost;

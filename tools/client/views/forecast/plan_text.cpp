@@ -62,7 +62,8 @@ nlohmann::ordered_json changes_json(const std::vector<console::change_line>& cha
 }
 
 bool ends_well(const console::plan_answer& p) {
-  return plan_detail::nothing_stays_undone(p) && !p.unled;
+  const bool needs_no_quorum = p.leaderless && p.fails_over_by_lease && !p.pair_addresses.empty() && !p.obstacle;
+  return (plan_detail::nothing_stays_undone(p) || needs_no_quorum) && !p.unled;
 }
 
 std::string plan_text(const console::plan_answer& p) {
