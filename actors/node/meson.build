@@ -11,6 +11,7 @@ actor_sources += files(
   'root_hooks.cpp',
   'root_leaving.cpp',
   'root_membership.cpp',
+  'root_overrides.cpp',
   'root_services.cpp',
   'root_succession.cpp',
 )

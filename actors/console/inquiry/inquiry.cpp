@@ -7,6 +7,7 @@
 #include "actors/console/health/status_answer.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
+#include "actors/console/inquiry/pair_status.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/inquiry/services.hpp"
 #include "actors/console/inquiry/versions.hpp"
@@ -27,6 +28,7 @@ node_status status(const inquire_status& asked) {
   add_stopped(out, known);
   const auto losses = cache->next_losses(*s);
   out.findings.insert(out.findings.end(), losses->begin(), losses->end());
+  correct_pair_status(out, *s, known);
   cluster::show_dates(out, *s, now);
   if (asked.survives) out.outages = cluster::recent_outages(*s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
