@@ -103,6 +103,7 @@ void settle(keeper_actor* self) {
       self->state.grants->not_submitted(vote, env::now_of(self));
     });
   give_orders(self, now);
+  save_gaps(self, now);
   for (const auto& each : state.holds->next(now)) std::visit(carry_out{self, state.env->addresses}, each);
   log_changes(self, now);
   auto deadline = state.holds->next_deadline();
@@ -235,6 +236,7 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
         detail::update_view(self), detail::settle(self);
       },
       [=](const stand_in_overrides& o) { self->state.pair.core->set_overrides(o), detail::settle(self); },
+      [=](const gap_file_answered& g) { detail::on_gap_file(self, g.outcome), detail::settle(self); },
       [=](stand_down) { self->state.pair.core->stand_down(), detail::settle(self); },
       [=](const suspend& s) { self->state.suspended = s.names, detail::settle(self); },
       [=](const host_asked& h) {

@@ -38,6 +38,9 @@ struct host_asked {
   result<agents::address::neighbour_answers> answers;
 };
 struct host_links_changed {};
+struct gap_file_answered {
+  env::disk_result outcome;
+};
 
 struct keeper_settings {
   node_name self;
@@ -58,6 +61,12 @@ struct pair_state {
   own_facts own;
 };
 
+struct gap_file_state {
+  bool is_busy = false, was_read = false, exists = false;
+  std::ptrdiff_t served = 0; // addresses, when it was written
+  instant written_at{};
+};
+
 struct keeper_state {
   env::environment* env = nullptr;
   keeper_settings set;
@@ -75,6 +84,7 @@ struct keeper_state {
   instant logs_restoration_from{};
   std::set<node_name> silent_peers; // on the network of any address
   pair_state pair;
+  gap_file_state gap_file;
   std::set<resource_name> suspended;
   local_status status; // as last sent
   env::alarm alarm;
@@ -107,6 +117,10 @@ void follow_pair(keeper_actor* self, const cluster::delta& changed, bool more);
 void update_view(keeper_actor* self);
 void give_orders(keeper_actor* self, instant now); // and tells the owner of the local_status
 
+// keeper_gaps.cpp
+void save_gaps(keeper_actor* self, instant now); // if that is due
+void on_gap_file(keeper_actor* self, const env::disk_result& result);
+
 } // namespace keeper_detail
 
 // The state has an address, or a lease that outlives its last one.
@@ -119,6 +133,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::joined_as)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::run_call)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::suspend)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_down)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::gap_file_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_asked)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_inspected)

@@ -5,11 +5,11 @@
 #pragma once
 
 #include "actors/address/arp_watch.hpp"
-#include "actors/address/gap_meter.hpp"
 #include "actors/address/orders.hpp"
 #include "actors/address/pair_view.hpp"
 #include "actors/address/peer_claims.hpp"
 #include "actors/address/plants.hpp"
+#include "actors/address/saved_gaps.hpp"
 #include "agents/address/host.hpp"
 
 #include <functional>
@@ -47,6 +47,9 @@ public:
   void receive(const pair_claims& told, instant now);
   void arp_answered(const result<agents::address::neighbour_answers>& answers, instant now);
   void report_ended(bool accepted, instant now);
+  void restore_gaps(const gap_meters& saved); // of an earlier daemon
+  // Of the addresses that this node has served last, if the log may lack some of their downtime.
+  [[nodiscard]] gap_meters unreported_gaps(instant now) const;
 
   // Call it after each input, after each change of a service, and at next_deadline().
   [[nodiscard]] pair_step next(const service_of& services, instant now);

@@ -171,6 +171,27 @@ TEST_CASE("a stand-in reports all its downtime when the voter returns") {
   CHECK_FALSE(gap.is_estimated);
 }
 
+TEST_CASE("a stand-in that has rebooted reports the saved downtime, and not the time in which it served") {
+  auto w = running_pair(0, 0);
+  w.crash(0);
+  w.pass(1min);
+  const stamp date{1000h};
+  const auto saved = write_saved_gaps(w.nodes[1].runs->pair.unreported_gaps(w.now), w.now, date);
+  w.crash(1);
+  w.pass(5s);
+  w.boot(1);
+  w.pass(1ms);
+  CHECK(read_saved_gaps(saved, w.now, date - 1s).empty());
+  CHECK(read_saved_gaps("address-gaps-1 0\nvip 5 9 0\nother x", w.now, stamp{1s}).empty());
+  w.nodes[1].runs->pair.restore_gaps(read_saved_gaps(saved, w.now, date + 5s));
+  w.pass(20s);
+  w.boot(0);
+  w.pass(1s);
+  REQUIRE(w.reports.size() == 1);
+  CHECK(std::chrono::abs(w.reports[0].addresses.at(0).gap.downtime - w.nobody) <= renewal_interval(tolerate));
+  CHECK(w.nodes[1].runs->pair.unreported_gaps(w.now).empty());
+}
+
 TEST_CASE("a voter that was paused reports its gap when the log stops the address") {
   auto w = running_pair(0, 0);
   w.crash(1);

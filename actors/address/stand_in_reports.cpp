@@ -14,7 +14,7 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   if (has.is_active) {
     // The log knows the gap before its own start. A restarted daemon that finds its peer knows of no gap.
     const bool is_known = (e.is.here == logged::starting && has_log(now) && !e.missed_log) ||
-                          (e.gap.is_estimated() && !is_apart(now)) || !has.is_gated;
+                          (e.gap.is_estimated() && !e.missed_log && !is_apart(now)) || !has.is_gated;
     if (e.gap.lasts() && is_known) e.gap.clear();
     e.gap.end(now);
     e.served_at = now;
@@ -35,6 +35,22 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   e.gap.begin(e.served_at);
   const bool counts_as_served = e.is.here == logged::running || (e.is.here == logged::no && !has_log(now));
   e.missed_log = e.missed_log || (e.served_last && e.has.is_active && !has.is_stopped && counts_as_served);
+}
+
+void stand_in::restore_gaps(const gap_meters& saved) {
+  for (auto& [name, e] : entries_) {
+    if (!saved.contains(name) || !e.gap.lasts() || !e.gap.is_estimated()) continue;
+    e.gap = saved.at(name);
+    e.served_last = e.missed_log = true;
+  }
+}
+
+gap_meters stand_in::unreported_gaps(instant now) const {
+  gap_meters out;
+  const bool lacks_log = is_apart(now) && !has_log(now);
+  for (const auto& [name, e] : entries_)
+    if (e.served_last && (lacks_log || e.missed_log)) out.emplace(name, e.gap);
+  return out;
 }
 
 std::optional<addresses_served> stand_in::own_report(instant now) {

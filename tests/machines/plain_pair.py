@@ -2,6 +2,7 @@
 import contextlib
 import signal
 import subprocess
+import time
 
 import pytest
 
@@ -149,6 +150,24 @@ def test_a_stand_in_survives_its_reboot_and_ends_with_its_daemon(form):
     pair.wire.expect(pair.other.name)
     pair.other.machine.signal_daemon(signal.SIGTERM)
     assert address_client.holders(pair.c, IPV4) == []
+
+
+@pytest.mark.slow
+def test_the_outage_omits_the_time_in_which_a_stand_in_served_before_its_restart(form):
+    pair = form()
+    pair.move_to(pair.voter)
+    with powered_off(pair.voter):
+        pair.wire.expect(pair.other.name)
+        began = time.monotonic()
+        pair.c.wait("the voter has been off for a while", lambda: pair.other.says()["unled_ms"] > 4000 * TOLERATE)
+        served = time.monotonic() - began
+        pair.other.machine.signal_daemon(signal.SIGTERM)
+        pair.other.machine.start_daemon()
+        pair.wire.expect(pair.other.name)
+        elapsed = time.monotonic() - began
+    pair.await_log(pair.other)
+    (outage,) = pair.outages()
+    assert TOLERATE < outage["downtime_ms"] / 1000 < elapsed - served + 2 * TOLERATE
 
 
 @pytest.mark.parametrize("keys", ["", pytest.param("pair-failover = true\n", marks=pytest.mark.slow)])

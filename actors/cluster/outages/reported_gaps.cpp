@@ -46,18 +46,26 @@ void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {
   const auto* gap = find(a.resource);
   if (gap == nullptr) return;
   auto& o = book.edit(a.outage);
-  const auto since = book.now(o) - gaps_detail::age_of(*gap);
+  // The reporter may not know that the other node has served the address since.
+  const auto margin = std::chrono::ceil<outages::span>(s_.config().value.tolerate);
+  const auto earliest = a.node != told_->holder && s_.find(outage_key{o.id}) != nullptr ? a.since - margin : stamp{};
+  auto began = std::max(book.now(o) - gaps_detail::bounded(gap->since), earliest);
+  auto since = std::max(book.now(o) - gaps_detail::age_of(*gap), earliest);
+  if (gap->is_estimated && a.since < began) { // it was down before the reporter's daemon began
+    since -= began - a.since;
+    began = a.since;
+  }
   // The loss or the reboot of a node says only that the address may have been down from then on.
-  const bool replaces = outages::is_of_node(o.why.kind) && !gap->is_estimated;
+  const bool replaces = outages::is_of_node(o.why.kind);
   a.since = replaces ? since : std::min(a.since, since);
   if (o.downtime != outages::span{}) return;
-  const auto is_reported = [this](const outages::affected_resource& each) { return find(each.resource) != nullptr; };
+  const auto is_reported = [this](const outages::affected_resource& each) { return has(each.resource); };
   if (replaces && std::ranges::all_of(o.resources, is_reported) && corrected_.insert(o.id).second) {
     o.began = o.changed = since;
-    if (o.doubt == outages::uncertainty::estimated_begin) o.doubt = {};
+    if (o.doubt == outages::uncertainty::estimated_begin && !gap->is_estimated) o.doubt = {};
   }
   o.changed = std::min(o.changed, since);
-  o.began = std::min({o.began, since, book.now(o) - gaps_detail::bounded(gap->since)});
+  o.began = std::min({o.began, since, began});
 }
 
 outages::span reported_gaps::served_for(const resource_name& resource) const {

@@ -102,6 +102,18 @@ TEST_CASE("the stand-in's report dates the outage of a voter that was off for an
   CHECK(c.s.find(availability_key{vip})->value.unplanned.downtime == 2100ms);
 }
 
+TEST_CASE("the time before the stand-in's boot counts as downtime, and the time in which it served does not") {
+  pair_script c;
+  c.run("vip", "n1");
+  c.clock += 2h;
+  c.boot("n1", 2);
+  const auto began = c.outages().at(0).began;
+  c.clock += 1h;
+  REQUIRE(c.serves("n2", n2, {{vip, {50min, 10s, 1min, true}}}) == refusal::none);
+  CHECK(c.outages().at(0).began == began);
+  CHECK(c.outages().at(0).downtime == c.clock - 50min - began + 10s);
+}
+
 TEST_CASE("a holder's own gap is recorded with its length") {
   pair_script c;
   c.run("vip", "n2");
