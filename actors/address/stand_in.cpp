@@ -42,7 +42,7 @@ void stand_in::notice_pause(instant now) {
   if (pause < round_limit(view_.length)) return;
   together_at_ = now;
   asked_.clear();
-  for (auto& [name, e] : entries_) e.conflict_since.reset();
+  for (auto& [name, e] : entries_) e.conflict_since.reset(), e.was_absent = true;
 }
 
 bool stand_in::is_together(instant now) const {

@@ -74,6 +74,7 @@ private:
     gap_meter gap{};
     instant served_at{};      // the last sign that either node served it
     bool served_last = false; // this node did
+    bool was_absent = false;  // this daemon has not seen all of the gap
     bool missed_log = false;  // the log cannot know when the gap began
   };
 

@@ -12,36 +12,37 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   // After a pause, the gate has closed one length after the last step at the latest.
   if (e.has.is_active) e.served_at = std::min(now, e.served_at + view_.length);
   if (has.is_active) {
-    // The log knows the gap before its own start. A restarted daemon that finds its peer knows of no gap.
-    const bool is_known = (e.is.here == logged::starting && has_log(now) && !e.missed_log) ||
-                          (e.gap.is_estimated() && !e.missed_log && !is_apart(now)) || !has.is_gated;
-    if (e.gap.lasts() && is_known) e.gap.clear();
+    const bool is_started_by_log = e.is.here == logged::starting && has_log(now) && !e.missed_log;
+    if (e.gap.lasts() && (is_started_by_log || !has.is_gated || e.gap.as_of(now).since == stamp::duration{}))
+      e.gap.clear();
     e.gap.end(now);
     e.served_at = now;
     e.served_last = true;
-    e.missed_log = false;
+    e.missed_log = e.was_absent = false;
     return;
   }
   const bool is_claimed = peer_.claims(id_of(e.is.ip), now);
   if (is_claimed || arp_of(e).peer_serves()) {
     e.served_at = std::max(e.served_at, is_claimed ? peer_.heard_at() : arp_of(e).peer_answered_at());
-    e.served_last = e.missed_log = false;
-    return e.gap.clear();
+    e.served_last = false;
+    e.missed_log = e.missed_log && !e.was_absent; // otherwise the peer may have begun long ago
+    return e.missed_log ? e.gap.end(now) : e.gap.clear();
   }
   if (e.is.forbidden == obstacle::stopped || e.is.here == logged::pinned || view_.peer.empty()) {
     e.served_at = now;
+    e.missed_log = false;
     return e.gap.clear();
   }
-  e.gap.begin(e.served_at);
   const bool counts_as_served = e.is.here == logged::running || (e.is.here == logged::no && !has_log(now));
-  e.missed_log = e.missed_log || (e.served_last && e.has.is_active && !has.is_stopped && counts_as_served);
+  if (e.has.is_active) e.missed_log = !e.gap.is_empty() || (counts_as_served && !has.is_stopped);
+  e.gap.begin(e.served_at);
 }
 
 void stand_in::restore_gaps(const gap_meters& saved) {
   for (auto& [name, e] : entries_) {
     if (!saved.contains(name) || !e.gap.lasts() || !e.gap.is_estimated()) continue;
     e.gap = saved.at(name);
-    e.served_last = e.missed_log = true;
+    e.served_last = e.missed_log = e.was_absent = true;
   }
 }
 
@@ -67,8 +68,7 @@ std::optional<addresses_served> stand_in::own_report(instant now) {
     const bool is_news = e.is.here == logged::no || e.is.peer_holds || !e.gap.is_empty();
     const bool reports_service = serves && is_news && e.is.may_adopt && e.is.here != logged::stopping;
     // While the log has it running, the gap can still end here.
-    const bool reports_gap =
-        e.missed_log && e.gap.lasts() && e.is.here != logged::running && e.ordered != order_kind::serve;
+    const bool reports_gap = e.missed_log && e.is.here != logged::running && e.ordered != order_kind::serve;
     if (!reports_service && !reports_gap) continue;
     out.addresses.push_back({name, e.gap.as_of(now), reports_service});
     reported_gaps_[name] = std::exchange(e.gap, {});
@@ -84,6 +84,8 @@ bool stand_in::sees_peer_serving(const entry& e, instant now) const {
   if (e.has.is_active || !e.is.peer_may_adopt || is_together(now)) return false;
   if (e.is.is_observed)
     return e.why_not == obstacle::peer_serves || e.why_not == obstacle::waiting || e.ordered == order_kind::serve;
+  // A peer that is in contact is about to join, and then reports its downtime too.
+  if (peer_.is_in_contact(now) && !is_apart(now) && !e.is.peer_holds) return false;
   const bool was_just_claimed = peer_.claims(id_of(e.is.ip), now) && now < peer_.heard_at() + view_.length / 4;
   return (was_just_claimed && (is_late(now) || !view_.peer_is_online)) || arp_of(e).peer_answers() > 0;
 }

@@ -90,9 +90,8 @@ private:
     const auto* stored = gaps_.has(resource) ? s_.find(availability_key{resource}) : nullptr;
     if (stored == nullptr || stored->value.is != service_state::serving) return;
     auto a = stored->value;
-    const auto missed = gaps_.missed_onset(a);
-    if (!missed) return;
-    enter_outage(a, *missed);
+    if (!gaps_.reopen_guessed(a, book_))
+      if (const auto missed = gaps_.missed_onset(a)) enter_outage(a, *missed);
     t_.put(availability_key{resource}, std::move(a));
   }
 

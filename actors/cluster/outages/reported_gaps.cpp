@@ -23,7 +23,34 @@ outages::span age_of(const address::interruption& gap) {
 
 reported_gaps::reported_gaps(const state& s, const command::command& c)
   : s_(s)
-  , told_(served_in(c.what)) {}
+  , told_(served_in(c.what))
+  , is_observation_(told_ != nullptr && told_->holder != std::get<command::address_report>(c.what).node) {}
+
+outages::span reported_gaps::margin() const {
+  return std::chrono::ceil<outages::span>(s_.config().value.tolerate);
+}
+
+bool reported_gaps::has_all_of(const outages::record& o) const {
+  return std::ranges::all_of(o.resources, [this](const auto& each) { return has(each.resource); });
+}
+
+bool reported_gaps::reopen_guessed(outages::availability& a, outage_book& book) {
+  const auto* gap = find(a.resource);
+  const auto* stored = s_.find(outage_key{a.outage});
+  if (gap == nullptr || gap->downtime <= outages::span{} || stored == nullptr) return false;
+  const auto& before = stored->value;
+  const auto ended = book.now(before) - gaps_detail::bounded(gap->ended_ago);
+  if (!before.is_over() || ended < before.began || ended > before.changed + margin() / 2) return false;
+  const bool is_guess = outages::is_of_node(before.why.kind) && before.doubt != outages::uncertainty::none;
+  if (!is_guess || !has_all_of(before)) return true;
+  auto& o = book.edit(a.outage);
+  ++o.down;
+  o.downtime = {};
+  o.changed = a.since = o.began;
+  a.unplanned.downtime -= std::min(a.unplanned.downtime, before.downtime);
+  a.is = outages::service_state::down;
+  return true;
+}
 
 const address::interruption* reported_gaps::find(const resource_name& resource) const {
   if (told_ == nullptr) return nullptr;
@@ -38,20 +65,25 @@ std::optional<onset> reported_gaps::missed_onset(const outages::availability& be
   outages::cause why{before.node == told_->holder ? cause_kind::no_quorum : cause_kind::lease_expired, before.node};
   for (const auto& each : told_->addresses)
     if (is_unfit(s_, each.resource, before.node)) why = {cause_kind::address_unfit, before.node, each.resource};
-  return onset{why, gaps_detail::age_of(*gap),
-               gap->is_estimated ? outages::uncertainty::estimated_begin : outages::uncertainty::none};
+  if (!gap->is_estimated) return onset{why, gaps_detail::age_of(*gap)};
+  // The gate of a daemon that restarts quickly stays open.
+  const auto known = gaps_detail::bounded(gap->since);
+  const auto unseen = begin_of_gap(s_, known).value_or(past_moment{known}).age - known;
+  if (before.node == told_->holder && unseen + gap->downtime < margin()) return std::nullopt;
+  return onset{why, gaps_detail::age_of(*gap) + unseen, outages::uncertainty::estimated_begin};
 }
 
 void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {
   const auto* gap = find(a.resource);
-  if (gap == nullptr) return;
+  if (gap == nullptr || is_observation_) return;
   auto& o = book.edit(a.outage);
   // The reporter may not know that the other node has served the address since.
-  const auto margin = std::chrono::ceil<outages::span>(s_.config().value.tolerate);
-  const auto earliest = a.node != told_->holder && s_.find(outage_key{o.id}) != nullptr ? a.since - margin : stamp{};
+  const auto earliest = a.node != told_->holder && s_.find(outage_key{o.id}) != nullptr ? a.since - margin() : stamp{};
   auto began = std::max(book.now(o) - gaps_detail::bounded(gap->since), earliest);
   auto since = std::max(book.now(o) - gaps_detail::age_of(*gap), earliest);
-  if (gap->is_estimated && a.since < began) { // it was down before the reporter's daemon began
+  // It was down before the reporter's daemon began. The onset of a new outage has counted that.
+  if (gap->is_estimated && s_.find(outage_key{o.id}) == nullptr) return;
+  if (gap->is_estimated && a.since < began) {
     since -= began - a.since;
     began = a.since;
   }
@@ -59,8 +91,7 @@ void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {
   const bool replaces = outages::is_of_node(o.why.kind);
   a.since = replaces ? since : std::min(a.since, since);
   if (o.downtime != outages::span{}) return;
-  const auto is_reported = [this](const outages::affected_resource& each) { return has(each.resource); };
-  if (replaces && std::ranges::all_of(o.resources, is_reported) && corrected_.insert(o.id).second) {
+  if (replaces && has_all_of(o) && corrected_.insert(o.id).second) {
     o.began = o.changed = since;
     if (o.doubt == outages::uncertainty::estimated_begin && !gap->is_estimated) o.doubt = {};
   }

@@ -114,6 +114,25 @@ TEST_CASE("the time before the stand-in's boot counts as downtime, and the time 
   CHECK(c.outages().at(0).downtime == c.clock - 50min - began + 10s);
 }
 
+TEST_CASE("a stand-in's late report corrects the outage that the voter's observation has ended") {
+  pair_script c;
+  c.run("vip", "n1");
+  c.clock += 2h;
+  c.boot("n1", 2);
+  c.clock += 1h;
+  REQUIRE(c.serves("n1", n2, {{vip}}) == refusal::none);
+  REQUIRE(c.outages().at(0).is_over());
+  CHECK(c.outages().at(0).downtime >= 1h);
+  c.clock += 1min;
+  for (int repeated = 0; repeated < 2; ++repeated) {
+    REQUIRE(c.serves("n2", n2, {{vip, {1h, 3s, 1h - 3s}}}) == refusal::none);
+    REQUIRE(c.outages().size() == 1);
+    CHECK(c.outages()[0].is_over());
+    CHECK(c.outages()[0].downtime == 3s);
+    CHECK(c.s.find(availability_key{vip})->value.unplanned == outages::totals{1, 3s});
+  }
+}
+
 TEST_CASE("a holder's own gap is recorded with its length") {
   pair_script c;
   c.run("vip", "n2");
