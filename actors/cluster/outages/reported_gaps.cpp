@@ -78,7 +78,8 @@ void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {
   if (gap == nullptr || is_observation_) return;
   auto& o = book.edit(a.outage);
   // The reporter may not know that the other node has served the address since.
-  const auto earliest = a.node != told_->holder && s_.find(outage_key{o.id}) != nullptr ? a.since - margin() : stamp{};
+  const bool overlaps = s_.find(outage_key{o.id}) != nullptr && book.now(o) - served_for(a.resource) >= a.since;
+  const auto earliest = overlaps && a.node != told_->holder ? a.since - margin() : stamp{};
   auto began = std::max(book.now(o) - gaps_detail::bounded(gap->since), earliest);
   auto since = std::max(book.now(o) - gaps_detail::age_of(*gap), earliest);
   // It was down before the reporter's daemon began. The onset of a new outage has counted that.
