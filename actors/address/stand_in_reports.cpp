@@ -66,7 +66,8 @@ std::optional<addresses_served> stand_in::own_report(instant now) {
   for (auto& [name, e] : entries_) {
     const bool serves = e.has.is_active && e.ordered == order_kind::serve && !e.conflict_since;
     const bool is_news = e.is.here == logged::no || e.is.peer_holds || !e.gap.is_empty();
-    const bool reports_service = serves && is_news && e.is.may_adopt && e.is.here != logged::stopping;
+    const bool reports_service =
+        serves && is_news && e.is.may_adopt && (e.is.here == logged::no || e.is.here == logged::running);
     // While the log has it running, the gap can still end here.
     const bool reports_gap = e.missed_log && e.is.here != logged::running && e.ordered != order_kind::serve;
     if (!reports_service && !reports_gap) continue;

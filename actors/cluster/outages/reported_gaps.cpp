@@ -40,14 +40,17 @@ bool reported_gaps::reopen_guessed(outages::availability& a, outage_book& book) 
   if (gap == nullptr || gap->downtime <= outages::span{} || stored == nullptr) return false;
   const auto& before = stored->value;
   const auto ended = book.now(before) - gaps_detail::bounded(gap->ended_ago);
-  if (!before.is_over() || ended < before.began || ended > before.changed + margin() / 2) return false;
-  const bool is_guess = outages::is_of_node(before.why.kind) && before.doubt != outages::uncertainty::none;
-  if (!is_guess || !has_all_of(before)) return true;
+  if (ended < before.began || ended > a.since + margin() / 2) return false;
+  // A node that was cut off reports the end of its start only when it returns.
+  const bool is_guess = (outages::is_of_node(before.why.kind) && before.doubt != outages::uncertainty::none) ||
+                        ended + margin() / 4 < a.since;
+  if (!is_guess || before.relapses > 0 || !has_all_of(before)) return true;
   auto& o = book.edit(a.outage);
+  auto& total = (o.is_planned() ? a.planned : a.unplanned).downtime;
+  total -= std::clamp(before.is_over() ? before.downtime : a.since - before.began, outages::span{}, total);
   ++o.down;
   o.downtime = {};
   o.changed = a.since = o.began;
-  a.unplanned.downtime -= std::min(a.unplanned.downtime, before.downtime);
   a.is = outages::service_state::down;
   return true;
 }

@@ -133,6 +133,21 @@ TEST_CASE("a stand-in's late report corrects the outage that the voter's observa
   }
 }
 
+TEST_CASE("a start that a cut-off node confirms an hour later does not make the outage last an hour") {
+  pair_script c;
+  c.run("vip", "n1");
+  c.clock += 1h;
+  c.stop("vip", "n1");
+  c.done("vip", "n1");
+  REQUIRE(c.start("vip", "n2") == refusal::none);
+  c.clock += 1h;
+  c.done("vip", "n2");
+  REQUIRE(c.serves("n2", n2, {{vip, {1h, 3s, 1h - 3s}}}) == refusal::none);
+  REQUIRE(c.outages().size() == 1);
+  CHECK(c.outages()[0].downtime == 3s);
+  CHECK(c.s.find(availability_key{vip})->value.planned == outages::totals{1, 3s});
+}
+
 TEST_CASE("a holder's own gap is recorded with its length") {
   pair_script c;
   c.run("vip", "n2");
