@@ -80,7 +80,8 @@ void hook_state_watch::update(const hook_subject& subject, const local_view& her
   // The keeper counts an address as inactive for a moment while it gets its gate. That is no new activation.
   if (subject.awaits_gate && here.phase == daemon_phase::running && !here.status.is_apart) {
     for (auto& [member, count] : served_)
-      if (const auto* found = hook_state_detail::find(here, member)) count = found->activations;
+      if (const auto* found = hook_state_detail::find(here, member); found != nullptr && !found->is_active)
+        count = found->activations + 1;
     return;
   }
   const bool has_state = !is_first_ || queue.record().has_value();

@@ -65,7 +65,11 @@ TEST_CASE("an address that gets its gate after maintenance runs no hook") {
   CHECK(b.serve(vip, true).empty());
   b.subject.awaits_gate = false;
   CHECK(b.run().empty());
-  CHECK(b.serve(vip, true) == "active");
+
+  b.subject.awaits_gate = true;
+  CHECK(b.serve(vip, true).empty()); // the peer has stood in
+  b.subject.awaits_gate = false;
+  CHECK(b.run() == "active");
 }
 
 TEST_CASE("a group is active with all its addresses, and stays so while a new one starts") {
