@@ -23,7 +23,8 @@ void holder::follow(const lease_record* lease, log_index version, log_index appl
 
 void holder::give_up_addresses() {
   if (!gates_) return;
-  for (const auto& [ip, how] : *gates_) leftovers_.insert(ip);
+  for (const auto& [ip, how] : *gates_)
+    if (order_for(ip) != order_kind::serve) leftovers_.insert(ip);
 }
 
 void holder::find_leftovers() {
@@ -108,6 +109,8 @@ void holder::begin_host_call(instant now) {
   auto wanted = wanted_gates(swaps ? swap::granted : swap::none, now);
   if (swaps || (may_use_firewall && (wanted != *gates_ || gates_in_doubt_))) {
     if (swaps) renewal_.swap_begun();
+    for (const auto& [ip, how] : wanted)
+      if (!gates_->contains(ip)) getting_gates_.insert(ip);
     gates_ = wanted;
     gates_in_doubt_ = false;
     busy_ = set_gates{wanted, swaps};
@@ -137,6 +140,7 @@ void holder::firewall_done(const result<void>& outcome, instant now) {
 
 void holder::host_done(const result<void>& outcome, instant now) {
   const auto ended = std::exchange(busy_, std::monostate{});
+  getting_gates_.clear();
   if (const auto* c = std::get_if<open_call>(&ended)) return call_done(*c, outcome, now);
   if (const auto* c = std::get_if<restoring>(&ended)) return restore_done(c->address, outcome, now);
   if (const auto* c = std::get_if<adding>(&ended)) return adding_done(c->what, outcome, now);
@@ -190,7 +194,7 @@ void holder::gates_read(const result<agents::address::survey>& found, instant no
 void holder::find_unlisted_gates() {
   if (!applied_ || !std::exchange(has_unlisted_gates_, false)) return;
   for (const auto& [ip, how] : *gates_)
-    if (!bugs_.keeps_freed_addresses && !lists(ip)) leftovers_.insert(ip);
+    if (!bugs_.keeps_freed_addresses && !lists(ip) && order_for(ip) != order_kind::serve) leftovers_.insert(ip);
 }
 
 // --- confirmations ---

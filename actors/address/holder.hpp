@@ -199,7 +199,8 @@ private:
 
   std::map<resource_name, std::string> known_; // IP addresses
   std::set<std::string> present_;
-  std::set<std::string> inherited_; // an earlier daemon has left their gates
+  std::set<std::string> getting_gates_; // by the call in progress
+  std::set<std::string> inherited_;     // an earlier daemon has left their gates
   instant adopts_until_{};
   bool has_unlisted_gates_ = false; // they were read before the join
 

@@ -317,6 +317,20 @@ TEST_CASE("a timer that no voter has granted serves only the ordered address") {
   }
 }
 
+TEST_CASE("an ordered address stays active when the lease expires, and a longer lease closes no other gate") {
+  machine m;
+  m.start();
+  auto longer = serving_pair_vip();
+  longer.length = 10s;
+  m.core.obey(longer, m.now);
+  m.settle();
+  CHECK(m.installed.at(ip.ip) == gate::leased);
+  m.lease->addresses.clear();
+  m.lease->expired = true;
+  m.core.follow(&*m.lease, m.version.next(), m.version.next(), m.now);
+  CHECK(m.core.service_of(pair_vip, pair_ip.ip, m.now).is_active);
+}
+
 TEST_CASE("a withdrawn address has not failed, and returns when the order ends") {
   machine m;
   m.start();

@@ -85,8 +85,7 @@ std::optional<instant> holder::own_timer_due() const {
   const auto serves = [](const auto& each) { return each.second.what == order_kind::serve; };
   if (std::ranges::none_of(orders_.by_ip, serves)) return std::nullopt;
   if (own_timer_) return *own_timer_ - orders_.length + renewal_interval(orders_.length);
-  const auto granted = renewal_.runs_until();
-  return granted ? *granted - round_limit(orders_.length) : instant{};
+  return renewal_.overdue_at().value_or(instant{});
 }
 
 bool holder::begin_own_renewal(instant now) {
@@ -190,7 +189,7 @@ service holder::service_of(const resource_name& resource, const std::string& ip,
   service out{.is_stopped = stopped_.contains(resource)};
   if (!gates_) return out;
   const auto installed = gates_->find(ip);
-  out.is_gated = installed != gates_->end();
+  out.is_gated = installed != gates_->end() && !getting_gates_.contains(ip);
   const bool passes = !out.is_gated || (installed->second == gate::leased && has_timer_for(ip, now));
   const bool is_added = order_for(ip) != order_kind::serve || announcer_.has(ip);
   out.is_active = passes && is_added && present_.contains(ip) && !leftovers_.contains(ip);

@@ -99,6 +99,10 @@ void renewal::timer_replaced(instant now) {
   if (active_) active_->began = std::min(active_->began, now - active_->terms.length);
 }
 
+std::optional<instant> renewal::overdue_at() const {
+  return active_ ? std::optional(active_->began + round_limit(active_->terms.length)) : std::nullopt;
+}
+
 bool renewal::is_running(instant now) const {
   return goal_ && !goal_->expired && active_ && active_->lease == goal_->lease &&
          now < active_->began + active_->terms.length;

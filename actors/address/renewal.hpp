@@ -43,6 +43,7 @@ public:
   [[nodiscard]] std::optional<instant> runs_until() const {
     return active_ ? std::optional(active_->began + active_->terms.length) : std::nullopt;
   }
+  [[nodiscard]] std::optional<instant> overdue_at() const; // half of the active timer has run
   [[nodiscard]] bool reaches_voters() const { return goal_ && !tests_; }
   // `can_begin`: no call of the host is in progress. Otherwise its end is the next event.
   [[nodiscard]] std::optional<instant> next_deadline(bool can_begin) const;

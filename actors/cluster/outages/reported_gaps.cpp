@@ -87,15 +87,15 @@ void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {
   auto since = std::max(book.now(o) - gaps_detail::age_of(*gap), earliest);
   // It was down before the reporter's daemon began. The onset of a new outage has counted that.
   if (gap->is_estimated && s_.find(outage_key{o.id}) == nullptr) return;
-  if (gap->is_estimated && a.since < began) {
+  // The loss or the reboot of a node says only that the address may have been down from then on. Other causes are
+  // exact.
+  if ((gap->is_estimated || !outages::is_of_node(o.why.kind)) && a.since < began) {
     since -= began - a.since;
     began = a.since;
   }
-  // The loss or the reboot of a node says only that the address may have been down from then on.
-  const bool replaces = outages::is_of_node(o.why.kind);
-  a.since = replaces ? since : std::min(a.since, since);
+  a.since = since;
   if (o.downtime != outages::span{}) return;
-  if (replaces && has_all_of(o) && corrected_.insert(o.id).second) {
+  if (has_all_of(o) && corrected_.insert(o.id).second) {
     o.began = o.changed = since;
     if (o.doubt == outages::uncertainty::estimated_begin && !gap->is_estimated) o.doubt = {};
   }

@@ -30,7 +30,11 @@ void adopt(transaction& t, const resource_name& resource, const node_name& node)
   if (is_new) t.put(key, {running{}, config::role::started, std::nullopt, standing_of(s, resource)->defined_at});
   for (const auto& each : others) free_holder(t, each);
   t.put(assignment_key{resource}, {{command::placement{node}}});
-  if (is_plain_pair(s)) waive_probes(t, resource);
+  const auto peer = peer_in_pair(s, node);
+  if (!peer) return;
+  waive_probes(t, resource);
+  // A silent peer can still be online. A failback to it waits until it has reported its track results again.
+  if (node == s.constitution().voters.front().node) t.erase(tracking_key{*peer});
 }
 
 } // namespace pair_rules

@@ -1,6 +1,7 @@
 #include "actors/cluster/plain_pair.hpp"
 
 #include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/address_tracking.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/address_steps.hpp"
 
@@ -74,6 +75,17 @@ TEST_CASE("an address in maintenance is not adopted, nor one that another node o
   three.run("vip", "n2");
   CHECK(three.serves("n1", n1, {{vip}}) == refusal::stale_if);
   CHECK(three.serves("n1", n2, {{vip}}) == refusal::not_its_own);
+}
+
+TEST_CASE("the voter's takeover forgets the track results of its silent peer") {
+  pair_script c;
+  c.run("vip", "n2");
+  const auto link = conditions_of(c.s.config().value.resources.back()).front().id;
+  const address::tracking_results fit{{{link, address::verdict::holds}}};
+  REQUIRE(c.say(command::address_report{n2, c.session("n2"), fit}, "n2") == refusal::none);
+  REQUIRE(result_of(c.s, n2, link) != nullptr);
+  REQUIRE(c.serves("n1", n1, {{vip}}) == refusal::none);
+  CHECK(result_of(c.s, n2, link) == nullptr);
 }
 
 TEST_CASE("a report of a lasting gap makes no holder") {
