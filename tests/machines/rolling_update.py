@@ -13,7 +13,9 @@ import pytest
 import promotion
 from gated_agent import GatedAgent, resource
 from json_page import assert_documented
+from lab import address_client
 from lab.cluster import CONTROL
+from lab.network import Switch
 from project import TROUPE
 
 SSH = """#!/bin/sh
@@ -302,6 +304,21 @@ def test_command_in_brackets_is_not_a_list(form):
 def test_the_only_voter_cannot_be_spared(form):
     _, operator = form(DB, names=("n1", "n2"), fencing="")
     assert outcome(operator.start(), 1)["result"] == "blocked"
+
+
+@pytest.mark.slow
+def test_the_only_voter_reboots_if_all_resources_have_pair_failover(form):
+    ip = f"{Switch.PREFIX}200"
+    vip = f'[resource.vip]\nagent = "troupe:address"\nparams = {{ ip = "{ip}/24" }}\npair-failover = true\n'
+    c, operator = form(vip, names=("n1", "n2"), fencing="")
+    operator.start("--pause", "2m")
+    for name, other in (("n2", "n1"), ("n1", "n2")):
+        operator.serve(name)
+        operator.reboot(name)
+        assert address_client.holders(c, ip) == [other]
+    c.wait("the cluster has completed the update", lambda: requests(c) == [])
+    c["n2"].order("wait")
+    assert {each["planned"] for each in c["n1"].order("history", "--outages", "--json").json} == {True}
 
 
 @pytest.mark.parametrize("names", [("n1", "n2"), pytest.param(("n1", "n2", "w"), marks=pytest.mark.slow)],
