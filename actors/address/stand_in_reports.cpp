@@ -58,8 +58,8 @@ std::optional<addresses_served> stand_in::own_report(instant now) {
   // The log would restart the members of a group that it adopts before an earlier one.
   const auto is_beginning = [now, this](const auto& each) {
     const entry& e = each.second;
-    return e.ordered == order_kind::serve && !e.has.is_active && e.is.here == logged::no &&
-           now < e.ordered_at + round_limit(view_.length);
+    if (e.has.is_active) return e.is.here == logged::starting;
+    return e.ordered == order_kind::serve && e.is.here == logged::no && now < e.ordered_at + round_limit(view_.length);
   };
   if (std::ranges::any_of(entries_, is_beginning)) return std::nullopt;
   addresses_served out{self_};

@@ -7,6 +7,7 @@
 #include "conf/toml/units.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace troupe::conf {
 
@@ -34,15 +35,17 @@ value& entry_in(value& outer, const std::string& name, value initial) {
   return found != entries.end() ? found->held : entries.emplace_back(entry{name, {}, std::move(initial)}).held;
 }
 
-// Only an address can have `track`, and random parameters would never make one.
-table fit_to_track(table content, bool wanted, std::uint64_t host) {
+constexpr std::array<std::string_view, 4> address_keys{"track", "hook", "pair-failover", "ignore-arp"};
+
+// Only an address can have those keys, and random parameters would never make one. `wanted` is one of them, or empty.
+table fit_to_address(table content, std::string_view wanted, std::uint64_t host) {
   const auto remove = [&](std::initializer_list<std::string_view> keys) {
     std::erase_if(content, [&](const entry& e) { return std::ranges::count(keys, e.key) > 0; });
   };
-  if (!wanted) {
-    remove({"track"});
-    return content;
-  }
+  for (const auto key : address_keys)
+    if (key != wanted) remove({key});
+  if (wanted.empty()) return content;
+  if (wanted == "ignore-arp") content.push_back({"pair-failover", {}, {{}, true}});
   remove({"agent", "params", "check", "clone", "clone-id", "promotable", "migrate"});
   content.push_back({"agent", {}, {{}, std::string("troupe:address")}});
   content.push_back({"params", {}, {{}, table{entry{"ip", {}, {{}, "192.0.2." + std::to_string(host)}}}}});
@@ -158,9 +161,12 @@ value random_config::with_section(const section_spec& section, table content) {
 bool random_config::step(const section_spec& section, const key_spec& key) {
   for (int i = 0; i < random_detail::max_tries; ++i) {
     auto content = any(section.keys, &key);
-    if (const auto* track = find_key(section.keys, "track"))
-      content = random_detail::fit_to_track(std::move(content), random_detail::contains(*track, &key),
-                                            1 + random_.below(200));
+    if (find_key(section.keys, "track") != nullptr) {
+      std::string_view wanted;
+      for (const auto name : random_detail::address_keys)
+        if (random_detail::contains(*find_key(section.keys, name), &key)) wanted = name;
+      content = random_detail::fit_to_address(std::move(content), wanted, 1 + random_.below(200));
+    }
     auto root = with_section(section, content);
     if (key.name == "last-resort") random_detail::add_lower_level(root, std::move(content));
     diagnostics found;

@@ -216,7 +216,7 @@ void pin_addresses(command_pins& p, sample_round r) {
   const auto pin = [&](const char* pinned, const address::report_body& what) {
     p.pin(pinned, address_report{.node = n1, .session = session, .what = what});
   };
-  static_assert(std::variant_size_v<address::report_body> == 3, "Pin the new alternative.");
+  static_assert(std::variant_size_v<address::report_body> == 4, "Pin the new alternative.");
   pin("66c7bada", address::lease_lapsed{.holder = n2, .lease = log_index{1}, .withdrawn = r.is(1)});
   pin("3a62e8bd", address::lease_confirmed{.version = log_index{1}});
   pin("4cbdb605", a_tracking_result(r));
@@ -261,6 +261,14 @@ TEST_CASE("level 12: the bytes of the new members of fencing commands") {
   p.pin("673ecbd7", fence_failed{.target = n1, .attempt = log_index{1}, .sent_no_off = true});
   p.pin("f63c0f5e", fence_proof{.target = n1, .boot = log_index{1}, .attempt = log_index{2}, .tested_plugs = 3});
   p.pin("b661ca09", plug_report{.device = pdu, .target = n1, .event = plug_event::no_off_sent, .about = log_index{1}});
+  p.check_digests();
+}
+
+TEST_CASE("level 12: the bytes of a report of served addresses") {
+  command_pins p;
+  p.level = 12;
+  const address::served_address served{resource_name{"vip"}, {3s, 2s, 1s, true}, false};
+  p.pin("00000000", address_report{.node = n1, .session = session, .what = address::addresses_served{n2, {served}}});
   p.check_digests();
 }
 

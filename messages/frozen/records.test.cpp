@@ -286,6 +286,13 @@ TEST_CASE("level 12: the bytes of the new members of fencing records") {
   p.check_digests();
 }
 
+TEST_CASE("level 12: the bytes of a lease with an observed address") {
+  record_pins p;
+  p.pin("00000000", address_lease_key{n1},
+        {.id = log_index{1}, .terms = {{.voters = {n2}, .length = 2s}}, .observed = {resource_name{"vip"}}});
+  p.check_digests();
+}
+
 TEST_CASE("level 12: the bytes of the records of outages") {
   using namespace outages;
   record_pins p;
