@@ -24,7 +24,6 @@ struct run_call {
 struct suspend { // remove these addresses of the lease record until a later message omits them
   std::set<resource_name> names;
 };
-struct stand_down {}; // the daemon is about to end
 
 // From env.addresses.
 struct host_answered {
@@ -132,7 +131,6 @@ void on_gap_file(keeper_actor* self, const env::disk_result& result);
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::joined_as)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::run_call)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::suspend)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_down)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::gap_file_answered)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_asked)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_answered)

@@ -7,11 +7,11 @@
 
 namespace troupe::address {
 
-struct ask_local_status {}; // to the root; answered with local_status
+struct stand_down {};       // to the keeper, through the executor: the daemon is about to end
 
 } // namespace troupe::address
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::local_status)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_down)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::local_results)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_in_overrides)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::ask_local_status)

@@ -250,7 +250,6 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
       },
       [=](const address::local_results& r) { on_track_results(self, r); },
       [=](const address::local_status& s) { on_address_status(self, s), follow_overrides(self); },
-      [=](address::ask_local_status) { return self->state.addresses; },
       [=](const address::hook_report& r) {
         if (self->current_sender() != find_service(self, service::hooks)) return; // of an actor that was stopped
         self->state.hooks = r;

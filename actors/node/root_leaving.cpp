@@ -174,7 +174,14 @@ void write_down(root_actor* self, void (*then)(root_actor*)) {
       .then([=](consensus::written_down) { then(self); }, [=](const caf::error&) { then(self); });
 }
 
+// A node of a pair would stand in when its peer has lost contact with it, and exit with the address on its interface.
+void stand_down(root_actor* self) {
+  auto executor = find_service(self, service::executor);
+  if (executor && !self->state.addresses.peer.empty()) self->send(executor, address::stand_down{});
+}
+
 void wave(root_actor* self) {
+  stand_down(self);
   tell_watchdog(self, watchdog::let_go_if_unleased{});
   write_down(self, say_goodbye);
 }
@@ -183,6 +190,7 @@ void wave(root_actor* self) {
 void go(root_actor* self, command::body last_word, bool drained = false) {
   auto& state = self->state;
   state.leaving = leaving_step::going;
+  stand_down(self);
   state.rejoin_if_kept.clear();
   self->request(state.ledger, caf::infinite, cluster::submit{"node", spoken(self, std::move(last_word))})
       .then(
