@@ -74,14 +74,15 @@ const std::vector<leaf>& all_leaves() {
   return all;
 }
 
-// Without the keys that draw_sharing() and draw_drill_tests() set, and without `track`, which address_draws.cpp sets.
+// Without the keys that draw_sharing() and draw_drill_tests() set, and those of addresses, which address_draws.cpp sets.
 // `monitored` cannot be set, because every drawn resource has a monitor.
 const std::vector<leaf>& leaves() {
   static const auto drawn = [] {
     auto found = all_leaves();
     std::erase_if(found, [](const leaf& l) {
       return l.key->name == "shared" || l.key->name == "shared-plugs" || l.key->name == "monitored" ||
-             (l.table != nullptr && (l.table->name == "track" || l.table->name == "drill"));
+             l.key->name == "pair-failover" || l.key->name == "ignore-arp" ||
+             (l.table != nullptr && (l.table->name == "track" || l.table->name == "hook" || l.table->name == "drill"));
     });
     return found;
   }();
