@@ -72,7 +72,10 @@ caf::actor spawn_executor(root_actor* self) {
                     .leaves_removed = state.env->planted(plant::leave_address_removed),
                     .never_lapses = state.env->planted(plant::never_lapse),
                     .never_confirms_expiry = state.env->planted(plant::never_confirm_expiry),
-                    .needs_all_grants = state.env->planted(plant::lease_needs_all_voters)};
+                    .needs_all_grants = state.env->planted(plant::lease_needs_all_voters),
+                    .never_stands_in = state.env->planted(plant::never_stand_in),
+                    .stands_in_unasked = state.env->planted(plant::stand_in_unasked),
+                    .never_yields = state.env->planted(plant::never_yield)};
   s.acts_of_any_session = state.env->planted(plant::acts_from_log);
   s.ignores_limit = state.env->planted(plant::ignore_max_operations);
   s.at_once = std::max(state.options.sizes.least_operations, state.options.operations_at_once);

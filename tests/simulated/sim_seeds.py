@@ -313,6 +313,10 @@ ADDRESS_PLANTS = {
 PLANTED.update(ADDRESS_PLANTS)
 DRAW_OF.update(dict.fromkeys(ADDRESS_PLANTS, "only-addresses"))
 
+PAIR_PLANTS = {"never-stand-in": "1", "stand-in-unasked": "1", "never-yield": "1"}
+PLANTED.update(PAIR_PLANTS)
+DRAW_OF.update(dict.fromkeys(PAIR_PLANTS, "plain-pair"))
+
 SHORT_PLANTS = ("skip-fence-wait", "silence-is-proof", "needless-fence", "ignore-orders", "watchdog-for-death")
 
 

@@ -122,10 +122,10 @@ std::set<std::string> active_faults::without_carrier(machine_index machine) cons
   return interfaces;
 }
 
-bool active_faults::is_cut_from_service_network(machine_index machine) const {
+bool active_faults::is_cut_from_service_network(machine_index machine, bool as_asker) const {
   return std::ranges::any_of(active_, [&](const acting& each) {
     const auto* cut = std::get_if<faults::service_network_cut>(&each.what.what);
-    return cut != nullptr && names(cut->machines, machine);
+    return cut != nullptr && names(cut->machines, machine) && (as_asker || !cut->one_way);
   });
 }
 

@@ -76,7 +76,7 @@ public:
   [[nodiscard]] std::vector<std::string> started_at_boot(machine_index machine) const;
   [[nodiscard]] fence_trouble fence(machine_index target, machine_index asked_by, bool replaceable = false) const;
   [[nodiscard]] std::set<std::string> without_carrier(machine_index machine) const; // interfaces
-  [[nodiscard]] bool is_cut_from_service_network(machine_index machine) const;
+  [[nodiscard]] bool is_cut_from_service_network(machine_index machine, bool as_asker) const;
   [[nodiscard]] bool duplicates_addresses() const;
   [[nodiscard]] bool tracked_service_fails(machine_index machine) const;
   [[nodiscard]] bool empty() const { return active_.empty(); }

@@ -163,6 +163,9 @@ invariant_registry standard_invariants() {
   all.add("I9", "the node of a pair that can serve has the first turn to fence", survivor_can_serve);
   all.add("I17", "a request costs only what it names or warns of", requests_announce_costs);
   all.add("I17", "a fence request stops nothing on a healthy node", fence_tests_stop_nothing);
+  all.add("I8", "either node of a plain pair takes an address over in time", pair_takes_over);
+  all.add("I9", "a node of a plain pair serves an address as long as it is allowed and fit", pair_keeps_serving);
+  all.add("I16", "the log names the node of a plain pair that serves an address", log_follows_pair);
   return all;
 }
 

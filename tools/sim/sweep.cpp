@@ -2,6 +2,7 @@
 
 #include "messages/types/assert.hpp"
 #include "tools/sim/plants/catalog.hpp"
+#include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +14,8 @@ namespace troupe::sim {
 world_options options_of_seed(std::uint64_t seed, const sweep_options& how) {
   const bool basic = how.basic || has_script(how.drawn);
   const bool draws_size = !basic && how.drawn.also().empty(); // a requested draw may need five machines
-  const auto machines = how.machines != 0 ? how.machines : draws_size ? machines_of_seed(seed) : plant_row{}.machines;
+  const auto fixed_size = how.drawn.has(plain_pair_draw) ? 2 : plant_row{}.machines;
+  const auto machines = how.machines != 0 ? how.machines : draws_size ? machines_of_seed(seed) : fixed_size;
   world_options options{.seed = seed};
   for (const auto& name : how.plants) {
     const auto* found = plant_named(name);

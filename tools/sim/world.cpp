@@ -99,7 +99,7 @@ world::world(world_options options)
         [this](machine_index m) { power_on(m); })
   , identities_(identities(kernel_))
   , random_(kernel_.random_for("world"))
-  , calendars_(kernel_, options_.with_operators && !options_.calm) {
+  , calendars_(kernel_, options_.with_operators && !options_.calm && !options_.drawn.has(plain_pair_draw)) {
   auto count = static_cast<std::uint32_t>(kernel_.machine_count());
   TROUPE_ASSERT(count > 0 && count <= config::max_nodes, "a world has machines, and a limit of them");
   auto times = (count + max_machines - 1) / max_machines;
@@ -178,6 +178,7 @@ void world::equip_for_addresses(machine_index m) {
   if (!are_given && !has_addresses(options_.drawn)) return;
   auto& here = *machines_[m.value];
   here.addresses = std::make_unique<address_table>(kernel_, m, address_book_);
+  for (std::uint32_t other = 0; other < m.value; ++other) here.addresses->connect(*machines_[other]->addresses);
   here.natural_drift = natural_drift(options_.drawn, kernel_.random_for("drift", m.value));
   bend_clock(m, here.natural_drift);
 }

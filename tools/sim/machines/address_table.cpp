@@ -110,16 +110,34 @@ void address_table::ask(std::vector<agents::address::neighbour_question> questio
 
 std::string address_table::answer_to(const agents::address::neighbour_question& question) const {
   const auto is_attached = [&](machine_index m) {
-    const bool is_cut = question.interface == default_interface && kernel_.faults().is_cut_from_service_network(m);
+    const bool is_cut =
+        question.interface == default_interface && kernel_.faults().is_cut_from_service_network(m, m == machine_);
     if (is_cut) kernel_.effects().add(effect::neighbour_silent);
-    return !is_cut && kernel_.answers(m) && !kernel_.faults().without_carrier(m).contains(question.interface);
+    return !is_cut && !kernel_.faults().without_carrier(m).contains(question.interface);
   };
-  if (!is_attached(machine_)) return {};
+  if (!is_attached(machine_) || !kernel_.answers(machine_)) return {};
   for (machine_index m{0}; m.value < kernel_.machine_count(); ++m.value)
-    if (service_ip(m) == question.ip) return is_attached(m) ? service_mac(m) : std::string{};
-  if (!kernel_.faults().duplicates_addresses()) return {};
+    if (service_ip(m) == question.ip) return is_attached(m) && kernel_.answers(m) ? service_mac(m) : std::string{};
+  for (const auto* other : neighbours_) {
+    const auto mac = service_mac(other->machine_);
+    if (other->answers_for(question) && is_attached(other->machine_) && (question.mac.empty() || question.mac == mac))
+      return mac;
+  }
+  if (!kernel_.faults().duplicates_addresses() || !question.mac.empty()) return {};
   kernel_.effects().add(effect::address_duplicated);
   return "02:00:00:ff:ff:ff";
+}
+
+// Linux answers for a paused daemon. A paused virtual machine is silent.
+bool address_table::answers_for(const agents::address::neighbour_question& question) const {
+  const auto found = present_.find(question.ip);
+  return found != present_.end() && interface_of(found->second.address) == question.interface && passes(question.ip) &&
+         kernel_.hardware(machine_).clock.running();
+}
+
+void address_table::connect(address_table& other) {
+  neighbours_.push_back(&other);
+  other.neighbours_.push_back(this);
 }
 
 void address_table::watch(std::function<bool()> on_change) {

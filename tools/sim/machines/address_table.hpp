@@ -40,6 +40,7 @@ public:
   void watch(std::function<bool()> on_change) override;
 
   // --- for the world ---
+  void connect(address_table& other); // each answers the other's ARP requests for the addresses that it serves
   void daemon_started() { has_daemon_ = true; }
   void finish_calls(); // the daemon exits by itself
   void daemon_ended(); // calls that still wait are lost
@@ -63,6 +64,7 @@ private:
   [[nodiscard]] bool passes(const std::string& ip) const;
   [[nodiscard]] agents::address::link_status link_of(const std::string& name) const;
   [[nodiscard]] std::string answer_to(const agents::address::neighbour_question& question) const;
+  [[nodiscard]] bool answers_for(const agents::address::neighbour_question& question) const;
   void publish(truth_cause of_removals = truth_cause::other);
   void wake_at_end_of_timer();
   void tell_watchers();
@@ -71,6 +73,7 @@ private:
   machine_index machine_;
   const address_book& book_;
   random_source random_;
+  std::vector<const address_table*> neighbours_;
 
   // Of the boot
   std::map<std::string, present_address> present_; // by IP address

@@ -74,6 +74,8 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
     kernel_.effects().add(effect::launch_failed);
     return {.launch_error = random_.below(2) == 0 ? ENOSPC : EAGAIN};
   }
+  if (path == hook_program)
+    return {.takes = std::chrono::milliseconds{random_.below(8) == 0 ? 5000 : 20}, .status = random_.below(8) == 0 ? 1 : 0};
   if (path == drill_program && call.arguments.size() == 4)
     return {.takes = std::chrono::milliseconds{20}, .status = call.arguments[2] == call.arguments[3] ? 1 : 0};
   // curl reads its URL from standard input.

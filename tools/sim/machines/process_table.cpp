@@ -54,6 +54,7 @@ void process_table::run(const scope_name& scope, command call, processes::done o
 
 // Acts and fencing make a story; monitors would drown it.
 void process_table::tell(const operation& op, std::optional<int> status) {
+  if (op.call.arguments.front() == hook_program) return; // no judge may take it for work that an outage waits for
   const auto& scope = names_.at(op.number);
   auto about = about_call(op.call);
   bool matters = about.action != tells && (scope.scope.find_first_not_of("0123456789") == std::string::npos || !about.target.empty());

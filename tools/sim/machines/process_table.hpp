@@ -35,6 +35,7 @@ inline constexpr std::size_t max_running_agents = 10'000; // on one machine
 inline constexpr std::string_view alert_program = "/usr/share/troupe/alert_sim";
 inline constexpr std::string_view tells = "tell"; // what it does: to somebody, of a command
 inline constexpr std::string_view check_program = "/usr/local/bin/check_sim";
+inline constexpr std::string_view hook_program = "/usr/local/bin/hook_sim"; // may be slow, or fail
 // Called as `drill_program test NODE BROKEN_NODE`. It fails on the broken node.
 inline constexpr std::string_view drill_program = "/usr/local/bin/drill_sim";
 // A health check whose last argument ends in this port is a track. It tests a service that the cluster does not manage.

@@ -164,6 +164,11 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      "only-addresses"},
     {plant::stop_address_without_quorum, "stop-address-without-quorum", "I15",
      "the holder of a pair stops its addresses without quorum", 2, {}, "only-addresses"},
+    {plant::never_stand_in, "never-stand-in", "I8", "no node of a pair serves an address outside the log", 2, {},
+     "plain-pair"},
+    {plant::stand_in_unasked, "stand-in-unasked", "I3", "a node stands in although its peer answers ARP", 2, {},
+     "plain-pair"},
+    {plant::never_yield, "never-yield", "I3", "both nodes of a pair keep an address after a split", 2, {}, "plain-pair"},
     // Networks
     {plant::full_size_segments, "full-size-segments", "I9", "streams use the full Ethernet segment size", 3, {},
      "mtu-black-hole"},

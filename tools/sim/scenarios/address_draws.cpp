@@ -92,6 +92,29 @@ void replace_resources_and_devices(config::cluster& c, random_source& random) {
     c.groups.push_back({config::group_name{"vips"}, {c.resources[1].name, c.resources[2].name}, {}});
 }
 
+void add_hooks(config::resource& r, const node_name& node, random_source& random) {
+  using enum config::hook_state;
+  const std::vector<std::string> program{std::string(hook_program)};
+  r.hooks.push_back({.on = {active}, .command = program, .timeout = time_between(random, 1s, 8s), .retries = 2});
+  r.hooks.push_back({.on = {backup, fault, stopped}, .command = program, .timeout = 2s, .nodes = {node}});
+}
+
+// Any node may be the voter, because the rules depend on the order of the names.
+void make_plain_pair(config::cluster& c, random_source& random) {
+  replace_resources_and_devices(c, random);
+  for (auto& n : c.nodes) n.voter.reset();
+  if (c.nodes.size() == 2 && one_in(random, 2)) pick(random, c.nodes).voter = true;
+  const bool group_ignores_arp = one_in(random, 3);
+  for (auto& r : c.resources) {
+    r.pair_failover = true;
+    r.ignore_arp = group_of(c, r.name.text) != nullptr ? group_ignores_arp : one_in(random, 3);
+    if (one_in(random, 2)) add_hooks(r, pick(random, c.nodes).name, random);
+  }
+  if (one_in(random, 2)) c.locations.push_back({"vip1", pick(random, c.nodes).name, score{100}});
+  if (one_in(random, 3)) c.resources.push_back(draw_address(4, false, random));
+  if (one_in(random, 3)) c.resources.push_back(draw_resource("service01", random));
+}
+
 // Last, so that the other draws do not depend on it.
 void restrict_tracks(config::cluster& c, random_source& random) {
   for (auto& r : c.resources)
@@ -107,13 +130,15 @@ void restrict_tracks(config::cluster& c, random_source& random) {
 } // namespace address_draws
 
 bool has_addresses(const draws& drawn) {
-  return (drawn.has(addresses_draw) || drawn.has(only_addresses_draw) || drawn.has(unfit_survivor_draw)) &&
-         !drawn.has("raise-level");
+  constexpr std::array names{addresses_draw, only_addresses_draw, plain_pair_draw, unfit_survivor_draw};
+  return std::ranges::any_of(names, [&](auto name) { return drawn.has(name); }) && !drawn.has("raise-level");
 }
 
 void draw_addresses(config::cluster& c, const draws& drawn, random_source random) {
   if (!has_addresses(drawn)) return;
-  if (drawn.has(only_addresses_draw))
+  if (drawn.has(plain_pair_draw))
+    address_draws::make_plain_pair(c, random);
+  else if (drawn.has(only_addresses_draw))
     address_draws::replace_resources_and_devices(c, random);
   else
     address_draws::add_beside_other_resources(c, random);

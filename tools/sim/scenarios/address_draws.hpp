@@ -9,6 +9,7 @@ namespace troupe::sim {
 
 inline constexpr std::string_view addresses_draw = "addresses";
 inline constexpr std::string_view only_addresses_draw = "only-addresses"; // and no fence device
+inline constexpr std::string_view plain_pair_draw = "plain-pair";         // one voter, and `pair-failover`
 inline constexpr std::string_view unfit_survivor_draw = "unfit-survivor";
 inline constexpr std::string_view tracked_interface = "eth1";
 

@@ -283,8 +283,16 @@ struct carrier_loss {
   }
 };
 
-// from "eth0", which keeps its carrier. Of all machines: as with port isolation
-using service_network_cut = of_machines<"service-network-cut">;
+struct service_network_cut { // from "eth0", which keeps its carrier. Of all machines: as with port isolation
+  static constexpr std::string_view name = "service-network-cut";
+  nodes machines{};
+  bool one_way = false; // their own ARP requests are lost, but they answer those of others
+  bool operator==(const service_network_cut&) const = default;
+  void visit(auto&& field) {
+    field("machines", machines);
+    field("one-way", one_way);
+  }
+};
 using addresses_removed = of_machines<"addresses-removed">; // once, as by a network manager
 
 // a machine outside the cluster answers for all addresses

@@ -180,6 +180,7 @@ const std::vector<row>& rows() {
       {"swapped-plugs", script, 0, plan_no_faults, 3},
       // Addresses
       {only_addresses_draw, script, 0, plan_no_faults, 2, family::none, aim_at_addresses},
+      {plain_pair_draw, script, 0, plan_no_faults, 2, family::none, aim_at_pair},
   };
   return all;
 }

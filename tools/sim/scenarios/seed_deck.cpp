@@ -61,6 +61,7 @@ const seed_card& card_of_seed(std::uint64_t seed) {
                                                                 {"brief-cuts", {3, {"witness-down"}, {"witness"}}},
                                                                 {"only-addresses", {3, {}, {"sbd-missing"}}},
                                                                 {"shutdown-lock", {2, {}, {"only-addresses"}}},
+                                                                {"host-fault", {2, {}, {"plain-pair"}}},
                                                                 {"isolation", {3, {"interrupted-fencing"}}},
                                                                 {"switch-outage", {3, {"shutdowns-in-turn"}}},
                                                                 {"storage-outage", {2, {"unfit-survivor"}}},

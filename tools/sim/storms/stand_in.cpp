@@ -17,6 +17,7 @@ static config::parameters taking(duration measured, duration allowed) {
 config::cluster stand_in(config::cluster real, const measured_times& times) {
   for (auto& r : real.resources) {
     r.tracks.clear();
+    r.hooks.clear();
     r.drill.reset();
     if (config::is_address(r)) continue; // the simulated machines have the real agent
     auto start = times.starts.find(r.name);

@@ -43,6 +43,24 @@ bool cuts_network_of(const world_health::fault_period& p, const config::resource
          interface_of(config::virtual_ip_of(r).value()) == default_interface;
 }
 
+// Those without which a node of a plain pair does not stand in.
+std::vector<config::track> required_conditions_of(const config::resource& r) {
+  auto all = conditions_of(r);
+  all.back().required = true;
+  std::erase_if(all, [](const config::track& t) { return !t.required; });
+  return all;
+}
+
+bool breaks_on(const world_health::fault_period& p, const config::track& t, const node_name& node) {
+  const auto* machines = machines_of(p.what);
+  return machines != nullptr && includes(*machines, node) && breaks(p.what, t, node);
+}
+
+// A change of carrier counts at once.
+duration time_to_test(const config::track& t, std::uint32_t results) {
+  return t.interface.empty() ? results * (t.interval + t.timeout) : duration{};
+}
+
 // Two nodes that reach each other show that the fault is elsewhere.
 bool has_attached_pair(const situation& w, const config::resource& r, const world_health::fault_period& cut) {
   const auto is_attached = [&](const config::node& n) {
@@ -130,6 +148,24 @@ bool breaks_required_track(const config::resource& r, const world_health::fault_
   using namespace address_rule_detail;
   return std::ranges::any_of(r.tracks, [&](const config::track& t) {
     return t.required && breaks(unfitness.what, t, node) && unfitness.from + time_for(t, t.fall) <= now;
+  });
+}
+
+instant known_fit_from(const situation& w, const config::resource& r, const node_name& node) {
+  using namespace address_rule_detail;
+  instant from{};
+  for (const auto& t : required_conditions_of(r))
+    for (const auto& p : w.health().periods())
+      if (breaks_on(p, t, node)) from = std::max(from, p.until + time_to_test(t, t.rise));
+  return from;
+}
+
+bool is_known_unfit(const situation& w, const config::resource& r, const node_name& node) {
+  using namespace address_rule_detail;
+  return std::ranges::any_of(required_conditions_of(r), [&](const config::track& t) {
+    return std::ranges::any_of(w.health().periods(), [&](const world_health::fault_period& p) {
+      return breaks_on(p, t, node) && p.from + time_to_test(t, t.fall) <= w.now() && w.now() < p.until;
+    });
   });
 }
 

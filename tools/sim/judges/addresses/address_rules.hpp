@@ -25,4 +25,9 @@ namespace troupe::sim {
 [[nodiscard]] bool breaks_required_track(const config::resource& r, const world_health::fault_period& unfitness,
                                          const node_name& node, instant now);
 
+// From when the node must know that it has its carrier, and that the required tracks hold. It may be in the future.
+[[nodiscard]] instant known_fit_from(const situation& w, const config::resource& r, const node_name& node);
+// It has lacked one of them for so long that it must know.
+[[nodiscard]] bool is_known_unfit(const situation& w, const config::resource& r, const node_name& node);
+
 } // namespace troupe::sim

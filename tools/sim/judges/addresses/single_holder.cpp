@@ -4,7 +4,10 @@
 // - With fencing = "off", a lost node's addresses are freed without waiting. That ends when the node has probed them.
 //
 // The expiry of a lease counts as a second holder, because the address may start elsewhere from then on.
+//
+// An address that fails over in a plain pair has the exceptions of pair_overlaps.hpp instead of the first one.
 #include "tools/sim/judges/addresses/address_rules.hpp"
+#include "tools/sim/judges/addresses/pair_overlaps.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
 #include <fmt/format.h>
@@ -23,6 +26,8 @@ public:
     if (event.kind == truth_kind::resumed && late_until_[node] == instant::max())
       late_until_[node] = event.at + longest_lease_ + longest_lease_ / 20; // its clock may be slow
     if (event.kind == truth_kind::power_off) late_until_.erase(node);
+    if (event.kind == truth_kind::service_stopped && !overlaps_.end(event.slice))
+      report(event.at, "I3", fmt::format("the address {} was served on both nodes for too long", event.slice));
     if (event.kind != truth_kind::service_started || !is_address(world_, event.slice)) return;
     count_case();
     judge(event.at, event.slice);
@@ -35,7 +40,10 @@ public:
   }
 
 private:
+  void reached(machine_index who, log_index index) override { overlaps_.reached(name_of(who), index); }
+
   void fact(instant at, const command::command& what, const cluster::state&) override {
+    overlaps_.follow_log();
     const auto& c = world_.config();
     longest_lease_ = std::max(longest_lease_, c.tolerate);
     const auto* proof = std::get_if<command::fence_proof>(&what.what);
@@ -57,19 +65,22 @@ private:
     if (before == leases_.end() || before->second.value.expired || lease == nullptr || !lease->expired) return;
     for (const auto& held : before->second.value.addresses)
       if (held.how == address::protection::guarded && world_.find(held.resource.text, holder) != nullptr &&
-          at >= late_until_[holder])
+          at >= late_until_[holder] && !fails_over_in_pair(world_, held.resource.text))
         report(at, "I3", fmt::format("{} serves {} after the expiry of its lease", holder.text, held.resource.text));
   }
 
   void judge(instant at, const std::string& resource) {
+    const bool in_pair = fails_over_in_pair(world_, resource);
     std::vector<std::string> holders;
     for (const auto& [node, instance] : world_.instances(resource))
-      if (at >= late_until_[node] && !assumed_off_.contains({resource, node})) holders.push_back(node.text);
-    if (holders.size() > 1)
+      if ((in_pair || at >= late_until_[node]) && !assumed_off_.contains({resource, node}))
+        holders.push_back(node.text);
+    if (holders.size() > 1 && !(in_pair && overlaps_.is_excused(resource)))
       report(at, "I3", fmt::format("the address {} is served on {}", resource, fmt::join(holders, " and ")));
   }
 
   cluster::table<cluster::address_lease_key> leases_; // before the latest command
+  pair_overlaps overlaps_{world_};
   duration longest_lease_{};
   std::map<node_name, instant> late_until_;
   std::set<std::pair<std::string, node_name>> assumed_off_;

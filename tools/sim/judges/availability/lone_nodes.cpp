@@ -4,6 +4,7 @@
 #include "actors/cluster/address_failover.hpp"
 #include "conf/timers.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
+#include "tools/sim/judges/addresses/pair_rules.hpp"
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
@@ -167,6 +168,8 @@ private:
         for (auto& r : cluster::served_without_quorum(after.model(), name_of(who), as_it_knows))
           m.outlasts_quorum.insert(r.text);
       }
+      for (auto& r : configuration()->resources) // judges/addresses/pair_takeover.cpp decides when these must stop
+        if (r.pair_failover && is_plain_pair(*configuration(), voters_.size())) m.outlasts_quorum.insert(r.name.text);
       for (auto& [slice, until] : m.kept_until) until = std::min(until, newest());
       resource_names hands_off; // the stops of their dependencies wait for them
       for (auto& slice : m.runs)

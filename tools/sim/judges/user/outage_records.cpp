@@ -4,6 +4,7 @@
 // log knows that instance, the resource's recorded downtime must have grown by the length of the gap. A record may be
 // longer, because it begins at the last sign of health and ends with the health check.
 #include "actors/cluster/holdings.hpp"
+#include "tools/sim/judges/addresses/pair_rules.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
@@ -42,6 +43,7 @@ public:
   void see(const truth_event& e) override {
     if (e.kind == truth_kind::daemon_up) without_quorum_.insert(name_of(e.machine));
     if (e.kind == truth_kind::daemon_down && without_quorum_.contains(name_of(e.machine))) last_write_moved_at_ = e.at;
+    if (e.kind == truth_kind::daemon_down) joined_at_.erase(name_of(e.machine));
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
@@ -126,6 +128,7 @@ private:
 
   void fact(instant at, const command::command& c, const cluster::state& after) override {
     without_quorum_.clear();
+    if (const auto* join = std::get_if<command::node_joined>(&c.what)) joined_at_[join->node] = at;
     records_ = after.all<cluster::availability_key>();
     if (const auto* report = std::get_if<command::report>(&c.what)) note_failed_monitors(*report);
     note_ended_migrations(at);
@@ -167,10 +170,17 @@ private:
     });
   }
 
+  // A node of a plain pair may serve long before the log hears of it.
+  [[nodiscard]] bool could_report(const node_name& node) const {
+    const auto joined = joined_at_.find(node);
+    return world_.quorum().contains(node) && joined != joined_at_.end() && joined->second + 1s <= world_.now();
+  }
+
   [[nodiscard]] bool is_known_to_serve(const service& s) const {
     const auto& log = world_.log();
     return std::ranges::any_of(serving_nodes(world_, s), [&](const node_name& node) {
       if (!log.is<cluster::joined>(node) || log.find(cluster::inventory_key{node}) != nullptr) return false;
+      if (fails_over_in_pair(world_, s.resource) && !could_report(node)) return false;
       const auto* h =
           log.find(cluster::holder_key{resource_name{s.resource}, 0, node, log.find(cluster::member_key{node})->boot});
       return h != nullptr && is_confirmed(*h, s) && has_its_clones(s, node);
@@ -234,6 +244,7 @@ private:
   std::map<std::string, watch> watched_;
   instant clocks_disagreed_at_{}, leader_clock_stopped_until_{};
   node_name leader_;
+  std::map<node_name, instant> joined_at_; // of the running daemons
   std::set<node_name> without_quorum_; // their daemons have started after the last command
   instant last_write_moved_at_{};      // one of them has ended, and its successor dates the gap by its last write
   cluster::table<cluster::availability_key> records_;

@@ -58,6 +58,9 @@ void make_typing_mistakes(stage& s); // some of them are declared as intended
 // address_faults.cpp
 void aim_at_addresses(stage& s); // at their holders, their voters and their tracks
 
+// pair_faults.cpp
+void aim_at_pair(stage& s); // at either node, and at each of its two networks in each direction
+
 // guarded_resource.cpp: each adds one resource that accepts the watchdog proof
 void kill_guarding_daemon(stage& s); // on an isolated node, before the reset
 void isolate_guarded(stage& s);      // its stop is slow, and no fence device works
