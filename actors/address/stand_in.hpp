@@ -18,7 +18,7 @@
 namespace troupe::address {
 
 // If both still serve after this time, the second node cannot hear the first, which then yields.
-inline constexpr duration longest_conflict = std::chrono::seconds{3};
+inline constexpr duration longest_conflict = std::chrono::milliseconds{2500};
 
 struct arp_round {
   std::vector<agents::address::neighbour_question> questions;
