@@ -154,7 +154,7 @@ bool stand_in::may_begin_alone(const entry& e, instant now) const {
 // Unset: nothing asks this node to begin.
 std::optional<obstacle> stand_in::against_beginning(const entry& e, instant now) const {
   if (view_.peer.empty()) return std::nullopt;
-  if (is_claimed(e, now) || arp_of(e).peer_serves()) return obstacle::peer_serves;
+  if (is_claimed(e, now) || (arp_of(e).peer_serves() && !bugs_.stands_in_unasked)) return obstacle::peer_serves;
   const bool is_wanted = (e.is.here == logged::starting || e.is.here == logged::running) && !e.has.is_stopped;
   const bool follows_log = is_wanted && has_log(now);
   const auto rule = rule_against(e, now);
