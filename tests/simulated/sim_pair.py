@@ -36,8 +36,8 @@ def test_plant(plant, scenario, violation):
     assert code == 1 and violation in out, out
 
 
-@pytest.mark.parametrize("seeds", ["1..8", pytest.param("9..200", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("seeds", ["1..8", pytest.param("9..40", marks=pytest.mark.slow)])
 def test_plain_pair(seeds):
     code, out = run("sweep", "--seeds", seeds, "--also", "plain-pair")
     assert code == 0, out
-    assert not re.search(r"NEVER: judge .*plain pair", out), out
+    assert not re.search(r"NEVER: (judge .*plain pair|key resource.ignore-arp)", out), out

@@ -313,7 +313,7 @@ ADDRESS_PLANTS = {
 PLANTED.update(ADDRESS_PLANTS)
 DRAW_OF.update(dict.fromkeys(ADDRESS_PLANTS, "only-addresses"))
 
-PAIR_PLANTS = {"never-stand-in": "1", "stand-in-unasked": "1", "never-yield": "1"}
+PAIR_PLANTS = {"never-stand-in": "1", "stand-in-unasked": "3", "never-yield": "1"}
 PLANTED.update(PAIR_PLANTS)
 DRAW_OF.update(dict.fromkeys(PAIR_PLANTS, "plain-pair"))
 

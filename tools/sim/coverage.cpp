@@ -21,6 +21,7 @@ const std::map<std::string_view, std::string_view> reasons{
     {"key alert.format", no_webhooks},
     {"key alert.user", "simulated processes have no users"},
     {"key resource.hook.user", "simulated processes have no users"},
+    {"key resource.ignore-arp", "only some runs of plain-pair set it; sim_pair.py sweeps them"},
     {"key resource.monitored", "every drawn resource has a monitor, and the key only hides a notice"},
     {"key resource.promotable.node-max", one_per_node},
     {"judge I8 in a calm world nothing goes away", "it needs a plan without faults; sim_cli.py runs --calm"},
