@@ -41,3 +41,8 @@ def test_plain_pair(seeds):
     code, out = run("sweep", "--seeds", seeds, "--also", "plain-pair")
     assert code == 0, out
     assert not re.search(r"NEVER: (judge .*plain pair|key resource.ignore-arp)", out), out
+
+
+def test_storms_accept_an_address():
+    code, out = run("storms", PAIR / "cluster.toml", "--count", 3)
+    assert code in (0, 1) and "3 simulated storms" in out, out

@@ -21,6 +21,7 @@ struct start_times {
 start_times starts_of(const config::cluster& c) {
   start_times out;
   for (const auto& r : c.resources) {
+    if (!r.params.contains("takes")) continue; // an address
     duration takes = std::chrono::milliseconds{std::stoll(r.params.at("takes"))};
     out.longest = std::max(out.longest, takes);
     out.one_after_the_other += takes;
