@@ -172,6 +172,7 @@ enum class feature : std::uint32_t {
   early_power_readings = 12, // a silent node is lost as soon as its own plug reads off
   pair_failover = 12, // resource keys `pair-failover` and `ignore-arp`; a node reports the addresses that it serves
   address_hooks = 12, // resource key `hook`
+  api_tokens = 12, // `troupe token create --api`
 };
 
 constexpr std::uint32_t level_for(feature f) {

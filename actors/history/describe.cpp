@@ -304,6 +304,11 @@ struct of_command {
     return {.kind = steps.at(static_cast<std::size_t>(c.step)), .node = c.node, .cause = c.note};
   }
   event_data operator()(const command::token_created& c) {
+    if (c.grant.is_for_api())
+      return {.kind = kind::api_token_created,
+              .time = c.lifetime,
+              .name = command::id_of_token(c.key).text,
+              .value = c.grant.api};
     return {.kind = kind::token_created,
             .node = c.grant.node,
             .time = c.lifetime,

@@ -3,6 +3,7 @@
 #include "conf/table/sections.hpp"
 #include "conf/timers.hpp"
 #include "conf/toml/units.hpp"
+#include "messages/config/token_access.hpp"
 
 namespace troupe::conf::rows {
 
@@ -139,12 +140,17 @@ section_spec node_section() {
 }
 
 // passwd(5) excludes ':' and control characters. Directory services allow spaces.
-static std::optional<std::string> read_user(const slot& s) {
+static std::optional<std::string> read_user(const slot& s, config::right right) {
   auto user = as_text(config::max_user_name + 1)(s);
   if (!user) return std::nullopt;
   auto forbidden = [](char c) { return c == ':' || static_cast<unsigned char>(c) < ' '; };
   if (user->empty() || *user == "%" || std::ranges::any_of(*user, forbidden))
     return s.wrong("invalid user or group name", R"(write "alice" for a user or "%ops" for a group)");
+  if (!user->starts_with(config::api_token_mark)) return user;
+  if (!config::is_open_to_tokens(right))
+    return s.wrong("an API token cannot have this right", "remove " + *user + "; list only users and groups here");
+  if (auto fault = name_fault(user->substr(1)); !fault.empty())
+    return s.wrong("invalid token name: " + fault, R"(write "@ci" for a token from `troupe token create --api ci`)");
   return user;
 }
 
@@ -157,8 +163,9 @@ static row<config::cluster> right_key(config::right right, const char* descripti
   auto set = [right](config::cluster& c, const users& all) {
     if (!all.empty()) c.access[right].assign(all.begin(), all.end());
   };
-  auto user =
-      checked_text(string_type("user or %group", config::max_user_name + 1, "^[^:]+$", {"alice", "%ops"}), read_user);
+  const auto* type = config::is_open_to_tokens(right) ? "user, %group or @token" : "user or %group";
+  auto user = checked_text(string_type(type, config::max_user_name + 1, "^[^:]+$", {"alice", "%ops"}),
+                           [right](const slot& s) { return read_user(s, right); });
   return computed_key<config::cluster>(name_of(right), get, set, collection_of<users>(user, 0, config::max_granted),
                                        description)
       .since(feature::access_rights);
@@ -176,7 +183,7 @@ section_spec access_section() {
       right_key(right::fence, "Allows `troupe fence`, including the confirmation that a node is off."),
       right_key(right::attributes, "Allows `troupe attribute` and the attribute commands of agents."),
   };
-  return single_section("access", "Permissions for users other than root.", keys);
+  return single_section("access", "Permissions for users other than root, and for API tokens.", keys);
 }
 
 } // namespace troupe::conf::rows

@@ -65,6 +65,10 @@ result<config::agent_ref> script_at(std::string_view path) {
 } // namespace units_detail
 
 result<duration> parse_duration(std::string_view text) {
+  return parse_duration_up_to(text, longest);
+}
+
+result<duration> parse_duration_up_to(std::string_view text, duration most) {
   using namespace units_detail;
   std::uint64_t count = 0;
   auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), count);
@@ -72,8 +76,8 @@ result<duration> parse_duration(std::string_view text) {
   const auto* found = readable_unit(name);
   if (fault == std::errc::invalid_argument || found == nullptr)
     return failure("write a whole number and ms, s, m, h or d, such as \"500ms\", \"10s\" or \"2m\"");
-  if (fault != std::errc{} || count > static_cast<std::uint64_t>(longest / found->size))
-    return failure("use at most " + text_of(longest));
+  if (fault != std::errc{} || count > static_cast<std::uint64_t>(most / found->size))
+    return failure("use at most " + text_of(most));
   return found->size * static_cast<duration::rep>(count);
 }
 

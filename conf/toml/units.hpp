@@ -12,6 +12,7 @@ namespace troupe::conf {
 // "500ms", "10s", "2m", "1h", "1d": a whole number and its unit, nothing else; up to a week.
 inline constexpr duration longest = std::chrono::hours{24 * 7};
 result<duration> parse_duration(std::string_view text);
+result<duration> parse_duration_up_to(std::string_view text, duration most);
 // In the largest unit that is whole; what parse_duration reads. Below a millisecond: in us or ns, for people only.
 std::string text_of(duration d);
 

@@ -195,6 +195,7 @@ constexpr row rows[] = {
     {cause_kind::wrong_state, "wrong-state"},
     {cause_kind::quorum_at_risk, "quorum-at-risk"},
     {cause_kind::too_large, "too-large"},
+    {cause_kind::invalid_token, "invalid-token"},
 };
 
 constexpr bool has_row_for_each_kind() {

@@ -179,6 +179,7 @@ enum class cause_kind : std::uint8_t {
   wrong_state,
   quorum_at_risk,
   too_large,
+  invalid_token,
 
   end_of_list, // not a cause
 };

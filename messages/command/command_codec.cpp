@@ -650,6 +650,8 @@ byte_buffer encode_compatible(const body& what) {
 }
 
 bool can_encode(const body& what, std::uint32_t level) {
+  if (const auto* token = std::get_if<token_created>(&what); token && token->grant.is_for_api())
+    return has(level, feature::api_tokens);
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
   if (std::holds_alternative<quorum_regained>(what)) return has(level, feature::outages);

@@ -12,6 +12,7 @@ namespace troupe::command {
 
 inline constexpr std::size_t max_tokens = 64; // including those that can no longer be used
 inline constexpr std::chrono::hours max_token_lifetime{24 * 7};
+inline constexpr std::chrono::hours max_api_token_lifetime{24 * 365};
 
 enum class node_role : std::uint8_t { full, witness, light };
 constexpr std::string_view name_of(node_role role) {
@@ -28,6 +29,12 @@ struct token_grant {
   node_role role{};           // `full` allows the other roles too
   node_name node{};           // empty: any name that is free
   std::uint32_t max_uses = 0; // 0: no limit
+  // The name of an API token, which [access] lists as @NAME. Such a token admits no node, and has no other field set.
+  std::string api{};
+  [[nodiscard]] bool is_for_api() const { return !api.empty(); }
+  [[nodiscard]] std::chrono::hours max_lifetime() const {
+    return is_for_api() ? max_api_token_lifetime : max_token_lifetime;
+  }
   bool operator==(const token_grant&) const = default;
 };
 

@@ -89,10 +89,11 @@ static void write(wire::command::TokenGrant::Builder w, const command::token_gra
   w.setRole(to_wire(grant.role));
   w.setNode(grant.node.text);
   w.setMaxUses(grant.max_uses);
+  if (grant.is_for_api()) w.setApi(grant.api);
 }
 static command::token_grant read(wire::command::TokenGrant::Reader r) {
   return {enum_from(r.getRole(), command::node_role::light, "role"), name_from<node_name>(r.getNode(), "node"),
-          r.getMaxUses()};
+          r.getMaxUses(), text_from(r.getApi(), config::max_name, "token name")};
 }
 
 void write(wire::command::TokenCreated::Builder w, const command::token_created& c) {

@@ -28,6 +28,8 @@ static Said read(capnp::DynamicStruct::Reader in) {
 
 // A request that needs the encoding of level 9 announces it, so that an older daemon reports a version mismatch.
 constexpr std::uint32_t canonical_protocol = protocol + 1;
+// So does a request with an API token. A daemon that skipped the unknown field would use the socket's credentials.
+constexpr std::uint32_t token_protocol = protocol + 2;
 
 static bool needs_canonical_encoding(const request& r) {
   if (auto* i = std::get_if<init>(&r)) return !config::can_encode(i->configuration, last_legacy_level);
@@ -36,9 +38,11 @@ static bool needs_canonical_encoding(const request& r) {
   return plan && plan->configuration && !config::can_encode(*plan->configuration, last_legacy_level);
 }
 
-byte_buffer encode(const request& r, std::chrono::milliseconds wait, bool read_only) {
+byte_buffer encode(const request& r, std::chrono::milliseconds wait, bool read_only,
+                   const std::optional<std::string>& api_token) {
   return encode_message<wire::console::Request>([&](wire::console::Request::Builder out) {
-    out.setProtocol(needs_canonical_encoding(r) ? canonical_protocol : protocol);
+    out.setProtocol(api_token ? token_protocol : needs_canonical_encoding(r) ? canonical_protocol : protocol);
+    if (api_token) out.setApiToken(api_token->substr(0, max_api_token));
     out.setWait(static_cast<std::uint32_t>(wait.count()));
     out.setReadOnly(read_only);
     write(out, r);
@@ -51,10 +55,15 @@ byte_buffer encode(const answer& a) {
 
 result<call> decode_request(byte_view bytes) {
   return decode_message<wire::console::Request>(bytes, {.max_bytes = max_request}, [](wire::console::Request::Reader in) {
-    if (in.getProtocol() != protocol && in.getProtocol() != canonical_protocol)
+    if (in.getProtocol() < protocol || in.getProtocol() > token_protocol)
       throw malformed{"the daemon speaks protocol " + std::to_string(protocol) + ", the command " +
                       std::to_string(in.getProtocol()) + "; use the same version for both"};
-    return call{read<request>(in), std::chrono::milliseconds{in.getWait()}, in.getReadOnly()};
+    call out{read<request>(in), std::chrono::milliseconds{in.getWait()}, in.getReadOnly()};
+    if (in.getProtocol() == token_protocol || in.hasApiToken()) {
+      const auto text = in.getApiToken();
+      out.api_token.emplace(text.cStr(), std::min(text.size(), max_api_token));
+    }
+    return out;
   });
 }
 result<answer> decode_answer(byte_view bytes) {

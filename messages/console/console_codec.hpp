@@ -9,7 +9,8 @@
 
 namespace troupe::console {
 
-byte_buffer encode(const request& r, std::chrono::milliseconds wait = {}, bool read_only = false);
+byte_buffer encode(const request& r, std::chrono::milliseconds wait = {}, bool read_only = false,
+                   const std::optional<std::string>& api_token = std::nullopt);
 byte_buffer encode(const answer& a);
 result<call> decode_request(byte_view bytes);
 result<answer> decode_answer(byte_view bytes);

@@ -189,6 +189,12 @@ TEST_CASE("requests come back as they were") {
   }
 }
 
+TEST_CASE("a request with an API token has the token, even an empty one") {
+  CHECK(decode_request(encode(ask_status{}, 30s, false, "word")).value().api_token == "word");
+  CHECK(decode_request(encode(ask_status{}, 30s, false, "")).value().api_token == "");
+  CHECK(decode_request(encode(ask_status{}, 30s)).value().api_token == std::nullopt);
+}
+
 TEST_CASE("answers come back as they were") {
   std::vector<answer> all{failed{"no leader"},
                           formed{some_lineage()},

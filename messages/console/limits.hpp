@@ -20,6 +20,7 @@ inline constexpr std::size_t all_rows = SIZE_MAX;      // for a list that is not
 inline constexpr std::size_t max_listed = std::size_t{4} << 20; // bytes of attributes in an answer
 // Of a list with all attributes. No record of an attribute is encoded in less than 32 bytes.
 inline constexpr std::size_t max_all_attributes = (public_limits::attribute_bytes + public_limits::reserve_bytes) / 32;
+inline constexpr std::size_t max_api_token = 256; // bytes of the text that a caller presents
 inline constexpr std::size_t max_history = 1'000; // lines of one answer
 inline constexpr std::size_t max_shown = 1024;    // bytes of a free text in an answer; the rest is cut
 inline constexpr std::size_t max_noted = 256;     // of a note in a list: max_rows of them fit into an answer

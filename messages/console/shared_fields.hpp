@@ -75,6 +75,7 @@ inline void fields(wire_fields& w, command::token_grant& x) {
   w("role", x.role);
   w("node", x.node);
   w("maxUses", x.max_uses);
+  if (w.reads() || x.is_for_api()) w("api", x.api);
 }
 inline console::about last_of(wire_fields&, console::about) {
   return console::about::build;

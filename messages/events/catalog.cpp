@@ -29,7 +29,9 @@ constexpr row entries[] = {
     {kind::voters_changed, "voters_changed", "nodes", "the new voters"},
     {kind::token_created, "token_created", "name, value, node, time_ms",
      "a join token was created: its ID, role, node and lifetime"},
-    {kind::token_revoked, "token_revoked", "name", "a join token was revoked"},
+    {kind::api_token_created, "api_token_created", "name, value, time_ms",
+     "an API token was created: its ID, name and lifetime"},
+    {kind::token_revoked, "token_revoked", "name", "a join token or an API token was revoked"},
     {kind::node_removal_requested, "node_removal_requested", "node, request",
      "`troupe node remove` told the node to shut down"},
     {kind::evacuation_started, "evacuation_started", "node, request",
@@ -168,7 +170,7 @@ constexpr row entries[] = {
 };
 
 constexpr auto names = [] {
-  std::array<std::string_view, static_cast<std::size_t>(kind::address_served) + 1> by_value{};
+  std::array<std::string_view, static_cast<std::size_t>(kind::api_token_created) + 1> by_value{};
   for (const auto& each : entries) by_value.at(static_cast<std::size_t>(each.is)) = each.name;
   return by_value;
 }();

@@ -117,6 +117,7 @@ enum class event_kind : std::uint8_t {
   addresses_served,
   addresses_observed,
   address_served,
+  api_token_created,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -209,7 +209,8 @@ std::string without_cause(const event_data& d) {
   case kind::notify_actions_done: return "sending post-notifications to " + resource;
   case kind::notify_post_done: return "post-notifications sent to " + resource;
   case kind::token_created: return "join token " + d.name + " created for " + d.value + " nodes";
-  case kind::token_revoked: return "join token " + d.name + " revoked";
+  case kind::api_token_created: return "API token " + d.name + " created for @" + d.value;
+  case kind::token_revoked: return "token " + d.name + " revoked";
   case kind::node_removal_requested: return "removal of " + node + " requested";
   case kind::operation_requested: return operation_named(d) + " requested";
   case kind::operation_step: return operation_named(d);

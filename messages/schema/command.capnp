@@ -400,6 +400,7 @@ struct TokenGrant {
   role @0 :UInt8;
   node @1 :Text;
   maxUses @2 :UInt32;
+  api @3 :Text;
 }
 
 struct TokenCreated {

@@ -63,6 +63,7 @@ struct Request @0xc3a58e2f70d1964b {
   hasTally @49 :Bool;       # of status
   tally @50 :Parts.FailureTally;
   ofOutages @51 :Bool;      # of history
+  apiToken @53 :Text;       # null: none
 }
 
 struct ChangeTerms {

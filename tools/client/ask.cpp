@@ -4,6 +4,7 @@
 #include "messages/console/console_codec.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/printable.hpp"
+#include "tools/client/api_token.hpp"
 #include "tools/client/read_only.hpp"
 
 #include <fmt/format.h>
@@ -154,7 +155,8 @@ told ask(const talk_options& o, const console::request& r) {
   link_detail::connection c;
   if (auto wrong = c.open(o.socket, o.wait); !wrong.empty()) return link_detail::unreachable_at(o.socket, wrong);
   auto bytes =
-      console::encode(r, std::chrono::seconds{o.wait}, o.read_only || std::getenv(read_only_variable) != nullptr);
+      console::encode(r, std::chrono::seconds{o.wait}, o.read_only || std::getenv(read_only_variable) != nullptr,
+                      o.api_token ? o.api_token : api_token_of_environment());
   if (bytes.size() > console::max_request)
     return no_answer{bad, "the request is too large for the daemon",
                      console::because(console::refusal_kind::too_large)};

@@ -1,6 +1,7 @@
 #include "tools/client/conversation.hpp"
 
 #include "actors/env/posix_basics.hpp"
+#include "tools/client/api_token.hpp"
 
 #include <algorithm>
 #include <array>
@@ -42,8 +43,8 @@ std::string conversation::open(const std::string& socket, const console::request
   reader_ = console::frame_reader{console::max_answer};
   fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   auto why = conversation_detail::reach(fd_, socket);
-  if (why.empty() && !conversation_detail::write_all(fd_, console::frame(console::encode(r, {}, read_only))))
-    why = std::strerror(errno);
+  const auto bytes = console::encode(r, {}, read_only, api_token_of_environment());
+  if (why.empty() && !conversation_detail::write_all(fd_, console::frame(bytes))) why = std::strerror(errno);
   if (const auto* w = std::get_if<console::watch>(&r); w != nullptr && !w->node) silence_.emplace(env::posix_now());
   if (why.empty()) return {};
   close();

@@ -4,7 +4,7 @@ import platform
 import re
 import shutil
 import subprocess
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from .cluster import SOURCE
 
@@ -46,9 +46,9 @@ def prepare(root: pathlib.Path, packages: Sequence[str]) -> None:
         record.write_text("\n".join(installed + missing))
 
 
-def install_troupe(build: pathlib.Path, root: pathlib.Path) -> None:
+def install_troupe(build: pathlib.Path, root: pathlib.Path, programs: Mapping[str, str] = PROGRAMS) -> None:
     """Copies the programs, agents and unit to where the packages put them, with the libraries that `root` lacks."""
-    for name, directory in PROGRAMS.items():
+    for name, directory in programs.items():
         (root / directory).mkdir(parents=True, exist_ok=True)
         subprocess.run(["strip", "-o", root / directory / name, build / "bin" / name], check=True)
         for library in re.findall(r"=> /(\S+)", subprocess.check_output(["ldd", build / "bin" / name], text=True)):

@@ -6,6 +6,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/version/build_name.hpp"
+#include "transport/enrollment/api_token.hpp"
 #include "transport/enrollment/token.hpp"
 
 #include <algorithm>
@@ -53,11 +54,11 @@ static std::string unknown_command(const CLI::App& app, const std::vector<std::s
 }
 
 // Any user can read a command line, and `troupe join` runs for a while.
-static void overwrite_join_tokens(int argc, char** argv) {
-  using transport::enrollment::token_prefix;
-  for (int i = 1; i < argc; ++i)
-    if (const std::string_view word = argv[i]; word.starts_with(token_prefix))
-      std::fill(argv[i] + token_prefix.size(), argv[i] + word.size(), 'x');
+static void overwrite_tokens(int argc, char** argv) {
+  for (const auto prefix : {transport::enrollment::token_prefix, transport::enrollment::api_token_prefix})
+    for (int i = 1; i < argc; ++i)
+      if (const std::string_view word = argv[i]; word.starts_with(prefix))
+        std::fill(argv[i] + prefix.size(), argv[i] + word.size(), 'x');
 }
 
 // Whoever asked for JSON gets it, though what he asked could not be parsed.
@@ -81,7 +82,7 @@ int main(int argc, char** argv) {
              "3 the daemon cannot be reached.");
   work chosen;
   const std::vector<std::string> typed(argv + std::min(argc, 1), argv + argc);
-  overwrite_join_tokens(argc, argv);
+  overwrite_tokens(argc, argv);
   add_commands(app, chosen, typed);
   auto words = usual_spelling(troupe::manual::read(app), typed);
   if (auto fault = unknown_command(app, words); !fault.empty()) {

@@ -4,7 +4,8 @@ namespace troupe::cli {
 
 result<duration> parse_time_option(const std::string& text, const time_limits& limits) {
   const bool number = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
-  auto read = conf::parse_duration(number && limits.bare_seconds ? text + "s" : text);
+  auto read = conf::parse_duration_up_to(number && limits.bare_seconds ? text + "s" : text,
+                                         std::max(limits.most, conf::longest));
   if (read && *read < limits.least) return failure("use at least " + conf::text_of(limits.least));
   if (read && *read > limits.most) return failure("use at most " + conf::text_of(limits.most));
   return read;

@@ -67,8 +67,12 @@ std::string host_of(std::string_view header) {
 }
 
 verdict judge(const request& r, const std::vector<std::string>& names) {
-  using namespace request_detail;
   if (r.method != "GET" && r.method != "HEAD") return {405, "This page is read-only. Use GET or HEAD."};
+  return judge_origin(r, names);
+}
+
+verdict judge_origin(const request& r, const std::vector<std::string>& names) {
+  using namespace request_detail;
   auto host = lower_case(host_of(r.host));
   bool ours = is_address(host) || host == "localhost" ||
               std::ranges::any_of(names, [&](const std::string& name) { return lower_case(name) == host; });
@@ -78,10 +82,16 @@ verdict judge(const request& r, const std::vector<std::string>& names) {
   return {};
 }
 
-result<wanted_page> place_of(std::string_view query) {
+std::string bearer_token_of(std::string_view authorization) {
+  constexpr std::string_view scheme = "bearer ";
+  if (lower_case(std::string(authorization.substr(0, scheme.size()))) != scheme) return {};
+  authorization.remove_prefix(std::min(authorization.find_first_not_of(' ', scheme.size()), authorization.size()));
+  return std::string(authorization.substr(0, authorization.find_last_not_of(" \t") + 1));
+}
+
+result<std::vector<std::pair<std::string, std::string>>> parameters_of(std::string_view query) {
   using namespace request_detail;
-  wanted_page out;
-  const known_page* found = &pages.front();
+  std::vector<std::pair<std::string, std::string>> out;
   while (!query.empty()) {
     auto part = query.substr(0, query.find('&'));
     query.remove_prefix(std::min(query.size(), part.size() + 1));
@@ -89,15 +99,27 @@ result<wanted_page> place_of(std::string_view query) {
     auto key = part.substr(0, equals);
     auto value = decoded(equals == std::string_view::npos ? std::string_view() : part.substr(equals + 1));
     if (!value || value->size() > console::max_subject) return failure("a parameter is malformed or too long");
+    out.emplace_back(key, std::move(*value));
+  }
+  return out;
+}
+
+result<wanted_page> place_of(std::string_view query) {
+  using namespace request_detail;
+  const auto parameters = parameters_of(query);
+  if (!parameters) return tl::unexpected(parameters.error());
+  wanted_page out;
+  const known_page* found = &pages.front();
+  for (const auto& [key, value] : *parameters) {
     if (key == "page") {
-      found = std::ranges::find(pages, std::string_view(*value), &known_page::word);
+      found = std::ranges::find(pages, std::string_view(value), &known_page::word);
       if (found == pages.end()) return failure("there is no such page");
     } else if (key == "subject") {
-      out.subject = *value;
+      out.subject = value;
     } else if (key == "detail") {
-      out.detail = *value;
+      out.detail = value;
     } else if (key == "tab") {
-      auto read = tab_in(*value);
+      auto read = tab_in(value);
       if (!read) return failure("`tab` must have the form NAME.NUMBER");
       out.in = *read;
     } else {

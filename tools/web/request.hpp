@@ -1,6 +1,6 @@
 // What a browser asks of troupe-web, and whether it gets it. Pure.
 //
-// There is no password: who reaches the port may look. What must not happen is that a page of somebody else looks
+// Without --api there is no password: who reaches the port may look. What must not happen is that a page of somebody else looks
 // through the browser of who may. A foreign page cannot read our answers, unless its name leads to our address (DNS
 // rebinding): so only an address, localhost and the names that were given at the start are answered to. Rejected: to
 // ask for a password ourselves; a proxy does that better, and knows the people.
@@ -26,6 +26,13 @@ struct verdict {
   std::string why{}; // one line for who asked; empty: he gets it
 };
 verdict judge(const request& r, const std::vector<std::string>& names);
+verdict judge_origin(const request& r, const std::vector<std::string>& names); // the same for any method
+
+// "Bearer TOKEN" -> "TOKEN"; empty for another scheme.
+std::string bearer_token_of(std::string_view authorization);
+
+// The keys and decoded values of a URL's query.
+result<std::vector<std::pair<std::string, std::string>>> parameters_of(std::string_view query);
 
 // "[::1]:7631" -> "::1"; "web.example:80" -> "web.example"
 std::string host_of(std::string_view header);

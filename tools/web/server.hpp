@@ -1,6 +1,7 @@
 // HTTP, by the library civetweb, which the metrics' library needs anyway. Only server.cpp knows it.
 #pragma once
 
+#include "tools/web/api.hpp"
 #include "tools/web/hub.hpp"
 #include "tools/web/role_watch.hpp"
 
@@ -19,7 +20,8 @@ struct server_options {
 
 class server { // from its beginning to its end
 public:
-  server(const server_options& o, hub* pages, role_watch& roles); // without `pages`, it has only the role URLs
+  // Without `pages`, it has only the role URLs. With `commands`, all but those and the static files need a token.
+  server(const server_options& o, hub* pages, role_watch& roles, api* commands = nullptr);
   ~server();
   server(const server&) = delete;
   server& operator=(const server&) = delete;
@@ -31,6 +33,7 @@ private:
 
   hub* pages_;
   role_watch& roles_;
+  api* api_;
   std::vector<std::string> names_;
   std::string trouble_;
   mg_context* context_ = nullptr;

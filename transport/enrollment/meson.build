@@ -1,3 +1,3 @@
 # Join tokens and the protocol of `troupe join`.
-transport_sources += files('client.cpp', 'gate.cpp', 'protocol.cpp', 'token.cpp')
+transport_sources += files('api_token.cpp', 'client.cpp', 'gate.cpp', 'protocol.cpp', 'token.cpp')
 unit_tests += [['transport', files('enrollment.test.cpp')]]

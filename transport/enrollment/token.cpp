@@ -1,5 +1,6 @@
 #include "transport/enrollment/token.hpp"
 
+#include "transport/enrollment/api_token.hpp"
 #include "transport/enrollment/fields.hpp"
 
 namespace troupe::transport::enrollment {
@@ -41,6 +42,8 @@ std::string text_of(const join_token& token) {
 result<join_token> parse_token(std::string_view text) {
   static constexpr auto blanks = " \t\r\n"; // a terminal or a mail program may have wrapped the line
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
+  if (text.starts_with(api_token_prefix))
+    return failure("this is an API token, which cannot add a node. Run `troupe token create` without --api.");
   if (!text.starts_with(token_prefix))
     return failure("this is not a join token: a token starts with " + std::string(token_prefix) +
                    ". Run `troupe token create` on a node of the cluster.");

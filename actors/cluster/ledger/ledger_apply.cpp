@@ -41,7 +41,8 @@ void tell_root(ledger_actor* self, bool configuration_changed) {
   if (configuration_changed) told.configuration = state.content.shared_config();
   told.index = state.content.index();
   told.level = state.content.constitution().level;
-  for (const auto& [key, token] : state.content.all<token_key>()) told.tokens.push_back(token.value.key);
+  for (const auto& [key, token] : state.content.all<token_key>())
+    if (!token.value.grant.is_for_api()) told.tokens.push_back(token.value.key);
   for (const auto* r : open_operations(state.content)) {
     told.has_operations = true;
     const bool removes = std::holds_alternative<operations::remove_node>(r->what);

@@ -14,6 +14,8 @@ namespace troupe::cluster::ledger_parts {
 static std::pair<feature, std::string> feature_needed(const command::body& what) {
   auto* d = std::get_if<command::directive>(&what);
   if (d) return {command::feature_of(d->kind), "this request"};
+  if (const auto* token = std::get_if<command::token_created>(&what); token && token->grant.is_for_api())
+    return {feature::api_tokens, "an API token"};
   if (command::is_enrollment(what)) return {feature::enrollment, "this request"};
   if (command::concerns_operation(what)) return {feature::operations, "this request"};
   auto* c = std::get_if<command::config_set>(&what);

@@ -1,4 +1,4 @@
-// Join tokens and the removal of a node. A join is a config_set that names its token, so it is ordered in the log with
+// Tokens and the removal of a node. A join is a config_set that names its token, so it is ordered in the log with
 // the token's revocation, expiry and other uses.
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -20,8 +20,10 @@ static std::optional<token_key> token_to_forget(const state& s) {
 refusal check(const state& s, const provenance& from, const command::token_created& c) {
   if (!s.has(feature::enrollment)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
+  if (c.grant.is_for_api() && !s.has(feature::api_tokens)) return refusal::bad_level;
+  if (c.grant.is_for_api() && c.grant != command::token_grant{.api = c.grant.api}) return refusal::bad_config;
   if (s.find(token_key{command::id_of_token(c.key)}) != nullptr) return refusal::nothing_changes;
-  if (c.lifetime.count() <= 0 || c.lifetime > command::max_token_lifetime) return refusal::too_large;
+  if (c.lifetime.count() <= 0 || c.lifetime > c.grant.max_lifetime()) return refusal::too_large;
   return s.all<token_key>().size() < command::max_tokens || token_to_forget(s) ? refusal::none : refusal::too_large;
 }
 
@@ -42,7 +44,8 @@ void effect(transaction& t, const provenance&, const command::token_revoked& c) 
 
 bool is_valid_token(const state& s, const command::token_id& id) {
   const auto* token = s.find(token_key{id});
-  return token != nullptr && token->value.state_at(s.now()) == command::token_state::valid;
+  return token != nullptr && !token->value.grant.is_for_api() &&
+         token->value.state_at(s.now()) == command::token_state::valid;
 }
 
 refusal check(const state& s, const provenance& from, const command::node_removal& c) {

@@ -111,7 +111,7 @@ std::variant<join_reply, command::config_set> decide_admission(const cluster::st
     return join_reply{verdict::retry, sponsor.text + " may not add nodes. Create a token on an unrestricted node."};
   auto id = command::id_of_token(request.token);
   const auto* token = s.find(cluster::token_key{id});
-  if (token == nullptr || token->value.key != request.token)
+  if (token == nullptr || token->value.key != request.token || token->value.grant.is_for_api())
     return join_reply{verdict::retry, sponsor.text + " does not know the token. Create a new token."};
 
   auto added = admission_detail::node_of(request.who);

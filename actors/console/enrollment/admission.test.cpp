@@ -2,6 +2,7 @@
 
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/token_list.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "transport/endpoint.hpp"
@@ -59,6 +60,31 @@ TEST_CASE_FIXTURE(scene, "a token for one name replaces that node once, after it
   expected.nodes[2].key = key_of("another");
   CHECK(commit(command::config_set{s.version_of(cluster::configuration_key{}), expected}) == refusal::none);
   CHECK(answer("n3") == verdict::name_taken);
+}
+
+TEST_CASE_FIXTURE(scene, "an API token admits no node, and a join token is no API token") {
+  assemble();
+  CHECK(create({.api = "ci"}) == refusal::none);
+  CHECK(create({}, "join") == refusal::none);
+  CHECK(answer("n4") == verdict::retry);
+  command::config_set join{s.version_of(cluster::configuration_key{}), s.config().value};
+  join.token = id;
+  CHECK(commit(join) == refusal::not_allowed);
+  CHECK(find_api_token(s, clock, key_of("token")).tokens.size() == 1);
+  CHECK(find_api_token(s, clock, key_of("join")).tokens.empty());
+  auto same_id = key_of("token");
+  same_id.bytes.back() ^= std::byte{1};
+  CHECK(find_api_token(s, clock, same_id).tokens.empty());
+}
+
+TEST_CASE_FIXTURE(scene, "an API token needs level 12, lasts up to a year, and has no limits of a join") {
+  assemble();
+  const command::token_created longest{key_of("a"), {.api = "ci"}, command::max_api_token_lifetime};
+  CHECK_FALSE(command::can_encode(longest, 11));
+  CHECK(commit(longest) == refusal::none);
+  CHECK(commit(command::token_created{key_of("b"), {.api = "ci"}, longest.lifetime + 1ms}) == refusal::too_large);
+  CHECK(commit(command::token_created{key_of("b"), {}, longest.lifetime}) == refusal::too_large);
+  CHECK(create({.max_uses = 1, .api = "ci"}) == refusal::bad_config);
 }
 
 TEST_CASE_FIXTURE(scene, "a token from before a node was fenced does not replace it") {

@@ -6,8 +6,10 @@
 #include "actors/console/service/live.hpp"
 #include "actors/console/service/permission.hpp"
 #include "actors/console/service/reader_answers.hpp"
+#include "actors/console/service/token_check.hpp"
 #include "actors/threads/offload.hpp"
 #include "messages/causes/kinds.hpp"
+#include "transport/enrollment/api_token.hpp"
 
 #include <fmt/format.h>
 
@@ -70,9 +72,9 @@ void reply(caller_actor* self, answer a) {
   });
 }
 
-void send_away(caller_actor* self, const std::string& why) {
+void send_away(caller_actor* self, const std::string& why, const refusal_cause& cause = {}) {
   auto& state = self->state;
-  state.set.socket->write(state.id, frame(encode(failed{why})));
+  state.set.socket->write(state.id, frame(encode(failed{why, cause})));
   state.set.socket->close(state.id);
   self->quit(caf::exit_reason::user_shutdown);
 }
@@ -83,12 +85,24 @@ void carry_out(caller_actor* self, watch& asked) {
   auto where = status_place_of(self, !asked.without_survival);
   where.path += "/live";
   state.live = self->spawn(live, std::move(where), state.set.peers, std::move(asked), caf::actor_cast<caf::actor>(self));
+  if (state.token) state.alarm.set(self, env::now_of(self) + token_check_interval);
   state.busy = false;
   self->send(self, next_request{});
 }
 
 void end_watch(caller_actor* self) {
   if (auto speaks = std::exchange(self->state.live, {})) self->send_exit(speaks, caf::exit_reason::user_shutdown);
+}
+
+// A watch ends with its token.
+static void check_token_of_watch(caller_actor* self) {
+  if (!self->state.live || !self->state.token) return;
+  with_valid_token(self, [self, watched = self->state.live](const checked_token& token) {
+    if (self->state.live != watched) return;
+    if (token) return self->state.alarm.set(self, env::now_of(self) + token_check_interval);
+    end_watch(self);
+    send_away(self, token.error().why, token.error().cause);
+  });
 }
 
 // A watch that has ended may have said something before.
@@ -111,12 +125,13 @@ static void take_request(caller_actor* self, result<call>& read) {
   state.unled_told = false;
   state.until.reset();
   state.wait = read->wait;
-  if (read->read_only) state.may_all = false; // for the rest of the connection
+  if (read->api_token) state.token = transport::enrollment::key_of_api_token(*read->api_token);
+  if (read->read_only || state.token) state.may_all = false; // for the rest of the connection
   if (!state.may_all) self->give_way();
   if (read->wait.count() > 0) state.until = env::now_of(self) + read->wait;
   auto asked = std::make_shared<request>(std::move(read->what));
-  with_permission(self, *asked, [self, asked](std::string why_not) {
-    if (!why_not.empty()) return reply(self, failed{std::move(why_not), because(refusal_kind::permission_denied)});
+  with_permission(self, *asked, [self, asked](std::optional<failed> refused) {
+    if (refused) return reply(self, std::move(*refused));
     std::visit([self](auto& one) { carry_out(self, one); }, *asked);
   });
 }
@@ -180,7 +195,9 @@ caf::behavior caller(caller_actor* self, env::environment* env, const watching::
           [=](next_request) { take_next(self); },
           [=](live_said& update) { pass_on_update(self, update); },
           [=](env::wake w) {
-            if (self->state.alarm.rang(w)) look_for_leader(self);
+            if (!self->state.alarm.rang(w)) return;
+            look_for_leader(self);
+            check_token_of_watch(self);
           }};
 }
 

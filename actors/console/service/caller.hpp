@@ -36,6 +36,7 @@ struct caller_state {
   transport::caller_credentials who;
   bool may_all = false;    // root, or the daemon's own user
   std::string user;        // "alice (1000)"; of others than those: once an order was judged
+  std::optional<public_key> token; // of the API token that replaces `who`
   std::size_t unwritten = 0; // answers of its watch that are being masked
   frame_reader reader{max_request};
   bool busy = false;

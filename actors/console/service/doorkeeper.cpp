@@ -1,5 +1,7 @@
 #include "actors/console/service/doorkeeper.hpp"
 
+#include "messages/config/token_access.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,6 +15,7 @@ caller_known judge(const name_lists& lists, const who_is_it& asked) {
     return number && std::ranges::find(asked.who.groups, *number) != asked.who.groups.end();
   };
   bool granted = std::ranges::any_of(asked.granted, [&](const std::string& one) {
+    if (one.starts_with(config::api_token_mark)) return false;
     return one.starts_with('%') ? in_group(one.substr(1)) : name == one;
   });
   return {fmt::format("{} ({})", name.value_or("unknown user"), asked.who.user), granted};

@@ -21,7 +21,7 @@ console_sources += files(
   '../compat/level_9/leave_by_mark.cpp',
   'order_requests.cpp',
   'peers.cpp',
-  'permission.cpp',
+  'permission.cpp', 'token_check.cpp',
   'query_requests.cpp',
   'site_requests.cpp',
   'troubles.cpp',

@@ -4,13 +4,19 @@
 #include "actors/console/service/doorkeeper.hpp"
 #include "actors/console/service/refusals.hpp"
 #include "actors/console/service/rights.hpp"
+#include "actors/console/service/token_check.hpp"
 #include "actors/node/node_main.hpp"
+#include "messages/causes/kinds.hpp"
 
 namespace troupe::console {
 
 namespace {
 
-using answer_to = std::function<void(std::string why_not)>;
+using answer_to = std::function<void(std::optional<failed>)>;
+
+failed denial(std::string why) {
+  return {std::move(why), because(refusal_kind::permission_denied)};
+}
 
 std::vector<std::string> granted(const cluster::configurations_are& known, const need& needed) {
   const auto* right = std::get_if<config::right>(&needed);
@@ -18,6 +24,19 @@ std::vector<std::string> granted(const cluster::configurations_are& known, const
   const auto& all = known.all.front()->access;
   auto found = all.find(*right);
   return found == all.end() ? std::vector<std::string>{} : found->second;
+}
+
+void with_token_permission(caller_actor* self, const need& needed, const std::string& what, const answer_to& then) {
+  with_valid_token(self, [=](const checked_token& token) {
+    if (!token) return then(token.error());
+    self->state.user = user_of_token(*token);
+    if (std::holds_alternative<may_look>(needed)) return then({});
+    with_configurations(self, [=, name = token->grant.api](const cluster::configurations_are& configured) {
+      if (token_has_right(name, needed, granted(configured, needed))) return then({});
+      self->send(self->state.set.console, refused_order{self->state.user, what, true});
+      then(denial(token_refusal_of(self->state.user, needed)));
+    });
+  });
 }
 
 } // namespace
@@ -37,6 +56,7 @@ void with_configurations(caller_actor* self, const std::function<void(cluster::c
 
 void with_permission(caller_actor* self, const request& asked, answer_to then) {
   auto needed = need_of(asked);
+  if (self->state.token) return with_token_permission(self, needed, told(asked), then);
   if (self->state.may_all || std::holds_alternative<may_look>(needed)) return then({});
   with_configurations(
       self, [self, needed, what = told(asked), then = std::move(then)](const cluster::configurations_are& configured) {
@@ -48,11 +68,11 @@ void with_permission(caller_actor* self, const request& asked, answer_to then) {
                   self->state.user = known.name;
                   if (known.granted) return then({});
                   self->send(self->state.set.console, refused_order{known.name, what, kept});
-                  then(refusal_of(known.name, needed));
+                  then(denial(refusal_of(known.name, needed)));
                 },
                 [then](const caf::error&) {
-                  then("cannot check your permissions: the user and group lookup is not responding. Run the command as "
-                       "root.");
+                  then(denial("cannot check your permissions: the user and group lookup is not responding. Run the "
+                              "command as root."));
                 });
       });
 }

@@ -8,9 +8,9 @@
 
 namespace troupe::console {
 
-// Calls `then` with an empty text, or with why not. What was refused is told to the console, for the log and the
-// history.
-void with_permission(caller_actor* self, const request& asked, std::function<void(std::string why_not)> then);
+// Calls `then` with nothing, or with the refusal. A missing right is reported to the console, for the log and the
+// history. An API token replaces the caller's credentials.
+void with_permission(caller_actor* self, const request& asked, std::function<void(std::optional<failed>)> then);
 
 // None if this node is in no cluster.
 void with_configurations(caller_actor* self, const std::function<void(cluster::configurations_are)>& use);

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/reserved_attributes.hpp"
 #include "actors/history/describe.hpp"
+#include "messages/config/token_access.hpp"
 #include "messages/operations/text.hpp"
 
 #include <fmt/format.h>
@@ -131,6 +132,24 @@ std::string refusal_of(const std::string& user, const need& missing) {
   auto name = user.substr(0, user.rfind(" ("));
   return fmt::format("{0}: permission denied. Ask root to grant access in cluster.toml: [access] {1} = [\"{2}\"]", user,
                      name_of(*right), name);
+}
+
+static bool is_open_to_tokens(const need& needed) {
+  const auto* right = std::get_if<config::right>(&needed);
+  return right != nullptr && config::is_open_to_tokens(*right);
+}
+
+std::string user_of_token(const token_line& token) {
+  return fmt::format("{}{} (token {})", config::api_token_mark, token.grant.api, token.id.text);
+}
+
+bool token_has_right(const std::string& name, const need& needed, const std::vector<std::string>& granted) {
+  return is_open_to_tokens(needed) && std::ranges::count(granted, config::api_token_mark + name) > 0;
+}
+
+std::string token_refusal_of(const std::string& user, const need& missing) {
+  if (is_open_to_tokens(missing)) return refusal_of(user, missing);
+  return user + ": permission denied. An API token cannot do this. Run the command on a node, without a token.";
 }
 
 } // namespace troupe::console

@@ -24,4 +24,10 @@ std::string told(const request& r);
 // To him who was refused: what is missing, and who can give it.
 std::string refusal_of(const std::string& user, const need& missing);
 
+// The name of an API token in the history: "@ci (token 3f9a1c07be)".
+std::string user_of_token(const token_line& token);
+// `granted` is the entry of [access] for the needed right.
+bool token_has_right(const std::string& name, const need& needed, const std::vector<std::string>& granted);
+std::string token_refusal_of(const std::string& user, const need& missing);
+
 } // namespace troupe::console

@@ -106,4 +106,11 @@ TEST_CASE("a refusal says what was refused, what is missing, and who gives it") 
         "alice (1000): permission denied. Run this command as root or as the daemon's user.");
 }
 
+TEST_CASE("an API token has only the rights that name it, and never fence or attributes") {
+  CHECK(token_has_right("ci", right::standby, {"alice", "@ci"}));
+  CHECK_FALSE(token_has_right("ci", right::standby, {"ci", "%ci", "@ci2"}));
+  for (const need& closed : {need{right::fence}, need{right::attributes}, need{root_only{}}})
+    CHECK_FALSE(token_has_right("ci", closed, {"@ci"}));
+}
+
 } // namespace troupe::rights_test

@@ -4,6 +4,7 @@ operation_command_sources += files(
   'join.cpp',
   'local_node.cpp',
   'network.cpp',
+  'new_api_token.cpp',
   'new_token.cpp',
   'node.cpp',
   '../compat/level_9/node_removal.cpp',

@@ -25,9 +25,20 @@ static std::vector<transport::enrollment::contact> contacts_of(const console::no
   return out;
 }
 
-result<void> check_can_create_token(const console::node_status& status, const config::cluster& c, duration lifetime) {
+result<void> check_node_creates_tokens(const console::node_status& status, const config::cluster& c) {
   if (const auto* self = config::find_node(c, status.node); self == nullptr || self->restricted)
     return failure(status.node.text + " may not create tokens. Run this command on an unrestricted node.");
+  return {};
+}
+
+std::string token_refusal_text(refusal refused) {
+  if (refused != refusal::too_large) return "refused: " + std::string(plain_text(refused));
+  return fmt::format("the cluster already has {} valid tokens. Revoke one with `troupe token revoke`.",
+                     command::max_tokens);
+}
+
+result<void> check_can_create_token(const console::node_status& status, const config::cluster& c, duration lifetime) {
+  if (auto allowed = check_node_creates_tokens(status, c); !allowed) return allowed;
   if (lifetime > command::max_token_lifetime)
     return failure("a token can be valid for at most " + conf::text_of(duration{command::max_token_lifetime}) +
                    ". Use a shorter --ttl.");
@@ -46,10 +57,7 @@ result<new_token> create_token(const talk_options& o, const console::node_status
   command::token_created order{token.key_pair().key(), grant, std::chrono::ceil<std::chrono::milliseconds>(lifetime)};
   auto done = query<console::ordered>(o, console::order{order});
   if (!done) return tl::unexpected(done.error());
-  if (done->what.refused == refusal::too_large)
-    return failure(fmt::format("the cluster already has {} valid tokens. Revoke one with `troupe token revoke`.",
-                               command::max_tokens));
-  if (done->what.refused != refusal::none) return failure("refused: " + std::string(plain_text(done->what.refused)));
+  if (done->what.refused != refusal::none) return failure(token_refusal_text(done->what.refused));
 
   new_token out{command::id_of_token(order.key), transport::enrollment::text_of(token), {}, {}};
   out.join_command = "troupe join " + out.text;

@@ -2,9 +2,11 @@
 #include "conf/toml/units.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/setup/new_api_token.hpp"
 #include "tools/troupe/setup/new_token.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/replacement.hpp"
+#include "transport/enrollment/api_token.hpp"
 
 #include <fmt/format.h>
 
@@ -22,6 +24,7 @@ struct options : talk_options {
 };
 
 int create_with(const options& o, const console::node_status& status, const config::cluster& c) {
+  if (o.grant.is_for_api()) return create_api_token(o, status, c, o.grant.api, o.lifetime);
   auto grant = o.grant;
   if (!o.replaced.empty()) {
     auto replacing = replacement_grant(*status.cluster, c, o.replaced);
@@ -54,7 +57,8 @@ int create(const options& o, const console::node_status& status) {
 json token_json(const console::token_line& t) {
   return {{"id", t.id.text},
           {"state", name_of(t.state)},
-          {"role", name_of(t.grant.role)},
+          {"role", t.grant.is_for_api() ? "api" : name_of(t.grant.role)},
+          {"name", t.grant.is_for_api() ? json(t.grant.api) : json()},
           {"node", t.grant.node.empty() ? json() : json(t.grant.node.text)},
           {"uses", t.uses},
           {"max_uses", t.grant.max_uses == 0 ? json() : json(t.grant.max_uses)},
@@ -64,9 +68,15 @@ json token_json(const console::token_line& t) {
 
 table_row token_row(const console::token_line& t) {
   auto minutes = std::chrono::ceil<std::chrono::minutes>(t.left).count();
+  constexpr int day = 24 * 60;
+  const auto left = t.state != command::token_state::valid ? "-"
+                    : minutes > 7 * day                    ? fmt::format("{}d", minutes / day)
+                                                           : fmt::format("{}h {:02}m", minutes / 60, minutes % 60);
+  if (t.grant.is_for_api())
+    return {t.id.text, std::string(name_of(t.state)), left, "api @" + t.grant.api, "-", "-", t.created_by};
   return {t.id.text,
           std::string(name_of(t.state)),
-          t.state == command::token_state::valid ? fmt::format("{}h {:02}m", minutes / 60, minutes % 60) : "-",
+          left,
           t.grant.role == command::node_role::full ? "any" : std::string(name_of(t.grant.role)),
           t.grant.node.empty() ? "any" : t.grant.node.text,
           t.grant.max_uses == 0 ? std::to_string(t.uses) : fmt::format("{} of {}", t.uses, t.grant.max_uses),
@@ -86,7 +96,7 @@ int list(const options& o, const console::node_status&) {
       print({{"tokens", items}});
     else
       fmt::print("{}",
-                 all.tokens.empty() ? "No join tokens. Run `troupe token create` to create one.\n" : table_of(rows));
+                 all.tokens.empty() ? "No tokens. Run `troupe token create` to create one.\n" : table_of(rows));
     return good;
   });
 }
@@ -94,6 +104,8 @@ int list(const options& o, const console::node_status&) {
 // Only an ID goes into the log, never a mistyped token.
 std::optional<command::token_id> id_in(const std::string& text) {
   if (auto token = transport::enrollment::parse_token(text)) return command::id_of_token(token->key_pair().key());
+  if (text.starts_with(transport::enrollment::api_token_prefix))
+    return command::id_of_token(transport::enrollment::key_of_api_token(text));
   bool is_id = text.size() == command::id_of_token({}).text.size() &&
                text.find_first_not_of("0123456789abcdef") == std::string::npos;
   return is_id ? std::optional(command::token_id{text}) : std::nullopt;
@@ -124,7 +136,7 @@ int send_revocations(const options& o, const std::vector<command::token_id>& ids
     if (is_unknown)
       fmt::print("Nothing to do: there is no token {}.\n", id.text);
     else
-      fmt::print("Token {} is revoked. Nodes that joined with it stay in the cluster.\n", id.text);
+      fmt::print("Token {} is revoked. Any nodes that joined with it stay in the cluster.\n", id.text);
   }
   if (o.json) print(with_changed(o, revoked_json(ids), changed));
   return good;
@@ -164,23 +176,28 @@ int run(const options& o, int (*action)(const options&, const console::node_stat
 
 void add_token(CLI::App& troupe, work& chosen) {
   namespace token = setup::token_command;
-  auto& sub = declare(troupe, "token", "Create, list or revoke the tokens for `troupe join`",
+  auto& sub = declare(troupe, "token", "Create, list or revoke tokens for `troupe join` or the HTTP API",
                       "  troupe token create\n"
                       "  troupe token create --witness --node w1 --ttl 10m\n"
                       "  troupe token create --replace n2\n"
+                      "  troupe token create --api ci --ttl 90d\n"
                       "  troupe token list\n"
                       "  troupe token revoke 3f9a1c07be\n\n"
                       "A token is shown only once. Without --witness or --light, its holder can add a\n"
                       "fully trusted node, which amounts to root access on all nodes.\n\n"
                       "With --replace, a new machine takes the place of a node that has left or is\n"
-                      "fenced. It keeps the node's name, settings, locations and fence devices.");
+                      "fenced. It keeps the node's name, settings, locations and fence devices.\n\n"
+                      "With --api, the token is for `troupe-web --api`, and cannot add a node. It can\n"
+                      "read the state, and has the rights that [access] lists for @NAME.");
   auto o = std::make_shared<token::options>();
   auto action = std::make_shared<std::string>();
   sub.add_option("ACTION", *action, "create, list or revoke")
       ->required()
       ->check(CLI::IsMember({"create", "list", "revoke"}));
   sub.add_option("ID", o->ids, "The tokens to revoke, or their IDs");
-  setup::add_ttl_option(sub, o->lifetime);
+  add_duration_option(sub, "--ttl", o->lifetime, "How long the token is valid, at most 7d; with --api, 365d",
+                      {.least = std::chrono::seconds{1}, .most = command::max_api_token_lifetime, .bare_seconds = false})
+      ->default_str(conf::text_of(o->lifetime));
   setup::add_role_flags(sub, o->grant.role, "Allow only");
   setup::add_name_option(sub, "--node", o->grant.node.text,
                          "Allow only this node name; an offline node of that name is replaced");
@@ -189,13 +206,17 @@ void add_token(CLI::App& troupe, work& chosen) {
   setup::add_name_option(sub, "--replace", o->replaced.text, "Let one new machine take the place of this node")
       ->type_name("NODE")
       ->excludes("--node", "--uses", "--witness", "--light");
+  setup::add_name_option(sub, "--api", o->grant.api, "Create an API token with the rights of @NAME")
+      ->excludes("--node", "--uses", "--witness", "--light", "--replace");
   add_change_flags(sub, *o);
   add_talk_options(sub, *o);
   sub.callback([o, action, &sub, &chosen] {
     if ((*action == "revoke") == o->ids.empty())
       throw CLI::ValidationError("`token " + *action + (o->ids.empty() ? "` needs an ID" : "` takes no ID"));
-    for (const char* flag : {"--ttl", "--witness", "--light", "--node", "--uses", "--replace"})
+    for (const char* flag : {"--ttl", "--witness", "--light", "--node", "--uses", "--replace", "--api"})
       if (*action != "create" && sub.count(flag) > 0) throw CLI::ValidationError(flag, "only for `token create`");
+    if (o->lifetime > o->grant.max_lifetime())
+      throw CLI::ValidationError("--ttl", "a join token can be valid for at most 7d");
     auto* function = *action == "create" ? token::create : *action == "list" ? token::list : token::revoke;
     chosen = [o, function] { return token::run(*o, function); };
   });

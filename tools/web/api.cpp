@@ -1,0 +1,55 @@
+#include "tools/web/api.hpp"
+
+#include "tools/client/ask.hpp"
+#include "tools/web/command_runner.hpp"
+#include "tools/web/openapi.hpp"
+#include "transport/enrollment/api_token.hpp"
+
+namespace troupe::web {
+
+namespace api_detail {
+
+constexpr std::chrono::seconds queue_patience{3};
+constexpr unsigned check_patience = 2; // seconds
+
+} // namespace api_detail
+
+api::api(std::string program, std::string socket)
+  : program_(std::move(program))
+  , socket_(std::move(socket))
+  , document_(openapi_document(TROUPE_VERSION)) {}
+
+std::optional<api_response> api::check(const std::string& token) {
+  if (!token.starts_with(transport::enrollment::api_token_prefix))
+    return api_refusal(401, cause_kind::invalid_token,
+                       "no API token. Send `Authorization: Bearer TOKEN`, with a token from `troupe token create --api "
+                       "NAME`.");
+  const auto slot = checks_.take(api_detail::queue_patience);
+  if (!slot) return busy_refusal();
+  // Any query would do. This one is cheap, and waits for no other.
+  const auto heard =
+      cli::answer_to<console::node_status>({.socket = socket_, .wait = api_detail::check_patience, .api_token = token},
+                                           console::ask_status{.scope = console::status_scope::nodes});
+  if (heard) return std::nullopt;
+  const auto& why = heard.error();
+  if (why.cause.is(cause_kind::invalid_token)) return api_refusal(401, cause_kind::invalid_token, why.why);
+  return api_refusal(503, why.cause.is(cause_kind::no_cluster) ? cause_kind::no_cluster : cause_kind::unreachable,
+                     why.why);
+}
+
+api_response api::run(const route& r, const route_input& in, const std::string& token) {
+  auto command = command_line_of(r, in, socket_);
+  if (!command) return api_refusal(400, cause_kind::usage, command.error().text);
+  command->insert(command->begin(), program_);
+
+  const auto long_slot = r.waits ? waiting_children_.take(api_detail::queue_patience) : slots::held();
+  if (r.waits && !long_slot) return busy_refusal();
+  const auto slot = children_.take(api_detail::queue_patience);
+  if (!slot || ending_) return busy_refusal();
+  auto output = run_with_token(std::move(*command), token, ending_);
+  if (output) return response_to_output(std::move(*output));
+  return api_refusal(503, cause_kind::no_answer,
+                     output.error().text + (r.changes() ? ". Check the history before you repeat the change." : ""));
+}
+
+} // namespace troupe::web

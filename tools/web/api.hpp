@@ -1,0 +1,39 @@
+// The HTTP API. It holds no rights: the daemon checks the token of each request, and again for each step of its
+// command. The first check keeps clients without a token from starting processes.
+#pragma once
+
+#include "tools/web/api_response.hpp"
+#include "tools/web/route_command.hpp"
+#include "tools/web/slots.hpp"
+
+#include <atomic>
+#include <optional>
+
+namespace troupe::web {
+
+// Each of these takes one of the daemon's connections for other users than root, besides those of the pages.
+inline constexpr std::size_t max_children = 4;
+inline constexpr std::size_t max_token_checks = 2;
+inline constexpr std::size_t max_waiting_children = max_children - 1; // of routes that wait, so that the others answer
+inline constexpr std::size_t max_queued_commands = 16;                // for each of the two limits on children
+inline constexpr std::size_t max_queued_checks = 64;
+
+class api { // for all threads of the server
+public:
+  api(std::string program, std::string socket);
+
+  // The refusal, unless the daemon confirms that the token is valid.
+  std::optional<api_response> check(const std::string& token);
+  api_response run(const route& r, const route_input& in, const std::string& token);
+  [[nodiscard]] const std::string& document() const { return document_; } // OpenAPI
+  void end() { ending_ = true; }                                          // kills the commands
+
+private:
+  std::string program_, socket_, document_;
+  slots checks_{max_token_checks, max_queued_checks};
+  slots children_{max_children, max_queued_commands};
+  slots waiting_children_{max_waiting_children, max_queued_commands};
+  std::atomic<bool> ending_ = false;
+};
+
+} // namespace troupe::web
