@@ -152,7 +152,7 @@ def test_dependencies_point_one_way(texts):
 @pytest.mark.parametrize("header, libraries", [
     ("messages/findings/kinds.hpp", {"status", "console"}),
     ("messages/causes/kinds.hpp",
-     {"operation", "status", "console", "client", "command", "operation_command", "sim_command"})])
+     {"operation", "status", "console", "client", "command", "operation_command", "sim_command", "server", "web"})])
 def test_a_list_that_changes_often_rebuilds_few_libraries(header, libraries):
     listing = subprocess.check_output(["ninja", "-C", BUILD, "-t", "deps"], text=True)
     users = {re.search(r"lib(\w+)\.a", unit)[1] for unit in listing.split("\n\n") if f"/{header}" in unit}

@@ -5,12 +5,20 @@
 #include "tools/web/openapi.hpp"
 #include "transport/enrollment/api_token.hpp"
 
+#include <future>
+
 namespace troupe::web {
 
 namespace api_detail {
 
 constexpr std::chrono::seconds queue_patience{3};
 constexpr unsigned check_patience = 2; // seconds
+
+// The threads of Debian's civetweb have a stack of 100 KiB, which is too small for the daemon's client.
+template <class Work>
+auto on_own_stack(const Work& work) {
+  return std::async(std::launch::async, work).get();
+}
 
 } // namespace api_detail
 
@@ -27,9 +35,10 @@ std::optional<api_response> api::check(const std::string& token) {
   const auto slot = checks_.take(api_detail::queue_patience);
   if (!slot) return busy_refusal();
   // Any query would do. This one is cheap, and waits for no other.
-  const auto heard =
-      cli::answer_to<console::node_status>({.socket = socket_, .wait = api_detail::check_patience, .api_token = token},
-                                           console::ask_status{.scope = console::status_scope::nodes});
+  const cli::talk_options o{.socket = socket_, .wait = api_detail::check_patience, .api_token = token};
+  const auto heard = api_detail::on_own_stack([&] {
+    return cli::answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
+  });
   if (heard) return std::nullopt;
   const auto& why = heard.error();
   if (why.cause.is(cause_kind::invalid_token)) return api_refusal(401, cause_kind::invalid_token, why.why);
@@ -46,7 +55,7 @@ api_response api::run(const route& r, const route_input& in, const std::string& 
   if (r.waits && !long_slot) return busy_refusal();
   const auto slot = children_.take(api_detail::queue_patience);
   if (!slot || ending_) return busy_refusal();
-  auto output = run_with_token(std::move(*command), token, ending_);
+  auto output = api_detail::on_own_stack([&] { return run_with_token(*command, token, ending_); });
   if (output) return response_to_output(std::move(*output));
   return api_refusal(503, cause_kind::no_answer,
                      output.error().text + (r.changes() ? ". Check the history before you repeat the change." : ""));
