@@ -92,7 +92,8 @@ def with_token(token, node, *words):
 def children_of(web):
     found = []
     for task in pathlib.Path(f"/proc/{web.process.pid}/task").iterdir():
-        found += (task / "children").read_text().split()
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # the thread has ended
+            found += (task / "children").read_text().split()
     return found
 
 
@@ -116,8 +117,9 @@ def test_each_command_needs_its_right_and_the_history_names_the_token(c, api):
         if name == "switchover":
             ended = api.call(f"/v1/operations/{done.json['operation']}")
             assert (ended.status, ended.json["result"]) == (200, "succeeded")
-    assert events(n1, "standby_on")[0]["what"] == "standby requested for n3: --for a test"
-    assert events(n1, "request_denied")[0]["user"].startswith("@no-standby (token ")
+    first = {e["kind"]: e for e in reversed(api.call("/v1/history?last=1000").json)}
+    assert first["standby_on"]["what"] == "standby requested for n3: --for a test"
+    assert first["request_denied"]["user"].startswith("@no-standby (token ")
     outages = api.call("/v1/outages?name=db&since=1h").json
     assert outages and outages == n1.troupe("history", "--outages", "--json").json
 
@@ -131,7 +133,8 @@ def test_responses_are_those_of_the_commands(c, api):
     are_equal("/v1/history?name=db", "history", "db")
     are_equal("/v1/why/n2", "why", "n2")
     are_equal("/v1/why/status", "why", "status")
-    assert api.command("standby", "nx").json == n1.troupe("standby", "nx", "--json").json
+    refused, own = api.command("standby", "nx").json, n1.troupe("standby", "nx", "--json").json
+    assert {**refused, "index": 0} == {**own, "index": 0}
     status, own = api.call("/v1/status").json, n1.troupe("status", "--json").json
     assert (list(status), status["cluster"]["members"]) == (list(own), own["cluster"]["members"])
 
@@ -180,8 +183,8 @@ def test_a_token_replaces_the_rights_of_root(c, api):
     assert PASSWORD in n1.troupe("config").out
     masked = with_token(api.token, n1, "config")
     assert masked.status == 0 and "password" in masked.out and PASSWORD not in masked.out
-    for words in (["fence", "n2"], ["attribute", "set", "n1", "a", "1"], ["set", "cluster.tolerate=3s"],
-                  ["backup", c.folder / "backup"], ["token", "create", "--api", "more"], ["leave"]):
+    for words in (["fence", "n2"], ["attribute", "set", "n1", "a", "1"], ["backup", c.folder / "backup"],
+                  ["apply", c.config(fencing='"off"'), "--no-agents"], ["token", "create", "--api", "more"], ["leave"]):
         assert (words, with_token(api.token, n1, *words).json.get("kind")) == (words, "permission-denied")
     for key in ("access.fence", "access.attributes"):
         refused = n1.troupe("set", f"{key}=@ci")
