@@ -30,8 +30,8 @@ TEST_CASE("a hook that could never run is reported with its key") {
   CHECK(reported(with_hook("{ on = ['fault'], command = ['/a'], nodes = ['n9'] }")) == "resource.vip.hook.nodes");
   CHECK(reported(with_hook("{ on = ['fault'], command = ['/a', '" + std::string(mask) + "'] }")) ==
         "resource.vip.hook");
-  CHECK(reported(cluster_text::with_rest("[resource.a]\nagent = 'ocf:heartbeat:Dummy'\nhook = " + good + "\n")) ==
-        "resource.a.hook");
+  CHECK(reported(cluster_text::with_rest("[resource.a]\nagent = 'ocf:heartbeat:Dummy'\nmonitored = false\nhook = " +
+                                         good + "\n")) == "resource.a.hook");
 }
 
 TEST_CASE("a password in the arguments of a hook is masked") {

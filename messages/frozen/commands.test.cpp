@@ -269,7 +269,7 @@ TEST_CASE("level 12: the bytes of a report of served addresses") {
   command_pins p;
   p.level = 12;
   const address::served_address served{resource_name{"vip"}, {3s, 2s, 1s, true}, false};
-  p.pin("00000000", address_report{.node = n1, .session = session, .what = address::addresses_served{n2, {served}}});
+  p.pin("a5b8fb4b", address_report{.node = n1, .session = session, .what = address::addresses_served{n2, {served}}});
   p.check_digests();
 }
 

@@ -288,7 +288,7 @@ TEST_CASE("level 12: the bytes of the new members of fencing records") {
 
 TEST_CASE("level 12: the bytes of a lease with an observed address") {
   record_pins p;
-  p.pin("00000000", address_lease_key{n1},
+  p.pin("a0da5e04", address_lease_key{n1},
         {.id = log_index{1}, .terms = {{.voters = {n2}, .length = 2s}}, .observed = {resource_name{"vip"}}});
   p.check_digests();
 }
