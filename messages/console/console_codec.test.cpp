@@ -176,7 +176,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "349b865cc3f24f6ab26a2e71deede728459f97dadcf60b8a785b31961df489db"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "d3b20c5d8e4c7fb0c246a5c13774c5da74225cfa449bacbd34cf0ebc058e0ae1"); // programs of other versions read them
   all.emplace_back(override_stand_in{resource_name{"vip"}, true, true});
   all.emplace_back(leave{true});
   all.emplace_back(

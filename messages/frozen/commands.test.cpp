@@ -55,7 +55,6 @@ void pin_membership(command_pins& p, sample_round r) {
   p.pin("93bf3271", node_lost{.node = n1, .session = session, .evidence = "evidence", .silence = 1s});
   p.pin("7bb2f42f", voters_elected{.voters = {{.node = n1, .journal = journal_id{1}}}});
   p.pin("8c474c56", token_created{.key = filled<public_key>(1), .grant = a_grant(r), .lifetime = 2s});
-  p.pin("00000001", token_created{.key = filled<public_key>(1), .grant = {.api = "ci"}, .lifetime = 2s});
   p.pin("27b728d7", token_revoked{.id = token_id{"token"}});
   p.pin("44cbd315", node_removal{.node = n1, .session = session});
   p.pin("a26958ec", fork_report{.node = n1, .journal = r.maybe(journal_id{1})});
@@ -252,6 +251,13 @@ TEST_CASE("level 12: the bytes of the command for a time without quorum") {
   command_pins p;
   p.level = 12;
   p.pin("6079dcb4", quorum_regained{.missing = 2s, .uncounted = 1s, .is_estimated = true});
+  p.check_digests();
+}
+
+TEST_CASE("level 12: the bytes of the command for an API token") {
+  command_pins p;
+  p.level = 12;
+  p.pin("7d6fc586", token_created{.key = filled<public_key>(1), .grant = {.api = "ci"}, .lifetime = 2s});
   p.check_digests();
 }
 

@@ -278,6 +278,14 @@ TEST_CASE("level 11: the bytes of the new members of records") {
   p.check_digests();
 }
 
+TEST_CASE("level 12: the bytes of the record of an API token") {
+  record_pins p;
+  const auto key = filled<public_key>(1);
+  p.pin("ddedb752", token_key{command::id_of_token(key)},
+        {.key = key, .grant = {.api = "ci"}, .expires = stamp{2s}, .created_by = "user"});
+  p.check_digests();
+}
+
 TEST_CASE("level 12: the bytes of the new members of fencing records") {
   record_pins p;
   p.pin("f286cea8", plug_key{.target = n1, .device = pdu}, {.proven = 3});
