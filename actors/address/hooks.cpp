@@ -54,6 +54,7 @@ struct hooked_address {
   hook_state_watch watch;
   hook_queue queue;
   std::optional<hook_run> run{};
+  std::string served_ip{}; // while it is active, and until the hooks of the next state have run
 };
 
 struct hooks_state {
@@ -167,7 +168,10 @@ void launch_runs(hooks_actor* self) {
         fmt::format("{} is {}: running {}", name.text, name_of(what.state), what.what.command.at(0)));
     const auto& scope = a.run->scope.emplace(
         agents::scope_name{slice_of(name), fmt::format("run-{:016x}", state.env->entropy.number())});
-    state.env->processes.run(scope, hook_command(what, name, a.subject.ip, state.set.variables),
+    // After a change of `ip`, the hook that releases the address needs the old one.
+    if (what.state == hook_state::active) a.served_ip = a.subject.ip;
+    const auto& ip = a.served_ip.empty() ? a.subject.ip : a.served_ip;
+    state.env->processes.run(scope, hook_command(what, name, ip, state.set.variables),
                              reply_as<run_ended>(self, scope, false));
   }
 }
@@ -214,6 +218,10 @@ void advance_addresses(hooks_actor* self, instant now) {
   for (auto& [name, a] : state.addresses) {
     a.watch.update(a.subject, state.here, a.queue, now);
     take_step(self, a, now);
+    const auto last = a.queue.record();
+    const bool is_active = last && last->state == hook_state::active;
+    if (is_active && a.served_ip.empty()) a.served_ip = a.subject.ip;
+    if (!is_active && a.queue.is_idle()) a.served_ip.clear();
     state.alarm.set(self, a.queue.next_deadline());
   }
   std::erase_if(state.addresses, [](const auto& each) { return is_gone(each.second); });

@@ -237,6 +237,7 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
       },
       [=](const stand_in_overrides& o) { self->state.pair.core->set_overrides(o), detail::settle(self); },
       [=](const gap_file_answered& g) { detail::on_gap_file(self, g.outcome), detail::settle(self); },
+      [=](begin_leaving) { self->state.pair.core->begin_leaving(); },
       [=](stand_down) { self->state.pair.core->stand_down(), detail::settle(self); },
       [=](const suspend& s) { self->state.suspended = s.names, detail::settle(self); },
       [=](const host_asked& h) {

@@ -40,6 +40,8 @@ public:
     out_.is_voter = std::ranges::count(s_.constitution().voters, own_.self, [](const auto& v) { return v.node; }) > 0;
     out_.has_log = own_.knows_leader && cluster::acting_session(s_, own_.self) == own_.session;
     out_.peer_is_online = !out_.peer.empty() && cluster::acting_session(s_, out_.peer).has_value();
+    const auto* peer = cluster::member_of(s_, out_.peer);
+    out_.peer_has_left = peer != nullptr && std::holds_alternative<cluster::left>(peer->here);
     out_.is_fenced = self_ == nullptr || std::ranges::count(self_->dead_marks, own_.boot) > 0 ||
                      (self_->boot_mark == own_.boot && std::holds_alternative<cluster::down>(self_->here));
     for (const auto& together : config::address_sets(s_.model()))

@@ -40,6 +40,7 @@ struct pair_view {
   bool peer_is_online = false;
   bool is_fenced = false;
   std::vector<pair_address> addresses{}; // sorted by resource
+  bool peer_has_left = false;            // gracefully, so it serves nothing
 };
 
 struct own_facts {

@@ -13,7 +13,7 @@
 namespace troupe::address {
 
 inline constexpr const char* saved_gaps_file = "address-gaps";
-inline constexpr duration save_gaps_every = std::chrono::seconds{10};
+inline constexpr duration save_gaps_every = std::chrono::seconds{2};
 
 using gap_meters = std::map<resource_name, gap_meter>;
 

@@ -16,6 +16,11 @@ stand_in::stand_in(node_name self, std::uint64_t daemon, instant now, planted_bu
 void stand_in::follow(pair_view view, instant now) {
   notice_pause(now);
   if (view.peer != view_.peer) together_at_ = now;
+  // The voter of a pair exits before the log can start its addresses here.
+  if (view.peer_has_left && !view_.peer_has_left && peer_.is_in_contact(now)) {
+    together_at_ = now - grant_time(view.length);
+    peer_left_at_ = now;
+  }
   view_ = std::move(view);
   peer_.set_length(view_.length);
   auto before = std::exchange(entries_, {});
@@ -138,13 +143,14 @@ obstacle stand_in::against_keeping(entry& e, instant now) {
     return e.is.forbidden != obstacle::none ? e.is.forbidden : obstacle::peer_serves;
   if (is_logged && (!is_apart(now) || (e.is.here == logged::starting && has_log(now)))) return obstacle::none;
   const auto rule = rule_against(e, now);
-  return rule == obstacle::not_tested ? obstacle::none : rule;
+  const bool is_about_to_be_pinned = rule == obstacle::maintenance && has_log(now);
+  return rule == obstacle::not_tested || is_about_to_be_pinned ? obstacle::none : rule;
 }
 
 // A voter leaves the decision to the log, unless that waits for the peer. Otherwise it would begin an address again
 // that the log has stopped for a reason that is none of the rules here, such as its fail count.
 bool stand_in::may_begin_alone(const entry& e, instant now) const {
-  if (bugs_.never_stands_in || !is_apart(now)) return false;
+  if (bugs_.never_stands_in || is_leaving_ || !is_apart(now)) return false;
   if (!has_log(now)) return true;
   const bool waits_for_peer =
       e.is.peer_holds || e.is.peer_owes_probe || (view_.peer_is_online && !peer_.is_in_contact(now));
@@ -167,7 +173,8 @@ std::optional<obstacle> stand_in::against_beginning(const entry& e, instant now)
   if (!follows_log && !may_begin_alone(e, now)) return std::nullopt;
   if (bugs_.stands_in_unasked) return obstacle::none;
   if (arp_of(e).stranger_serves()) return obstacle::answered;
-  const bool is_alone = !asks_for(entries_.at(e.is.first)) || arp_of(e).is_alone();
+  const bool was_handed_over = view_.peer_has_left && now < peer_left_at_ + round_limit(view_.length);
+  const bool is_alone = was_handed_over || !asks_for(entries_.at(e.is.first)) || arp_of(e).is_alone();
   return is_alone && now >= begins_from() ? obstacle::none : obstacle::waiting;
 }
 

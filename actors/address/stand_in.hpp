@@ -42,6 +42,7 @@ public:
 
   void follow(pair_view view, instant now);
   void set_overrides(stand_in_overrides overrides) { overrides_ = std::move(overrides); }
+  void begin_leaving() { is_leaving_ = true; } // no further stand-in begins
   void stand_down() { is_shutting_down_ = true; }
   void timer_starts() { peer_.send_soon(); } // so that no gate outlasts its claim
   void receive(const pair_claims& told, instant now);
@@ -73,6 +74,7 @@ private:
     arp_watch arp{};    // only that of `is.first` is used
     gap_meter gap{};
     instant served_at{};      // the last sign that either node served it
+    instant unclaimed_at{};   // when the peer last said that it does not serve it
     bool served_last = false; // this node did
     bool was_absent = false;  // this daemon has not seen all of the gap
     bool missed_log = false;  // the log cannot know when the gap began
@@ -108,13 +110,14 @@ private:
   planted_bugs bugs_;
   pair_view view_;
   stand_in_overrides overrides_;
-  bool is_shutting_down_ = false;
+  bool is_leaving_ = false, is_shutting_down_ = false;
   std::map<resource_name, entry> entries_;
   std::set<resource_name> claimed_sets_; // by their first address; as of this step
 
   peer_claims peer_;
   instant together_at_;    // moved on by this daemon's pauses
   instant adoption_due_{}; // once the key has stopped acting
+  instant peer_left_at_{};
   std::uint32_t stand_ins_ = 0;
   bool announces_ = false, peer_stood_in_ = false;
 

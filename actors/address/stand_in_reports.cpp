@@ -25,9 +25,11 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   if (is_claimed || arp_of(e).peer_serves()) {
     e.served_at = std::max(e.served_at, is_claimed ? peer_.heard_at() : arp_of(e).peer_answered_at());
     e.served_last = false;
-    e.missed_log = e.missed_log && !e.was_absent; // otherwise the peer may have begun long ago
+    // Unless this daemon has seen the peer begin, that may have been long ago.
+    if (e.gap.lasts() && (e.was_absent || now > e.unclaimed_at + round_limit(view_.length))) e.missed_log = false;
     return e.missed_log ? e.gap.end(now) : e.gap.clear();
   }
+  if (peer_.is_in_contact(now)) e.unclaimed_at = now;
   if (e.is.forbidden == obstacle::stopped || e.is.here == logged::pinned || view_.peer.empty()) {
     e.served_at = now;
     e.missed_log = false;

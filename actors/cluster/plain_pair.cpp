@@ -91,9 +91,9 @@ bool may_adopt(const state& s, const resource_name& resource, const node_name& n
   if (m == nullptr || m->boot.value == 0 || is_away(*m) || standing_of(s, resource) == nullptr) return false;
   if (s.find(holder_key{resource, 0, node, m->boot}) != nullptr)
     return config::is_address(*s.model().named(resource.text).as_resource);
-  if (!has_pair_failover(s, resource) || pair_detail::is_left_alone(s, resource, node)) return false;
-  // A cluster that has grown meanwhile has exclusive holders again.
-  return is_plain_pair(s) || !is_held(s, resource);
+  if (!has_pair_failover(s, resource)) return false;
+  // A holder is not replaced in maintenance, nor in a cluster that has grown meanwhile.
+  return !is_held(s, resource) || (is_plain_pair(s) && !pair_detail::is_left_alone(s, resource, node));
 }
 
 const address::addresses_served* served_in(const command::body& what) {

@@ -18,6 +18,7 @@
 #include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "actors/cluster/pair_loss.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"
@@ -175,13 +176,14 @@ void write_down(root_actor* self, void (*then)(root_actor*)) {
 }
 
 // A node of a pair would stand in when its peer has lost contact with it, and exit with the address on its interface.
-void stand_down(root_actor* self) {
+template <class Message>
+void tell_stand_in(root_actor* self, Message message) {
   auto executor = find_service(self, service::executor);
-  if (executor && !self->state.addresses.peer.empty()) self->send(executor, address::stand_down{});
+  if (executor && !self->state.addresses.peer.empty()) self->send(executor, message);
 }
 
 void wave(root_actor* self) {
-  stand_down(self);
+  tell_stand_in(self, address::stand_down{});
   tell_watchdog(self, watchdog::let_go_if_unleased{});
   write_down(self, say_goodbye);
 }
@@ -190,7 +192,7 @@ void wave(root_actor* self) {
 void go(root_actor* self, command::body last_word, bool drained = false) {
   auto& state = self->state;
   state.leaving = leaving_step::going;
-  stand_down(self);
+  tell_stand_in(self, address::stand_down{});
   state.rejoin_if_kept.clear();
   self->request(state.ledger, caf::infinite, cluster::submit{"node", spoken(self, std::move(last_word))})
       .then(
@@ -258,6 +260,7 @@ void begin_leaving(root_actor* self, std::string why) {
   say(self, env::log_level::info, "leaving the cluster: moving or stopping resources first");
   state.leaving = leaving_step::draining;
   tell_hooks(self, address::daemon_leaves{});
+  tell_stand_in(self, address::begin_leaving{});
   state.drain = drain_deadline(env::now_of(self));
   state.leave_by.reset();
   state.stopping.reset();
@@ -348,6 +351,8 @@ void stop_locally(root_actor* self, obstacle what, const std::string& why) {
 // Resources are not stopped for a silence that the cluster tolerates.
 duration quorum_patience(const root_actor* self) {
   auto& state = self->state;
+  if (state.seen && cluster::has_only_pair_addresses(state.seen->now()) && state.addresses.is_apart)
+    return state.seen->now().config().value.tolerate;
   if (!state.seen || !has_resources_to_stop(state.seen->now(), state.options.name)) return alone_limit;
   return std::max(alone_limit, conf::timers_of(state.seen->now().config().value).no_contact_stop);
 }

@@ -239,6 +239,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         self->state.addresses.overrides = o;
         if (self->state.addresses.actor) self->send(self->state.addresses.actor, o);
       },
+      [=](address::begin_leaving b) { self->send(keeper_of(self), b); },
       [=](address::stand_down) { stand_down(self); },
       [=](const address::local_status& s) { on_address_status(self, s); },
       [=](const lease_requested& l) { self->state.lease_requested = l.active; },

@@ -109,6 +109,32 @@ def test_either_holder_is_lost_and_returns(form, fault):
 
 
 @pytest.mark.slow
+def test_the_voter_hands_its_addresses_over_at_a_graceful_shutdown(form):
+    pair = form()
+    pair.move_to(pair.voter)
+    pair.voter.machine.signal_daemon(signal.SIGTERM)
+    pair.wire.expect(pair.other.name)
+    pair.voter.machine.start_daemon()
+    pair.await_log(pair.other)
+    last = pair.voter.order("history", "--outages", "--json").json[-1]
+    assert last["planned"] and last["downtime_ms"] < 1000 * TOLERATE
+
+
+@pytest.mark.slow
+def test_the_return_of_the_old_holders_cable_records_no_outage(form):
+    pair = form()
+    pair.move_to(pair.other)
+    pair.other.cable.cut()
+    pair.wire.expect(pair.voter.name)
+    pair.c.wait("the voter has lost its peer", lambda: events(pair.voter, "node_lost", node=pair.other.name))
+    pair.c.wait("the peer has been alone for a while", lambda: pair.other.says()["unled_ms"] > 3000 * TOLERATE)
+    pair.other.cable.mend()
+    pair.await_log(pair.voter)
+    pair.c.wait("the peer reports that it is healthy", lambda: pair.other.says()["health"] == "ok")
+    assert len(pair.outages()) == 1
+
+
+@pytest.mark.slow
 def test_a_holder_behind_a_firewall_stays_the_only_one(form):
     pair = form()
     pair.move_to(pair.other)

@@ -25,16 +25,15 @@ void adopt(transaction& t, const resource_name& resource, const node_name& node)
   for_each_holder_of(s, resource, [&](const holder_key& each, const holder&) {
     if (each != key) others.push_back(each);
   });
+  if (is_plain_pair(s)) waive_probes(t, resource);
   const bool is_new = s.find(key) == nullptr;
   if (!is_new && (others.empty() || !is_plain_pair(s))) return;
   if (is_new) t.put(key, {running{}, config::role::started, std::nullopt, standing_of(s, resource)->defined_at});
   for (const auto& each : others) free_holder(t, each);
   t.put(assignment_key{resource}, {{command::placement{node}}});
-  const auto peer = peer_in_pair(s, node);
-  if (!peer) return;
-  waive_probes(t, resource);
   // A silent peer can still be online. A failback to it waits until it has reported its track results again.
-  if (node == s.constitution().voters.front().node) t.erase(tracking_key{*peer});
+  if (const auto peer = peer_in_pair(s, node); peer && node == s.constitution().voters.front().node)
+    t.erase(tracking_key{*peer});
 }
 
 } // namespace pair_rules

@@ -65,11 +65,14 @@ TEST_CASE("the log adopts a stand-in's address from an unfenced node, and frees 
   CHECK(decode_snapshot(encode_snapshot(c.s)).value().content() == c.s.content());
 }
 
-TEST_CASE("an address in maintenance is not adopted, nor one that another node of a larger cluster holds") {
+TEST_CASE("a holder is not replaced in maintenance, nor in a larger cluster") {
   pair_script two;
   two.run("vip", "n2");
   REQUIRE(two.operator_says(command::directive{directive_kind::maintenance, "n2"}) == refusal::none);
   CHECK(two.serves("n1", n1, {{vip}}) == refusal::stale_if);
+
+  two.boot("n2", 2); // its holder is gone, and an overridden stand-in has served since
+  CHECK(two.serves("n1", n1, {{vip}}) == refusal::none);
 
   pair_script three(with_key(3));
   three.run("vip", "n2");
