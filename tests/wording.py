@@ -63,7 +63,7 @@ def help_of(*words):
 
 @pytest.fixture(scope="module")
 def command_help():
-    return {name: help_of(name) for name in re.findall(r"(?m)^  ([a-z][a-z-]+)  ", help_of())}
+    return {name: help_of(name) for name in re.findall(r"(?m)^  ([a-z][a-z-]+)  ", help_of("--all"))}
 
 
 def test_the_rule_reads_split_strings_and_skips_comments():
@@ -86,11 +86,29 @@ def test_pages_use_standard_terms():
 
 
 def test_help_groups_the_commands_and_fits_a_terminal():
-    text = help_of()
+    text = help_of("--all")
     groups = dict(re.findall(r"(?m)^(\S.*):\n((?:  .*\n)+)", text))
     assert "Subcommands" not in groups
     assert "  standby " in groups["Manage nodes"] and "  move " in groups["Manage resources"]
     assert [line for line in text.splitlines() if len(line) > 80] == []
+
+
+def test_short_help_has_the_everyday_commands():
+    short, whole = help_of(), help_of("--all")
+    listed, all_listed = (re.findall(r"(?m)^  ([a-z][a-z-]+)\s", text) for text in (short, whole))
+    assert len(short.splitlines()) <= 40 and max(map(len, short.splitlines())) <= 80
+    assert {"status", "standby", "resource"} <= set(listed) < set(all_listed) and "actors" not in listed
+    assert f"`troupe help --all` lists all {len(all_listed)} commands" in short
+    for words in (["manual"], ["completion", "bash"], ["completion", "zsh"], ["completion", "fish"]):
+        text = subprocess.check_output([TROUPE, *words], text=True).replace("\\-", "-")
+        assert [name for name in all_listed if name not in text] == [], words
+
+
+def test_operator_requests_have_one_name(command_help):
+    """The code and the released JSON call them directives."""
+    pages = [SOURCE / "README.md", *SOURCE.glob("docs/guide/*.md"), *SOURCE.glob("docs/recipes/*.md")]
+    texts = command_help | {path.name: re.sub("`[^`]*`", "", path.read_text()) for path in pages}
+    assert [name for name, text in texts.items() if "directive" in text.lower()] == []
 
 
 def test_every_command_has_an_example(command_help):
@@ -99,5 +117,5 @@ def test_every_command_has_an_example(command_help):
 
 
 def test_help_contains_the_terms_that_users_search_for(command_help):
-    text = " ".join((help_of() + "".join(command_help.values())).lower().split())
+    text = " ".join((help_of("--all") + "".join(command_help.values())).lower().split())
     assert [term for term in SEARCH_TERMS if term not in text] == []

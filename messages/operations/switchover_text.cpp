@@ -21,7 +21,7 @@ constexpr std::pair<cause_kind, const char*> sentences[] = {
      "{node} is in standby or maintenance, is being fenced or was just fenced, or is a witness"},
     {cause_kind::node_unresponsive, "{node} is stalled or does not respond"},
     {cause_kind::not_allowed,
-     "constraints, directives or failures keep {name} from moving to {node}. Run `troupe why {name}`"},
+     "constraints, requests or failures keep {name} from moving to {node}. Run `troupe why {name}`"},
     {cause_kind::would_stop,
      "the move to {node} would stop or demote {resource}, with no node to take it over{blocked}"},
     {cause_kind::would_move_back,

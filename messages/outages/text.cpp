@@ -1,5 +1,6 @@
 #include "messages/outages/text.hpp"
 
+#include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 
 #include <fmt/format.h>
@@ -57,7 +58,7 @@ std::string loss_text(const record& o, const std::string& nodes) {
 }
 
 std::string request_text(const cause& why) {
-  const auto by = why.user.empty() ? "" : " by " + why.user;
+  const auto by = why.user.empty() ? "" : " by " + user_text(why.user);
   switch (why.kind) {
   case cause_kind::standby: return "standby of " + why.node.text + by;
   case cause_kind::node_shutdown: return "shutdown of " + why.node.text;

@@ -111,6 +111,18 @@ REFUSED = ["unstandby nx", "unmove nx", "unban app nx", "maintenance off nx", "c
            "evacuation start n3", "operation cancel 99999", "ticket grant nx", "set cluster.tolerate never",
            "apply DIR/next.toml --version 99999", "start app --role promoted", "address stand-in vip on"]
 WALKED_ALONE = {"token revoke", "recover"}
+# The changing commands that lack an option, as in docs/reference/requests.md#common-options.
+SYNCHRONOUS = {"setup", "join", "token", "keygen", "recover", "debug-start", "takeover"}
+LACKING = {
+    "--dry-run": set(), "--yes": set(), "--if-needed": set(), "--json": set(),
+    "--wait": {"keygen", "recover", "takeover"},
+    "--settle": SYNCHRONOUS,
+    "--timeout": SYNCHRONOUS - {"takeover"},
+    "--no-settle": SYNCHRONOUS | {"rolling", "operation"},
+    "--verbose": SYNCHRONOUS | {"rolling", "operation", "init"},
+    "--reason": SYNCHRONOUS | {"init", "operation", "cleanup", "attribute", "ticket", "evacuation", "secret",
+                               "raise-level"},
+}
 
 
 @functools.cache
@@ -126,7 +138,7 @@ def actions_of(command):
 
 
 def commands():
-    return re.findall(r"^  ([a-z][a-z-]+)\s", help_of(), re.MULTILINE)
+    return re.findall(r"^  ([a-z][a-z-]+)\s", help_of("--all"), re.MULTILINE)
 
 
 def name_of(line):
@@ -223,8 +235,10 @@ def test_every_command_is_classified():
 
 
 def test_changing_commands_have_the_common_options():
-    assert [(name, option) for name in sorted(changing()) for option in ("--dry-run", "--yes", "--if-needed", "--json")
-            if option not in help_of(name.split()[0])] == []
+    def has(command, option):
+        return re.search(rf"^  (\S+,)?{option}[, \n]", help_of(command), re.MULTILINE)
+    names = {name.split()[0] for name in changing()}
+    assert {option: {name for name in names if not has(name, option)} for option in LACKING} == LACKING
 
 
 @pytest.mark.slow
@@ -292,6 +306,7 @@ def test_several_names_and_other_spellings(c):
 
 def test_help_is_a_command(folder):
     assert cluster_run(TROUPE, "help").out == help_of()
+    assert cluster_run(TROUPE, "help", "--all").out == help_of("--all")
     assert cluster_run(TROUPE, "help", "move").out == help_of("move")
     assert cluster_run(TROUPE, "help", "node", "standby").out == help_of("standby")
     assert "did you mean 'move'?" in cluster_run(TROUPE, "help", "mvoe").err

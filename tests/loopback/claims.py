@@ -1,4 +1,4 @@
-"""Directives belong to an origin, and records to their resource (docs/reference/requests.md#directives)."""
+"""Directives belong to an origin, and records to their resource (docs/reference/requests.md#operator-requests)."""
 import os
 import pty
 import select

@@ -92,7 +92,7 @@ def test_config_is_what_is_in_force(c):
     assert printed.status == 0
     head = printed.out.splitlines()[:4]
     assert head[0].endswith(f": version {version}."), head
-    assert head[1].startswith("# Applied 2") and head[1].endswith(" at n1."), head
+    assert head[1].startswith("# Applied 2") and head[1].endswith(" on n1."), head
     assert head[3] == f"# To change it, edit this file and run `troupe apply FILE --version {version}`."
     copy = c.folder / "printed.toml"
     copy.write_text(printed.out)

@@ -15,7 +15,7 @@ def refusal(answer):
 
 
 def test_every_command_names_a_usage_error():
-    listing = subprocess.run([TROUPE, "--help"], capture_output=True, text=True, check=True).stdout
+    listing = subprocess.run([TROUPE, "help", "--all"], capture_output=True, text=True, check=True).stdout
     commands = re.findall(r"^  ([a-z][a-z-]+) +[A-Z]", listing, re.MULTILINE)
     assert len(commands) > 40
     for command in commands:

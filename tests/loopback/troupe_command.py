@@ -73,7 +73,7 @@ def test_socket_from_the_environment(folder):
 
 
 def test_help(folder):
-    status, out, _ = run("--help")
+    status, out, _ = run("help", "--all")
     assert status == 0
     for command in ("check", "keygen"):
         assert re.search(rf"^  {command} ", out, re.M), out

@@ -27,6 +27,7 @@ struct talk_options {
   bool dry_run = false;
   bool yes = false;
   bool if_needed = false;
+  bool verbose = false;
   // See tools/troupe/settling.hpp.
   bool may_follow = false;    // on a terminal, wait for the result even without --settle
   bool wait_is_given = false; // --wait was on the command line

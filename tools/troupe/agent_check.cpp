@@ -229,7 +229,7 @@ std::vector<conf::finding> scan_agent(const config::cluster& c, const config::ag
   auto called = folders.no_commands.empty() ? std::string{} : agents::ocf::command_called_by({*program});
   if (!called.empty())
     warn(" calls " + called + ", but the agent commands are missing on this machine, so the resource cannot start here",
-         "install troupe-agent-commands with trouped, or set agent-commands in node.toml");
+         "reinstall trouped (package troupe-server), or set agent-commands in node.toml");
   for (auto& u : agents::ocf::unmet_calls_of({*program}))
     warn(" calls " + std::string(u.call) + ", which is not supported", std::string(u.why));
   if (!c.health && agents::ocf::reports_health({*program}))

@@ -9,6 +9,7 @@
 #include "tools/troupe/compat/level_9/reloadable.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/shown_plan.hpp"
 #include "tools/troupe/unset_secrets.hpp"
 
 #include <fmt/format.h>
@@ -107,7 +108,7 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
     print(with_changed(o, accepted ? report : with_cause(report, cause_of(*answer)), accepted));
   else
     change_detail::say_outcome(o, replaced, *answer, kept);
-  if (accepted) warn_of_unset_secrets(o, std::get<command::config_set>(request.what).configuration);
+  if (accepted) warn_of_unset_secrets(o, std::get<command::config_set>(request.what).configuration, replaced);
   return succeeds ? good : bad;
 }
 
@@ -128,6 +129,15 @@ console::ask_plan plan_question(const talk_options& o, config::cluster next,
   return {.configuration = std::move(next), .reloadable = std::move(reloadable), .terms = console::change_terms{basis}};
 }
 
+void show_plan(const change_options& o, const console::plan_answer& plan) {
+  if (o.json) return;
+  if (asks_for_confirmation(o) || shows_details(o))
+    std::puts(plan_to_confirm(o, plan).c_str());
+  else
+    std::fputs(plan_summary(o, plan).c_str(), stdout);
+  std::fflush(stdout);
+}
+
 int change_part(change_options o, const console::config_answer& read, config::cluster next,
                 const conf::diagnostics& found) {
   // One request has room for both, except near the size limit.
@@ -146,7 +156,7 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
   const auto& p = *planned;
   if (p.changes.empty() && p.refused.empty() && !o.dry_run)
     return give_configuration(o, replaces, std::move(next), o.note, found); // only the cluster can confirm that
-  if (!o.json) std::fputs((plan_text(p) + "\n").c_str(), stdout);
+  show_plan(o, p);
   if (!p.refused.empty())
     return fail(o, because(refusal_kind::invalid_configuration), "the configuration cannot be used: " + p.refused);
   warn_of_cost(o, replaces, next);
@@ -173,10 +183,9 @@ int with_current_configuration(const talk_options& o, const std::function<int(co
 
 void add_change_options(CLI::App& sub, change_options& o) {
   add_reason_option(sub, o.note);
-  add_change_flags(sub, o);
   add_no_agents(sub, o);
-  add_settle_options(sub, o);
-  add_talk_options(sub, o);
+  add_request_options(sub, o);
+  o.changes_active = true;
 }
 
 } // namespace troupe::cli

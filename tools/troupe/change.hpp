@@ -15,7 +15,7 @@ struct change_options : file_options {
   std::optional<config::cluster> basis;
   command::restored_state restored; // is set together with the configuration
 };
-void add_change_options(CLI::App& sub, change_options& o); // with add_change_flags() and add_talk_options()
+void add_change_options(CLI::App& sub, change_options& o); // with add_request_options()
 
 // Gives it to the cluster and says what became of it.
 int give_configuration(const change_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
@@ -25,6 +25,8 @@ int change_to(const change_options& o, std::uint64_t replaces, config::cluster n
 // The same for a change of single keys or sections of `read`. It does not conflict with changes of others.
 int change_part(change_options o, const console::config_answer& read, config::cluster next,
                 const conf::diagnostics& found);
+// Prints as much of the plan as the options ask for. See shown_plan.hpp.
+void show_plan(const change_options& o, const console::plan_answer& plan);
 // See warn_before_confirmation().
 bool warn_of_cost(const change_options& o, std::uint64_t replaces, const config::cluster& next);
 // The question for the plan of a new configuration.

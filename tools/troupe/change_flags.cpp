@@ -3,6 +3,7 @@
 #include "messages/types/assert.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/troupe/request_warnings.hpp"
+#include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -15,6 +16,28 @@ void add_change_flags(CLI::App& sub, talk_options& o) {
   sub.add_flag("--dry-run", o.dry_run, "Check and show the plan, but change nothing");
   sub.add_flag("--yes", o.yes, "Do not ask for confirmation");
   sub.add_flag("--if-needed", o.if_needed, "Succeed if there is nothing to do");
+}
+
+static void add_verbose_flag(CLI::App& sub, talk_options& o) {
+  sub.add_flag("-v,--verbose", o.verbose, "Show the whole plan, and then make the change");
+}
+
+void add_request_options(CLI::App& sub, talk_options& o) {
+  add_change_flags(sub, o);
+  add_verbose_flag(sub, o);
+  add_settle_options(sub, o);
+  add_talk_options(sub, o);
+}
+
+void add_operation_options(CLI::App& sub, talk_options& o) {
+  add_change_flags(sub, o);
+  add_verbose_flag(sub, o);
+  o.settle = true;
+  auto* waits = add_default_settle_flag(sub);
+  sub.add_flag_callback(
+         "--no-settle", [&o] { o.settle = false; }, "Return when the cluster has accepted the operation")
+      ->excludes(waits);
+  add_talk_options(sub, o);
 }
 
 void add_reason_option(CLI::App& sub, std::string& note) {

@@ -4,6 +4,7 @@
 //   --dry-run    Changes nothing and asks nothing. Shows the plan. Refusals and exit status are those of the real run.
 //   --yes        Asks nothing. Without a terminal, nothing is asked anyway.
 //   --if-needed  "Nothing to do" is a success: the thing to remove is absent, or the thing to add exists as requested.
+//   --verbose    Shows the whole plan, as a dry run does, and then makes the change.
 //   names        Several names are all checked before one is acted on.
 //   --json       A success has "changed". In a dry run that is false, and "dry_run" and "would_change" are added.
 //
@@ -15,8 +16,17 @@
 
 namespace troupe::cli {
 
-// Declares --dry-run, --yes and --if-needed. add_change_options() includes them.
+// Declares --dry-run, --yes and --if-needed. The next two include them.
 void add_change_flags(CLI::App& sub, talk_options& o);
+// The options of a request that can affect resources: also --verbose, add_settle_options() and add_talk_options().
+void add_request_options(CLI::App& sub, talk_options& o);
+// The same for an operation, which waits for its result by default. The command declares --timeout.
+void add_operation_options(CLI::App& sub, talk_options& o);
+
+// False: the command prints only what it changes, and the warnings that this causes.
+inline bool shows_details(const talk_options& o) {
+  return o.verbose || o.dry_run;
+}
 
 inline constexpr const char* reason_names = "-m,--reason,--message";
 void add_reason_option(CLI::App& sub, std::string& note);

@@ -11,7 +11,9 @@
 #include "messages/command/command_pieces.hpp"
 #include "tools/client/views/config_text.hpp"
 #include "tools/troupe/agent_check.hpp"
+#include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/command.hpp"
+#include "tools/troupe/known_warnings.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -29,7 +31,7 @@ std::string text_without_positions(const conf::diagnostics& found) {
 
 // `daemon`: null if the text replaces no configuration.
 cluster_file read_text(const std::string& path, const std::string& text, const conf::more_checks& more,
-                       const talk_options* daemon, const config::cluster* active_nodes = nullptr) {
+                       const file_options* daemon, const config::cluster* active_nodes = nullptr) {
   cluster_file out{path, {}, {}, base_version_of(text)};
   auto checked = daemon != nullptr ? check_replacement(*daemon, text, more, active_nodes)
                                    : conf::check_text(text, conf::file_kind::cluster, {}, more, active_nodes);
@@ -37,11 +39,12 @@ cluster_file read_text(const std::string& path, const std::string& text, const c
   if (!checked.found.good()) checked.cluster.reset();
   out.cluster = std::move(checked.cluster);
   out.found = std::move(checked.found);
-  std::fputs((path == generated_text ? text_without_positions(out.found) : out.found.text(path)).c_str(), stderr);
+  const auto shown = daemon != nullptr ? diagnostics_to_show(*daemon, out.found, more) : out.found;
+  std::fputs((path == generated_text ? text_without_positions(shown) : shown.text(path)).c_str(), stderr);
   return out;
 }
 
-cluster_file read(const std::string& path, const conf::more_checks& more, const talk_options* daemon, const config::cluster* active_nodes) {
+cluster_file read(const std::string& path, const conf::more_checks& more, const file_options* daemon, const config::cluster* active_nodes) {
   auto file = conf::read_text_file(path, conf::max_file);
   if (file) return read_text(path, file->text, more, daemon, active_nodes);
   cluster_file out{path, {}, {}};
@@ -56,9 +59,20 @@ std::optional<config::cluster> in_force(const talk_options& o) {
   return known ? std::optional(std::move(known->configuration)) : std::nullopt;
 }
 
+// None: all warnings are shown.
+std::optional<config::cluster> known_configuration(const file_options& o) {
+  return o.changes_active && !shows_details(o) ? in_force(o) : std::nullopt;
+}
+
 } // namespace cluster_text_detail
 
 using namespace cluster_text_detail;
+
+conf::diagnostics diagnostics_to_show(const file_options& o, const conf::diagnostics& found,
+                                      const conf::more_checks& more) {
+  const auto active = found.warnings() > 0 ? known_configuration(o) : std::nullopt;
+  return active ? without_known_warnings(found, *active, more) : found;
+}
 
 // Whatever is wrong with the daemon, the request that follows will say it.
 console::agent_folders daemon_agent_folders(const talk_options& o) {
@@ -130,14 +144,16 @@ namespace cluster_text_detail {
 // `read_it` reads with these checks.
 template <class Read>
 cluster_file compared_with_agents(const file_options& o, Read read_it) {
-  agent_check asked;
+  std::optional<agent_check> first; // a second call is about the active configuration
   auto what = read_it([&](const config::cluster& c) {
-    if (!o.no_agents) {
-      auto present = c.devices.empty() ? std::nullopt : in_force(o);
-      asked = check_agents(c, daemon_agent_folders(o), present ? &*present : nullptr);
-    }
-    return with_conflicts(asked.found, o, c, asked.traits);
+    const auto present = o.no_agents || c.devices.empty() ? std::nullopt : in_force(o);
+    auto checked = o.no_agents ? agent_check{} : check_agents(c, daemon_agent_folders(o), present ? &*present : nullptr);
+    if (!first) first = checked;
+    return with_conflicts(checked.found, o, c, checked.traits);
   });
+  auto asked = first.value_or(agent_check{});
+  if (const auto active = what.cluster && !asked.not_checked.empty() ? known_configuration(o) : std::nullopt)
+    asked.not_checked = check_agents(changed_sections(*active, *what.cluster), daemon_agent_folders(o)).not_checked;
   for (auto& why : asked.not_checked)
     std::fprintf(stderr, "troupe: parameters not checked: %s\n", why.c_str());
   bool refused =

@@ -20,7 +20,7 @@ void check_size(const std::optional<config::cluster>& c, conf::diagnostics& foun
 struct cluster_file {
   std::string path;
   std::optional<config::cluster> cluster; // none: it has errors, or cannot be read
-  conf::diagnostics found;                // all was said on stderr
+  conf::diagnostics found;                // printed on stderr; see diagnostics_to_show()
   std::optional<std::uint64_t> based_on{}; // the version that `troupe config` made it from
 };
 // `active_nodes`: see conf/cluster/active_nodes.hpp.
@@ -45,7 +45,11 @@ struct file_options : talk_options {
   std::string file;
   bool no_agents = false;
   bool keep_nodes = false;
+  bool changes_active = false; // the command replaces the active configuration
 };
+// The part of `found` that is printed. See known_warnings.hpp.
+conf::diagnostics diagnostics_to_show(const file_options& o, const conf::diagnostics& found,
+                                      const conf::more_checks& more);
 void add_keep_nodes(CLI::App& sub, file_options& o);
 void add_no_agents(CLI::App& sub, file_options& o);
 

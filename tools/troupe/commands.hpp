@@ -1,4 +1,4 @@
-// All subcommands, in the order of `troupe --help`. To add one: a file that defines add_NAME, a declaration and an
+// All subcommands, in the order of `troupe help --all`. To add one: a file that defines add_NAME, a declaration and an
 // entry here, and the file's name in tools/meson.build.
 #pragma once
 

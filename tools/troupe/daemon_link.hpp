@@ -49,6 +49,7 @@ struct named_order {
   command::body what;
   std::string done; // what to print when it was applied
 };
+std::vector<console::change_request> requests_in(const std::vector<named_order>& orders);
 int give_orders(const talk_options& o, const std::vector<named_order>& orders);
 // Only the check of give_orders(). It prints nothing unless it fails.
 int check_orders(const talk_options& o, const std::vector<named_order>& orders);

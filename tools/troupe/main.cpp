@@ -5,6 +5,7 @@
 #include "tools/troupe/command_words.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/everyday_help.hpp"
 #include "tools/version/build_name.hpp"
 #include "transport/enrollment/api_token.hpp"
 #include "transport/enrollment/token.hpp"
@@ -76,7 +77,8 @@ int main(int argc, char** argv) {
   CLI::App app("Manage a Troupe high-availability cluster", "troupe");
   app.set_version_flag("--version", std::string("troupe ") + troupe::build_name(), "Print the version and exit");
   app.require_subcommand(1);
-  app.footer("Run `troupe help COMMAND` for options and examples.\n"
+  app.footer("Run `troupe help COMMAND` for options and examples. `troupe --help` lists only the\n"
+             "everyday commands, and `troupe help --all` lists all.\n"
              "To troubleshoot, start with `troupe status`, then `troupe why NAME`.\n\n"
              "Exit status: 0 success, 1 failure or problems found, 2 usage error,\n"
              "3 the daemon cannot be reached.");
@@ -92,8 +94,12 @@ int main(int argc, char** argv) {
   try {
     std::ranges::reverse(words); // as CLI11 wants them
     app.parse(words);
+  } catch (const CLI::CallForHelp& e) {
+    if (!app.get_subcommands().empty() || std::ranges::count(typed, "--all") > 0) return app.exit(e);
+    std::fputs(everyday_help(app).c_str(), stdout);
+    return good;
   } catch (const CLI::ParseError& e) {
-    return app.exit(e) == 0 ? good : bad_usage(e.what(), argc, argv); // prints help, version or the fault
+    return app.exit(e) == 0 ? good : bad_usage(e.what(), argc, argv); // prints the version or the fault
   }
   try {
     auto status = chosen();

@@ -6,6 +6,7 @@
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/request_warnings.hpp"
+#include "tools/troupe/shown_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -63,10 +64,9 @@ console::request as_request(const console::change_request& change) {
   return std::visit([](const auto& one) { return console::request(one); }, change);
 }
 
-std::vector<console::change_request> requests_in(const std::vector<named_order>& orders) {
-  std::vector<console::change_request> out;
-  for (const auto& each : orders) out.emplace_back(console::order{each.what});
-  return out;
+console::change_request as_change(const console::request& r) {
+  if (const auto* fence = std::get_if<console::fence>(&r)) return *fence;
+  return std::get<console::order>(r);
 }
 
 // The error is the first refusal.
@@ -91,6 +91,12 @@ int show_dry_run(const talk_options& o, const std::vector<console::change_reques
 }
 
 } // namespace order_outcomes
+
+std::vector<console::change_request> requests_in(const std::vector<named_order>& orders) {
+  std::vector<console::change_request> out;
+  for (const auto& each : orders) out.emplace_back(console::order{each.what});
+  return out;
+}
 
 tl::expected<console::plan_answer, no_answer>
 try_changes(const talk_options& o, std::vector<console::change_request> changes, bool with_plan) {
@@ -125,10 +131,9 @@ int say_outcome(const talk_options& o, const console::request& r, const console:
 }
 
 int give_request(const talk_options& o, const console::request& r, const std::string& done) {
-  if (!o.dry_run)
-    return ask_for<console::ordered>(o, r, [&](const auto& told_of) { return say_outcome(o, r, told_of, done); });
-  if (const auto* fence = std::get_if<console::fence>(&r)) return order_outcomes::show_dry_run(o, {*fence});
-  return order_outcomes::show_dry_run(o, {std::get<console::order>(r)});
+  if (o.dry_run) return order_outcomes::show_dry_run(o, {order_outcomes::as_change(r)});
+  if (o.verbose) show_plan_if_verbose(o, {order_outcomes::as_change(r)});
+  return ask_for<console::ordered>(o, r, [&](const auto& told_of) { return say_outcome(o, r, told_of, done); });
 }
 
 int give_order(const talk_options& o, command::body what, const std::string& done) {
@@ -136,7 +141,7 @@ int give_order(const talk_options& o, command::body what, const std::string& don
 }
 
 int check_orders(const talk_options& o, const std::vector<named_order>& orders) {
-  auto trial = order_outcomes::accepted_trial(o, order_outcomes::requests_in(orders), false);
+  auto trial = order_outcomes::accepted_trial(o, requests_in(orders), false);
   if (trial) return good;
   if (!trial.error().why.ends_with('.')) trial.error().why += '.';
   trial.error().why += " Nothing was done.";
@@ -146,11 +151,13 @@ int check_orders(const talk_options& o, const std::vector<named_order>& orders) 
 int give_orders(const talk_options& o, const std::vector<named_order>& orders) {
   TROUPE_ASSERT(!orders.empty(), "a command has at least one request");
   if (orders.size() == 1) return give_order(o, orders.front().what, orders.front().done);
-  if (o.dry_run) return order_outcomes::show_dry_run(o, order_outcomes::requests_in(orders));
+  if (o.dry_run) return order_outcomes::show_dry_run(o, requests_in(orders));
   if (const int status = check_orders(o, orders); status != good) return status;
+  show_plan_if_verbose(o, requests_in(orders));
   std::vector<std::string> names;
   for (const auto& each : orders) names.push_back(each.name);
-  return for_each_name(o, names, [&](std::size_t i) { return give_order(o, orders[i].what, orders[i].done); });
+  return for_each_name(o, names,
+                       [&](std::size_t i) { return give_order(without_verbose(o), orders[i].what, orders[i].done); });
 }
 
 } // namespace troupe::cli

@@ -143,6 +143,10 @@ void add_settle_options(CLI::App& sub, talk_options& o) {
       ->excludes(flag);
 }
 
+CLI::Option* add_default_settle_flag(CLI::App& sub) {
+  return sub.add_flag("--settle")->description("Return only when the result is reached (default)");
+}
+
 bool waits_for_result(const talk_options& o) {
   return !o.dry_run && (o.settle || (o.may_follow && !o.json && on_terminal() && lines_of_output() > 0));
 }

@@ -10,6 +10,8 @@
 namespace troupe::cli {
 
 void add_settle_options(CLI::App& sub, talk_options& o);
+// --settle for a command that waits without it too.
+CLI::Option* add_default_settle_flag(CLI::App& sub);
 
 bool waits_for_result(const talk_options& o);
 

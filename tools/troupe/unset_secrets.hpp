@@ -5,7 +5,8 @@
 
 namespace troupe::cli {
 
-// Prints the daemon's findings about such secrets. Asks nothing if `applied` refers to no secret.
-void warn_of_unset_secrets(const talk_options& o, const config::cluster& applied);
+// Prints the daemon's findings about such secrets, for the sections that differ from the version `replaced`. Asks
+// nothing if `applied` refers to no secret.
+void warn_of_unset_secrets(const talk_options& o, const config::cluster& applied, std::uint64_t replaced);
 
 } // namespace troupe::cli

@@ -2,19 +2,13 @@
 
 #include "actors/console/health/status_rows.hpp"
 #include "agents/ocf/exit_codes.hpp"
+#include "messages/types/for_people.hpp"
 
-#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 namespace troupe::console {
 
 namespace resource_words {
-
-std::string date_text(stamp at) {
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(at);
-  return fmt::format("{:%Y-%m-%d %H:%M:%S}.{:03}Z", fmt::gmtime(seconds.time_since_epoch().count()),
-                     (at - seconds).count());
-}
 
 void join(std::string& text, const std::string& more) {
   if (!text.empty() && !more.empty()) text += ", ";

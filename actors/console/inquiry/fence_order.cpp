@@ -8,6 +8,7 @@
 #include "messages/causes/kinds.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/types/for_people.hpp"
 
 #include <fmt/format.h>
 
@@ -117,7 +118,7 @@ void add_ordered_fencings(cluster_status& out, const cluster::state& s, std::siz
     append(out.waits, out.left_out,
            {{}, 0, w.target, wait_reason::fence_ordered,
             cut(fmt::format("fencing of {0} was requested by {1}: {2}{3}. To cancel, run `troupe fence {0} --take-back`",
-                            w.target.text, order->value.owner, w.text,
+                            w.target.text, user_text(order->value.owner), w.text,
                             failed ? "; the last attempt failed: " + cluster::attempt_detail(last->value) : ""),
                 max_shown)},
            rows);

@@ -41,7 +41,7 @@ TEST_CASE("an order names the boot that it is meant for, and stands in `status` 
     add_ordered_fencings(out, c.s);
     return out.waits.empty() ? "" : out.waits[0].what;
   };
-  CHECK(waits() == "fencing of n1 was requested by alice (1000): n2 is about to fence it. To cancel, run `troupe "
+  CHECK(waits() == "fencing of n1 was requested by alice: n2 is about to fence it. To cancel, run `troupe "
                    "fence n1 --take-back`");
   REQUIRE(c.attempt("n1") == refusal::none);
   REQUIRE(c.say(command::fence_failed{node_name{"n1"}, c.attempt_id("n1"), "no route"}, "n2") == refusal::none);

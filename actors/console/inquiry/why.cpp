@@ -24,8 +24,9 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/conflict_text.hpp"
 #include "messages/console/procedure_text.hpp"
+#include "messages/types/for_people.hpp"
 
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -38,10 +39,7 @@ using cluster::holder_key;
 using command::directive_kind;
 
 std::string when(const cluster::state& s, stamp cluster_time) {
-  auto at = cluster::date_of(s, cluster_time);
-  auto seconds = std::chrono::floor<std::chrono::seconds>(at);
-  return fmt::format("{:%Y-%m-%d %H:%M:%S}.{:03}Z", fmt::gmtime(seconds.time_since_epoch().count()),
-                     (at - seconds).count());
+  return date_text(cluster::date_of(s, cluster_time));
 }
 
 std::string note_of(const std::string& note) {
@@ -103,7 +101,8 @@ struct presence_text {
 
 std::string directive_text(const cluster::state& s, const cluster::directive_key& key, const cluster::directive& d) {
   auto on = key.subject.empty() ? "the cluster" : key.subject;
-  auto by = fmt::format(", by {}{}{}", d.owner, note_of(d.note), d.expires ? " (until " + when(s, *d.expires) + ")" : "");
+  auto by = fmt::format(", by {}{}{}", user_text(d.owner),
+                        note_of(d.note), d.expires ? " (until " + when(s, *d.expires) + ")" : "");
   switch (key.kind) {
   case directive_kind::standby: return on + " is in standby" + by;
   case directive_kind::maintenance: return on + " is in maintenance" + by;

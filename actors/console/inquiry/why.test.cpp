@@ -121,7 +121,7 @@ TEST_CASE("why a service does not run: what it waits for, what an operator has s
   CHECK(why->now[1].starts_with("n1 is unclean (lost, not yet fenced) since 1970-01-01 00:16:40."));
   CHECK(why->now[1].ends_with("Z: silent"));
   CHECK(why->now[2] == "db is assigned to n2");
-  CHECK(why->now[3] == "db is requested to run on n3, by alice (1000): disk");
+  CHECK(why->now[3] == "db is requested to run on n3, by alice: disk");
   REQUIRE(why->waits.size() == 2);
   CHECK(why->waits[1].what == "db on n2 is blocked until n1 is fenced or rejoins");
   CHECK(at < c.clock);
@@ -282,7 +282,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
     auto& failed = why.now[why.now.size() - 2];
     CHECK(failed.starts_with("db failed once on n1, last "));
     CHECK(failed.ends_with(" (no longer configured; run `troupe cleanup db` to clear it)"));
-    CHECK(why.now.back() == "db is requested to run on n3, by alice (1000) (no longer configured; run `troupe unmove db` to clear it)");
+    CHECK(why.now.back() == "db is requested to run on n3, by alice (no longer configured; run `troupe unmove db` to clear it)");
   };
   auto held = explain(c.s, c.history, "db"); // what has failed has to be stopped there
   REQUIRE(held);
@@ -299,7 +299,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
   check(*gone);
   auto group = explain(c.s, c.history, "front");
   REQUIRE(group);
-  CHECK(group->now == lines{"front is no longer configured", "front is requested to run on n3, by alice (1000) (no longer "
+  CHECK(group->now == lines{"front is no longer configured", "front is requested to run on n3, by alice (no longer "
                                                              "configured; run `troupe unmove front` to clear it)"});
 }
 

@@ -255,8 +255,7 @@ private:
           fmt::format("{} keeps its addresses. It uses a new one only if `listen` in its node.toml has it", n.name.text));
     else if (was->addresses != n.addresses)
       out_.others.push_back(
-          fmt::format("{0} gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
-                      n.name.text));
+          fmt::format("{} gets new addresses. It stays online only if `listen` in its node.toml has them", n.name.text));
   }
 
   void name_awaited_nodes() {

@@ -206,7 +206,7 @@ TEST_CASE("what a daemon has to do is named") {
   CHECK(p.refused == "");
   CHECK(p.steps.empty());
   CHECK(p.others ==
-        lines{"n2 gets new addresses. Update `listen` in its node.toml first, or it will be fenced",
+        lines{"n2 gets new addresses. It stays online only if `listen` in its node.toml has them",
               "n9 is new: it gets resources after it has joined"});
   next = shop();
   next.nodes[1].addresses.push_back({"10.9.9.9", 1});

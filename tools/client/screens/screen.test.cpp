@@ -361,7 +361,7 @@ TEST_CASE("the timeline: who did what, and what followed") {
   1 Overview  2 Timeline  3 Fencing  4 Actors  5 Links   › …
  EVENT 31
  assigned: db -> n2
- 1970-01-01 12:00:31.000Z n1 (placement)
+ 1970-01-01 12:00:31Z n1 (placement)
 
  CAUSES
  12:00:30  alice: standby n3

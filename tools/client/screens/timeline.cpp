@@ -1,4 +1,5 @@
 // Who did what, and what followed from it.
+#include "messages/types/for_people.hpp"
 #include "tools/client/screens/page.hpp"
 #include "tools/client/views/show.hpp"
 
@@ -56,9 +57,9 @@ std::vector<row> event_rows(const place& p, const known& k, extent room) {
   const auto& e = *found;
   out.push_back({{heading(fmt::format("EVENT {}", e.index.value))}, {}});
   add_text(out, display_text(e), room.columns, e.refused == refusal::none ? look::strong : look::bad);
-  auto who = e.user.empty() ? e.node : e.user + " on " + e.node;
+  auto who = e.user.empty() ? e.node : user_text(e.user) + " on " + e.node;
   auto why = e.why == reason::none ? std::string() : fmt::format(" ({})", plain_text(e.why));
-  add_text(out, cli::text_of(e.at) + "  " + who + why, room.columns, look::faint);
+  add_text(out, date_text(e.at) + "  " + who + why, room.columns, look::faint);
   std::vector<const console::event*> before, after;
   for (const auto& other : k.events) {
     if (causes(other, e)) before.push_back(&other);

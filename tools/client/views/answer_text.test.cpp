@@ -47,9 +47,9 @@ TEST_CASE("why: how it stands, the chain, the place, what waits") {
 it is assigned to n2
 
 Causes, newest first
-  1970-01-01 00:01:11.000Z  #71  start db on n2 (recovery)  <- #69, #70
-  1970-01-01 00:01:10.000Z  #70  boot 4 of n1 is dead (power)
-  1970-01-01 00:00:07.000Z  #7   REJECTED: standby n3 (unknown node) -- alice (1000) at n2
+  1970-01-01 00:01:11Z  #71  start db on n2 (recovery)  <- #69, #70
+  1970-01-01 00:01:10Z  #70  boot 4 of n1 is dead (power)
+  1970-01-01 00:00:07Z  #7   REJECTED: standby n3 (unknown node) -- alice on n2
   #69, #3 are no longer in this node's history. Try another node.
 
 Placement
@@ -111,6 +111,34 @@ Not resolved by this plan
 )");
   CHECK(cli::plan_json(p)["notices"].size() == 1);
   CHECK(cli::plan_json(p)["changes"][1]["restarts"] == true);
+}
+
+TEST_CASE("plan: the short forms have only what the change causes") {
+  plan_answer before;
+  before.others = {"n1: no fence device"};
+  auto p = small_plan();
+  p.fencing = config::fencing_policy::none;
+  p.changes = {{change_kind::added, "resource zed"}};
+  p.others = {"n1: no fence device", "n2: no fence device"};
+  p.steps.erase(p.steps.begin() + 1);
+  CHECK(cli::short_plan_text(p, before, cli::plan_length::all_actions) == R"(Changes
+  + resource zed
+Planned steps
+  1  start db on n2  placement
+Not resolved by this plan
+  n2: no fence device
+)");
+  p.others.pop_back();
+  p.steps.resize(8, p.steps.back());
+  p.changes.resize(7, p.changes.back());
+  CHECK(cli::short_plan_text(p, before, cli::plan_length::summary) == R"(Changes
+  + resource zed
+  + resource zed
+  + resource zed
+  + resource zed
+  and 3 more; see `troupe history --versions`
+Planned: start db on n2, start db on n2, start db on n2, start db on n2, and 2 more
+)");
 }
 
 TEST_CASE("plan: nothing to do, and what cannot be") {

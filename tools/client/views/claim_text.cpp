@@ -1,5 +1,7 @@
 #include "tools/client/views/claim_text.hpp"
 
+#include "messages/types/for_people.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -59,7 +61,7 @@ std::vector<console::directive_line> claims_in(const console::directive_line& d)
 
 std::string claimant_text(const console::directive_line& claim) {
   using command::origin_kind;
-  const auto by = "by " + claim.owner;
+  const auto by = "by " + user_text(claim.owner);
   switch (claim.origin.kind) {
   case origin_kind::site: return by + " for site " + claim.origin.name;
   case origin_kind::former_group: return by + " for its former group " + claim.origin.name;

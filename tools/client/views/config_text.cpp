@@ -3,6 +3,7 @@
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/reference/value_json.hpp"
 #include "conf/toml/toml_text.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -38,7 +39,7 @@ std::string origin_of(const console::config_answer& a) {
   if (a.version == log_index{}) return "Applied by `troupe init`.";
   if (!a.applied) return "The time and author of this version are no longer in this node's history.";
   auto& e = *a.applied;
-  return fmt::format("Applied {} by {}.", text_of(e.at), e.user.empty() ? e.node : e.user + " at " + e.node);
+  return fmt::format("Applied {} by {}.", date_text(e.at), e.user.empty() ? e.node : user_text(e.user) + " on " + e.node);
 }
 
 } // namespace config_detail

@@ -43,7 +43,7 @@ TEST_CASE("config: the version of a file is found below other comments, and in t
 
 TEST_CASE("config: a file that says which version it is, since when and by whom") {
   CHECK(config_text(answered()) == R"(# The configuration of cluster shop: version 17.
-# Applied 1970-01-01 00:00:00.000Z by root (0) at n2.
+# Applied 1970-01-01 00:00:00Z by root on n2.
 # Comments from the applied file are not stored.
 # To change it, edit this file and run `troupe apply FILE --version 17`.
 #:troupe-version 17

@@ -1,6 +1,7 @@
 #include "tools/client/views/failovers.hpp"
 
 #include "conf/timers.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/outages.hpp"
 #include "tools/client/views/show.hpp"
 
@@ -34,12 +35,12 @@ std::string last_failover_text(const console::node_status& s) {
   if (s.cluster)
     for (const auto& a : s.cluster->outages)
       if (a.what.id == s.last_failover->outage)
-        return "Last failover: " + text_of(a.what.began) + ", " + outage_text(a);
+        return "Last failover: " + date_text(a.what.began) + ", " + outage_text(a);
   return last_failover_text(*s.last_failover);
 }
 
 std::string last_failover_text(const console::failover_summary& f) {
-  return "Last failover: " + text_of(f.from) + ", " + failovers_detail::origin_and_result(f);
+  return "Last failover: " + date_text(f.from) + ", " + failovers_detail::origin_and_result(f);
 }
 
 } // namespace troupe::cli

@@ -1,6 +1,7 @@
 #include "tools/client/views/operation_text.hpp"
 
 #include "messages/operations/text.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/show.hpp"
 
 namespace troupe::cli {
@@ -33,8 +34,8 @@ std::string operations_text(const std::vector<operations::summary>& lines) {
   std::vector<table_row> rows{{"ID", "OPERATION", "STATE", "BY", "BEGAN", "TIME", "DETAILS"}};
   for (const auto& line : lines) {
     const auto details = !line.ended ? progress_line(line) : line.why ? line.why->text : line.note;
-    rows.push_back({std::to_string(line.id.value), line.title, std::string(state_name(line)), line.owner,
-                    text_of(line.began), console::rough_duration(line.elapsed), details});
+    rows.push_back({std::to_string(line.id.value), line.title, std::string(state_name(line)), user_text(line.owner),
+                    date_text(line.began), console::rough_duration(line.elapsed), details});
   }
   return table_of(rows);
 }

@@ -1,6 +1,7 @@
 #include "tools/client/views/outages.hpp"
 
 #include "messages/outages/text.hpp"
+#include "messages/types/for_people.hpp"
 #include "messages/types/printable.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
@@ -16,11 +17,6 @@ using nlohmann::ordered_json;
 
 ordered_json or_null(std::string_view text) {
   return text.empty() ? ordered_json() : ordered_json(text);
-}
-
-std::string to_the_second(stamp at) {
-  const auto text = text_of(at);
-  return text.substr(0, text.find('.'));
 }
 
 ordered_json step_json(const outages::step& s) {
@@ -41,7 +37,7 @@ ordered_json step_json(const outages::step& s) {
 std::string outages_text(const std::vector<outages::account>& all) {
   std::vector<table_row> rows;
   for (const auto& a : all)
-    rows.push_back({outage_views::to_the_second(a.what.began), outages::resources_text(a.what),
+    rows.push_back({date_text(a.what.began), outages::resources_text(a.what),
                     outages::downtime_text(a), printable(outages::story_text(a.what))});
   return table_of(rows);
 }

@@ -9,7 +9,7 @@
 namespace troupe::cli {
 
 std::string times(std::uint64_t count); // "once", "3 times"
-std::string text_of(stamp at); // "2026-01-31 12:00:00.123Z"
+std::string text_of(stamp at); // for JSON: "2026-01-31 12:00:00.123Z". People get date_text().
 
 std::string_view last_state_text(console::presence p); // for prompts; name_of() gives the value that JSON has
 std::string_view name_of(console::presence p);

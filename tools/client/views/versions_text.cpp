@@ -1,5 +1,6 @@
 #include "tools/client/views/versions_text.hpp"
 
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 
@@ -12,9 +13,10 @@ std::string versions_text(const console::version_list& list) {
   for (const auto& v : list.versions) {
     out += fmt::format("{}version {}{}", out.empty() ? "" : "\n", v.version.value, v.in_force ? " (active)" : "");
     if (v.version == log_index{})
-      out += ", from `troupe init`" + (v.at ? ", " + text_of(*v.at) : "");
+      out += ", from `troupe init`" + (v.at ? ", " + date_text(*v.at) : "");
     else if (v.at)
-      out += fmt::format(", applied {} by {}", text_of(*v.at), v.user.empty() ? v.node : v.user + " on " + v.node);
+      out += fmt::format(", applied {} by {}", date_text(*v.at),
+                         v.user.empty() ? v.node : user_text(v.user) + " on " + v.node);
     out += (v.note.empty() ? "" : ": " + v.note) + "\n" + changes_text(v.changes);
   }
   return out +

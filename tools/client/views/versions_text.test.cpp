@@ -19,7 +19,7 @@ TEST_CASE("which configurations are kept, and what each has changed") {
                      {log_index{4}, {}, "", "", "", false, {}}},
                     2};
   CHECK(cli::versions_text(list) ==
-        R"(version 95 (active), applied 1970-01-01 00:00:05.000Z by alice (1000) on n1: a new port
+        R"(version 95 (active), applied 1970-01-01 00:00:05Z by alice on n1: a new port
   ~ resource site (requires a restart)
       params.port: 80 -> 8080
   - resource old

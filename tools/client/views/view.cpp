@@ -2,6 +2,7 @@
 
 #include "actors/console/health/quorum.hpp"
 #include "actors/console/health/status_rows.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/failovers.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
@@ -95,7 +96,7 @@ std::vector<std::string> ban_lines(const cluster_status& c) {
     if (d.kind == command::directive_kind::ban)
       out.push_back(fmt::format("{} is banned from {}{}{}", d.subject,
                                 d.role == config::role::promoted ? "promotion on " : "", d.node.text,
-                                d.expires ? " until " + text_of(*d.expires) : ""));
+                                d.expires ? " until " + date_text(*d.expires) : ""));
   if (const auto all = out.size(); all > max_lines) {
     out.resize(max_lines - 1);
     out.push_back(fmt::format("{} more bans. Run `troupe status` to list them", all - out.size()));
@@ -115,7 +116,7 @@ std::string part_of(const console::node_status& s, const console::member_line& m
 
 std::string since_text(const console::member_line& m) {
   auto word = m.here == presence::detached ? "until " : "since ";
-  auto more = m.since ? word + text_of(*m.since) : "";
+  auto more = m.since ? word + date_text(*m.since) : "";
   if (!m.evidence.empty()) more += ": " + m.evidence;
   if (!m.configured) more += " (no longer configured)";
   return more;

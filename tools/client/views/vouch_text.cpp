@@ -1,5 +1,6 @@
 #include "tools/client/views/vouch_text.hpp"
 
+#include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 
@@ -36,7 +37,7 @@ std::string at_stake(const console::cluster_status& c, const node_name& node, lo
 
 std::string vouch_text(const console::cluster_status& c, const console::member_line& m, log_index boot) {
   auto& n = m.node.text;
-  auto seen = m.since ? fmt::format(" since {}", text_of(*m.since)) : std::string();
+  auto seen = m.since ? fmt::format(" since {}", date_text(*m.since)) : std::string();
   auto evidence = m.evidence.empty() ? std::string() : " (" + m.evidence + ")";
   return fmt::format(
       "Last known state of {}: {}{}{}.\n"

@@ -16,7 +16,7 @@ TEST_CASE("the question says what is vouched for, and what it costs if it is wro
   m.since = stamp{1s};
   m.evidence = "no answer for 2.1s";
   m.boot = log_index{4};
-  CHECK(cli::vouch_text(c, m, log_index{4}) == R"(Last known state of n1: unclean since 1970-01-01 00:00:01.000Z (no answer for 2.1s).
+  CHECK(cli::vouch_text(c, m, log_index{4}) == R"(Last known state of n1: unclean since 1970-01-01 00:00:01Z (no answer for 2.1s).
 n1 may still be running db, vip and 3 more.
 If you confirm, these resources start on other nodes immediately.
 If n1 is not really off, they run twice (split brain) and their data can be corrupted.

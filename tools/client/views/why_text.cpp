@@ -1,6 +1,7 @@
 #include "tools/client/views/why_text.hpp"
 
 #include "messages/events/text.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/event_json.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
@@ -29,7 +30,7 @@ std::string numbers(const std::vector<log_index>& all) {
 std::string what_of(const console::event& e) {
   auto text = console::display_text(e);
   if (!e.user.empty())
-    text += " -- " + e.user + " at " + e.node;
+    text += " -- " + user_text(e.user) + " on " + e.node;
   else if (e.why != reason::none && e.why != reason::result)
     text += " (" + std::string(plain_text(e.why)) + ")";
   if (!e.causes.empty()) text += "  <- " + numbers(e.causes);
@@ -75,7 +76,7 @@ std::string why_text(const console::explanation& e) {
     std::vector<table_row> rows;
     for (auto& each : e.chain)
       if (rows.size() < max_causes_shown)
-        rows.push_back({text_of(each.at), fmt::format("#{}", each.index.value), what_of(each)});
+        rows.push_back({date_text(each.at), fmt::format("#{}", each.index.value), what_of(each)});
     out += table_of(rows, "  ");
   }
   if (e.chain.size() > max_causes_shown)

@@ -79,7 +79,7 @@ void report(const options& o, const contents& saved, bool current) {
                 {"passphrase", !saved.salt.empty()},
                 {"quorum", current}});
   else
-    fmt::print("Saved cluster {} to {}. Resources: {}, directives: {}, attributes: {}, secrets: {}.\n", c.name, o.file,
+    fmt::print("Saved cluster {} to {}. Resources: {}, requests: {}, attributes: {}, secrets: {}.\n", c.name, o.file,
                c.resources.size(), directives, attributes, saved.secrets.size());
   if (!current) fmt::print(stderr, "troupe: warning: this node has no quorum, so the backup may be out of date.\n");
   if (saved.salt.empty() && !saved.secrets.empty())
@@ -104,10 +104,10 @@ int run(const options& o) {
 } // namespace troupe::backup::saving
 
 void troupe::cli::add_backup(CLI::App& troupe, work& chosen) {
-  auto& sub = declare(troupe, "backup", "Save the configuration, secrets, attributes and directives",
+  auto& sub = declare(troupe, "backup", "Save the configuration, secrets, attributes and requests",
                       "  troupe backup cluster.backup\n"
                       "  troupe backup cluster.backup --force --passphrase-file /root/passphrase\n\n"
-                      "Directives are the effects of stop, start, standby, maintenance, move and ban.\n"
+                      "Operator requests come from stop, start, standby, maintenance, move and ban.\n"
                       "Secrets stay encrypted. With a passphrase they can also be restored on new\n"
                       "machines. The file has mode 0600. It contains no node keys and no service data.");
   auto o = std::make_shared<backup::saving::options>();

@@ -1,5 +1,6 @@
 #include "tools/troupe/backup/changes_text.hpp"
 
+#include "messages/types/for_people.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/client/views/show.hpp"
 
@@ -18,7 +19,7 @@ std::string line_of(const command::directive& d) {
   out += d.kind == command::directive_kind::target_role ? config::name_of(d.role) : cli::name_of(d.kind);
   if (!d.to.empty()) out += " to " + d.to.text;
   if (!d.node.empty()) out += " from " + d.node.text;
-  if (d.expires) out += " until " + cli::text_of(*d.expires);
+  if (d.expires) out += " until " + date_text(*d.expires);
   return d.note.empty() ? out : out + " (" + d.note + ")";
 }
 
@@ -39,9 +40,9 @@ std::string section(const std::string& heading, const std::vector<Item>& items) 
 std::string changes_text(const changes& c, const std::vector<std::string>& secrets) {
   using text_detail::section;
   return section("Newer protections that stay (change them with `troupe edit`)", c.protections) +
-         section("Directives to set", c.set) + section("Directives to lift", c.lifted) +
-         section("Newer directives that stay (use --exact to lift them)", c.kept) +
-         section("Expired directives, not restored", c.expired) + section("Attributes to restore", c.attributes) +
+         section("Requests to set", c.set) + section("Requests to cancel", c.lifted) +
+         section("Newer requests that stay (use --exact to cancel them)", c.kept) +
+         section("Expired requests, not restored", c.expired) + section("Attributes to restore", c.attributes) +
          section("Attributes that agents maintain, not restored", c.outdated_attributes) +
          section("Secrets to set", secrets) +
          section("Tickets, not restored (if no other site has them, run `troupe ticket grant`)", c.tickets);

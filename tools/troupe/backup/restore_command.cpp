@@ -8,6 +8,7 @@
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/findings/queries.hpp"
+#include "messages/types/for_people.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/client/settle/poll.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
@@ -23,6 +24,7 @@
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/shown_plan.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -32,7 +34,7 @@
 namespace troupe::backup::restoring {
 
 struct options : cli::talk_options {
-  std::string file, passphrase_file, identity;
+  std::string file, passphrase_file, identity, note;
   merge_options merging;
   bool no_secrets = false, allow_conflicts = false;
 };
@@ -163,7 +165,7 @@ int restore_into(const options& o, const contents& saved, const console::backup_
   }
   order.replaces = live.version;
   order.reloadable = cli::reloadable_resources(o, order.configuration);
-  order.note = "restore of the backup from " + cli::text_of(saved.created);
+  order.note = o.note.empty() ? "restore of the backup from " + date_text(saved.created) : o.note;
   const console::ask_plan question{.configuration = order.configuration,
                                    .reloadable = order.reloadable,
                                    .restored = order.restored,
@@ -173,7 +175,7 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     if (!plan.refused.empty()) return refuse(o, refusal_kind::invalid_configuration, plan.refused);
     auto report = changes_json(*merged, names);
     report["plan"] = cli::plan_json(plan);
-    if (!o.json) fmt::print("{}{}\n", changes_text(*merged, names), cli::plan_text(plan));
+    if (!o.json) fmt::print("{}{}\n", changes_text(*merged, names), cli::plan_to_confirm(o, plan));
     const bool differs = !plan.changes.empty() || !names.empty() || question.restored != command::restored_state{};
     if (o.dry_run) return finish(o, report, differs, "Dry run: nothing was changed.");
     if (!cli::confirmed(o, "Type yes to restore the backup: "))
@@ -181,7 +183,7 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     return cli::with_settle(o, {}, [&] {
       if (!is_preview_current(o, saved, live, o.merging, now))
         return refuse(o, refusal_kind::conflict,
-                      "directives or attributes have changed since the preview. Run the restore again.");
+                      "operator requests or attributes have changed since the preview. Run the restore again.");
       if (auto why = set_one_by_one(o, live.configuration, set_before); !why.empty())
         return refuse(o, refusal_kind::failed, why);
       return submit(o, order, report);
@@ -234,7 +236,7 @@ int run(const options& o) {
   if (!file) return refuse(o, refusal_kind::invalid_backup, file.error().text);
   const auto saved = parse_file(std::move(file->text));
   if (!saved) return refuse(o, refusal_kind::invalid_backup, o.file + ": " + saved.error().text);
-  if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, cli::text_of(saved->created));
+  if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, date_text(saved->created));
   return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
     if (!status.cluster) return create_and_restore(o, *saved, status);
     if (const auto why = lost_journals(o, status); !why.empty()) return refuse(o, refusal_kind::no_quorum, why);
@@ -265,12 +267,11 @@ void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
   auto* identity =
       sub.add_option("--identity", o->identity, "Decrypt with the key file of an original node")->type_name("FILE");
   sub.add_flag("--no-secrets", o->no_secrets, "Keep the current secrets")->excludes(passphrase, identity);
-  sub.add_flag("--exact", o->merging.exact, "Also undo newer directives, attributes, devices and rights");
+  sub.add_flag("--exact", o->merging.exact, "Also undo newer requests, attributes, devices and rights");
   sub.add_flag("--add-nodes", o->merging.add_nodes, "Add missing nodes with their saved keys");
   sub.add_flag("--other-cluster", o->merging.other_cluster, "Accept a backup with another cluster name");
   sub.add_flag("--allow-conflicts", o->allow_conflicts, "Mark shared plugs, addresses and disks as intended");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_reason_option(sub, o->note);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return backup::restoring::run(*o); }; });
 }

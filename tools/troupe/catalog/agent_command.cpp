@@ -22,7 +22,6 @@ using json = nlohmann::ordered_json;
 struct options : talk_options {
   std::string action, name;
   console::agent_folders folders;
-  bool verbose = false;
 };
 
 // From the options, the daemon, node.toml or the defaults, in this order.

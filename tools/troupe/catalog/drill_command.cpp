@@ -13,7 +13,7 @@ namespace catalog::drill_command {
 
 struct options : talk_options {
   std::vector<std::string> names, nodes;
-  bool no_devices = false, verbose = false;
+  bool no_devices = false;
 
   [[nodiscard]] bool covers(const node_name& n) const { return nodes.empty() || std::ranges::count(nodes, n.text) > 0; }
 };

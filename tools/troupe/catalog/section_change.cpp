@@ -57,12 +57,12 @@ std::vector<conf::finding> check_section(const section_options& o, const config:
 }
 
 // Prints the diagnostics without line numbers, because the user has not seen this file.
-cluster_file validated(const talk_options& o, const std::vector<conf::section>& sections,
+cluster_file validated(const file_options& o, const std::vector<conf::section>& sections,
                        const conf::more_checks& more) {
   auto checked = check_replacement(o, conf::toml_text(sections), more);
   check_size(checked.cluster, checked.found);
   if (!checked.found.good()) checked.cluster.reset();
-  for (const auto& d : checked.found.sorted())
+  for (const auto& d : diagnostics_to_show(o, checked.found, more).sorted())
     if (checked.cluster || d.found.level == conf::severity::error)
       fail(fmt::format("{}: {}: {}; {}", conf::name_of(d.found.level), d.found.key.text(), d.found.what, d.found.fix));
   return {"the new configuration", std::move(checked.cluster), std::move(checked.found)};
@@ -163,7 +163,8 @@ int submit_addition(const section_options& o, const console::config_answer& read
   if (has_section(read.configuration, kind, o.name))
     return compare_with_active(o, read.configuration, *file.cluster, kind);
   for (const auto& s : conf::sections_of(conf::without_secrets(*file.cluster)))
-    if (!o.json && s.kind == kind && s.name == o.name) fmt::print("{}\n", conf::toml_text(std::vector{s}));
+    if (!o.json && shows_details(o) && s.kind == kind && s.name == o.name)
+      fmt::print("{}\n", conf::toml_text(std::vector{s}));
   return change_part(o, read, std::move(*file.cluster), file.found);
 }
 

@@ -25,17 +25,19 @@ struct options : change_options {
 
 constexpr unsigned script_waits = 5; // seconds for the warning; then the script goes on without it
 
-// What the new configuration takes away, a line each; none: the daemon cannot tell.
-std::optional<std::string> losses_of(const options& o, const config::cluster& next) {
+// None: the daemon cannot tell.
+std::optional<console::plan_answer> plan_of(const options& o, const config::cluster& next) {
   talk_options asking = o;
   if (!on_terminal()) asking.wait = std::min(o.wait, script_waits);
-  const auto plan = answer_to<console::plan_answer>(asking, plan_question(asking, next));
-  return plan ? std::optional(losses_text(*plan)) : std::nullopt;
+  auto plan = answer_to<console::plan_answer>(asking, plan_question(asking, next));
+  return plan ? std::optional(std::move(*plan)) : std::nullopt;
 }
 
 // False: somebody was asked, and does not want it.
 bool wanted(const options& o, std::uint64_t version, const config::cluster& next) {
-  auto losses = losses_of(o, next);
+  const auto plan = plan_of(o, next);
+  if (plan && plan->refused.empty() && !plan->changes.empty()) show_plan(o, *plan);
+  const auto losses = plan ? std::optional(losses_text(*plan)) : std::nullopt;
   const bool costs = warn_of_cost(o, version, next);
   if (losses && losses->empty()) return !costs || confirmed(o);
   auto text = losses ? "this configuration removes or stops the following:\n" +

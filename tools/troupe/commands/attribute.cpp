@@ -7,6 +7,7 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/shown_plan.hpp"
 
 namespace troupe::cli {
 
@@ -55,6 +56,7 @@ int note(const options& o) {
     orders.push_back({node, command::attributes{{std::move(item)}}, printable(o.name + " of " + node + now)});
   }
   if (o.json || o.dry_run) return give_orders(o, orders);
+  show_plan_if_verbose(o, requests_in(orders));
   if (orders.size() > 1)
     if (const int status = check_orders(o, orders); status != good) return status;
   return for_each_name(o, o.nodes, [&](std::size_t i) { return give_quietly(o, orders[i]); });
@@ -74,9 +76,7 @@ void add_attribute(CLI::App& troupe, work& chosen) {
   sub.add_option("NAME", o->name, "The attribute")->required();
   sub.add_option("VALUE", o->value, "The new value");
   sub.add_flag("--until-reboot", o->until_reboot, "Keep the value only until the node restarts or is lost");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback(
       [o, &chosen] { chosen = [o] { return with_settle(*o, {}, [&] { return attribute_detail::note(*o); }); }; });
 }

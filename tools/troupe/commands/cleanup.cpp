@@ -50,9 +50,7 @@ void add_cleanup(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<cleanup_detail::options>();
   add_names(sub, "RESOURCE", o->resources, "The resources or groups (default: all)");
   sub.add_option("--node", o->node, "Clear only the failures on this node")->type_name("NODE");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return cleanup_detail::run(*o); }; });
 }
 

@@ -10,6 +10,7 @@
 #include "tools/troupe/compat/level_10/group_start.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/request_warnings.hpp"
+#include "tools/troupe/shown_plan.hpp"
 
 #include <algorithm>
 
@@ -36,9 +37,7 @@ void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
   if (!o->what.lifted)
     add_duration_option(sub, "--expires", o->expires, "Cancel automatically after this time, such as 30m or 1d",
                         {.least = std::chrono::milliseconds{1}, .bare_seconds = false});
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen, run] {
     chosen = [o, run] {
       if (o->expires > duration{})
@@ -106,6 +105,7 @@ int lift(const options& given, const named_order& request) {
 int lift_all(const options& given, const requests& all) {
   if (all.size() > 1)
     if (const int status = check_orders(given, all); status != good) return status;
+  show_plan_if_verbose(given, requests_in(all));
   return for_each_name(given, given.subjects, [&](std::size_t i) { return lift(given, all[i]); });
 }
 
@@ -134,10 +134,9 @@ int request(const options& given, const requests& all) {
 template <class Promotes>
 requests starts(const options& given, Promotes promotes) {
   return for_subjects(given, [&](command::directive& d) {
-    const bool promoted = promotes(d.subject);
-    d.role = promoted ? config::role::promoted : config::role::started;
+    d.role = promotes(d.subject) ? config::role::promoted : config::role::started;
     if (d.lifted) return "Start or stop request for " + d.subject + " cancelled";
-    return (promoted ? "Promotion of " : "Start of ") + d.subject + " requested";
+    return (given.role == "promoted" ? "Promotion of " : "Start of ") + d.subject + " requested";
   });
 }
 
@@ -167,9 +166,7 @@ int stop(const options& given) {
 
 // On a terminal, a request that has a cost must be confirmed.
 int request_if_confirmed(const options& given, const requests& all) {
-  std::vector<console::change_request> changes;
-  for (const auto& each : all) changes.emplace_back(console::order{each.what});
-  if (warn_before_confirmation(given, std::move(changes)) && !confirmed(given, "Type yes to continue: "))
+  if (warn_before_confirmation(given, requests_in(all)) && !confirmed(given, "Type yes to continue: "))
     return fail_unconfirmed(given);
   return request(given, all);
 }

@@ -83,9 +83,7 @@ void add_evacuation(CLI::App& troupe, work& chosen) {
   sub.add_option("--fenced", o->fenced, "Fail unless this history entry is the node's latest fencing")
       ->type_name("ENTRY");
   sub.add_option("--problem", o->problem, "Report why the evacuation cannot continue");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   const work run = [o] { return with_settle(*o, {}, [&] { return evacuation_command::run(*o); }); };
   sub.callback([o, run, &chosen] {
     if (o->verb.empty()) o->may_follow = false;

@@ -140,9 +140,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
           });
   off->needs(reason);
   sub.add_flag("--take-back", o->take_back, "Cancel a fencing request")->excludes(off);
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
       command::directive request{command::directive_kind::fence, o->what.target.text, o->take_back};

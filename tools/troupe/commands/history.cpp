@@ -1,5 +1,6 @@
 // troupe history: what happened, when, by whom and why.
 #include "actors/env/posix_basics.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/settle/wait.hpp"
 #include "tools/client/views/event_json.hpp"
 #include "tools/client/views/names.hpp"
@@ -22,7 +23,6 @@ struct options : talk_options {
   std::vector<std::string> names;
   std::optional<stamp> since, until;
   bool all = false;
-  bool verbose = false;
   bool requests = false;
 };
 
@@ -35,8 +35,8 @@ int show(const options& o, const history_pages& list) {
   }
   std::vector<table_row> rows;
   for (auto& e : list.events)
-    rows.push_back({std::to_string(e.index.value), text_of(e.at), e.user.empty() ? e.node : e.user + " on " + e.node,
-                    std::string(plain_text(e.why)), display_text(e)});
+    rows.push_back({std::to_string(e.index.value), date_text(e.at),
+                    e.user.empty() ? e.node : user_text(e.user) + " on " + e.node, std::string(plain_text(e.why)), display_text(e)});
   std::fputs(table_of(rows).c_str(), stdout);
   return good;
 }
@@ -79,7 +79,7 @@ int search(const options& o) {
       return fail(o, because(refusal_kind::unknown_name, {{"name", name}}), "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
   const bool is_search = o.all || o.until || !o.names.empty() || o.since || o.last > console::max_history;
   if (is_search && found->missing_before > o.since)
-    fail("warning: entries before " + text_of(*found->missing_before) +
+    fail("warning: entries before " + date_text(*found->missing_before) +
          (found->daemon_too_old ? " are not shown. Upgrade this node's trouped to read them." : " may be missing."));
   return show(o, *found);
 }

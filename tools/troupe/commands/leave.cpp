@@ -1,4 +1,5 @@
 // troupe leave: drains this node and stops its daemon.
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/change_flags.hpp"
@@ -16,6 +17,7 @@ namespace leave_detail {
 
 struct options : talk_options {
   bool force = false;
+  std::string note;
 };
 
 using settle::result_kind, settle::verdict;
@@ -75,7 +77,7 @@ int request_operation(const options& o, const console::node_status& s, std::opti
   // The daemon may exit before it answers again. Only the operation itself can refuse.
   const auto preview = preview_operation(o, what);
   const auto warnings = preview ? preview->judged.warnings : std::vector<operations::explained_cause>{};
-  const auto id = begin_operation(o, {what});
+  const auto id = begin_operation(o, {what, o.note});
   if (!id) return fail_request(o, id.error());
   or_error<operation_view> seen;
   const auto admitted = await_step(o, *id, operations::leave_step::check, std::chrono::seconds{o.wait}, seen);
@@ -109,6 +111,10 @@ int request(const options& o, std::optional<log_index>& begun) {
       return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
     if (o.force && has_operations(s) && s.session) warn_of_forced_leave(o, s.node);
     if (o.dry_run) return show_drain(o, s.node);
+    if (!o.note.empty()) fail("warning: the reason is not recorded with --force, or if this node has not joined.");
+    if (o.verbose && !o.json)
+      if (const auto plan = answer_to<console::plan_answer>(o, console::ask_plan{.standby = {s.node}}))
+        std::puts(plan_text(*plan).c_str());
     return ask_for<console::noted>(o, console::leave{!o.force}, [&](const auto&) { return announce(o, s.node); });
   });
 }
@@ -150,9 +156,8 @@ void add_leave(CLI::App& troupe, work& chosen) {
                       "to start elsewhere, the node stays. Start trouped again to rejoin the cluster.");
   auto o = std::make_shared<leave_detail::options>();
   sub.add_flag("--force", o->force, "Leave even if resources stop or quorum is lost");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_reason_option(sub, o->note);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return leave_detail::run(*o); }; });
 }
 

@@ -120,6 +120,7 @@ void add_operation(CLI::App& troupe, work& chosen) {
   auto* id = sub.add_option("ID", o->id, "The operation, as `list` shows it")->check(CLI::PositiveNumber);
   add_duration_option(sub, "--timeout", o->settle_timeout, "How long to wait for the result (default: 10m)");
   add_change_flags(sub, *o);
+  add_default_settle_flag(sub);
   add_talk_options(sub, *o);
   sub.callback([o, id, &chosen] {
     chosen = [o, has_id = id->count() > 0] {

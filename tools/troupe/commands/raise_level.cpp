@@ -1,10 +1,10 @@
 // troupe raise-level: from now on commands mean what the present programs of all members take them for.
 #include "messages/level.hpp"
-#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/shown_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -13,9 +13,10 @@ namespace troupe::cli {
 // The new level may place resources differently. A trial that fails is left to the request itself to report.
 static bool accepts_plan(const talk_options& o) {
   if (o.dry_run || o.json) return true;
+  show_plan_if_verbose(o, {console::order{command::level_set{known_level}}});
   const auto plan = try_changes(o, {console::order{command::level_set{known_level}}}, true);
   if (!plan || plan->tried.front().what.refused != refusal::none || plan->steps.empty()) return true;
-  std::puts(plan_text(*plan).c_str());
+  if (!o.verbose) std::puts(plan_to_confirm(o, *plan).c_str());
   return confirmed(o, "Type yes to raise the feature level: ");
 }
 
@@ -26,7 +27,7 @@ static int raise_feature_level(const talk_options& o) {
       return unchanged(o, fmt::format("the feature level is already {}", known_level));
   if (!accepts_plan(o)) return fail_unconfirmed(o);
   const auto done = fmt::format("Feature level raised to {}", known_level);
-  return with_settle(o, {}, [&] { return give_order(o, command::level_set{known_level}, done); });
+  return with_settle(o, {}, [&] { return give_order(without_verbose(o), command::level_set{known_level}, done); });
 }
 
 void add_raise_level(CLI::App& troupe, work& chosen) {
@@ -38,9 +39,7 @@ void add_raise_level(CLI::App& troupe, work& chosen) {
               "afterwards, and older versions of trouped can no longer join. If resources\n"
               "would start or move at the new level, the command shows the plan first.");
   auto o = std::make_shared<talk_options>();
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return raise_feature_level(*o); }; });
 }
 

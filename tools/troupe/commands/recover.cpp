@@ -9,6 +9,7 @@
 #include "conf/keys.hpp"
 #include "conf/membership/local_files.hpp"
 #include "conf/saved_text.hpp"
+#include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/change_flags.hpp"
@@ -114,8 +115,8 @@ result<std::vector<cluster::gone_node>> gone_nodes(const options& o) {
 
 // --- what there is ---
 
-std::string date_text(const node::estate& e) {
-  return text_of(cluster::date_of(e.state, e.state.now()));
+stamp last_entry_at(const node::estate& e) {
+  return cluster::date_of(e.state, e.state.now());
 }
 
 bool votes(const node::estate& e, const node_name& n) {
@@ -154,12 +155,13 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
                   {"lineage", to_hex(e.formed.lineage.bytes)},
                   {"of", e.whose.node.text},
                   {"command", e.state.index().value},
-                  {"at", date_text(e)},
+                  {"at", text_of(last_entry_at(e))},
                   {"members", members},
                   {"why_not", why_not}});
   }
   std::printf("Cluster %s (lineage %s), as last recorded by %s: log entry %llu at %s\n\n", c.name.c_str(), of.c_str(),
-              e.whose.node.text.c_str(), static_cast<unsigned long long>(e.state.index().value), date_text(e).c_str());
+              e.whose.node.text.c_str(), static_cast<unsigned long long>(e.state.index().value),
+              date_text(last_entry_at(e)).c_str());
   std::vector<table_row> rows{{"NODE", "VOTES", "LAST STATE", "LAST KNOWN RESOURCES"}};
   for (const auto& [key, m] : e.state.all<cluster::member_key>())
     rows.push_back({key.node.text + (key.node == us.who.node ? " (this node)" : ""), votes(e, key.node) ? "yes" : "no",
@@ -176,7 +178,7 @@ void show(const options& o, const here& us, const node::estate& e, const std::st
 std::string consequences(const here& us, const node::estate& e, const std::vector<cluster::gone_node>& gone) {
   std::string out =
       fmt::format("{} will recover the cluster from the data of {}: log entry {} at {}. All later changes are lost.\n",
-                  us.who.node.text, e.whose.node.text, e.state.index().value, date_text(e));
+                  us.who.node.text, e.whose.node.text, e.state.index().value, date_text(last_entry_at(e)));
   std::string names;
   for (const auto& g : gone) {
     names += (names.empty() ? "" : ", ") + g.node.text + (g.node == us.who.node ? " (the old machine)" : "");

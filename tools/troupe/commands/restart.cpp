@@ -71,8 +71,7 @@ int run_operation(const options& o, const console::node_status& before) {
   }
   const auto id = begin_operation(o, {operation_of(o), o.what.note});
   if (!id) return fail_request(o, id.error());
-  const auto checked =
-      await_operation(o, *id, std::chrono::seconds{o.wait}, [](const operation_view& v) { return v.line.admitted; });
+  const auto checked = await_admission(o, *id, std::chrono::seconds{o.wait});
   if (checked && checked->line.ended == operations::ending::refused)
     return fail_operation(o, checked->line, request_fields(*id, checked->line.why));
   if (!o.json) fmt::print("Restart of {} requested (operation {})\n", o.what.subject, id->value);
@@ -124,20 +123,14 @@ void add_restart(CLI::App& troupe, work& chosen) {
                       "start again, and the first failure aborts the restart. The command waits for the\n"
                       "result. If it is interrupted, the cluster still completes the restart.");
   auto o = std::make_shared<restart_command::options>();
-  o->settle = true;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups, which restart in this order")->required();
   auto* node = sub.add_option("--node", o->what.node.text, "Restart only the instance on this node")->type_name("NODE");
   node->check([](const std::string& text) { return text.empty() ? "must not be empty" : ""; });
   sub.add_flag("--cancel", o->what.lifted, "Restart no further instances")->excludes(node);
   sub.add_flag("--allow-outage", o->allow_outage, "Stop a primary even if no replica can be promoted");
   add_reason_option(sub, o->what.note);
-  auto* waits = sub.add_flag("--settle")->description("Return only when the restart is complete (default)");
-  sub.add_flag_callback(
-         "--no-settle", [o] { o->settle = false; }, "Return when the request is recorded")
-      ->excludes(waits);
   add_duration_option(sub, "--timeout", o->settle_timeout, "Stop waiting after this time (default: 10m)");
-  add_change_flags(sub, *o);
-  add_talk_options(sub, *o);
+  add_operation_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
       return ask_for<console::node_status>(*o, console::ask_status{},

@@ -180,9 +180,7 @@ void add_secret(CLI::App& troupe, work& chosen) {
       sub, o->action, {"set", "list", "remove"},
       {{"add", store}, {"create", store}, {"update", store}, {"edit", store}, {"show", names}, {"get", names}});
   add_names(sub, "NAME", o->names, "The name of the secret. For remove: one or more")->type_name("SECRET");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return secret_detail::run(*o); }; });
 }
 

@@ -46,9 +46,7 @@ void add_shutdown(CLI::App& troupe, work& chosen) {
   sub.add_option(reason_names, o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
     return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
       return with_wait(

@@ -16,7 +16,6 @@ struct options : talk_options {
   std::string subject; // a node, a resource, a group or a pattern
   bool all = false;
   bool follow = false;
-  bool verbose = false;
   bool active_here = false;
 };
 

@@ -1,5 +1,6 @@
 // troupe switchover: requests the operation, and shows its result.
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/directive_options.hpp"
@@ -85,11 +86,15 @@ std::string aftermath_text(const options& o, const switchover_progress& p) {
                      p.route.from.text, why);
 }
 
+std::vector<operations::explained_cause> warnings_of(const options& o, const switchover_progress& p) {
+  std::vector<operations::explained_cause> out;
+  for (const auto& w : p.warnings) out.push_back(operations::explained(o.what, w));
+  return out;
+}
+
 int show_result(const options& o, const operation_view& ended) {
   const auto& p = std::get<switchover_progress>(ended.full.step);
-  std::vector<operations::explained_cause> warnings;
-  for (const auto& w : p.warnings) warnings.push_back(operations::explained(o.what, w));
-  auto fields = report(o, p, warnings);
+  auto fields = report(o, p, warnings_of(o, p));
   if (!has_succeeded(ended.line)) {
     const auto status = fail_operation(o, ended.line, fields);
     if (!o.json && ended.line.admitted) fail(aftermath_text(o, p));
@@ -102,6 +107,18 @@ int show_result(const options& o, const operation_view& ended) {
   else
     fmt::print("{} switched over from {} to {}. {}\n", o.what.subject, p.route.from.text, p.route.to.text,
                downtime_text(p));
+  return good;
+}
+
+int show_accepted(const options& o, const operation_view& running) {
+  const auto& p = std::get<switchover_progress>(running.full.step);
+  auto fields = report(o, p, warnings_of(o, p));
+  fields["operation"] = running.line.id.value;
+  fields["result"] = state_name(running.line);
+  if (o.json)
+    print(with_changed(o, fields, true));
+  else
+    fmt::print("Switchover of {} requested (operation {})\n", o.what.subject, running.line.id.value);
   return good;
 }
 
@@ -128,8 +145,9 @@ int run(const options& o, const console::node_status& s) {
   if (o.dry_run) return show_dry_run(o);
   const auto id = begin_operation(o, {o.what, o.note});
   if (!id) return fail_request(o, id.error());
-  const auto ended = await_operation(o, *id, o.settle_timeout);
-  return ended ? show_result(o, *ended) : fail_request(o, ended.error());
+  const auto seen = o.settle ? await_operation(o, *id, o.settle_timeout) : await_admission(o, *id, o.settle_timeout);
+  if (!seen) return fail_request(o, seen.error());
+  return seen->line.ended ? show_result(o, *seen) : show_accepted(o, *seen);
 }
 
 std::string check_name_length(const std::string& text) {
@@ -147,7 +165,7 @@ void add_switchover(CLI::App& troupe, work& chosen) {
                       "The cluster first runs the plan, and the checks of `troupe drill` for all that\n"
                       "would move. It refuses if a check fails, a replica is behind, or the resource\n"
                       "would move back. If the start fails, the resource returns to its source, unless\n"
-                      "a promotion has begun. No directive remains.\n\n"
+                      "a promotion has begun. No move request remains.\n\n"
                       "The command waits for the result, and reports the downtime. If the command is\n"
                       "interrupted, the cluster continues. See `troupe operation list`.");
   auto o = std::make_shared<switchover_command::options>();
@@ -161,8 +179,7 @@ void add_switchover(CLI::App& troupe, work& chosen) {
       ->check(is_name);
   add_reason_option(sub, o->note);
   add_duration_option(sub, "--timeout", o->settle_timeout, "Stop waiting after this time (default: 10m)");
-  add_change_flags(sub, *o);
-  add_talk_options(sub, *o);
+  add_operation_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
       return ask_for<console::node_status>(*o, console::ask_status{.up_to_date = o->if_needed},

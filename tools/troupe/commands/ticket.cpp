@@ -13,6 +13,7 @@
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/shown_plan.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>
@@ -103,6 +104,7 @@ int revoke(const options& o) {
 // Another ticket or an operator may keep a frozen resource in maintenance.
 int grant_or_standby(const options& o, command::ticket_state state, const console::cluster_status& before) {
   const console::order request{command::ticket_set{o.name, state}};
+  show_plan_if_verbose(o, {request});
   const auto done = answer_to<console::ordered>(o, request);
   if (!done) return fail(o, done.error().why);
   if (done->what.refused != refusal::none) return fail(o, refusal_text(request, done->what.refused));
@@ -187,9 +189,7 @@ void add_ticket(CLI::App& troupe, work& chosen) {
   sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
       ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));
   sub.add_option("NAME", o->name, "The ticket")->type_name("TICKET");
-  add_change_flags(sub, *o);
-  add_settle_options(sub, *o);
-  add_talk_options(sub, *o);
+  add_request_options(sub, *o);
   sub.callback([o, &chosen] {
     if (o->what.empty() || o->what == "list") o->may_follow = false;
     chosen = [o] { return with_settle(*o, {}, [&] { return ticket_detail::run(*o); }); };

@@ -96,6 +96,8 @@ or_error<log_index> begin_operation(const talk_options& o, const command::operat
   using namespace operation_client;
   if (asked.note.size() > operations::max_note)
     return failing({.kind = name_of(cause_kind::rejected), .detail = "the reason is too long"});
+  if (o.verbose && !o.json)
+    if (const auto preview = accepted_preview(o, asked.what)) std::puts(plan_text(preview->plan).c_str());
   return submit(o, asked).and_then(index_if_applied);
 }
 
@@ -148,6 +150,10 @@ or_error<operation_view> await_operation(const talk_options& o, log_index id, du
   return failing({.kind = name_of(cause_kind::still_running),
                   .operation = id,
                   .detail = has_quorum ? progress_line(latest->line) : "no quorum"});
+}
+
+or_error<operation_view> await_admission(const talk_options& o, log_index id, duration timeout) {
+  return await_operation(o, id, timeout, [](const operation_view& v) { return v.line.admitted; });
 }
 
 int fail_request(const talk_options& o, const request_error& e, nlohmann::ordered_json fields) {

@@ -30,7 +30,7 @@ or_error<console::operation_preview> accepted_preview(const talk_options& o, con
 // Prints the warnings and the plan, and ends a dry run. Returns the exit status.
 int show_preview(const talk_options& o, const console::operation_preview& preview, nlohmann::ordered_json fields = {});
 
-// Returns the id. If the cluster refuses the operation, that is its result.
+// Returns the id. If the cluster refuses the operation, that is its result. --verbose shows the plan first.
 or_error<log_index> begin_operation(const talk_options& o, const command::operation_requested& asked);
 or_error<log_index> cancel_operation(const talk_options& o, log_index id, std::string_view kind);
 or_error<outcome> report_to_operation(const talk_options& o, const command::operation_reported& report);
@@ -48,6 +48,8 @@ or_error<operation_view> read_operation(const talk_options& o, log_index id);
 using operation_test = std::function<bool(const operation_view&)>;
 or_error<operation_view> await_operation(const talk_options& o, log_index id, duration timeout,
                                          const operation_test& enough = {});
+// The same until the cluster has checked and accepted the operation.
+or_error<operation_view> await_admission(const talk_options& o, log_index id, duration timeout);
 // How much longer than an operation's deadline a client waits for its result.
 inline constexpr duration result_margin = std::chrono::seconds{10};
 

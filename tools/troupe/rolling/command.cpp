@@ -10,6 +10,7 @@
 #include "tools/troupe/rolling/earlier_update.hpp"
 #include "tools/troupe/rolling/output.hpp"
 #include "tools/troupe/rolling/runner.hpp"
+#include "tools/troupe/settling.hpp"
 
 #include <fstream>
 
@@ -89,6 +90,7 @@ void add_rolling(CLI::App& troupe, work& chosen) {
   sub.add_flag("--force", o->force, "Resume, or cancel and free the node, even if the first process may still run");
   sub.add_flag("--cancel", o->cancel, "Abandon an unfinished update")->excludes(resume)->excludes(words);
   add_change_flags(sub, *o);
+  add_default_settle_flag(sub);
   add_reason_option(sub, o->reason);
   add_talk_options(sub, *o);
   sub.callback([o, pause, &chosen] {

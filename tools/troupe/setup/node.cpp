@@ -10,6 +10,7 @@
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/replacement.hpp"
+#include "tools/troupe/shown_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -52,7 +53,7 @@ or_error<std::string> consequences(const options& o, const config::cluster& pres
                                 {.kind = name_of(cause_kind::invalid_configuration), .node = o.node, .detail = line})});
     text += "Warning: " + line + "\n";
   }
-  return plan.steps.empty() ? text : text + "\n" + plan_text(plan) + "\n";
+  return plan.steps.empty() ? text : text + "\n" + plan_to_confirm(o, plan) + "\n";
 }
 
 // A removal that an interrupted command has left running.
@@ -76,9 +77,15 @@ int conclude(const options& o, const console::cluster_status& before, const conf
 
 int follow_removal(const options& o, log_index id, const console::cluster_status& before,
                    const conf::reduced_cluster& next) {
-  const auto ended = await_operation(o, id, o.timeout + result_margin);
-  if (!ended) return fail_request(o, ended.error());
-  return has_succeeded(ended->line) ? conclude(o, before, next) : fail_operation(o, ended->line);
+  const auto limit = o.timeout + result_margin;
+  const auto seen = o.settle ? await_operation(o, id, limit) : await_admission(o, id, limit);
+  if (!seen) return fail_request(o, seen.error());
+  if (seen->line.ended) return has_succeeded(seen->line) ? conclude(o, before, next) : fail_operation(o, seen->line);
+  if (o.json)
+    print({{"changed", true}, {"node", o.node.text}, {"removed_references", next.references}, {"operation", id.value}});
+  else
+    fmt::print("Removal of {} requested (operation {})\n", o.node.text, id.value);
+  return good;
 }
 
 int remove_configured(const options& o, const console::node_status& status, const config::cluster& present) {
@@ -102,7 +109,7 @@ int remove_configured(const options& o, const console::node_status& status, cons
     const auto done = client_removal::remove(o);
     return done ? conclude(o, before, next) : fail_request(o, rejection(o, done.error()));
   }
-  const auto id = begin_operation(o, {.what = operations::remove_node{o.node}, .timeout = o.timeout});
+  const auto id = begin_operation(without_verbose(o), {operations::remove_node{o.node}, o.note, o.timeout});
   return id ? follow_removal(o, *id, before, next) : fail_request(o, id.error());
 }
 
@@ -134,8 +141,8 @@ void add_node(CLI::App& troupe, work& chosen) {
   add_names(sub, "NODE", *given, "The node. For list and show: one or more");
   add_duration_option(sub, "--timeout", o->timeout, "How long the removal may take", {.least = std::chrono::seconds{1}})
       ->default_str(conf::text_of(o->timeout));
-  add_change_flags(sub, *o);
-  add_talk_options(sub, *o);
+  add_reason_option(sub, o->note);
+  add_operation_options(sub, *o);
   sub.callback([o, given, &chosen] {
     chosen = [o, given] {
       if (catalog::is_listing(o->action)) return catalog::list_sections(*o, "node", o->action, *given);

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace troupe::cli {
 
 namespace plan_detail {
@@ -35,6 +37,54 @@ std::string undone_text(const console::plan_answer& p) {
 bool nothing_stays_undone(const console::plan_answer& p) {
   return p.refused.empty() && p.waits.empty() && p.others.empty() && p.conflicts.empty() && !p.cut && !p.obstacle;
 }
+
+constexpr std::size_t max_summarized = 4; // changes, and actions
+
+template <class Line>
+void erase_known(std::vector<Line>& lines, const std::vector<Line>& known) {
+  std::erase_if(lines, [&](const Line& each) { return std::ranges::count(known, each) > 0; });
+}
+
+bool is_new_action(const console::step_line& s) {
+  return s.wave > 0 && s.kind != console::step_kind::look && s.kind != console::step_kind::place;
+}
+
+std::string first_changes_text(std::vector<console::change_line> changes) {
+  if (changes.size() <= max_summarized + 1) return changes_text(changes);
+  const auto more = changes.size() - max_summarized;
+  changes.resize(max_summarized);
+  return changes_text(changes) + fmt::format("  and {} more; see `troupe history --versions`\n", more);
+}
+
+std::string first_actions_text(const std::vector<console::step_line>& steps) {
+  std::vector<std::string> named;
+  for (const auto& s : steps)
+    if (named.size() < max_summarized) named.push_back(s.what);
+  if (steps.size() > named.size()) named.push_back(fmt::format("and {} more", steps.size() - named.size()));
+  return fmt::format("Planned: {}\n", fmt::join(named, ", "));
+}
+
+// Waves that had only probes would leave gaps.
+void renumber(std::vector<console::step_line>& steps) {
+  std::uint32_t last = 0, number = 0;
+  for (auto& s : steps) {
+    if (std::exchange(last, s.wave) != s.wave) ++number;
+    s.wave = number;
+  }
+}
+
+std::string limits_text(const console::plan_answer& p) {
+  std::string out;
+  if (p.obstacle) out += obstacle_text(*p.obstacle, words_of(*p.obstacle)) + "\n";
+  if (p.left_out > 0) out += fmt::format("{} lines are not shown\n", p.left_out);
+  return p.cut ? out + "The plan is too long and was cut short.\n" : out;
+}
+
+std::string no_quorum_text(const console::plan_answer& p) {
+  return p.unled ? unled_text(*p.unled) + "No step can run until the cluster has quorum.\n\n" : "";
+}
+
+constexpr const char* no_effect = "No resource will be restarted or moved.\n";
 
 } // namespace plan_detail
 
@@ -68,20 +118,37 @@ bool ends_well(const console::plan_answer& p) {
 
 std::string plan_text(const console::plan_answer& p) {
   using namespace plan_detail;
-  std::string out;
-  if (p.unled) out += unled_text(*p.unled) + "No step can run until the cluster has quorum.\n\n";
+  auto out = no_quorum_text(p);
   for (auto& line : notices(p.fencing, p.fails_over_by_lease)) out += line + "\n\n";
   if (!p.changes.empty())
     out += fmt::format("Changes to configuration version {}\n", p.version.value) + changes_text(p.changes) + "\n";
   if (!p.refused.empty()) return out + p.refused + "\n";
   if (!p.steps.empty()) out += steps_text(p) + "\n";
-  if (!p.waits.empty() || !p.others.empty() || !p.conflicts.empty()) out += undone_text(p) + "\n";
-  if (p.obstacle) out += obstacle_text(*p.obstacle, words_of(*p.obstacle)) + "\n";
-  if (p.left_out > 0) out += fmt::format("{} lines are not shown\n", p.left_out);
-  if (p.cut) out += "The plan is too long and was cut short.\n";
-  if (p.steps.empty() && nothing_stays_undone(p)) out += "No resource will be restarted or moved.\n";
+  if (leaves_problems(p)) out += undone_text(p) + "\n";
+  out += limits_text(p);
+  if (p.steps.empty() && nothing_stays_undone(p)) out += no_effect;
   while (out.ends_with("\n\n")) out.pop_back();
   return out;
+}
+
+bool leaves_problems(const console::plan_answer& p) {
+  return !p.waits.empty() || !p.others.empty() || !p.conflicts.empty();
+}
+
+std::string short_plan_text(console::plan_answer p, const console::plan_answer& before, plan_length length) {
+  using namespace plan_detail;
+  const bool is_summary = length == plan_length::summary;
+  std::erase_if(p.steps, [](const auto& s) { return !is_new_action(s); });
+  const bool has_no_effect = p.steps.empty() && nothing_stays_undone(p) && p.left_out == 0;
+  renumber(p.steps);
+  erase_known(p.waits, before.waits);
+  erase_known(p.others, before.others);
+  erase_known(p.conflicts, before.conflicts);
+  auto out = no_quorum_text(p);
+  if (!p.changes.empty()) out += "Changes\n" + (is_summary ? first_changes_text(p.changes) : changes_text(p.changes));
+  if (!p.steps.empty()) out += is_summary ? first_actions_text(p.steps) : steps_text(p);
+  if (leaves_problems(p)) out += undone_text(p);
+  return out + limits_text(p) + (has_no_effect ? no_effect : "");
 }
 
 nlohmann::ordered_json wait_json(const console::wait_line& w) {

@@ -4,6 +4,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
@@ -86,7 +87,7 @@ bool no_longer_configured(const console::cluster_status& c, const std::string& n
 
 std::string expiry_text(const console::directive_line& d) {
   if (!d.expires) return {};
-  return " until " + text_of(*d.expires) + (d.left ? fmt::format(" ({} left)", console::rough_duration(*d.left)) : "");
+  return " until " + date_text(*d.expires) + (d.left ? fmt::format(" ({} left)", console::rough_duration(*d.left)) : "");
 }
 
 std::string directives_text(const console::cluster_status& c) {
@@ -124,7 +125,7 @@ std::string failures_text(const console::cluster_status& c) {
         {f.resource.text, f.node.text,
          fmt::format("fail count {}", f.count),
          (f.operation.empty() ? "last error: " : f.operation + " failed: ") + agents::ocf::exit_text(f.exit_code),
-         text_of(f.last), more});
+         date_text(f.last), more});
   }
   return rows.empty() ? "" : "\nFailed actions\n" + table_of(rows, "  ");
 }
@@ -133,7 +134,7 @@ std::string refused_text(const node_status& s) {
   std::vector<table_row> rows;
   for (auto& r : s.refused)
     if (!is_routine(r))
-      rows.push_back({r.why, times(r.count), "last at " + text_of(r.last),
+      rows.push_back({r.why, times(r.count), "last at " + date_text(r.last),
                       fmt::format("from {}{}", r.last_from, r.last_who.empty() ? "" : ", as " + r.last_who)});
   return rows.empty() ? "" : "\nConnections rejected by " + s.node.text + "\n" + table_of(rows, "  ");
 }
@@ -143,7 +144,7 @@ std::string details_text(const node_status& s) {
   std::string waits;
   for (auto& w : c.waits) waits += "  " + w.what + "\n";
   std::vector<table_row> rows{{"Answering node", fmt::format("{} ({})", s.node.text, name_of(s.replica.as))},
-                              {"Last log entry", fmt::format("{} at {}", c.index.value, text_of(c.now))},
+                              {"Last log entry", fmt::format("{} at {}", c.index.value, date_text(c.now))},
                               {"Configuration version", std::to_string(c.configuration.value)},
                               {"Feature level", std::to_string(c.level)},
                               {"Lineage", to_hex(byte_view(c.lineage.bytes).first(4))}};
@@ -157,7 +158,7 @@ std::size_t lines_in(const std::string& text) {
 } // namespace status_detail
 
 std::string unled_text(stamp as_of) {
-  return fmt::format("NO QUORUM: the data below may be out of date. Last update: {}\n", text_of(as_of));
+  return fmt::format("NO QUORUM: the data below may be out of date. Last update: {}\n", date_text(as_of));
 }
 
 std::string status_text(const console::node_status& s, const text_options& o) {

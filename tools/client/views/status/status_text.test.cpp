@@ -47,7 +47,7 @@ Problems
 Nodes
   NODE  STATE    ROLE
   n1    online   voter, leader
-  n2    UNCLEAN  voter          since 1970-01-01 00:00:20.000Z: no answer for 2.1s
+  n2    UNCLEAN  voter          since 1970-01-01 00:00:20Z: no answer for 2.1s
   n3    online   voter
 
 Resources
@@ -121,7 +121,7 @@ TEST_CASE("status: routine rejections are hidden unless there are many") {
   auto s = healthy();
   s.refused = {{"wrong key", 2, "10.0.0.9:1", "n3"}, {"truncated", 1, "10.0.0.2:1"}, {"unexpected", 1, "10.0.0.2:1"}};
   CHECK(status_text(s).ends_with("\nConnections rejected by n1\n"
-                                 "  wrong key  2 times  last at 1970-01-01 00:00:00.000Z  from 10.0.0.9:1, as n3\n"));
+                                 "  wrong key  2 times  last at 1970-01-01 00:00:00Z  from 10.0.0.9:1, as n3\n"));
   CHECK(status_json(s)["refused"].size() == 3);
   s.refused = {{"unexpected", 2000, "10.0.0.2:1"}};
   CHECK(shows(s, "unexpected  2000 times"));
@@ -150,8 +150,8 @@ Operator requests
   back       move to n2       by root  (no longer configured; remove with `troupe unmove back`)
 
 Failed actions
-  db   n1  fail count 3  last error: exit code 1  1970-01-01 00:00:00.000Z  no disk
-  old  n1  fail count 2  last error: exit code 1  1970-01-01 00:00:00.000Z  no net (no longer configured; clear with `troupe cleanup old`)
+  db   n1  fail count 3  last error: exit code 1  1970-01-01 00:00:00Z  no disk
+  old  n1  fail count 2  last error: exit code 1  1970-01-01 00:00:00Z  no net (no longer configured; clear with `troupe cleanup old`)
 )");
   c.services.push_back(service("old", {}, service_state::removed));
   CHECK(shows(s, "clear with `troupe cleanup old`"));
@@ -168,10 +168,10 @@ TEST_CASE("status: the remaining time of a request, and clock skew") {
     auto from = text.find("disk until ") + 11;
     return text.substr(from, text.find('\n', from) - from);
   };
-  CHECK(until({}) == "1970-01-01 00:01:00.000Z"); // an older daemon's answer
-  CHECK(until(59s) == "1970-01-01 00:01:00.000Z (59s left)");
-  CHECK(until(90min) == "1970-01-01 00:01:00.000Z (90min left)");
-  CHECK(until(30h) == "1970-01-01 00:01:00.000Z (30h left)");
+  CHECK(until({}) == "1970-01-01 00:01:00Z"); // an older daemon's answer
+  CHECK(until(59s) == "1970-01-01 00:01:00Z (59s left)");
+  CHECK(until(90min) == "1970-01-01 00:01:00Z (90min left)");
+  CHECK(until(30h) == "1970-01-01 00:01:00Z (30h left)");
   CHECK(status_json(s)["cluster"]["directives"][0]["left_ms"] == 30 * 3'600'000);
   c.calendars = {{n2, 2h}, {n3, -24h * 365 * 56}};
   CHECK(cli::is_healthy(s));

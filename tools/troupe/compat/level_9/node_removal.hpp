@@ -9,6 +9,7 @@ namespace troupe::cli::setup {
 struct removal_options : talk_options {
   std::string action;
   node_name node;
+  std::string note;
   duration timeout = std::chrono::minutes{10};
 };
 

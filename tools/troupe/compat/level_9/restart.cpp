@@ -3,6 +3,7 @@
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/status_rows.hpp"
 #include "messages/findings/queries.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/troupe/settling.hpp"
 
 namespace troupe::cli::compat {
@@ -25,7 +26,7 @@ static settle::verdict check_not_cancelled(const talk_options& o, const command:
   if (!list) return list.error();
   for (const auto& e : list->events)
     if (e.index > since && e.data.kind == console::event_kind::restart_cancelled && e.refused == refusal::none)
-      return {settle::result_kind::blocked, "the restart of " + what.subject + " was cancelled by " + e.user};
+      return {settle::result_kind::blocked, "the restart of " + what.subject + " was cancelled by " + user_text(e.user)};
   return {};
 }
 
