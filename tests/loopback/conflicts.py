@@ -69,7 +69,7 @@ def test_a_stored_conflict_allows_other_changes_but_cannot_return(c):
     lenient.touch()
     assert add(c, "a", "sda").status == add(c, "b", "sda").status == 0
     lenient.unlink()
-    assert "warning: resource.b.params.disk: " in ok(c, "set", "resource.b.priority", "5").err
+    assert "warning: resource.b.params.disk: " in ok(c, "set", "resource.b.priority", "5", "--verbose").err
     ok(c, "backup", c.folder / "backup")
     ok(c, "set", "resource.b.params.disk", "sdb")
     assert_refused(c["n1"].troupe("rollback"), "resource.b.params.disk")

@@ -643,7 +643,7 @@ def test_a_device_that_proves_nothing_is_refused_where_it_is_new(c):
     assert "error: fence.disks.agent: fence_scsi only cuts off storage or network access" in refused.err, refused
     assert c["n2"].troupe("apply", path, "--no-agents").status == 0  # as an earlier version has let it in
     path.write_text(c.config(tolerate="600ms").read_text() + disks)
-    on = c["n2"].troupe("apply", path)
+    on = c["n2"].troupe("apply", path, "--verbose")
     assert on.status == 0
     assert "warning: fence.disks.agent: fence_scsi only cuts off storage or network access" in on.err, on
 

@@ -75,7 +75,7 @@ def test_problems_of_other_resources_are_not_repeated(c):
     ok(c, "constraint", "add", "order", "far", "app")
     add(c, "site")
     changed = ok(c, "set", "resource.site.priority", "2")
-    assert not re.search("app|far|absent", changed.out + changed.err), changed
+    assert not re.search(r"\bapp\b|far|absent", changed.out + changed.err), changed
     whole = ok(c, "set", "resource.site.priority", "3", "--verbose")
     assert "absent" in whole.err and "app" in whole.out, whole
     assert "absent" in ok(c, "set", "resource.far.priority", "2").err

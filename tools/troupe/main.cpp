@@ -77,8 +77,8 @@ int main(int argc, char** argv) {
   CLI::App app("Manage a Troupe high-availability cluster", "troupe");
   app.set_version_flag("--version", std::string("troupe ") + troupe::build_name(), "Print the version and exit");
   app.require_subcommand(1);
-  app.footer("Run `troupe help COMMAND` for options and examples. `troupe --help` lists only the\n"
-             "everyday commands, and `troupe help --all` lists all.\n"
+  app.footer("Run `troupe help COMMAND` for options and examples. `troupe --help` lists only\n"
+             "the everyday commands, and `troupe help --all` lists all.\n"
              "To troubleshoot, start with `troupe status`, then `troupe why NAME`.\n\n"
              "Exit status: 0 success, 1 failure or problems found, 2 usage error,\n"
              "3 the daemon cannot be reached.");

@@ -118,7 +118,7 @@ TEST_CASE("why a service does not run: what it waits for, what an operator has s
   REQUIRE(why);
   REQUIRE(why->now.size() == 4);
   CHECK(why->now[0] == "db was last seen on n1; its state is unknown");
-  CHECK(why->now[1].starts_with("n1 is unclean (lost, not yet fenced) since 1970-01-01 00:16:40."));
+  CHECK(why->now[1].starts_with("n1 is unclean (lost, not yet fenced) since 1970-01-01 00:16:40Z"));
   CHECK(why->now[1].ends_with("Z: silent"));
   CHECK(why->now[2] == "db is assigned to n2");
   CHECK(why->now[3] == "db is requested to run on n3, by alice: disk");
