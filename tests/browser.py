@@ -17,6 +17,8 @@ from lab.network import free_ports
 from lab.waiting import wait_for
 
 DEADLINE = 60  # seconds for anything that is awaited
+TAB, ENTER, ESCAPE, DOWN = "\ue004", "\ue007", "\ue00c", "\ue015"  # WebDriver's codes of keys
+MAX_TABS = 80
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--hide-scrollbars"]
 
@@ -70,6 +72,39 @@ class Browser:
     def run(self, script, *args):
         """What the page's JavaScript returns."""
         return self.of("POST", "/execute/sync", {"script": script, "args": args})
+
+    def type(self, keys):
+        """Into the element that has the focus."""
+        presses = [{"type": half, "value": key} for key in keys for half in ("keyDown", "keyUp")]
+        self.of("POST", "/actions", {"actions": [{"type": "key", "id": "keyboard", "actions": presses}]})
+
+    def focused(self):
+        """The name of the element that has the focus."""
+        return self.run("const e = document.activeElement;"
+                        "return (e.getAttribute('aria-label') ?? (e.labels?.[0]?.firstChild ?? e).textContent).trim()")
+
+    def tab_to(self, name):
+        for _ in range(MAX_TABS):
+            if self.focused() == name:
+                return
+            self.type(TAB)
+        raise AssertionError(f"the Tab key does not reach {name!r}:\n{self.text()}")
+
+    def press(self, name):
+        """A button or a link, with the keyboard."""
+        self.tab_to(name)
+        self.type(ENTER)
+
+    def click(self, name):
+        """A button or a link, with the mouse."""
+        path = f"//*[self::button or local-name()='a'][normalize-space()='{name}' or @aria-label='{name}']"
+        found = self.wait(name, lambda: self.of("POST", "/elements", {"using": "xpath", "value": path}))
+        self.of("POST", f"/element/{next(iter(found[0].values()))}/click", {})
+
+    def overflow(self):
+        """The pixels by which the page, or its open dialog, scrolls sideways."""
+        return self.run("return Math.max(...[...document.querySelectorAll('html, dialog[open]')]"
+                        ".map((e) => e.scrollWidth - e.clientWidth))")
 
     def size(self, width, height):
         """Of the page itself; a window of Chromium cannot be as narrow as a telephone."""

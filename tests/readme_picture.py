@@ -1,23 +1,36 @@
 #!/usr/bin/env python3
-"""Takes the picture of README.md: the page of `troupe-web` on the cluster of `tools/demo`, after a failover.
+"""Takes the picture of README.md: the page of `troupe-web` on three lab machines, after a failover.
 
-Usage: readme_picture.py BIN docs/page.png. Needs Debian's chromium and chromium-driver.
+Usage: readme_picture.py BIN docs/page.png. Needs root, and Debian's chromium and chromium-driver.
 """
 import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
 import browser  # noqa: E402
-from lab import demo_story, network  # noqa: E402
-from lab.cluster import Cluster  # noqa: E402
+from lab import network  # noqa: E402
+from lab.cluster import Cluster, toml  # noqa: E402
 from web_client import Web  # noqa: E402
 
 BIN = pathlib.Path(sys.argv[1]).resolve()
-SIZE = (1100, 481)
+SIZE = (1100, 580)
 
-with Cluster(BIN) as c:
-    c.form(c.config(demo_story.services(c, network.free_ports(1)[0]), **demo_story.settings()))
-    c.wait("all runs", lambda: demo_story.all_run(c, c["n1"]))
+
+def services(c):
+    service = f'agent = "ocf:troupe:service"\nparams = {{ log = {toml(c.run_log.path)}, run = "/run" }}\n'
+    service += 'monitor = { interval = "10s" }\n'
+    return (f'[resource.vip]\nagent = "troupe:address"\nparams = {{ ip = "{network.Switch.PREFIX}200/24" }}\n'
+            f'[resource.site]\n{service}[group.web]\nmembers = ["vip", "site"]\n'
+            f'[resource.cache]\n{service}clone = {{}}\n')
+
+
+def all_run(c, node):
+    return {name: len(nodes) for name, nodes in (c.holders(node) or {}).items()} == {"vip": 1, "site": 1, "cache": 3}
+
+
+with Cluster(BIN, switched=True) as c:
+    c.form(c.config(services(c), name="shop"))
+    c.wait("all runs", lambda: all_run(c, c["n1"]))
     lost = c[c.holders()["site"][0]]
     other = next(n for n in c if n is not lost)
     page = browser.Browser()
@@ -26,9 +39,10 @@ with Cluster(BIN) as c:
             page.size(*SIZE)
             page.open(f"http://127.0.0.1:{web.port}/")
             lost.machine.crash()
-            page.see(f"Failover from {lost.name}", "recovered in")
-            c.wait("it is back", lambda: len(c.up()) == len(c.nodes) and demo_story.all_run(c, other))
-            page.see("Health: OK")
+            page.see(f"{lost.name} stopped responding and was fenced; now on")
+            c.wait("it is back", lambda: len(c.up()) == len(c.nodes) and all_run(c, other))
+            page.see("Health: OK", "3 running")
+            page.wait("nothing moves", lambda: page.run("return document.getAnimations().length") == 0)
             page.picture(sys.argv[2])
     finally:
         page.end()

@@ -13,7 +13,7 @@ from web_client import Web
 
 PICTURES = pathlib.Path(os.environ["TROUPE_SCREENSHOTS"]) if "TROUPE_SCREENSHOTS" in os.environ else None
 SIZES = ((1400, 900), (800, 900), (360, 740))
-PAGES = ("", "timeline", "fencing", "links", "actors/n1", "actor/n1/node%2Fledger", "service/db", "node/n2")
+PAGES = ("", "outages", "timeline", "fencing", "links", "actors/n1", "actor/n1/node%2Fledger", "service/db", "node/n2")
 MARK = '<img src="x" onerror="document.title = 1">'  # a text of an operator
 
 
@@ -69,11 +69,15 @@ def test_a_failover_is_seen(c, page):
         page.see("Health: OK", "survives the loss of any one node")
         label = page.run("return document.querySelector('.map a[href=\"#/service/db\"]').getAttribute('aria-label')")
         assert label == "db on n2: running"
+        page.see("OPERATOR REQUESTS", "db: move to n2", MARK, "troupe unmove db")
+        requests = page.run("return document.querySelector('[data-key=\"Operator requests\"]').innerText")
+        notices = page.run("return document.querySelector('[data-key=Notices]').innerText")
+        assert "FENCING IS OFF" in notices and "FENCING" not in requests
         if PICTURES:
             look(page, address, "well")
         page.run("window.stays = true")
         c["n2"].kill()
-        page.see("n2 is offline", "LAST FAILOVER", "db, mail down", "n2 was assumed to be off")
+        page.see("n2 is offline", "RECENT OUTAGES", "db, mail down for", "n2 was assumed to be off")
         page.size(*SIZES[-1])
         assert "Quorum at risk" in first_line(page), first_line(page)
         assert page.run("return window.stays") is True  # it was not loaded again
@@ -83,7 +87,8 @@ def test_a_failover_is_seen(c, page):
         for turn in range(30):  # faster than the server notices that a page is left
             page.open(f"{address}#/service/s{turn}")
         page.open(f"{address}#/service/db")
-        page.see("db runs on")
+        page.see("db runs on", "This page is read-only", "troupe unmove db", "troupe stop db")
+        assert page.run("return document.querySelectorAll('button').length") == 0
         page.open(f"{address}#/timeline")
         page.see(MARK, "n2 assumed to be off without fencing")
         assert "fenced" not in page.run("return document.body.innerText")  # fencing is off

@@ -16,7 +16,14 @@ using console::about;
 using nlohmann::ordered_json;
 using screens::age_text;
 
-ordered_json devices_json(const std::vector<console::device_line>& lines) {
+// Only the pages for debugging show milliseconds.
+duration at_least_a_second(duration age) {
+  return std::max<duration>(age, std::chrono::seconds{1});
+}
+
+ordered_json devices_json(std::vector<console::device_line> lines) {
+  for (auto& d : lines)
+    if (d.rehearsed) d.rehearsed = at_least_a_second(*d.rehearsed);
   auto seen = list_of(lines, [](const console::device_line& d) {
     auto when = d.rehearsed ? "checked " + age_text(*d.rehearsed) + " ago" : std::string("not checked yet");
     return ordered_json{{"device", d.device.text},
@@ -70,7 +77,7 @@ ordered_json actors_json(const screens::known& k, const console::node_facts& tol
 ordered_json outputs_json(const std::vector<console::output_line>& lines) {
   return {{"outputs", list_of(lines, [](const console::output_line& o) {
              return ordered_json{{"call", o.call + " on " + o.node.text},
-                                 {"ago", age_text(o.age)},
+                                 {"ago", age_text(at_least_a_second(o.age))},
                                  {"answer", agents::ocf::exit_text(o.exit_code)},
                                  {"is", word_of(screens::health_of(o))},
                                  {"text", o.text}};

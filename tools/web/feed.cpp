@@ -13,8 +13,7 @@ event_bytes bytes_of(const std::string& event) {
 }
 
 console::request request_of(const question& q) {
-  if (const auto* why = std::get_if<console::ask_why>(&q)) return *why;
-  return std::get<console::watch>(q);
+  return std::visit([](const auto& each) { return console::request(each); }, q);
 }
 
 } // namespace feed_detail
@@ -29,18 +28,23 @@ bool feed::is_of_cluster() const {
 void feed::add(const std::shared_ptr<viewer>& v) {
   viewers_.push_back(v);
   if (!now_.empty()) v->put(bytes_of(now_));
+  if (!actions_.empty()) v->put(bytes_of(actions_));
   if (!is_of_cluster()) return;
   v->put(bytes_of(event_text("events", events_json(known_.events, true))));
   if (!failovers_.empty()) v->put(bytes_of(failovers_));
 }
 
-bool feed::ask(const std::string& socket, log_index newest) {
+bool feed::ask(const std::string& socket, const screens::known& cluster) {
+  const auto* why = std::get_if<console::ask_why>(&what_);
+  if (why != nullptr) tell_if_new(event_text("actions", actions_json(cluster, why->subject)), actions_);
   if (talk_.is_open()) return true;
   if (std::exchange(rests_, false)) return false; // it hung up a moment ago, and may again
-  if (const auto* why = std::get_if<console::ask_why>(&what_)) {
-    if (needs_definition_)
+  if (!std::holds_alternative<console::watch>(what_)) {
+    if (why != nullptr && needs_definition_)
       return talk_.open(socket, console::ask_config{.resource = why->subject}, /*read_only=*/true).empty();
-    if (newest.value == 0 || newest == explained_) return true;
+    if (!cluster.status || !cluster.status->cluster) return true;
+    const auto newest = why != nullptr ? cluster.status->cluster->index : cluster.status->cluster->configuration;
+    if (newest == explained_) return true;
     if (!talk_.open(socket, request_of(what_), /*read_only=*/true).empty()) return false;
     explained_ = newest;
     return true;
@@ -62,13 +66,14 @@ void feed::read() {
   for (const auto& a : talk_.read(ended)) hear(a);
   if (ended.empty()) return;
   rests_ = true;
-  explained_ = {};
+  explained_.reset();
   known_.trouble = ended;
   if (is_of_cluster()) tell_if_new(event_text("cluster", cluster_json(known_)), now_);
 }
 
 void feed::hear(const console::answer& a) {
   if (std::holds_alternative<console::ask_why>(what_)) return hear_explanation(a);
+  if (std::holds_alternative<console::ask_config>(what_)) return hear_configuration(a);
   known_.why_not.clear();
   if (const auto& node = std::get<console::watch>(what_).node) {
     known_.hear(*node, a);
@@ -99,6 +104,14 @@ void feed::hear_explanation(const console::answer& a) {
     needs_definition_ = std::holds_alternative<console::explanation>(a);
   }
   if (!needs_definition_) tell_if_new(event_text("why", why_json(known_, definition_)), now_);
+}
+
+void feed::hear_configuration(const console::answer& a) {
+  talk_.close();
+  if (const auto* active = std::get_if<console::config_answer>(&a))
+    return tell_if_new(event_text("addresses", addresses_json(active->configuration)), now_);
+  explained_.reset();
+  rests_ = true;
 }
 
 void feed::tell(const std::string& event) {

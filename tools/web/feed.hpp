@@ -7,13 +7,15 @@
 #include "tools/web/viewer.hpp"
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 namespace troupe::web {
 
-using question = std::variant<console::watch, console::ask_why>; // of the cluster, of nodes; how something came about
+// About the cluster or its nodes; about one resource or node; for the IPs of the addresses.
+using question = std::variant<console::watch, console::ask_why, console::ask_config>;
 
 class feed {
 public:
@@ -29,14 +31,15 @@ public:
   void add(const std::shared_ptr<viewer>& v); // who is told at once what is known
   void remove(const std::shared_ptr<viewer>& v) { std::erase(viewers_, v); }
 
-  // Opens the conversation where it is closed. `newest`: of the cluster; how something came about is asked again when
-  // that has changed. False: the daemon cannot be reached, and is to be asked again later.
-  bool ask(const std::string& socket, log_index newest);
+  // Opens the conversation where it is closed. A question that is no watch is asked again when `cluster` has
+  // changed. False: the daemon cannot be reached, and is to be asked again later.
+  bool ask(const std::string& socket, const screens::known& cluster);
   void read(); // what has come
 
 private:
   void hear(const console::answer& a);
   void hear_explanation(const console::answer& a);
+  void hear_configuration(const console::answer& a);
   void tell(const std::string& event);
   void tell_if_new(std::string event, std::string& last);
   [[nodiscard]] bool is_of_cluster() const;
@@ -45,8 +48,8 @@ private:
   cli::conversation talk_;
   screens::known known_;
   std::vector<std::shared_ptr<viewer>> viewers_;
-  std::string now_, failovers_; // events that were told last, and that who comes later is told first
-  log_index explained_;
+  std::string now_, failovers_, actions_; // events that were told last, and that who comes later is told first
+  std::optional<log_index> explained_; // the index or configuration version of the last question
   std::string definition_;        // of the explained subject
   bool needs_definition_ = false; // an explanation has come, and the definition is asked for next
   bool rests_ = false;

@@ -98,10 +98,9 @@ bool hub::tend(std::vector<int>& fds) {
   }
   fds = {wake_};
   bool heard = true;
-  const auto& now = feeds_.front().known().status;
   for (auto& f : feeds_) {
     if (!f.has_viewers()) continue;
-    heard = f.ask(socket_, now && now->cluster ? now->cluster->index : log_index{}) && heard;
+    heard = f.ask(socket_, feeds_.front().known()) && heard;
     if (f.fd() >= 0) fds.push_back(f.fd());
   }
   return heard;
@@ -109,6 +108,7 @@ bool hub::tend(std::vector<int>& fds) {
 
 void hub::attend(const visit& n) {
   feeds_.front().add(n.who);
+  listen_to(console::ask_config{}, n.who);
   for (auto& q : screens::questions_of(n.where, {})) listen_to(console::watch{q}, n.who);
   if (auto subject = screens::explained_subject(n.where); !subject.empty()) listen_to(console::ask_why{subject}, n.who);
 }

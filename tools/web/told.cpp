@@ -1,11 +1,17 @@
 #include "tools/web/told.hpp"
 
+#include "messages/config/virtual_ip.hpp"
+#include "messages/outages/text.hpp"
+#include "messages/types/printable.hpp"
+#include "tools/client/screens/actions.hpp"
 #include "tools/client/screens/page.hpp"
+#include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/failovers.hpp"
-#include "tools/client/views/outages.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/view.hpp"
+#include "tools/web/routes.hpp"
 #include "tools/web/words.hpp"
 
 #include <algorithm>
@@ -45,6 +51,48 @@ ordered_json nodes_json(const std::vector<cli::node_row>& rows) {
   });
 }
 
+// `in_api`: POST /v1/commands can run it, so it gets a button.
+ordered_json action_json(const screens::action& a) {
+  const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
+  const auto* route = find_route("/v1/commands/" + a.words.front());
+  return {{"words", a.words},
+          {"subject", a.subject()},
+          {"effect", a.effect},
+          {"nodes", a.nodes ? ordered_json(*a.nodes) : ordered_json()},
+          {"in_api", route != nullptr && std::ranges::none_of(a.words, is_option)},
+          {"takes_reason", route != nullptr && route->takes_reason}};
+}
+
+ordered_json action_json(const std::optional<screens::action>& a) {
+  return a ? action_json(*a) : ordered_json();
+}
+
+ordered_json requests_json(const console::cluster_status& c) {
+  auto out = ordered_json::array();
+  for (const auto& d : c.directives)
+    for (const auto& claim : cli::claims_in(d)) {
+      const auto row = cli::request_row_of(c, claim);
+      out.push_back({{"subject", row.subject},
+                     {"what", row.what},
+                     {"by", row.by},
+                     {"more", row.more},
+                     {"undo", action_json(screens::undo_action(claim))}});
+    }
+  return out;
+}
+
+// Empty if the resource is not a virtual IP.
+std::string ip_of(const config::resource& r) {
+  if (config::is_address(r)) {
+    const auto address = config::virtual_ip_of(r);
+    return address ? address->ip : "";
+  }
+  const auto& type = r.agent.type;
+  if (type != "IPaddr2" && type != "IPaddr" && type != "IPv6addr") return {};
+  const auto found = r.params.find(type == "IPv6addr" ? "ipv6addr" : "ip");
+  return found == r.params.end() ? "" : found->second;
+}
+
 ordered_json one_event(const console::event& e) {
   return {{"index", e.index.value},
           {"at", cli::text_of(e.at)},
@@ -74,12 +122,16 @@ nlohmann::ordered_json cluster_json(const screens::known& k) {
   ordered_json out{{"trouble", k.trouble}, {"name", v.name},         {"seen_by", v.seen_by}, {"leader", v.leader},
                    {"led", v.led},         {"survives", v.survives}, {"headline", of.text},  {"is", word_of(of.is)}};
   out["summary"] = v.summary;
-  out["bans"] = v.bans;
-  out["findings"] = list_of(v.problems, [](const cli::problem& p) {
+  const auto& c = k.status->cluster;
+  out["requests"] = c ? requests_json(*c) : ordered_json::array();
+  out["findings"] = list_of(v.problems, [&](const cli::problem& p) {
     return ordered_json{{"kind", entry_of(p.cause.kind).name},
                         {"label", cli::urgency_label(p.label)},
                         {"what", p.cause.what},
                         {"details", cli::detail_lines(p)},
+                        {"resource", p.cause.resource.text},
+                        {"node", p.cause.node.text},
+                        {"action", c ? action_json(screens::suggested_action(*c, p)) : ordered_json()},
                         {"is", word_of(cli::health_of(p.label))},
                         {"wrong", p.label != console::urgency::notice},
                         {"fencing", screens::is_about_fencing(p)}};
@@ -94,11 +146,11 @@ nlohmann::ordered_json events_json(const std::deque<console::event>& events, boo
   return {{"anew", anew}, {"events", list_of(events, one_event)}};
 }
 
-static nlohmann::ordered_json chart_json(const cli::failover& f, const std::string& caption, bool is_failover) {
+static nlohmann::ordered_json chart_json(const cli::failover& f, const std::string& caption) {
   auto since = [&](stamp at) { return span(f.from, at).count(); }; // milliseconds
   return {{"node", f.node},
           {"told", caption},
-          {"failover", is_failover},
+          {"over", f.over},
           {"lost", f.lost.value},
           {"at", cli::text_of(f.from)},
           {"lasts", since(f.to)},
@@ -108,14 +160,20 @@ static nlohmann::ordered_json chart_json(const cli::failover& f, const std::stri
            })}};
 }
 
+static nlohmann::ordered_json outage_json(const outages::account& a) {
+  auto out = chart_json(console::chart_of(a), printable(outages::story_text(a.what)));
+  out["resources"] = outages::resources_text(a.what);
+  out["downtime"] = a.downtime().count();
+  return out;
+}
+
 nlohmann::ordered_json failovers_json(const screens::known& k) {
   auto out = ordered_json::array();
   if (!k.status || !k.status->cluster) return out;
   const auto& c = *k.status->cluster;
-  for (auto a = c.outages.rbegin(); a != c.outages.rend(); ++a)
-    out.push_back(chart_json(console::chart_of(*a), cli::outage_text(*a), a->what.is_failover()));
+  for (auto a = c.outages.rbegin(); a != c.outages.rend(); ++a) out.push_back(outage_json(*a));
   if (!has(c.level, feature::outages))
-    for (const auto& f : cli::failovers_of(k.events)) out.push_back(chart_json(f, cli::failover_text(f), true));
+    for (const auto& f : cli::failovers_of(k.events)) out.push_back(chart_json(f, cli::failover_text(f)));
   return out;
 }
 
@@ -129,6 +187,21 @@ nlohmann::ordered_json why_json(const screens::known& k, const std::string& defi
   out["placement"] = k.why->placement;
   out["definition"] = definition;
   out["chain"] = list_of(k.why->chain, one_event);
+  return out;
+}
+
+nlohmann::ordered_json actions_json(const screens::known& k, const std::string& subject) {
+  auto out = ordered_json::array();
+  if (!k.status || !k.status->cluster) return out;
+  for (const auto& a : screens::actions_for(*k.status->cluster, subject))
+    if (!a.nodes || !a.nodes->empty()) out.push_back(action_json(a));
+  return out;
+}
+
+nlohmann::ordered_json addresses_json(const config::cluster& c) {
+  auto out = ordered_json::array();
+  for (const auto& r : c.resources)
+    if (const auto ip = ip_of(r); !ip.empty()) out.push_back({{"resource", r.name.text}, {"ip", ip}});
   return out;
 }
 

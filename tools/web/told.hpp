@@ -16,6 +16,8 @@ nlohmann::ordered_json events_json(const std::deque<console::event>& events, boo
 nlohmann::ordered_json failovers_json(const screens::known& k);                          // newest first
 // `definition`: the subject's sections of cluster.toml; empty for a node.
 nlohmann::ordered_json why_json(const screens::known& k, const std::string& definition = {});
+nlohmann::ordered_json actions_json(const screens::known& k, const std::string& subject);
+nlohmann::ordered_json addresses_json(const config::cluster& c); // the IP of each virtual IP, by resource
 nlohmann::ordered_json facts_json(const screens::known& k, const console::ask_node& asked);
 
 std::string event_text(std::string_view name, const nlohmann::ordered_json& data);

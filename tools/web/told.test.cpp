@@ -60,6 +60,63 @@ TEST_CASE("the page shows a lost node as one problem, with nothing running on it
   CHECK(told["nodes"][1]["holds"][0]["how"] == "unknown");
 }
 
+std::vector<std::string> buttons(const screens::known& k, const std::string& subject) {
+  std::vector<std::string> out;
+  for (const auto& a : web::actions_json(k, subject)) {
+    if (a["in_api"] == false) continue;
+    auto& text = out.emplace_back();
+    for (const auto& word : a["words"]) text += (text.empty() ? "" : " ") + word.get<std::string>();
+    for (const auto& node : a["nodes"]) text += " [" + node.get<std::string>() + "]";
+  }
+  return out;
+}
+
+TEST_CASE("buttons follow the state, and are limited to the commands of the API") {
+  using texts = std::vector<std::string>;
+  auto k = two_nodes();
+  auto& c = *k.status->cluster;
+  c.services[0].wanted = config::role::started;
+  CHECK(buttons(k, "db") == texts{"stop db", "restart db", "switchover db [n1]", "move db [n1]", "ban db [n2] [n1]",
+                                  "cleanup db", "maintenance on db"});
+  CHECK(buttons(k, "n1") == texts{"standby n1", "maintenance on n1"});
+  CHECK(web::actions_json(k, "n1").back()["words"] == texts{"fence", "n1"});
+  CHECK(web::actions_json(k, "nothing").empty());
+
+  using command::directive_kind;
+  c.services[0].wanted = config::role::stopped;
+  c.holders.clear();
+  c.directives = {{.kind = directive_kind::target_role, .subject = "db", .role = config::role::stopped},
+                  {.kind = directive_kind::ban, .subject = "db", .node = node_name{"n2"}},
+                  {.kind = directive_kind::standby, .subject = "n1"}};
+  CHECK(buttons(k, "db") ==
+        texts{"start db", "move db [n2] [n1]", "unban db n2", "ban db [n2] [n1]", "cleanup db", "maintenance on db"});
+  CHECK(buttons(k, "n1") == texts{"unstandby n1", "maintenance on n1"});
+
+  c.directives[2].origin.kind = command::origin_kind::operation;
+  const auto requests = web::cluster_json(k)["requests"];
+  CHECK(requests[0]["undo"]["words"] == texts{"start", "db"});
+  CHECK(requests[1]["what"] == "banned from n2");
+  CHECK(requests[1]["undo"]["words"] == texts{"unban", "db", "n2"});
+  CHECK(requests[2]["undo"].is_null());
+}
+
+TEST_CASE("only virtual IPs have an IP on the page") {
+  config::cluster c;
+  const auto add = [&](const char* name, config::agent_ref agent, config::parameters params) {
+    auto& r = c.resources.emplace_back();
+    r.name = resource_name{name};
+    r.agent = std::move(agent);
+    r.params = std::move(params);
+  };
+  add("vip", {"troupe", "", "address"}, {{"ip", "10.0.0.200/24"}});
+  add("old", {"ocf", "heartbeat", "IPaddr2"}, {{"ip", "10.0.0.201"}});
+  add("six", {"ocf", "heartbeat", "IPv6addr"}, {{"ipv6addr", "fd00::9"}});
+  add("target", {"ocf", "heartbeat", "portblock"}, {{"ip", "10.0.0.202"}});
+  CHECK(web::addresses_json(c) == ordered_json::array({{{"resource", "vip"}, {"ip", "10.0.0.200"}},
+                                                       {{"resource", "old"}, {"ip", "10.0.0.201"}},
+                                                       {{"resource", "six"}, {"ip", "fd00::9"}}}));
+}
+
 TEST_CASE("who cannot be reached is told as trouble, with what was known before") {
   screens::known k;
   k.trouble = "cannot reach the daemon";

@@ -1,11 +1,11 @@
-// A failover as a picture: its stages on a line of time.
-import { clock, el, seconds, svg, to } from "./parts.js";
+// An outage: one line, and a chart of its steps.
+import { clock, day, el, mark, seconds, svg, to } from "./parts.js";
 
 const ROW = 30, BAR = 8, FOOT = 20; // pixels
 
 // A step for the marks of the axis that people count in.
 function stepFor(length, most) {
-  const least = Math.max(length, 1) / most;
+  const least = Math.max(length / most, 100);
   const power = 10 ** Math.floor(Math.log10(least));
   return [1, 2, 5, 10].map((n) => n * power).find((step) => step >= least);
 }
@@ -19,10 +19,20 @@ function axis(failover, x, top, width) {
     x(at) < width - 30 && svg("text", { x: x(at) + 3, y: top + 13 }, at === 0 ? clock(failover.at) : `+${seconds(at)}`)));
 }
 
+// Below level 12 there are no records of outages, and `told` is the whole text.
+export function outageLine(outage) {
+  const { resources, over } = outage;
+  return el("p", { class: "outage" }, over ? mark("off", "ended") : mark("danger"), el("span", {},
+    resources && el("b", {}, `${resources} `,
+      over ? `down for ${seconds(outage.downtime)}` : "STILL DOWN since"),
+    " ", el("a", { class: "when", href: to("event", `${outage.lost}`) }, `${day(outage.at)} ${clock(outage.at)} UTC`),
+    el("span", { class: "detail" }, outage.told)));
+}
+
 export function picture(failover, width) {
   const x = (at) => 1 + (at / Math.max(failover.lasts, 1)) * (width - 2);
   const height = failover.steps.length * ROW;
-  const rows = failover.steps.map((step, i) => {
+  const rows = [...failover.steps].sort((a, b) => a.from - b.from).map((step, i) => {
     const from = x(step.from), long = Math.max(x(step.to) - from, 3);
     return svg("g", { class: `step ${step.is}`, "data-key": `${i}` },
       svg("text", { x: 0, y: i * ROW + 14 }, step.what),
@@ -31,6 +41,6 @@ export function picture(failover, width) {
   });
   const spoken = failover.steps.map((step) => `${step.what}: ${seconds(step.to - step.from)}`).join("; ");
   return el("figure", { class: "failover", "data-key": `${failover.lost}` },
-    el("figcaption", {}, el("a", { href: to("event", `${failover.lost}`) }, failover.told)),
-    svg("svg", { width, height: height + FOOT, role: "img", "aria-label": spoken }, axis(failover, x, height, width), rows));
+    el("figcaption", {}, outageLine(failover)),
+    rows.length > 0 && svg("svg", { width, height: height + FOOT, role: "img", "aria-label": spoken }, axis(failover, x, height, width), rows));
 }

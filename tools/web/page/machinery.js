@@ -30,12 +30,16 @@ export function fencing(known) {
   ];
 }
 
+function debugTabs(known, current) {
+  const tab = (name, href) => el("a", { href, "aria-current": name === current && "page" }, name);
+  return el("nav", { class: "tabs", "aria-label": "Debug pages" }, tab("Links", to("links")),
+    known.cluster.nodes.map((node) => tab(`Actors of ${node.name}`, to("actors", node.name))));
+}
+
 export function actors(known, subject) {
   const told = known.facts.actors;
   return [
-    el("h1", {}, `Actors of ${subject}`),
-    el("nav", { class: "tabs", "aria-label": "Nodes" }, known.cluster.nodes.map((node) =>
-      el("a", { href: to("actors", node.name), "aria-current": node.name === subject && "page" }, node.name))),
+    el("h1", {}, "Debug"), debugTabs(known, `Actors of ${subject}`),
     missing(told),
     told?.actors && el("table", { class: "numbers" },
       el("thead", {}, el("tr", {}, ["Actor", "Waiting", "Handled", "Busy for"].map((name) => el("th", { scope: "col" }, name)))),
@@ -81,7 +85,7 @@ function list(told) {
 export function links(known, width) {
   const told = known.facts.links;
   return [
-    el("h1", {}, "Links"), missing(told),
+    el("h1", {}, "Debug"), debugTabs(known, "Links"), missing(told),
     told?.nodes && (NAMES + CELL * told.nodes.length <= width ? matrix(told) : list(told)),
     el("p", { class: "faint" }, "Round-trip times are measured once a second while this page is open."),
   ];

@@ -1,17 +1,24 @@
 // The page: hears of the cluster by a stream of events, and draws what its address names. It judges nothing; how well
 // something is, it is told.
+import { actionOf } from "./actions.js";
+import { canAct, follow, login, signIn, signOut } from "./connection.js";
+import { closeDialog, openDialog, updateDialog } from "./dialog.js";
 import { actor, actors, fencing, links } from "./machinery.js";
 import { overview } from "./overview.js";
-import { draw, el, mark, prose, to } from "./parts.js";
+import { draw, el, prose, to } from "./parts.js";
+import { problems } from "./problems.js";
 import { node, service } from "./subjects.js";
-import { event, timeline } from "./timeline.js";
+import { event, outages, timeline } from "./timeline.js";
 
 const PATIENCE = 10000; // milliseconds without a sign of life
+const NO_CONNECTION = "No connection to troupe-web. The data shown is out of date.";
 const MOST_EVENTS = 2000;
-const MOST_FINDINGS = 5; // that stand above the services; the others are behind a click
 const MARGINS = 32; // pixels that the style leaves beside the content
 
-const known = { cluster: undefined, events: [], failovers: [], why: undefined, facts: {}, trouble: "" };
+const nothing = () => ({
+  cluster: undefined, events: [], failovers: [], addresses: new Map(), why: undefined, actions: [], facts: {}, trouble: "",
+});
+const known = nothing();
 const view = { filter: "", unfolded: false };
 const TAB = crypto.getRandomValues(new Uint32Array(2)).join("-"); // by which the server knows whose page has been left
 let stream, heard = 0, place = {}, turn = 0;
@@ -32,65 +39,72 @@ const hears = {
   },
   failovers: (told) => { known.failovers = told; },
   why: (told) => { known.why = told; },
+  actions: (told) => { known.actions = told; },
+  addresses: (told) => { known.addresses = new Map(told.map((each) => [each.resource, each.ip])); },
   facts: (told) => { known.facts[told.about] = told; },
   full: (told) => { known.why = { why_not: told.trouble }; },
   alive: () => {},
 };
 
+function hear(name, told) {
+  heard = Date.now();
+  known.trouble = "";
+  hears[name]?.(told);
+  show();
+}
+
+function forget() {
+  stream?.close();
+  closeDialog();
+  Object.assign(known, nothing());
+  show();
+}
+
+// After an orderly end the page connects again at once, and so learns why: the token may have been revoked.
+function ended({ why, again }) {
+  if (login.needed) return forget();
+  if (again) return connect();
+  known.trouble = why ? `${why} The data shown is out of date.` : NO_CONNECTION;
+  show();
+}
+
 function connect() {
   stream?.close();
+  if (login.needed) return;
   const { page, subject, detail } = place;
-  const wanted = new URLSearchParams(page === "event" ? {} : { page, subject, detail });
+  const wanted = new URLSearchParams(page === "event" || page === "outages" ? {} : { page, subject, detail });
   wanted.set("tab", `${TAB}.${turn++}`);
-  stream = new EventSource(`live?${wanted}`);
   heard = Date.now();
-  for (const [name, hear] of Object.entries(hears))
-    stream.addEventListener(name, (message) => {
-      heard = Date.now();
-      known.trouble = "";
-      hear(JSON.parse(message.data));
-      show();
-    });
-  stream.onerror = () => {
-    known.trouble = "No connection to troupe-web. The data shown is out of date.";
-    show();
-  };
+  stream = follow(`live?${wanted}`, hear, ended);
 }
 
 setInterval(() => {
-  if (document.hidden || (Date.now() - heard < PATIENCE && stream?.readyState !== EventSource.CLOSED)) return;
-  known.trouble = "No connection to troupe-web. The data shown is out of date.";
+  if (document.hidden || login.needed || (Date.now() - heard < PATIENCE && stream.open)) return;
+  known.trouble ||= NO_CONNECTION;
   show();
   connect();
 }, 2000);
 
 // --- what is shown ---
-function finding(each, more) {
-  return el("p", { class: `finding ${each.is}` }, mark(each.is), el("span", {},
-    el("b", {}, each.label && `${each.label}: `, prose(each.what)),
-    more > 0 && [" · ", el("a", { href: "#/" }, `and ${more} more`)],
-    (each.details ?? []).map((line) => el("span", { class: "detail" }, prose(line)))));
-}
-
-function state() {
-  const { cluster } = known, trouble = known.trouble || cluster?.trouble;
-  if (trouble) return finding({ is: "danger", what: trouble });
-  if (!cluster) return finding({ is: "off", what: "Loading ..." });
-  const wrong = cluster.findings.filter((each) => each.wrong);
-  if (wrong.length === 0) return finding({ is: cluster.is, what: `Health: ${cluster.headline}` });
-  if (place.page !== "overview") return finding({ ...wrong[0], details: [] }, wrong.length - 1);
-  const rest = wrong.slice(MOST_FINDINGS);
-  return [wrong.slice(0, MOST_FINDINGS).map((each) => finding(each)),
-    rest.length > 0 && el("details", { class: "finding bad" }, el("summary", {}, `and ${rest.length} more`),
-      rest.map((each) => finding(each)))];
+function loginForm() {
+  return el("form", { id: "login", "data-key": "login" }, el("h1", {}, "Sign in"),
+    login.refusal && el("p", { class: "bad", role: "alert" }, prose(login.refusal)),
+    el("label", { for: "token" }, "API token"),
+    el("div", { class: "tools" },
+      el("input", { type: "password", id: "token", required: true, autocomplete: "off", pattern: "\\s*[!-~]+\\s*" }),
+      el("button", { class: "primary" }, "Sign in")),
+    el("p", { class: "faint" }, prose("To get a token, run `troupe token create --api NAME` as root on a node. "
+      + "The page forgets the token when you reload or close it.")));
 }
 
 function content(width) {
   const { page, subject, detail } = place;
+  if (login.needed) return loginForm();
   if (!known.cluster?.nodes) return [];
   switch (page) {
     case "overview": return overview(known, view, width);
-    case "timeline": return timeline(known, view, width);
+    case "outages": return outages(known, width);
+    case "timeline": return timeline(known, view);
     case "fencing": return fencing(known);
     case "links": return links(known, width);
     case "actors": return actors(known, subject);
@@ -102,17 +116,24 @@ function content(width) {
   }
 }
 
-function pages(cluster) {
-  const all = { overview: "#/", timeline: to("timeline"), fencing: to("fencing"),
-    actors: to("actors", cluster?.seen_by ?? ""), links: to("links") };
-  return Object.entries(all).map(([name, href]) => el("a", { href, "aria-current": place.page === name && "page" },
-    name[0].toUpperCase() + name.slice(1)));
+function tabs() {
+  const all = { Overview: ["overview"], Outages: ["outages"], History: ["timeline", "event"], Fencing: ["fencing"],
+    Debug: ["links", "actors", "actor"] };
+  return Object.entries(all).map(([name, pages]) =>
+    el("a", { href: name === "Overview" ? "#/" : to(pages[0]), "aria-current": pages.includes(place.page) && "page" }, name));
+}
+
+function where({ cluster }) {
+  return [el("b", {}, cluster?.name || "Troupe"),
+    cluster?.seen_by ? ` connected to ${cluster.seen_by}${canAct() ? " " : ", read-only"}` : "",
+    cluster && canAct() && el("button", { type: "button", id: "sign-out" }, "Sign out")];
 }
 
 // A hidden page has no connection, so its title must not state the health.
 function title() {
   const { cluster } = known, name = place.subject || cluster?.name || "Troupe";
   if (document.hidden) return name;
+  if (login.needed) return "Troupe – Sign in";
   if (known.trouble) return `! ${name} – No connection`;
   return `${cluster?.is === "good" ? "" : "! "}${name}${cluster?.headline ? ` – ${cluster.headline}` : ""}`;
 }
@@ -124,18 +145,19 @@ function show() { // at most once for each picture of the screen
   due = true;
   requestAnimationFrame(() => {
     due = false;
-    const { cluster } = known;
-    draw(at("state"), state());
-    draw(at("where"), el("b", {}, cluster?.name || "Troupe"), cluster?.seen_by
-      && ` ${cluster.leader ? `leader ${cluster.leader}` : "no leader"}, connected to ${cluster.seen_by}`);
-    draw(at("pages"), pages(cluster));
+    const asked = at("login");
+    draw(at("state"), !login.needed && problems(known, place));
+    draw(at("where"), where(known));
+    draw(at("pages"), !login.needed && tabs());
     draw(at("main"), content(at("main").clientWidth - MARGINS));
+    if (!asked) at("token")?.focus();
+    updateDialog(known);
   });
 }
 
 function go() {
   place = read(location.hash);
-  Object.assign(known, { why: undefined, facts: {} });
+  Object.assign(known, { why: undefined, actions: [], facts: {} });
   Object.assign(view, { filter: "" });
   draw(at("main"));
   show();
@@ -143,6 +165,7 @@ function go() {
 }
 
 addEventListener("hashchange", () => {
+  closeDialog();
   go();
   scrollTo(0, 0);
   at("main").focus({ preventScroll: true });
@@ -166,5 +189,18 @@ at("main").addEventListener("input", (input) => {
 at("main").addEventListener("click", (click) => {
   if (click.target.closest("[data-do=unfold]")) view.unfolded = !view.unfolded;
   show();
+});
+at("main").addEventListener("submit", (submit) => {
+  submit.preventDefault();
+  signIn(at("token").value.trim());
+  go();
+  at("main").focus();
+});
+document.addEventListener("click", (click) => {
+  const action = actionOf(click.target);
+  if (action) openDialog(action, forget);
+  if (click.target.id !== "sign-out") return;
+  signOut();
+  forget();
 });
 go();

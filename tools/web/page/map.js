@@ -83,7 +83,7 @@ export function map(cluster, width) {
   const each = (width - (columns - 1) * GAP) / columns;
   const boxes = cluster.nodes.map((node) => boxOf(node.name, node.holds, each, {
     is: node.is, state: node.state, site: node.site, href: to("node", node.name),
-    part: node.state !== "joined" ? node.state : node.name === cluster.leader ? "leads" : "",
+    part: node.state,
   }));
   const sites = [...new Set(boxes.map((box) => box.site))].sort((a, b) => !a - !b || a.localeCompare(b));
   const headings = [];

@@ -68,9 +68,9 @@ export function draw(element, ...fresh) {
   }
 }
 
-export function mark(is) {
+export function mark(is, word = WORDS[is] ?? is) {
   return el("span", { class: `mark ${is}` }, el("span", { "aria-hidden": "true" }, SIGNS[is] ?? "?"),
-    el("span", { class: "unseen" }, `${WORDS[is] ?? is}: `));
+    el("span", { class: "unseen" }, `${word}: `));
 }
 
 // Commands stand between backticks.
@@ -92,7 +92,10 @@ export const day = (at) => at.slice(0, 10);
 export const clock = (at) => at.slice(11, 19); // of cluster time, which is in UTC everywhere
 
 export function seconds(milliseconds) {
-  if (milliseconds < 1000) return `${milliseconds} ms`;
-  if (milliseconds < 120000) return `${+(milliseconds / 1000).toFixed(2)} s`;
-  return `${Math.round(milliseconds / 60000)} min`;
+  const whole = Math.round(milliseconds / 1000);
+  if (milliseconds < 100) return "< 0.1 s";
+  if (milliseconds < 10000) return `${Math.floor(milliseconds / 100) / 10} s`;
+  if (whole < 120) return `${whole} s`;
+  if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;
+  return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }

@@ -1,11 +1,12 @@
 // A service: why here, what it waits for, what its agent said. A node: what it holds, its fence devices, whom it hears.
+import { actionList } from "./actions.js";
 import { el, mark, prose, section, texts, to } from "./parts.js";
 import { serviceRows } from "./overview.js";
 import { eventRows } from "./timeline.js";
 
 function why(known) {
   const told = known.why;
-  if (!told) return el("p", { class: "faint" }, "...");
+  if (!told) return el("p", { class: "faint" }, "Loading ...");
   if (told.why_not) return el("p", { class: "bad" }, told.why_not);
   return [
     section("State", (told.now ?? []).map((line) => el("p", {}, prose(line)))),
@@ -29,9 +30,9 @@ export function service(known, subject) {
   const rows = known.cluster.services.filter((each) => each.name === subject || each.group === subject);
   return [
     el("h1", {}, subject),
-    rows.length > 0 ? el("table", { class: "services" }, el("tbody", {}, serviceRows(rows)))
+    rows.length > 0 ? el("table", { class: "services" }, el("tbody", {}, serviceRows(rows, known.addresses)))
       : el("p", { class: "bad" }, `${subject} is no longer configured.`),
-    why(known), outputs(known.facts.outputs), definition(known),
+    why(known), actionList(known), outputs(known.facts.outputs), definition(known),
     texts("Placement", known.why?.placement), history(known),
   ];
 }
@@ -39,14 +40,16 @@ export function service(known, subject) {
 function devices(told, subject) {
   if (!told?.seen) return false;
   const rows = told.seen.filter((device) => device.targets.includes(subject) && device.node !== subject);
-  return section("Fence devices", rows.length === 0 && el("p", { class: "bad" }, told.none_for_it),
+  const none = told.seen.every((device) => !device.targets.includes(subject));
+  return section("Fence devices", told.silent ? el("p", { class: "bad" }, `No answer from ${told.silent}.`)
+    : none && el("p", { class: "bad" }, told.none_for_it),
     el("ul", { class: "plain" }, rows.map((device) => el("li", {}, mark(device.is), `${device.device} from ${device.node}: `,
       el("span", { class: "faint" }, device.when), device.trouble && el("span", { class: "bad" }, ` ${device.trouble}`)))));
 }
 
 function hears(told) {
   return told?.paths?.length > 0 && section("Links", el("ul", { class: "plain" }, told.paths.map((path) =>
-    el("li", {}, mark(path.is), el("a", { href: to("node", path.to) }, path.to), ` ${path.text}`))));
+    el("li", {}, mark(path.is), el("a", { href: to("node", path.to) }, path.to), ` ${path.is === "good" ? "up" : path.text}`))));
 }
 
 export function node(known, subject) {
@@ -56,7 +59,7 @@ export function node(known, subject) {
     el("h1", {}, subject),
     self ? el("p", {}, mark(self.is), [self.state, self.site && `site ${self.site}`, self.part, self.more].filter(Boolean).join("; "))
       : el("p", { class: "bad" }, `${subject} is no longer in the cluster.`),
-    why(known),
+    why(known), actionList(known),
     holds.length > 0 && section("Resources", el("ul", { class: "plain" }, holds.map((held) =>
       el("li", {}, mark(held.is), el("a", { href: to("service", held.service) }, held.service), ` ${held.how}`)))),
     hears(known.facts.links), devices(known.facts.devices, subject), history(known),

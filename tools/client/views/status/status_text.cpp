@@ -91,25 +91,11 @@ std::string expiry_text(const console::directive_line& d) {
 
 std::string directives_text(const console::cluster_status& c) {
   std::vector<table_row> rows;
-  std::vector<console::directive_line> claims;
-  for (auto& d : c.directives) std::ranges::move(claims_in(d), std::back_inserter(claims));
-  for (auto& d : claims) {
-    auto what = std::string(name_of(d.kind));
-    if (d.kind == command::directive_kind::target_role) what = "target: " + std::string(name_of(d.role));
-    if (d.kind == command::directive_kind::move) what = "move to " + d.to.text;
-    if (d.kind == command::directive_kind::ban)
-      what = (d.role == config::role::promoted ? "banned from promotion on " : "banned from ") + d.node.text;
-    if (d.restart) what = "restart " + console::restart_text(*d.restart);
-    if (d.rolling) what = "rolling update " + console::rolling_text(*d.rolling);
-    auto more = d.note + expiry_text(d);
-    if (d.rolling && d.rolling->runner.empty())
-      more += fmt::format("{}(run `troupe rolling --resume -- COMMAND`, or `troupe rolling --cancel`)",
-                          more.empty() ? "" : " ");
-    if (no_longer_configured(c, d.subject))
-      more += fmt::format("{}(no longer configured; remove with `{}`)", more.empty() ? "" : " ",
-                          console::lifting(d.kind, d.subject));
-    rows.push_back({d.subject.empty() ? "(cluster)" : d.subject, what, claimant_text(d), more});
-  }
+  for (auto& d : c.directives)
+    for (auto& claim : claims_in(d)) {
+      auto row = request_row_of(c, claim);
+      rows.push_back({row.subject, row.what, row.by, row.more});
+    }
   return rows.empty() ? "" : "\nOperator requests\n" + table_of(rows, "  ");
 }
 
@@ -158,6 +144,25 @@ std::size_t lines_in(const std::string& text) {
 
 std::string unled_text(stamp as_of) {
   return fmt::format("NO QUORUM: the data below may be out of date. Last update: {}\n", text_of(as_of));
+}
+
+request_row request_row_of(const console::cluster_status& c, const console::directive_line& d) {
+  using namespace status_detail;
+  auto what = std::string(name_of(d.kind));
+  if (d.kind == command::directive_kind::target_role) what = "target: " + std::string(name_of(d.role));
+  if (d.kind == command::directive_kind::move) what = "move to " + d.to.text;
+  if (d.kind == command::directive_kind::ban)
+    what = (d.role == config::role::promoted ? "banned from promotion on " : "banned from ") + d.node.text;
+  if (d.restart) what = "restart " + console::restart_text(*d.restart);
+  if (d.rolling) what = "rolling update " + console::rolling_text(*d.rolling);
+  auto more = d.note + expiry_text(d);
+  if (d.rolling && d.rolling->runner.empty())
+    more += fmt::format("{}(run `troupe rolling --resume -- COMMAND`, or `troupe rolling --cancel`)",
+                        more.empty() ? "" : " ");
+  if (no_longer_configured(c, d.subject))
+    more += fmt::format("{}(no longer configured; remove with `{}`)", more.empty() ? "" : " ",
+                        console::lifting(d.kind, d.subject));
+  return {d.subject.empty() ? "(cluster)" : d.subject, what, claimant_text(d), more};
 }
 
 std::string status_text(const console::node_status& s, const text_options& o) {

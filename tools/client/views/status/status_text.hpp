@@ -15,6 +15,11 @@ namespace troupe::cli {
 // A line that warns of stale data.
 std::string unled_text(stamp as_of);
 
+struct request_row { // under "Operator requests"
+  std::string subject, what, by, more;
+};
+request_row request_row_of(const console::cluster_status& c, const console::directive_line& d); // one claim
+
 using node_builds = std::map<std::string, std::string>; // by node name; a node that did not tell is missing
 
 struct text_options {
