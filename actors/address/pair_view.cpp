@@ -78,8 +78,9 @@ private:
     }
     a.here = logged_here(a);
     a.may_adopt = cluster::may_adopt(s_, r.name, own_.self);
-    cluster::for_each_holder_of(s_, r.name, [&](const cluster::holder_key& key, const cluster::holder&) {
+    cluster::for_each_holder_of(s_, r.name, [&](const cluster::holder_key& key, const cluster::holder& h) {
       if (key.node == own_.self) return;
+      a.peer_is_starting = h.open && h.open->action == config::action::start;
       a.peer_holds = true;
       a.is_observed = a.is_observed || cluster::is_observed(s_, key);
     });

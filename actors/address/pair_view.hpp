@@ -26,6 +26,7 @@ struct pair_address {
   obstacle unfit = obstacle::none;
   logged here = logged::no;
   bool peer_holds = false;
+  bool peer_is_starting = false;
   bool peer_owes_probe = false;
   bool is_observed = false; // on the peer
   bool may_adopt = false, peer_may_adopt = false;

@@ -50,11 +50,21 @@ void stand_in::notice_pause(instant now) {
   for (auto& [name, e] : entries_) e.conflict_since.reset(), e.was_absent = true;
 }
 
+// Claims can pass while the log does not, as when a firewall blocks only TCP. The peer then never learns of its start.
+bool stand_in::shares_log(instant now) const {
+  const bool is_stalled = peer_starts_since_ && now >= *peer_starts_since_ + round_limit(view_.length);
+  return view_.has_log && view_.peer_is_online && !is_stalled;
+}
+
 bool stand_in::is_together(instant now) const {
-  return view_.has_log && view_.peer_is_online && peer_.has_log() && peer_.is_in_contact(now);
+  return shares_log(now) && peer_.has_log() && peer_.is_in_contact(now);
 }
 
 void stand_in::notice_contact(instant now) {
+  const bool awaits_peer = view_.is_voter && std::ranges::any_of(view_.addresses, [&](const pair_address& a) {
+                             return a.peer_is_starting && !peer_.claims(id_of(a.ip), now);
+                           });
+  peer_starts_since_ = awaits_peer ? std::optional(peer_starts_since_.value_or(now)) : std::nullopt;
   if (!view_.peer.empty()) adoption_due_ = now + 2 * grant_time(view_.length);
   if (is_together(now)) together_at_ = std::max(together_at_, peer_.heard_at());
   if (is_late(now)) return;
@@ -260,7 +270,7 @@ pair_step stand_in::next(const service_of& services, instant now) {
     if (name == e.is.first && !has.is_active && e.is.here != logged::starting && rule_against(e, now) != obstacle::none)
       e.arp.ask_again();
   }
-  pair_claims own{.has_log = view_.has_log && view_.peer_is_online, .stand_ins = stand_ins_};
+  pair_claims own{.has_log = shares_log(now), .stand_ins = stand_ins_};
   for (auto& [name, e] : entries_) {
     decide(e, now);
     step.to_holder.by_ip[e.is.ip.ip] = {name, e.is.ip, e.ordered};

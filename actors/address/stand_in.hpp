@@ -83,6 +83,7 @@ private:
   // stand_in.cpp
   void notice_pause(instant now);
   void notice_contact(instant now);
+  [[nodiscard]] bool shares_log(instant now) const;
   [[nodiscard]] bool is_together(instant now) const;
   [[nodiscard]] bool is_late(instant now) const;
   [[nodiscard]] instant begins_from() const;
@@ -118,6 +119,7 @@ private:
   instant together_at_;    // moved on by this daemon's pauses
   instant adoption_due_{}; // once the key has stopped acting
   instant peer_left_at_{};
+  std::optional<instant> peer_starts_since_; // an address that it does not claim yet
   std::uint32_t stand_ins_ = 0;
   bool announces_ = false, peer_stood_in_ = false;
 

@@ -79,7 +79,7 @@ std::optional<cause> change_missed_by_peer(const cluster::state& before, const c
   for (const auto& r : addresses) {
     const bool is_forbidden = is.contains(r) && (!was.contains(r) || is.at(r) < was.at(r));
     const auto parameters = [&](const cluster::state& s) { return s.model().named(r.text).as_resource->params; };
-    if (is_forbidden || !cluster::has_pair_failover(after, r) || parameters(before) != parameters(after))
+    if (is_forbidden || !cluster::fails_over_in_pair(after, r) || parameters(before) != parameters(after))
       missed.resources.push_back(r);
   }
   if (missed.resources.empty()) return std::nullopt;

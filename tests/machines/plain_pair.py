@@ -153,6 +153,18 @@ def test_a_holder_behind_a_firewall_stays_the_only_one(form):
 
 
 @pytest.mark.slow
+def test_a_failover_completes_while_only_tcp_is_blocked(form):
+    pair = form()
+    pair.move_to(pair.voter)
+    run(pair.other, "nft", "add table ip cut; add chain ip cut in { type filter hook input priority 0; }; "
+        f"add rule ip cut in ip saddr {pair.voter.cable.host} ip protocol tcp drop")
+    set_health(pair.voter, False)
+    pair.wire.expect(pair.other.name)
+    run(pair.other, "nft", "delete table ip cut")
+    pair.await_log(pair.other)
+
+
+@pytest.mark.slow
 def test_the_first_node_by_name_remains_after_a_total_split(form):
     pair = form()
     pair.move_to(pair.c["n2"])

@@ -27,12 +27,12 @@ void adopt(transaction& t, const resource_name& resource, const node_name& node)
   });
   if (is_plain_pair(s)) waive_probes(t, resource);
   const bool is_new = s.find(key) == nullptr;
-  if (!is_new && (others.empty() || !is_plain_pair(s))) return;
+  if (!is_new && !is_plain_pair(s)) return;
   if (is_new) t.put(key, {running{}, config::role::started, std::nullopt, standing_of(s, resource)->defined_at});
   for (const auto& each : others) free_holder(t, each);
   t.put(assignment_key{resource}, {{command::placement{node}}});
   // A silent peer can still be online. A failback to it waits until it has reported its track results again.
-  if (const auto peer = peer_in_pair(s, node); peer && node == s.constitution().voters.front().node)
+  if (const auto peer = peer_in_pair(s, node); peer && is_new && node == s.constitution().voters.front().node)
     t.erase(tracking_key{*peer});
 }
 
