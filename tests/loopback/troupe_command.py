@@ -175,7 +175,7 @@ def test_check_json(folder):
     assert (status, err) == (1, "")
     answer = json.loads(out)
     assert {k: v for k, v in answer.items() if k not in ("diagnostics", "agents")} == {
-        "file": str(bad), "kind": "cluster", "good": False, "errors": 3, "warnings": 1}
+        "file": str(bad), "kind": "cluster", "good": False, "errors": 3, "warnings": 1, "notes": []}
     assert {"severity": "error", "line": 2, "column": 1, "key": "cluster.nmae", "what": "unknown key",
             "fix": "did you mean 'name'?"} in answer["diagnostics"], answer
 

@@ -2,6 +2,7 @@
 
 #include "actors/env/posix_basics.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/request_warnings.hpp"
 
 #include <algorithm>
 
@@ -39,7 +40,7 @@ void warn_of_dangers(const talk_options& o, const command::directive& move) {
   if (!judged) return;
   if (judged->refusal) judged->warnings.insert(judged->warnings.begin(), *judged->refusal);
   for (const auto& each : judged->warnings)
-    if (is_danger(each.what)) fail("warning: " + each.text + ".");
+    if (is_danger(each.what)) report_warnings({each});
   if (judged->checks_pending) fail("warning: the checks on " + move.to.text + " have not finished.");
 }
 
