@@ -24,10 +24,12 @@ public:
     if (mac.empty()) {
       misses_ = std::min(misses_ + 1, misses_until_alone);
       recent_misses_ = std::min(recent_misses_ + 1, misses_until_alone);
-      peer_answers_ = 0;
+      peer_answers_ = answers_ = 0;
       return;
     }
     misses_ = recent_misses_ = 0;
+    if (answers_ == 0) answered_since_ = asked_at;
+    answers_ = std::min(answers_ + 1, answers_until_conflict);
     last_ = peer_mac.empty() || mac == peer_mac ? answer::peer : answer::stranger;
     peer_answers_ = last_ == answer::peer ? std::min(peer_answers_ + 1, answers_until_conflict) : 0;
     if (last_ == answer::peer) peer_answered_at_ = asked_at;
@@ -39,13 +41,17 @@ public:
   [[nodiscard]] bool peer_serves() const { return last_ == answer::peer && misses_ < misses_until_alone; }
   [[nodiscard]] bool stranger_serves() const { return last_ == answer::stranger && misses_ < misses_until_alone; }
   [[nodiscard]] std::uint32_t peer_answers() const { return peer_answers_; } // in a row
+  // For how long some machine has answered every request.
+  [[nodiscard]] duration answered_for(instant now) const {
+    return answers_ == answers_until_conflict ? now - answered_since_ : duration{};
+  }
   [[nodiscard]] instant peer_answered_at() const { return peer_answered_at_; }
 
 private:
   enum class answer : std::uint8_t { none, peer, stranger };
   answer last_ = answer::none;
-  std::uint32_t misses_ = 0, recent_misses_ = 0, peer_answers_ = 0;
-  instant peer_answered_at_{};
+  std::uint32_t misses_ = 0, recent_misses_ = 0, peer_answers_ = 0, answers_ = 0;
+  instant peer_answered_at_{}, answered_since_{};
 };
 
 } // namespace troupe::address

@@ -127,6 +127,19 @@ TEST_CASE("when only ARP returns after a total split, the second node yields wit
   }
 }
 
+TEST_CASE("a stand-in without a log yields to a machine that keeps answering, even as the first node") {
+  auto w = running_pair(1, 1);
+  w.crash(1);
+  w.pass(5s);
+  REQUIRE(w.serves(0));
+  w.nodes[1].host.present = true; // the peer has a newer configuration, and no longer takes part
+  w.pass(7s);
+  CHECK_FALSE(w.serves(0));
+  w.nodes[1].host.present = false;
+  w.pass(3s);
+  CHECK(w.serves(0));
+}
+
 TEST_CASE("a survivor stands in only if it is allowed, and an override replaces that rule") {
   auto w = running_pair(0, 0);
   w.forbidden = obstacle::banned;

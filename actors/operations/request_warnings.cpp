@@ -7,6 +7,7 @@
 #include "actors/cluster/rules/request_effect.hpp"
 #include "actors/operations/cost.hpp"
 #include "messages/causes/kinds.hpp"
+#include "messages/config/model.hpp"
 #include "messages/operations/text.hpp"
 
 #include <algorithm>

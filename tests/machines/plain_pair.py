@@ -71,6 +71,7 @@ def set_health(node, healthy):
 
 @contextlib.contextmanager
 def powered_off(node):
+    node.machine.tell(str(int(signal.SIGSTOP)))  # otherwise the daemon may log that its cable goes first
     node.machine.crash()
     yield
     node.machine.boot()
@@ -194,8 +195,9 @@ def test_a_stand_in_survives_its_reboot_and_ends_with_its_daemon(form):
 def test_the_outage_omits_the_time_in_which_a_stand_in_served_before_its_restart(form):
     pair = form()
     pair.move_to(pair.voter)
+    pair.voter.cable.cut()  # the voter logs a start on its peer, which learns of it only at the end
+    pair.wire.expect(pair.other.name)
     with powered_off(pair.voter):
-        pair.wire.expect(pair.other.name)
         began = time.monotonic()
         pair.c.wait("the voter has been off for a while", lambda: pair.other.says()["unled_ms"] > 4000 * TOLERATE)
         served = time.monotonic() - began
