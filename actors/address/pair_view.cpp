@@ -118,8 +118,8 @@ private:
     if (held == lease->value.addresses.end() || held->ip.ip != a.ip.ip || h == nullptr) return logged::no;
     if (held->how == protection::pinned) return logged::pinned;
     if (h->value.open) return h->value.open->action == config::action::start ? logged::starting : logged::stopping;
-    // A join has ended the action, and the probe will tell.
-    if (std::holds_alternative<cluster::starting>(h->value.now)) return logged::starting;
+    // A join has ended its start, and the probe will tell.
+    if (std::holds_alternative<cluster::unknown>(h->value.now)) return logged::starting;
     const bool runs = std::holds_alternative<cluster::running>(h->value.now) && held->how != protection::surplus;
     return runs ? logged::running : logged::stopping;
   }
