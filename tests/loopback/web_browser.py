@@ -97,6 +97,8 @@ def test_a_failover_is_seen(c, page):
                            ".filter((name) => !name.startsWith(location.origin))")
         assert foreign == []
         assert page.complaints() == []
-        assert page.run("return document.title").startswith("! loopback – WARNING")
+        # On a busy machine, the two remaining nodes can lose quorum for a moment.
+        page.wait("the title shows the warning",
+                  lambda: page.run("return document.title").startswith("! loopback – WARNING"))
     page.wait("the title shows that the server has gone",
               lambda: page.run("return document.title") == "! loopback – No connection")
