@@ -49,12 +49,12 @@ enum class cause_kind : std::uint8_t {
   unstable,     // resource has failed on node soon after its start; detail
 
   // Warnings: the cost of a request that is carried out in any case
-  would_stop,        // resources; nodes: whose fencing they would wait for
-  would_demote,      // likewise
-  start_unconfirmed, // resources
-  would_lose_data,   // resource; node: its lagging replica; detail: the scores
-  would_fence,       // nodes
-  gives_up_vote,     // as for admission
+  would_stop,         // resources; nodes: whose fencing they would wait for
+  would_demote,       // likewise
+  start_unconfirmed,  // resources
+  would_lose_data,    // resource; node: its lagging replica; detail: the scores
+  would_fence,        // nodes
+  gives_up_vote,      // as for admission
   peer_misses_change, // node; resources: the addresses with `pair-failover` that it may still serve
 
   // Nodes

@@ -193,7 +193,7 @@ struct request : any_request {
 struct call {
   request what{};
   std::chrono::milliseconds wait{};
-  bool read_only = false; // the caller publishes the answer: mask it as for a read-only user
+  bool read_only = false;                 // the caller publishes the answer: mask it as for a read-only user
   std::optional<std::string> api_token{}; // replaces the credentials of the socket, for the rest of the connection
   bool operator==(const call&) const = default;
 };

@@ -21,7 +21,7 @@ struct talk_options {
   bool json = false;
   bool settle = false; // after a change, wait for its result
   duration settle_timeout = std::chrono::minutes{10};
-  bool read_only = false; // see console::call
+  bool read_only = false;                 // see console::call
   std::optional<std::string> api_token{}; // unset: see api_token.hpp
   // See tools/troupe/change_flags.hpp.
   bool dry_run = false;

@@ -9,7 +9,9 @@
 namespace troupe::cli {
 
 static bool uses_secret(const config::cluster& c, const std::string& name) {
-  const auto uses = [&](const auto& section) { return std::ranges::count(config::secrets_in(section.params), name) > 0; };
+  const auto uses = [&](const auto& section) {
+    return std::ranges::count(config::secrets_in(section.params), name) > 0;
+  };
   return std::ranges::any_of(c.resources, uses) || std::ranges::any_of(c.devices, uses);
 }
 

@@ -49,9 +49,9 @@ private:
   screens::known known_;
   std::vector<std::shared_ptr<viewer>> viewers_;
   std::string now_, failovers_, actions_; // events that were told last, and that who comes later is told first
-  std::optional<log_index> explained_; // the index or configuration version of the last question
-  std::string definition_;        // of the explained subject
-  bool needs_definition_ = false; // an explanation has come, and the definition is asked for next
+  std::optional<log_index> explained_;    // the index or configuration version of the last question
+  std::string definition_;                // of the explained subject
+  bool needs_definition_ = false;         // an explanation has come, and the definition is asked for next
   bool rests_ = false;
 };
 

@@ -1,9 +1,9 @@
 // What a browser asks of troupe-web, and whether it gets it. Pure.
 //
-// Without --api there is no password: who reaches the port may look. What must not happen is that a page of somebody else looks
-// through the browser of who may. A foreign page cannot read our answers, unless its name leads to our address (DNS
-// rebinding): so only an address, localhost and the names that were given at the start are answered to. Rejected: to
-// ask for a password ourselves; a proxy does that better, and knows the people.
+// Without --api there is no password: who reaches the port may look. What must not happen is that a page of somebody
+// else looks through the browser of who may. A foreign page cannot read our answers, unless its name leads to our
+// address (DNS rebinding): so only an address, localhost and the names that were given at the start are answered to.
+// Rejected: to ask for a password ourselves; a proxy does that better, and knows the people.
 #pragma once
 
 #include "messages/types/result.hpp"

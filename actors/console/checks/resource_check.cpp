@@ -313,7 +313,8 @@ void resource_check::judge_command(const step& done, const agents::outcome& how)
 }
 
 void resource_check::judge_user_program(const step& done, const agents::outcome& how) {
-  if (exits_with(how, code::success)) return add_dependent({check_kind::program, check_result::passed, done.what.agent});
+  if (exits_with(how, code::success))
+    return add_dependent({check_kind::program, check_result::passed, done.what.agent});
   auto line = failure_line_of(check_kind::program, done.what, how);
   // `test` is silent. Any output tells why the user could not be changed.
   if (line.exit_code)

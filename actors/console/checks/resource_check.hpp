@@ -36,7 +36,17 @@ public:
   [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
 
 private:
-  enum class purpose : std::uint8_t { metadata, validate, script, unit, trigger, program, user_program, command, probe };
+  enum class purpose : std::uint8_t {
+    metadata,
+    validate,
+    script,
+    unit,
+    trigger,
+    program,
+    user_program,
+    command,
+    probe
+  };
   struct step {
     purpose is{};
     resource::agent_call what;

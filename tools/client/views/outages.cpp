@@ -37,8 +37,8 @@ ordered_json step_json(const outages::step& s) {
 std::string outages_text(const std::vector<outages::account>& all) {
   std::vector<table_row> rows;
   for (const auto& a : all)
-    rows.push_back({date_text(a.what.began), outages::resources_text(a.what),
-                    outages::downtime_text(a), printable(outages::story_text(a.what))});
+    rows.push_back({date_text(a.what.began), outages::resources_text(a.what), outages::downtime_text(a),
+                    printable(outages::story_text(a.what))});
   return table_of(rows);
 }
 

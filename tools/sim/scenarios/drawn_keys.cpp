@@ -74,8 +74,8 @@ const std::vector<leaf>& all_leaves() {
   return all;
 }
 
-// Without the keys that draw_sharing() and draw_drill_tests() set, and those of addresses, which address_draws.cpp sets.
-// `monitored` cannot be set, because every drawn resource has a monitor.
+// Without the keys that draw_sharing() and draw_drill_tests() set, and those of addresses, which address_draws.cpp
+// sets. `monitored` cannot be set, because every drawn resource has a monitor.
 const std::vector<leaf>& leaves() {
   static const auto drawn = [] {
     auto found = all_leaves();

@@ -79,8 +79,8 @@ public:
     std::vector<std::string> out;
     if (!s.cluster || s.cluster->fails_over_by_lease) return out;
     for (const auto& m : s.cluster->members)
-      if (m.unprovable && std::ranges::any_of(s.cluster->holders,
-                                              [&](const auto& h) { return h.node == m.node && !h.pair_failover; }))
+      if (m.unprovable &&
+          std::ranges::any_of(s.cluster->holders, [&](const auto& h) { return h.node == m.node && !h.pair_failover; }))
         out.push_back(m.node.text);
     return out;
   }

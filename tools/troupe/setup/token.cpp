@@ -95,8 +95,7 @@ int list(const options& o, const console::node_status&) {
     if (o.json)
       print({{"tokens", items}});
     else
-      fmt::print("{}",
-                 all.tokens.empty() ? "No tokens. Run `troupe token create` to create one.\n" : table_of(rows));
+      fmt::print("{}", all.tokens.empty() ? "No tokens. Run `troupe token create` to create one.\n" : table_of(rows));
     return good;
   });
 }
@@ -195,8 +194,9 @@ void add_token(CLI::App& troupe, work& chosen) {
       ->required()
       ->check(CLI::IsMember({"create", "list", "revoke"}));
   sub.add_option("ID", o->ids, "The tokens to revoke, or their IDs");
-  add_duration_option(sub, "--ttl", o->lifetime, "How long the token is valid, at most 7d; with --api, 365d",
-                      {.least = std::chrono::seconds{1}, .most = command::max_api_token_lifetime, .bare_seconds = false})
+  add_duration_option(
+      sub, "--ttl", o->lifetime, "How long the token is valid, at most 7d; with --api, 365d",
+      {.least = std::chrono::seconds{1}, .most = command::max_api_token_lifetime, .bare_seconds = false})
       ->default_str(conf::text_of(o->lifetime));
   setup::add_role_flags(sub, o->grant.role, "Allow only");
   setup::add_name_option(sub, "--node", o->grant.node.text,

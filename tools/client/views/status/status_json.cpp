@@ -123,14 +123,11 @@ ordered_json cluster_json(const console::cluster_status& c, const node_builds& b
     return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}};
   });
   out["holders"] = list_of(c.holders, [](auto& h) {
-    return ordered_json{{"resource", h.resource.text},
-                        {"ordinal", h.ordinal},
-                        {"node", h.node.text},
-                        {"phase", name_of(h.now)},
-                        {"role", name_of(h.role)},
-                        {"exit_code", h.exit_code},
-                        {"stand_in", h.stands_in},
-                        {"open_act", h.open ? ordered_json(name_of(*h.open)) : ordered_json()}};
+    return ordered_json{
+        {"resource", h.resource.text}, {"ordinal", h.ordinal},
+        {"node", h.node.text},         {"phase", name_of(h.now)},
+        {"role", name_of(h.role)},     {"exit_code", h.exit_code},
+        {"stand_in", h.stands_in},     {"open_act", h.open ? ordered_json(name_of(*h.open)) : ordered_json()}};
   });
   out["failures"] = list_of(c.failures, [](auto& f) {
     return ordered_json{{"resource", f.resource.text},

@@ -245,8 +245,8 @@ private:
   instant clocks_disagreed_at_{}, leader_clock_stopped_until_{};
   node_name leader_;
   std::map<node_name, instant> joined_at_; // of the running daemons
-  std::set<node_name> without_quorum_; // their daemons have started after the last command
-  instant last_write_moved_at_{};      // one of them has ended, and its successor dates the gap by its last write
+  std::set<node_name> without_quorum_;     // their daemons have started after the last command
+  instant last_write_moved_at_{};          // one of them has ended, and its successor dates the gap by its last write
   cluster::table<cluster::availability_key> records_;
 };
 

@@ -26,7 +26,8 @@ static settle::verdict check_not_cancelled(const talk_options& o, const command:
   if (!list) return list.error();
   for (const auto& e : list->events)
     if (e.index > since && e.data.kind == console::event_kind::restart_cancelled && e.refused == refusal::none)
-      return {settle::result_kind::blocked, "the restart of " + what.subject + " was cancelled by " + user_text(e.user)};
+      return {settle::result_kind::blocked,
+              "the restart of " + what.subject + " was cancelled by " + user_text(e.user)};
   return {};
 }
 
