@@ -142,7 +142,8 @@ bool stand_in::must_yield(entry& e, instant now) {
   if (bugs_.never_yields || view_.peer.empty()) return false;
   // Without a log, this node may have missed that the cluster has grown, or has removed the key or this node. The
   // holder that the log has chosen then never yields.
-  if (!has_log(now) && arp_of(e).answered_for(now) >= 2 * longest_conflict) return true;
+  const bool may_be_outdated = e.is.here == logged::no && !has_log(now);
+  if (may_be_outdated && arp_of(e).answered_for(now) >= 2 * longest_conflict) return true;
   if (view_.is_first) return e.conflict_since && now >= *e.conflict_since + longest_conflict;
   return e.conflict_since || arp_of(e).peer_answers() >= answers_until_conflict;
 }

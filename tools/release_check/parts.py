@@ -155,7 +155,7 @@ def packages(tree: Tree) -> list[Step]:
     on_this_machine = "tests/install/packages.py"  # its tests depend on each other
     steps = [Step("packages/this_machine", pytest("--manual", on_this_machine), 30 * MINUTE, (PACKAGES,))]
     for name in ("portable_contents", "package_lifecycle", "repositories", "firewall_and_selinux", "ansible_role",
-                 "first_cluster", "haproxy_pair", "oldest_glibc"):
+                 "first_cluster", "haproxy_pair", "api_service", "oldest_glibc"):
         steps += each_test(tree, "packages", f"tests/install/{name}.py", PACKAGES)
     return in_turn("packages", steps)
 
