@@ -28,7 +28,7 @@ constexpr row rows[] = {
     {cause_kind::reserved, "reserved",
      "{node}{resource} is reserved by operation {operation}. Run `troupe operation wait {operation}`"},
     {cause_kind::rejected, "rejected", "{detail}"},
-    {cause_kind::cancelled, "cancelled", "requested by {name}"},
+    {cause_kind::cancelled, "cancelled", "requested by {user}"},
     {cause_kind::deadline, "deadline", "the time limit has passed"},
     {cause_kind::internal_error, "internal-error", "internal error: {detail}"},
     {cause_kind::only_voter, "only-voter", "{loss}. Run `troupe shutdown --all` to stop the whole cluster"},

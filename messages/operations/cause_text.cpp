@@ -1,6 +1,7 @@
 // Fills the patterns of messages/causes/catalog.cpp with the subjects of a cause.
 #include "messages/causes/catalog.hpp"
 #include "messages/operations/text.hpp"
+#include "messages/types/for_people.hpp"
 
 #include <fmt/format.h>
 
@@ -33,7 +34,7 @@ std::string cause_text(const cause& c) {
   const auto pattern = cause_pattern(c.kind);
   if (pattern.empty()) return c.detail.empty() ? c.kind : c.kind + ": " + c.detail;
   return fmt::format(fmt::runtime(pattern), fmt::arg("node", c.node.text), fmt::arg("resource", c.resource.text),
-                     fmt::arg("name", c.name), fmt::arg("nodes", listed(c.nodes)),
+                     fmt::arg("name", c.name), fmt::arg("user", user_text(c.name)), fmt::arg("nodes", listed(c.nodes)),
                      fmt::arg("pair", listed(c.nodes, " and ")), fmt::arg("is", c.nodes.size() == 1 ? "is" : "are"),
                      fmt::arg("resources", c.resources.empty() ? c.resource.text : listed(c.resources)),
                      fmt::arg("operation", c.operation.value), fmt::arg("detail", c.detail),

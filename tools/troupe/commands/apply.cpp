@@ -11,6 +11,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/terminal.hpp"
+#include "tools/troupe/whole_number.hpp"
 
 #include <fmt/format.h>
 
@@ -96,7 +97,7 @@ void add_apply(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<apply_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
   sub.add_option("--version", o->version, "Apply only if this version is active")
-      ->type_name("VERSION")->check(CLI::NonNegativeNumber);
+      ->type_name("VERSION")->check(whole_number(0));
   add_keep_nodes(sub, *o);
   sub.add_flag("--add", o->add, "Add the file's sections to the active configuration")
       ->excludes("--version")

@@ -11,6 +11,7 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/history_pages.hpp"
 #include "tools/troupe/outage_history.hpp"
+#include "tools/troupe/whole_number.hpp"
 
 namespace troupe::cli {
 
@@ -127,7 +128,7 @@ void add_history(CLI::App& troupe, work& chosen) {
   auto* since = history_detail::add_time(sub, "--since", o->since, "An age such as 2h or 3d, or a date in UTC");
   auto* until = history_detail::add_time(sub, "--until", o->until, "Omit newer entries; the same forms as --since");
   auto* last = sub.add_option("--last", o->last, "Number of recent entries to show")
-      ->check(CLI::PositiveNumber)
+      ->check(whole_number(1))
       ->capture_default_str();
   auto* all = sub.add_flag("--all", o->all, "Show all entries that this node has")->excludes(last);
   auto* requests = sub.add_flag("--requests", o->requests, "Only the requests of users, including refused ones");

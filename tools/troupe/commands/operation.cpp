@@ -5,6 +5,7 @@
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/operations/remains.hpp"
 #include "tools/troupe/settling.hpp"
+#include "tools/troupe/whole_number.hpp"
 
 #include <fmt/format.h>
 
@@ -117,7 +118,7 @@ void add_operation(CLI::App& troupe, work& chosen) {
                       "`troupe status`.");
   auto o = std::make_shared<operation_command::options>();
   sub.add_option("ACTION", o->action, "list, wait or cancel")->check(CLI::IsMember({"list", "wait", "cancel"}));
-  auto* id = sub.add_option("ID", o->id, "The operation, as `list` shows it")->check(CLI::PositiveNumber);
+  auto* id = sub.add_option("ID", o->id, "The operation, as `list` shows it")->check(whole_number(1));
   add_duration_option(sub, "--timeout", o->settle_timeout, "How long to wait for the result (default: 10m)");
   add_change_flags(sub, *o);
   add_default_settle_flag(sub);
