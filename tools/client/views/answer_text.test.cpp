@@ -139,6 +139,9 @@ Not resolved by this plan
   and 3 more; see `troupe history --versions`
 Planned: start db on n2, start db on n2, start db on n2, start db on n2, and 2 more
 )");
+  p.steps.back().resource = resource_name{"web"};
+  p.steps.back().action = step_action::stop;
+  CHECK(cli::short_plan_text(p, before, cli::plan_length::summary).ends_with("and 2 more, which interrupt web\n"));
 }
 
 TEST_CASE("plan: nothing to do, and what cannot be") {

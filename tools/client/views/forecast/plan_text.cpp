@@ -56,12 +56,29 @@ std::string first_changes_text(std::vector<console::change_line> changes) {
   return changes_text(changes) + fmt::format("  and {} more; see `troupe history --versions`\n", more);
 }
 
+bool interrupts(const console::step_line& s) {
+  return s.kind == console::step_kind::fence || s.action == console::step_action::stop ||
+         s.action == console::step_action::demote;
+}
+
+// A summary must not hide an interruption behind harmless steps, so it names the subjects of later ones.
 std::string first_actions_text(const std::vector<console::step_line>& steps) {
   std::vector<std::string> named;
-  for (const auto& s : steps)
-    if (named.size() < max_summarized) named.push_back(s.what);
+  std::vector<std::string> interrupted;
+  for (const auto& s : steps) {
+    const auto& subject = s.resource.empty() ? s.node.text : s.resource.text;
+    if (named.size() < max_summarized)
+      named.push_back(s.what);
+    else if (interrupts(s) && std::ranges::count(interrupted, subject) == 0)
+      interrupted.push_back(subject);
+  }
   if (steps.size() > named.size()) named.push_back(fmt::format("and {} more", steps.size() - named.size()));
-  return fmt::format("Planned: {}\n", fmt::join(named, ", "));
+  auto out = fmt::format("Planned: {}", fmt::join(named, ", "));
+  if (interrupted.empty()) return out + "\n";
+  const auto unnamed = interrupted.size() - std::min(interrupted.size(), max_summarized);
+  interrupted.resize(interrupted.size() - unnamed);
+  return fmt::format("{}, which interrupt {}{}\n", out, fmt::join(interrupted, ", "),
+                     unnamed == 0 ? "" : fmt::format(" and {} other resources", unnamed));
 }
 
 // Waves that had only probes would leave gaps.
