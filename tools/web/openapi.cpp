@@ -90,10 +90,11 @@ document parameters_of_route(const route& r) {
     out.push_back({{"name", r.placeholder}, {"in", "path"}, {"required", true}, {"schema", named_schema("Name")}});
   for (const auto& each : r.query) {
     const document repeated{{"type", "array"}, {"items", named_schema("Name")}};
+    const auto single = each.is_time ? document{{"type", "string"}} : named_schema("Name");
     out.push_back({{"name", each.name},
                    {"in", "query"},
                    {"description", each.meaning},
-                   {"schema", each.option.empty() ? repeated : named_schema("Name")}});
+                   {"schema", each.option.empty() ? repeated : single}});
   }
   return out;
 }

@@ -1,6 +1,7 @@
 #include "tools/web/route_command.hpp"
 
 #include "conf/toml/units.hpp"
+#include "tools/client/views/since.hpp"
 #include "tools/web/request.hpp"
 
 #include <fmt/format.h>
@@ -22,6 +23,11 @@ result<void> check_name(const std::string& text, std::string_view place) {
   return {};
 }
 
+result<void> check_time(const std::string& text, std::string_view place) {
+  if (cli::parse_since(text, stamp{})) return {};
+  return failure(fmt::format("{}: use an age such as 2h, or a time such as 2027-01-31T14:00:00Z", place));
+}
+
 result<void> add_argument(words& out, const std::string& text, std::string_view place) {
   return check_name(text, place).map([&] { out.arguments.push_back(text); });
 }
@@ -37,7 +43,8 @@ result<void> read_query(const route& r, std::string_view query, words& out) {
       for (const auto& each : r.query) names += fmt::format("{}`{}`", names.empty() ? "" : ", ", each.name);
       return failure(names.empty() ? "this route takes no parameters" : "unknown parameter; use " + names);
     }
-    if (auto checked = check_name(value, fmt::format("parameter `{}`", key)); !checked) return checked;
+    const auto check = known->is_time ? check_time : check_name;
+    if (auto checked = check(value, fmt::format("parameter `{}`", key)); !checked) return checked;
     if (known->option.empty())
       out.arguments.push_back(value);
     else

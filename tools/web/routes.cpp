@@ -33,9 +33,10 @@ constexpr change_row changes[] = {
 
 std::vector<route> queries() {
   const query_parameter name{"name", "", "Only these resources, groups or nodes"};
-  const std::vector<query_parameter> of_history{name,
-                                                {"since", "--since", "An age such as 2h, or a date such as 2027-01-31"},
-                                                {"last", "--last", "The number of recent entries (default: 20)"}};
+  const std::vector<query_parameter> of_history{
+      name,
+      {"since", "--since", "An age such as 2h, or a time such as 2027-01-31T14:00:00Z", true},
+      {"last", "--last", "The number of recent entries (default: 20)"}};
   return {
       {.path = "/v1/status", .command = "status", .summary = "The state of the cluster", .result = "Status"},
       {.path = "/v1/history", .command = "history", .summary = "Past events", .result = "History", .query = of_history},

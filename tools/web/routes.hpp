@@ -17,6 +17,7 @@ struct query_parameter {
   std::string_view name;
   std::string_view option; // empty: an argument of the command, which may be repeated
   std::string_view meaning;
+  bool is_time = false; // else a name or a number
 };
 
 struct route {

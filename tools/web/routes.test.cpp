@@ -28,6 +28,8 @@ TEST_CASE("a client's words are arguments after -- or values of fixed options") 
   CHECK(line_of("/v1/operations/7", "") == "operation|--json|--socket=s|--wait=10s|--timeout=20s|--|wait|7");
   CHECK(line_of("/v1/outages", "name=db&since=2h&name=n1") ==
         "history|--json|--socket=s|--wait=10s|--outages|--since=2h|--|db|n1");
+  CHECK(line_of("/v1/history", "since=2027-01-31T14:00:00.250Z").ends_with("|--since=2027-01-31T14:00:00.250Z"));
+  CHECK(line_of("/v1/history", "since=--all").starts_with("parameter `since`: use an age"));
   CHECK(line_of("/v1/why/--help", "").starts_with("the end of the path: a name must start"));
   CHECK(line_of("/v1/history", "until=1h") == "unknown parameter; use `name`, `since`, `last`");
   CHECK(web::find_route("/v1/commands/fence") == nullptr);
