@@ -142,18 +142,6 @@ caf::actor spawn_director(root_actor* self) {
   s.replica = state.replica;
   s.detector = find_service(self, service::detector);
   s.just_started = !state.session;
-  s.planning = {.ignores_replacements = state.env->planted(plant::ignore_replacements),
-                .unprobed_is_stopped = state.env->planted(plant::unprobed_is_stopped),
-                .trusts_late_nodes = state.env->planted(plant::trust_late_nodes),
-                .waits_for_any_dependent = state.env->planted(plant::wait_for_any_dependent),
-                .skips_repair = state.env->planted(plant::skip_repair),
-                .hooks = state.env->plants};
-  s.ignores_hosts = state.env->planted(plant::needless_fence);
-  s.fence_bugs = {.ignores_conflicts = state.env->planted(plant::fence_each_other),
-                  .skips_power_cycle = state.env->planted(plant::skip_power_cycle),
-                  .keeps_executor = state.env->planted(plant::keep_executor)};
-  s.keeps_single_voter = state.env->planted(plant::keep_single_voter);
-  s.rings_while_waiting = state.env->planted(plant::ring_while_waiting);
   return self->spawn<caf::monitored>(supervisor::director, state.env, state.directory, std::move(s));
 }
 

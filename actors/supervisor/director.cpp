@@ -252,7 +252,8 @@ void reconsider_voters(director_actor* self) {
   const bool shrinks = present.size() % 2 == 1 && state.should_vote.size() + 1 < present.size();
   if (shrinks && before != state.should_vote && a_voter_leaves(seen(self)))
     state.elect_at = std::max(state.elect_at, env::now_of(self) + joint_shutdown_spread);
-  if (state.set.keeps_single_voter && present.size() == 1 && state.should_vote.size() == 2) state.should_vote = present;
+  if (state.env->planted(env::plant::keep_single_voter) && present.size() == 1 && state.should_vote.size() == 2)
+    state.should_vote = present;
   if (state.env->planted(env::plant::keep_needed_vote) && present.size() == 3) state.should_vote = present;
 }
 
@@ -310,7 +311,7 @@ void rearm(director_actor* self) {
     state.alarm.set(self, env::now_of(self) + span_within(time_now(self), *end, stamp::duration{1}, longest_past));
   if (election_due(self)) state.alarm.set(self, state.elect_at);
   // While an Assigned is on its way its outcome is what wakes us: an alarm that is due would only ring again at once.
-  bool waits = state.assigned_on_its_way && !state.set.rings_while_waiting;
+  bool waits = state.assigned_on_its_way && !state.env->planted(env::plant::ring_while_waiting);
   if (!waits && state.places.wanted(seen(self))) state.alarm.set(self, next_placement(state));
 }
 
@@ -414,17 +415,23 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   self->publish(directory, "node/director", "director");
   state.env = env;
   state.directory = directory;
-  state.losses.emplace(set.self, set.ignores_hosts);
+  state.losses.emplace(set.self, env->planted(env::plant::needless_fence));
   state.losses->trace_to(directory->decisions(watching::area::loss_watch));
-  state.fences.plant(set.fence_bugs);
+  state.fences.plant({.ignores_conflicts = env->planted(env::plant::fence_each_other),
+                      .skips_power_cycle = env->planted(env::plant::skip_power_cycle),
+                      .keeps_executor = env->planted(env::plant::keep_executor)});
   state.fences.responding({});
   state.fences.enable_stop_retries();
-  state.ready = readiness(set.planning);
+  state.ready = readiness(planner_plants{.ignores_replacements = env->planted(env::plant::ignore_replacements),
+                                         .unprobed_is_stopped = env->planted(env::plant::unprobed_is_stopped),
+                                         .trusts_late_nodes = env->planted(env::plant::trust_late_nodes),
+                                         .waits_for_any_dependent = env->planted(env::plant::wait_for_any_dependent),
+                                         .hooks = env->plants});
   state.late = late_nodes(set.just_started);
   state.set = std::move(set);
   state.client = client_id{env->entropy.number() | 1};
   auto here = caf::actor_cast<caf::actor>(self);
-  state.planner = self->spawn<caf::linked>(planner, directory, here, state.set.planning.skips_repair);
+  state.planner = self->spawn<caf::linked>(planner, directory, here, env->planted(env::plant::skip_repair));
   self->send(state.set.ledger, cluster::watch_state{here});
   self->send(state.set.detector, detector::watch_opinions{here});
   self->send(state.set.replica, consensus::watch_vouched{here});

@@ -30,11 +30,6 @@ struct director_settings {
   node_name self;
   caf::actor ledger, replica, detector;
   bool just_started = false;   // this daemon has not joined yet
-  planner_plants planning{};   // this and the rest are plants
-  bool ignores_hosts = false;
-  bool rings_while_waiting = false;
-  bool keeps_single_voter = false;
-  fence_plants fence_bugs{};
 };
 
 struct director_state {

@@ -12,7 +12,6 @@ struct planner_plants {
   bool unprobed_is_stopped = false;     // a resource whose probe has not answered counts as stopped
   bool trusts_late_nodes = false;       // what a node ran before a power cut counts as running
   bool waits_for_any_dependent = false; // a clone instance waits for dependents that use another instance
-  bool skips_repair = false;            // the engine's proposal is committed as it is
   const env::plant_hooks* hooks = nullptr;
 };
 
