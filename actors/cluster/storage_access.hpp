@@ -1,14 +1,15 @@
-// Where a node stands with the devices that shut nodes out of a storage (level 8,
+// The access of a node to shared storage, as storage fence devices control it (level 8,
 // docs/internals/safety-fencing.md#storage-fencing).
 //
-//   unasked -> asked -> in -> doubted -> out        a boot that is out stays so
+//   unasked -> asked -> in -> doubted -> out        a node that is out stays out until it reboots
 //                |  ^           |
 //                v  +-- again <-+
 //              failed
 //
-// A node lets itself in: it asks in the log, calls `on`, and says how that went. Only while the log says that no `on`
-// of it can be under way (in, doubted, out) does "off" prove anything. The proof frees what accepts `storage` by name,
-// and says nothing of the machine: it stays lost, everything else there waits, and no vote hangs on it.
+// A node unfences itself: it records its intent, calls `on`, and records the result. An "off" proves something only
+// while the log shows that no `on` of that node can be running (in, doubted, out). The proof frees the resources that
+// accept `storage`. It says nothing about the machine: the node stays lost, its other resources wait, and it keeps its
+// vote.
 //
 // Only the kernel writes the storage_record (rules_storage.cpp).
 #pragma once
@@ -18,33 +19,34 @@
 
 namespace troupe::cluster {
 
-// `noted`: nullptr where there is none.
-storage_access access_of(const config::cluster& c, const node_name& node, const member& m, const storage_record* noted);
+// `record` is nullptr if the node has none.
+storage_access access_of(const config::cluster& c, const node_name& node, const member& m,
+                         const storage_record* record);
 storage_access access_of(const state& s, const node_name& node);
 
-// Nothing is looked for there yet: an agent that cannot reach its disk might say anything.
+// Probes wait for unfencing, because an agent that cannot reach its disk may report any state.
 bool probes_wait(access a);
-// It accepts `storage`, as it is configured now, and may neither start nor be promoted there before the node is let in.
+// True if the resource accepts `storage` and the node is not unfenced. It may then neither start nor be promoted there.
 bool waits_for_storage(const state& s, const resource_name& resource, const node_name& node);
 
-// What the proof would free: of a lost node all that accepts it, also what was not yet looked for; of one that can be
-// asked only what it could not stop.
+// The resources that storage fencing would free. On a lost node, these are all that accept `storage`, also unprobed
+// ones. On an online node, only those that failed to stop.
 struct behind_storage {
   std::vector<holder_key> holders;
-  std::vector<resource_name> unseen;
-  [[nodiscard]] bool empty() const { return holders.empty() && unseen.empty(); }
+  std::vector<resource_name> unprobed;
+  [[nodiscard]] bool empty() const { return holders.empty() && unprobed.empty(); }
 };
 behind_storage freed_by_storage(const state& s, const node_name& node);
-// It was let in by the devices as they are configured now, and calls `on` no more.
+// True if the node was unfenced with the current devices, and no longer calls `on`.
 bool can_be_shut_out(const state& s, const node_name& node);
-// So it is, and something would be free then.
+// True if the node can be shut out, and that would free a resource.
 bool worth_shutting_out(const state& s, const node_name& node);
-// This attempt is also to shut the node out.
+// True if this fencing attempt includes storage fencing.
 bool is_to_shut_out(const state& s, const node_name& node, log_index attempt);
 
 namespace rules {
 void doubt_access(transaction& t, const command::fence_attempt& opened);
-refusal check_storage(const state& s, const command::fence_proof& c); // beside what every device's proof needs
+refusal check_storage(const state& s, const command::fence_proof& c); // in addition to the checks of every proof
 void shut_out(transaction& t, const node_name& node);
 } // namespace rules
 

@@ -89,9 +89,9 @@ void shut_out(transaction& t, const node_name& node) {
     free_by_proof(t, key);
     note_untold(t, key.resource, node);
   }
-  if (!freed.unseen.empty()) {
+  if (!freed.unprobed.empty()) {
     auto open = t.now().find(inventory_key{node})->value;
-    std::erase_if(open.pending, [&](const auto& r) { return std::ranges::binary_search(freed.unseen, r); });
+    std::erase_if(open.pending, [&](const auto& r) { return std::ranges::binary_search(freed.unprobed, r); });
     put_inventory(t, node, open.boot, std::move(open.pending));
   }
   end_attempt(t, node, attempt::end::proved, {}, device_call::has_ended);

@@ -1,10 +1,9 @@
-// What makes the cluster weaker than it is configured although everything that is wanted runs: a node that gets nothing
-// to do, a service that is kept from a node, a service that the next loss would stop, a fence device that cannot be
-// used. Each with its way out. Pure.
+// Findings about a cluster in which everything runs, but which is less redundant than configured: a node that gets no
+// resources, a resource that avoids a node, a resource that the next node loss would stop, an unusable fence device.
+// Pure.
 //
-// Whether one more loss stops something is place()'s word, asked of the state as it would be then. What it would stop
-// as well if all nodes were here and nothing had failed is as configured, and no finding; an operator's directives
-// count as configured.
+// The scheduler decides whether the next loss stops a resource. There is no finding if the same loss would also stop it
+// in a healthy cluster, because the configuration or an operator's request is then the cause.
 #pragma once
 
 #include "actors/console/inquiry/published_findings.hpp"

@@ -12,7 +12,7 @@ namespace troupe::scheduler {
 
 namespace {
 
-enum class condition : std::uint8_t { unwell, coming, up }; // of an instance on a node, the worst first
+enum class condition : std::uint8_t { unwell, coming, up }; // of an instance on a node, worst first
 
 class finder {
 public:
@@ -92,7 +92,8 @@ private:
     return places && !places->empty() ? now_.node(places->front().node) : std::nullopt;
   }
 
-  // All that would come along cannot go on there either, or its instance has failed to start.
+  // True if no resource that would move with the follower can run on this node, or if a clone that the follower needs
+  // has failed to start there.
   [[nodiscard]] bool may_leave(const config::follower& f, std::size_t here) const {
     auto stands = [&](std::size_t other) {
       auto found = looked_at_.find(other);

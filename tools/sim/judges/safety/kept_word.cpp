@@ -1,5 +1,5 @@
-// I2 as well: who was told what became of his order finds just that in the log. An order that was void before anybody
-// could decide it stays so. What an agent was told is noted is noted.
+// I2: the log agrees with each result that a client received. A request that was reported as expired never takes
+// effect. An attribute that was confirmed to an agent is stored.
 #include "actors/history/describe.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
