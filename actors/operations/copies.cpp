@@ -3,6 +3,7 @@
 #include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/promotion.hpp"
 
@@ -26,10 +27,7 @@ void bring_online(cluster::transaction& t, const cluster::state& before, const n
   if (acting_session(before, node)) return;
   for_each_holder_on(before, node, [&](const holder_key& key, const holder&) { t.erase(key); });
   t.erase(inventory_key{node});
-  t.update(member_key{node}, [](member& m) {
-    m.here = joined{};
-    m.dead_up_to.reset();
-  });
+  suppose_online(t, node);
 }
 
 } // namespace copy_detail
@@ -74,7 +72,7 @@ bool has_failures(const cluster::state& s, const resource_name& resource) {
 cluster::state as_if_healthy(cluster::state s, const node_name& except) {
   const auto before = s;
   cluster::transaction t(s, s.index().next(), s.now(), {});
-  for (const auto& [key, found] : before.all<cluster::failure_key>()) t.erase(key);
+  cluster::suppose_no_failures(t);
   for (const auto& [key, found] : before.all<cluster::directive_key>())
     if (key.kind == command::directive_kind::ban || key.kind == command::directive_kind::move)
       cluster::rules::drop_claims_if(t, key, [](const cluster::directive& claim) {

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/causes/kinds.hpp"
 
@@ -73,24 +74,21 @@ void add_failures(const cluster::state& s, const std::optional<node_name>& excep
 }
 
 cluster::state with_bans(cluster::state s, const std::map<cluster::directive_key, role>& bans) {
-  cluster::transaction t(s, s.index().next(), s.now(), {});
-  for (const auto& [key, banned] : bans)
-    if (banned == role::stopped || t.now().find(key) == nullptr) t.put(key, {.role = banned});
-  t.commit();
-  return s;
+  return cluster::what_if(std::move(s), [&](cluster::transaction& t) {
+    for (const auto& [key, banned] : bans)
+      if (banned == role::stopped || t.now().find(key) == nullptr) t.put(key, {.role = banned});
+  });
 }
 
 // The resources of these nodes need other nodes, if the nodes are online and their fencing succeeds.
 cluster::state without_nodes(const cluster::state& before, const std::vector<node_name>& fenced) {
-  auto s = before;
-  cluster::transaction t(s, s.index().next(), s.now(), {});
-  for (const auto& node : fenced) {
-    if (!cluster::acting_session(before, node)) continue;
-    cluster::for_each_holder_on(before, node, [&](const cluster::holder_key& key, const auto&) { t.erase(key); });
-    t.put(cluster::directive_key{command::directive_kind::standby, node.text}, {});
-  }
-  t.commit();
-  return s;
+  return cluster::what_if(before, [&](cluster::transaction& t) {
+    for (const auto& node : fenced) {
+      if (!cluster::acting_session(before, node)) continue;
+      cluster::for_each_holder_on(before, node, [&](const cluster::holder_key& key, const auto&) { t.erase(key); });
+      cluster::suppose_standby(t, node);
+    }
+  });
 }
 
 // A configuration change means to stop a resource only if it changes its `target`. It may also take the resource out
@@ -147,10 +145,9 @@ private:
     for (const auto& each : asked_.promised)
       if (each.promoted && cluster::may_be_active(s, each.resource).promoted == 0) pending.push_back(each.resource);
     if (pending.empty()) return s;
-    cluster::transaction t(s, s.index().next(), s.now(), {});
-    for (const auto& resource : pending) supervisor::suppose_election(t, resource);
-    t.commit();
-    return s;
+    return cluster::what_if(std::move(s), [&](cluster::transaction& t) {
+      for (const auto& resource : pending) supervisor::suppose_election(t, resource);
+    });
   }
 
   outlook look_at(const cluster::state& s, bool fencing_succeeds = true) {

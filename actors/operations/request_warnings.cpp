@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/rules/request_effect.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/config/model.hpp"
@@ -55,10 +56,7 @@ std::optional<node_name> fence_target(const command::body& what) {
 // The node is gone until it has rebooted, so its resources need other nodes as after a standby.
 std::vector<cause> causes_of_fencing(const cluster::state& s, const node_name& target, const observations& seen) {
   if (!cluster::is_trusted(*cluster::member_of(s, target))) return {};
-  auto gone = s;
-  cluster::transaction t(gone, gone.index().next(), gone.now(), {});
-  t.put(cluster::directive_key{command::directive_kind::standby, target.text}, {});
-  t.commit();
+  const auto gone = cluster::what_if(s, [&](cluster::transaction& t) { cluster::suppose_standby(t, target); });
   const auto found = cost_of({s, gone, seen, target});
   auto out = causes_of(s, found);
   auto quorum = found.votes.obstacle;

@@ -4,6 +4,7 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/restarts.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/operations/stability.hpp"
 #include "actors/supervisor/survival/successor.hpp"
@@ -53,14 +54,10 @@ std::optional<cause> failing_instance(const cluster::state& s, const restart& wh
 }
 
 cluster::state at_step(const context& c, const restart_progress& p) {
-  auto s = c.state;
-  cluster::transaction t(s, s.index().next(), s.now(), {});
   auto supposed = c.operation;
   supposed.step = p;
   supposed.admitted = true;
-  cluster::rules::store_operation(t, std::move(supposed));
-  t.commit();
-  return s;
+  return cluster::what_if(c.state, [&](cluster::transaction& t) { cluster::rules::store_operation(t, supposed); });
 }
 
 std::optional<cause> would_not_start(const context& c, const restart_progress& p, const restart_progress& next) {

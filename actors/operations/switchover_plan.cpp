@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/survival/successor.hpp"
@@ -250,11 +251,10 @@ private:
 
   // A new primary gets the score of the old one, from its agent or from the switchover.
   [[nodiscard]] std::optional<cause> move_back() const {
-    auto after = plan_.after;
-    cluster::transaction t(after, after.index().next(), after.now(), {});
-    for (const auto& primary : out_.progress.primaries)
-      if (cluster::has_unchanged_scores(after, primary)) cluster::exchange_scores(t, primary);
-    t.commit();
+    const auto after = cluster::what_if(plan_.after, [&](cluster::transaction& t) {
+      for (const auto& primary : out_.progress.primaries)
+        if (cluster::has_unchanged_scores(t.now(), primary)) cluster::exchange_scores(t, primary);
+    });
     auto why = next_move({after, c_.operation, c_.seen}, out_.progress, cause_kind::would_move_back);
     if (!why) return why;
     for (const auto& subject : {why->resource.text, route_.subject})

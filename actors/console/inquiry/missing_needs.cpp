@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/missing_needs.hpp"
 
+#include "actors/cluster/what_if.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/ordering.hpp"
@@ -45,17 +46,13 @@ void find_offline_nodes(const lines_by_name& unplaced, const cluster::state& s) 
     if (m.value.configured && (!std::holds_alternative<cluster::joined>(m.value.here) || s.now() < m.value.acts_from))
       offline.insert(key.node);
   if (offline.empty()) return;
-  auto copy = s;
-  cluster::transaction what_if(copy, copy.index().next(), copy.now(), {});
-  for (const auto& node : offline) {
-    what_if.update(cluster::member_key{node}, [](cluster::member& m) {
-      m.here = cluster::joined{};
-      m.acts_from = {};
-    });
-    what_if.erase(cluster::attempt_key{node});
-    what_if.erase(cluster::directive_key{command::directive_kind::standby, node.text});
-  }
-  for (const auto& item : scheduler::place_cluster(what_if.now()).items)
+  const auto all_online = cluster::what_if(s, [&](cluster::transaction& t) {
+    for (const auto& node : offline) {
+      cluster::suppose_online(t, node);
+      t.erase(cluster::directive_key{command::directive_kind::standby, node.text});
+    }
+  });
+  for (const auto& item : scheduler::place_cluster(all_online).items)
     for (const auto& place : item.places)
       if (offline.contains(place.node) && unplaced.contains(item.resource))
         unplaced.at(item.resource)->needs_node = place.node;

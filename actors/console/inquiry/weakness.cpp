@@ -10,6 +10,7 @@
 #include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/record_text.hpp"
 #include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/console/inquiry/instance_findings.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "actors/console/inquiry/storage_view.hpp"
@@ -289,13 +290,11 @@ private:
     });
   }
 
-  // As if all were here, and nothing had ever failed.
-  static void mend_all(cluster::transaction& t) {
+  // As if all nodes were online, and nothing had ever failed.
+  static void suppose_healthy(cluster::transaction& t) {
     auto& s = t.now();
-    for (auto& n : s.config().value.nodes)
-      t.update(member_key{n.name}, [](cluster::member& m) { m.here = cluster::joined{}; });
-    for (auto& [key, f] : std::map(s.all<failure_key>())) t.erase(key);
-    for (auto& [key, a] : std::map(s.all<cluster::attempt_key>())) t.erase(key);
+    cluster::suppose_all_online(t);
+    cluster::suppose_no_failures(t);
     for (auto& [key, h] : std::map(s.all<cluster::holder_key>()))
       if (std::holds_alternative<cluster::stop_failed>(h.value.now))
         t.update(key, [](cluster::holder& now) { now.now = cluster::running{}; });
@@ -357,7 +356,7 @@ private:
     if (stopped.empty()) return;
     {
       cluster::transaction what_if(copy, copy.index().next(), copy.now(), {});
-      mend_all(what_if);
+      suppose_healthy(what_if);
       lose(what_if, node);
       as_configured = stopped_by(what_if.now());
     }

@@ -2,6 +2,7 @@
 // that is found here can never go away.
 #include "actors/cluster/conditions.hpp"
 #include "actors/cluster/rules/apply.hpp"
+#include "actors/cluster/what_if.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "messages/config/condition.hpp"
 
@@ -45,12 +46,9 @@ std::vector<conflict> conflicts_in_configuration(const config::cluster& c) {
   const genesis g{
       lineage_id{{std::byte{1}}}, {}, best_case_detail::relaxed(c), {{c.nodes.front().name, journal_id{1}}}};
   if (!cluster::why_not(g).empty()) return {};
-  auto s = cluster::form(g);
-  cluster::transaction all_online(s, s.index().next(), s.now(), {});
-  for (const auto& n : c.nodes)
-    all_online.update(cluster::member_key{n.name}, [](cluster::member& m) { m.here = cluster::joined{}; });
+  const auto s = cluster::what_if(cluster::form(g), cluster::suppose_all_online);
   const auto how = outlook::all_goes_well;
-  auto found = find_conflicts(all_online.now(), place_cluster(all_online.now(), how), how);
+  auto found = find_conflicts(s, place_cluster(s, how), how);
   std::erase_if(found, [](const conflict& each) { return each.is_expected; });
   return found;
 }
