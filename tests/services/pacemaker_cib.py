@@ -2,6 +2,7 @@
 
 What those pages do not use is refused. A monitor's `tolerate-timeouts` and `tolerate-failures` have no counterpart.
 Its `on-fail` is left out: with "demote" Pacemaker 2.1.5 did not always bring a killed PostgreSQL back.
+A `troupe:address` becomes an IPaddr2.
 """
 import tomllib
 import xml.etree.ElementTree as tree
@@ -24,6 +25,13 @@ def pairs(to: tree.Element, tag: str, values: dict[str, Any]) -> None:
     block = add(to, tag)
     for name, value in values.items():
         add(block, "nvpair", name=name, value=str(value).lower() if isinstance(value, bool) else str(value))
+
+
+def as_ipaddr2(address: dict[str, Any]) -> dict[str, Any]:
+    assert set(address["params"]) == {"ip"}, address
+    ip, prefix = address["params"]["ip"].split("/")
+    return {"monitor": {"interval": "10s"}, **address, "agent": "ocf:heartbeat:IPaddr2",
+            "params": {"ip": ip, "cidr_netmask": prefix}}
 
 
 def resource(to: tree.Element, name: str, r: dict[str, Any]) -> None:
@@ -72,6 +80,6 @@ def of(resources: str, nodes: list[str], switch: str) -> str:
     power = add(part["resources"], "primitive", id="power", type="fence_pid", **{"class": "stonith"})
     pairs(power, "instance_attributes", {"switch": switch, "pcmk_host_list": " ".join(nodes)})
     for name, r in said["resource"].items():
-        resource(part["resources"], name, r)
+        resource(part["resources"], name, as_ipaddr2(r) if r["agent"] == "troupe:address" else r)
     constraints(part["constraints"], said)
     return tree.tostring(cib, encoding="unicode")
