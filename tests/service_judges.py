@@ -35,6 +35,18 @@ def test_record_is_compared_with_the_gap(records, problem):
     assert [problem in each for each in problems] == ([True] if problem else [])
 
 
+@pytest.mark.parametrize("began, own_timeout, is_accepted", [(1000, 15, True), (1000, 8, False), (995, 15, False)])
+def test_only_the_timeout_of_the_service_explains_a_longer_gap(began, own_timeout, is_accepted):
+    _, problems = downtime.judge([GAP], [], [record(began=began, ended=1002)], TOLERANCE, own_timeout)
+    assert (problems == []) == is_accepted
+
+
+@pytest.mark.parametrize("ended, is_accepted", [(991, True), (995, False)])
+def test_a_short_gap_may_be_another_pause_than_a_short_record(ended, is_accepted):
+    short = GAP._replace(span=downtime.Span(1000, 1001))
+    assert (downtime.judge([short], [], [record(began=990, ended=ended)], TOLERANCE)[1] == []) == is_accepted
+
+
 @pytest.mark.parametrize("first_ended, problems",
                          [(950, []), (800, ["outage 1 is continued, but this is no crash loop"])])
 def test_crash_loop_is_compared_by_its_added_downtime(first_ended, problems):

@@ -69,7 +69,8 @@ class Witness:
     def judge(self, fault: str, hit: str) -> Account:
         """Call it when the service is whole again. `hit`: the name of the node that had the address."""
         service, gaps, records = self.t.service, self.gaps(), self.records()
-        comparisons, problems = downtime.judge(gaps, self.records_before, records, monitor_interval(service) + 1)
+        comparisons, problems = downtime.judge(gaps, self.records_before, records, monitor_interval(service) + 1,
+                                               service.own_timeout)
         notes = [c.explained for c in comparisons if c.explained]
         messages, unended, lasting = self.await_ends(records)
         problems += alert_rules.misreported_outages(messages, records) + alert_rules.out_of_order(messages)

@@ -12,6 +12,7 @@ STANDBY = ("standby",)
 CRASH_LOOP = 120.0  # seconds within which a further failure continues an outage
 LAST_WRITE = 10.0   # seconds by which an estimated begin may be early
 ESTIMATED = "the begin is estimated from the last write to the data directory"
+OWN_TIMEOUT = "the service waits for its own timeout, while its monitors pass"
 
 
 class Span(NamedTuple):
@@ -39,9 +40,13 @@ def seconds_of(date: str) -> float:
     return datetime.datetime.fromisoformat(date).timestamp()
 
 
-def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool) -> Comparison:
-    """An estimated begin may be early, but not late. The ends must always agree."""
+def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool, own_timeout: float) -> Comparison:
+    """An estimated begin may be early, but not late. The client's gap may end late, within the service's timeout."""
     result = Comparison(gap.seconds(), recorded.seconds())
+    if max(gap.seconds(), recorded.seconds()) <= tolerance:
+        return result  # so short a gap may be another pause of the service than the recorded one
+    if abs(gap.began - recorded.began) <= tolerance < gap.ended - recorded.ended and gap.seconds() <= own_timeout:
+        return result._replace(explained=OWN_TIMEOUT)
     if abs(gap.ended - recorded.ended) <= tolerance:
         excess = recorded.seconds() - gap.seconds()
         if abs(excess) <= tolerance:
@@ -54,7 +59,7 @@ def compare(gap: Span, recorded: Span, tolerance: float, estimated: bool) -> Com
 
 
 def judge(gaps: list[Gap], before: list[Record], after: list[Record],
-          tolerance: float) -> tuple[list[Comparison], list[str]]:
+          tolerance: float, own_timeout: float = 0) -> tuple[list[Comparison], list[str]]:
     """One comparison for each gap, and the problems."""
     old = {o["id"]: o for o in before}
     changed = [o for o in after if o["id"] not in old or o["downtime_ms"] != old[o["id"]]["downtime_ms"]]
@@ -72,7 +77,7 @@ def judge(gaps: list[Gap], before: list[Record], after: list[Record],
             problems.append(f"outage {o['id']} has the cause {o['cause']}, and planned is {o['planned']}")
         if earlier and (gap.causes != FAILURE or recorded.began - seconds_of(earlier["ended"]) > CRASH_LOOP):
             problems.append(f"outage {o['id']} is continued, but this is no crash loop")
-        comparisons.append(compare(gap.span, recorded, tolerance, o["uncertain"] == "estimated-begin"))
+        comparisons.append(compare(gap.span, recorded, tolerance, o["uncertain"] == "estimated-begin", own_timeout))
         if comparisons[-1].problem:
             problems.append(f"outage {o['id']}: {comparisons[-1].problem}")
     return comparisons, problems

@@ -17,6 +17,7 @@ class Rabbit(Service):
     resource, program = "broker", "beam.smp"
     needs = ["/usr/sbin/rabbitmq-server"]
     folders = {"/var/lib/rabbitmq": "rabbitmq", "/etc/rabbitmq": "rabbitmq", "/var/log/rabbitmq": "rabbitmq"}
+    own_timeout = 15.0  # up to 1.25 times net_ticktime, and an election
     queue: dict[str, str]
 
     def __init__(self) -> None:
