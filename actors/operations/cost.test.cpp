@@ -81,6 +81,31 @@ TEST_CASE("cost: a request warns of what it stops, except what it names") {
         texts{"would-stop db redis"});
 }
 
+TEST_CASE("cost: a request warns of what maintenance defers") {
+  serving c;
+  const directive move{.kind = directive_kind::move, .subject = "db", .to = n2};
+  command::config_set change{c.s.version_of(cluster::configuration_key{}), c.s.config().value};
+  SUBCASE("the resource") {
+    c.order({.kind = directive_kind::maintenance, .subject = "db"});
+  }
+  SUBCASE("its node") {
+    c.order({.kind = directive_kind::maintenance, .subject = "n1"});
+  }
+  SUBCASE("unmanaged") {
+    change.configuration.resources.front().managed = false;
+    CHECK(c.warnings(change).empty());
+    REQUIRE(c.operator_says(change) == refusal::none);
+    change = {c.s.version_of(cluster::configuration_key{}), c.s.config().value};
+  }
+  CHECK(c.warnings(stop_of("db")) == texts{"deferred db"});
+  CHECK(c.warnings(move) == texts{"deferred db"});
+  change.configuration.resources.front().target = config::role::stopped;
+  CHECK(c.warnings(change) == texts{"deferred db"});
+  CHECK(c.warnings(directive{.subject = "n3"}).empty());
+  c.order(stop_of("db"));
+  CHECK(c.warnings(directive{.subject = "n3"}).empty());
+}
+
 TEST_CASE("cost: a change of the configuration warns of what it stops, except what it removes") {
   const serving c;
   command::config_set change{c.s.version_of(cluster::configuration_key{}), c.s.config().value};

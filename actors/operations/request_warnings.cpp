@@ -7,6 +7,7 @@
 #include "actors/cluster/rules/request_effect.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"
+#include "actors/operations/deferral.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/config/model.hpp"
 #include "messages/operations/text.hpp"
@@ -122,6 +123,8 @@ std::vector<explained_cause> warnings_for(const cluster::state& s, const command
   const auto target = fence_target(asked.what);
   auto causes = target ? causes_of_fencing(s, *target, seen) : causes_of(s, cost_of({s, after, seen}));
   if (auto missed = change_missed_by_peer(s, after, seen)) causes.push_back(std::move(*missed));
+  if (auto later = target ? std::vector<resource_name>{} : deferred_resources(s, after, seen); !later.empty())
+    causes.push_back({.kind = name_of(cause_kind::deferred), .resource = later.front(), .resources = later});
   return with_texts(causes);
 }
 

@@ -88,6 +88,9 @@ constexpr row rows[] = {
     {cause_kind::peer_misses_change, "peer-misses-change",
      "{node} is offline or cut off, so it misses this change and may still serve {resources}. If it runs, or boots "
      "alone, run `troupe address stand-in {resource} off` there"},
+    {cause_kind::deferred, "deferred",
+     "this does not start, stop or move {resources} now. It takes effect when the maintenance ends, or when the "
+     "resource is managed again"},
     {cause_kind::node_offline, "node-offline", "{node} is offline"},
     {cause_kind::node_lost, "node-lost", "{node} has failed or restarted"},
     {cause_kind::no_quorum, "no-quorum", "no quorum. Run `troupe status` for the next step"},

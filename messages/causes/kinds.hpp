@@ -56,6 +56,7 @@ enum class cause_kind : std::uint8_t {
   would_fence,        // nodes
   gives_up_vote,      // as for admission
   peer_misses_change, // node; resources: the addresses with `pair-failover` that it may still serve
+  deferred,           // resources: maintenance or `managed = false` keeps the request from acting on them
 
   // Nodes
   node_offline, // node

@@ -130,6 +130,15 @@ void add_unmanaged(const cluster_status& c, const row_index& rows, const wait_li
   out.push_back(std::move(f));
 }
 
+// The maintenance that keeps the resource from moving to the node.
+const directive_line* maintenance_against_move(const cluster_status& c, const service_line& s, const node_name& to) {
+  std::vector<std::string> subjects{"", s.group, s.resource.text, to.text};
+  for (const auto& p : s.places) subjects.push_back(p.node.text);
+  for (const auto& subject : subjects)
+    if (const auto* found = find_directive(c, directive_kind::maintenance, subject)) return found;
+  return nullptr;
+}
+
 // For a promotable resource, a move applies to the promoted instance.
 void add_move(const cluster_status& c, const row_index& rows, const directive_line& d, finding_list& out) {
   const auto lines = rows_of(rows.services, d.subject);
@@ -145,11 +154,21 @@ void add_move(const cluster_status& c, const row_index& rows, const directive_li
                         : finding_kind::move_blocked;
   auto& f =
       out.emplace_back(finding{.kind = kind, .node = d.to, .resource = (*elsewhere)->resource, .name = d.subject});
-  const auto* ban = kind == finding_kind::move_blocked ? ban_against_move(c, d.subject, d.to) : nullptr;
-  if (ban == nullptr) return;
-  f.what = fmt::format("Cannot move {0} to {1}: {2} is banned from {3}{1}", d.subject, d.to.text, ban->subject,
-                       ban->role == config::role::promoted ? "promotion on " : "");
-  f.next_command = fmt::format("troupe unban {} {}", ban->subject, d.to.text);
+  if (kind != finding_kind::move_blocked) return;
+  if (const auto* ban = ban_against_move(c, d.subject, d.to)) {
+    f.what = fmt::format("Cannot move {0} to {1}: {2} is banned from {3}{1}", d.subject, d.to.text, ban->subject,
+                         ban->role == config::role::promoted ? "promotion on " : "");
+    f.next_command = fmt::format("troupe unban {} {}", ban->subject, d.to.text);
+  } else if (const auto* held = maintenance_against_move(c, **elsewhere, d.to)) {
+    f.what = fmt::format("Cannot move {} to {}: {} is in maintenance", d.subject, d.to.text,
+                         held->subject.empty() ? "the cluster" : held->subject);
+    f.next_command = "troupe maintenance off" + (held->subject.empty() ? "" : " " + held->subject);
+  } else if (!(*elsewhere)->managed) {
+    f.what = fmt::format("Cannot move {} to {}: {} is unmanaged", d.subject, d.to.text, f.resource.text);
+    return;
+  } else {
+    return;
+  }
   f.way_out = fmt::format("Run `{}`, or cancel with `troupe unmove {}`", f.next_command, d.subject);
 }
 

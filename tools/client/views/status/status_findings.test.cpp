@@ -199,6 +199,10 @@ TEST_CASE("status: a move that has no effect") {
   CHECK(cli::is_healthy(s));
   c.directives[0].to = n3;
   CHECK(outline(s) == "move-blocked n3 db db");
+  c.directives.push_back({.kind = directive_kind::maintenance, .subject = "n3"});
+  CHECK(std::ranges::count(cli::findings(s), "Cannot move db to n3: n3 is in maintenance", &console::finding::what) ==
+        1);
+  c.directives.pop_back();
   c.services[0].promotable = true;
   CHECK(cli::is_healthy(s));
   c.services[0].places[0].role = role::promoted;
