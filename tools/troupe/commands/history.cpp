@@ -94,8 +94,9 @@ CLI::Option* add_time(CLI::App& sub, const std::string& name, std::optional<stam
   return sub.add_option_function<std::string>(name, read, what)->type_name("TIME");
 }
 
-int show_versions(const options& o) {
-  return ask_for<console::version_list>(o, console::ask_versions{}, [&](const console::version_list& list) {
+int show_versions(const options& o, bool only_last) {
+  return ask_for<console::version_list>(o, console::ask_versions{}, [&](console::version_list list) {
+    if (only_last && list.versions.size() > o.last) list.versions.resize(o.last);
     if (o.json)
       print(versions_json(list));
     else
@@ -140,7 +141,9 @@ void add_history(CLI::App& troupe, work& chosen) {
   add_talk_options(sub, *o);
   sub.callback([o, last, &chosen] {
     o->all = o->all || (o->since && last->count() == 0);
-    chosen = [o] { return o->versions ? history_detail::show_versions(*o) : history_detail::search(*o); };
+    chosen = [o, only_last = last->count() > 0] {
+      return o->versions ? history_detail::show_versions(*o, only_last) : history_detail::search(*o);
+    };
   });
 }
 
