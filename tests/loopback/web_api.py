@@ -28,16 +28,17 @@ CHANGES = [("standby", ["n3"], "standby"), ("unstandby", ["n3"], "standby"),
            ("stop", ["db"], "start"), ("start", ["db"], "start"), ("restart", ["db"], "start"),
            ("switchover", ["db"], "move"), ("move", ["db", "n2"], "move"), ("unmove", ["db"], "move"),
            ("ban", ["db", "n3"], "move"), ("unban", ["db"], "move"), ("cleanup", [], "cleanup")]
-QUERIES = ["/v1/status", "/v1/history", "/v1/outages", "/v1/why/db", "/v1/wait", "/v1/operations/1", "/v1/openapi.json"]
+QUERIES = ["/v1/status", "/v1/history", "/v1/outages", "/v1/why/db", "/v1/wait", "/v1/operations/1", "/v1/results/1",
+           "/v1/openapi.json"]
 
 
 def agent_text(c):
-    """The start of `db` waits while the file `hold` exists."""
+    """The start of `db` waits while the file `hold` exists, and fails while `broken` exists."""
     return f"""#!/bin/sh
 state={c.folder}/db-$OCF_RESKEY_CRM_meta_on_node
 case $1 in
 meta-data) echo '<resource-agent name="db"><parameters><parameter name="password"/></parameters></resource-agent>' ;;
-start) while [ -e {c.folder}/hold ]; do sleep 0.1; done; touch $state ;;
+start) while [ -e {c.folder}/hold ]; do sleep 0.1; done; [ ! -e {c.folder}/broken ] && touch $state ;;
 stop) rm -f $state ;;
 monitor) [ -e $state ] || exit 7 ;;
 esac
@@ -122,6 +123,51 @@ def test_each_command_needs_its_right_and_the_history_names_the_token(c, api):
     assert first["request_denied"]["user"].startswith("@no-standby (token ")
     outages = api.call("/v1/outages?name=db&since=1h").json
     assert outages and outages == n1.troupe("history", "--outages", "--json").json
+
+
+def holder_of_db(node):
+    (holder,) = [h["node"] for h in node.status()["cluster"]["holders"]]
+    return holder
+
+
+def test_settle_reports_the_effect_of_a_change(c, api):
+    n1 = c["n1"]
+    assert api.command("maintenance", "on", "db", settle=True).json["settled"] is True
+    deferred = api.command("stop", "db", settle=True)
+    assert (*refusal(deferred), deferred.json["changed"]) == (409, "not-settled", True)
+    assert [w["kind"] for w in deferred.json["warnings"]] == ["deferred"]
+    assert api.command("start", "db", settle=True).status == 200
+    assert api.command("maintenance", "off", "db", settle=True).status == 200
+
+    (c.folder / "broken").touch()
+    failed = api.command("standby", holder_of_db(n1), settle=True)
+    while failed.status == 202:
+        failed = api.call(f"/v1/results/{failed.json['subjects']['result']}")
+    assert refusal(failed) == (409, "not-settled") and "db" in failed.json["error"]
+    assert refusal(api.call("/v1/results/0123")) == (404, "unknown-operation")
+
+
+@pytest.mark.slow
+def test_a_slow_change_is_followed_by_its_id(c, api):
+    n1 = c["n1"]
+    (c.folder / "hold").touch()
+    short_lived = new_token(n1, "ci")
+    drained = holder_of_db(n1)
+    with concurrent.futures.ThreadPoolExecutor(3) as pool:
+        drain = pool.submit(api.command, "standby", drained, settle=True)
+        c.wait("db has stopped", lambda: not list(c.folder.glob("db-*")))
+        starts = [pool.submit(api.command, "start", "db", settle=True, token=t) for t in (short_lived, api.token)]
+        c.wait("three commands run", lambda: len(children_of(api.web)) == 3)
+        assert refusal(api.command("unstandby", drained, settle=True)) == (503, "busy")
+        assert api.call("/v1/status").status == 200
+        assert [refusal(each.result()) for each in (drain, *starts)] == 3 * [(202, "still-running")]
+    succeeds(n1, "token", "revoke", short_lived)
+    c.wait("the command of the revoked token has ended", lambda: len(children_of(api.web)) == 2)
+    (c.folder / "hold").unlink()
+    path = f"/v1/results/{drain.result().json['subjects']['result']}"
+    ended = api.call(path)
+    assert (ended.status, ended.json["settled"], ended.json["changed"]) == (200, True, True)
+    assert holder_of_db(n1) != drained and api.call(path).json == ended.json
 
 
 def test_responses_are_those_of_the_commands(c, api):

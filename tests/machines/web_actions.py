@@ -194,6 +194,17 @@ def test_a_move_that_cannot_happen_is_not_done(c, page):
 
 
 @pytest.mark.slow
+def test_a_stop_in_maintenance_is_not_done(c, page):
+    c["n1"].order("maintenance", "on")
+    with signed_in(c, page):
+        page.click("shop")
+        page.click("Stop shop")
+        page.see("It takes effect when the maintenance ends")
+        page.click("Confirm despite the warnings")
+        page.see("Requested, but not completed", "is still active")
+
+
+@pytest.mark.slow
 def test_a_request_is_refused_without_quorum(c, page):
     with signed_in(c, page):
         c.power.broken.update(("n2", "n3"))
@@ -203,7 +214,7 @@ def test_a_request_is_refused_without_quorum(c, page):
         check_layout(page, "no-quorum")
         page.click("n1: online")
         page.click("Standby n1")
-        page.see("Refused")
+        page.see("The dry run failed")
         check_layout(page, "no-quorum-refusal")
         assert "quorum" in page.run("return document.querySelector('dialog').innerText")
         assert not can_confirm(page)

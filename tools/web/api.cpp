@@ -46,19 +46,41 @@ std::optional<api_response> api::check(const std::string& token) {
                      why.why);
 }
 
+api_response api::execute(const std::vector<std::string>& command, const std::string& token, std::chrono::seconds limit,
+                          bool changes) {
+  auto output = run_with_token(command, token, limit, ending_);
+  if (output) return response_to_output(std::move(*output));
+  return api_refusal(503, cause_kind::no_answer,
+                     output.error().text + (changes ? ". Check the history before you repeat the change." : ""));
+}
+
+api_response api::settle(std::vector<std::string> command, const std::string& token) {
+  const auto slot = result_waits_.take(api_detail::queue_patience);
+  if (!slot || ending_) return busy_refusal();
+  const auto id = results_.start([this, command = std::move(command), token] {
+    auto response = execute(command, token, longest_settle + longest_command, true);
+    if (response.status == 202) response.status = 409; // the wait has timed out, and no later result follows
+    return response;
+  });
+  return id ? results_.await(*id, longest_route_wait) : busy_refusal();
+}
+
 api_response api::run(const route& r, const route_input& in, const std::string& token) {
   auto command = command_line_of(r, in, socket_);
   if (!command) return api_refusal(400, cause_kind::usage, command.error().text);
-  command->insert(command->begin(), program_);
+  auto& words = command->words;
+  if (r.command.empty()) {
+    const auto slot = result_waits_.take(api_detail::queue_patience);
+    return slot ? results_.await(std::string(in.path.substr(r.path.size())), longest_route_wait) : busy_refusal();
+  }
+  words.insert(words.begin(), program_);
+  if (command->settles) return settle(std::move(words), token);
 
   const auto long_slot = r.waits ? waiting_children_.take(api_detail::queue_patience) : slots::held();
   if (r.waits && !long_slot) return busy_refusal();
   const auto slot = children_.take(api_detail::queue_patience);
   if (!slot || ending_) return busy_refusal();
-  auto output = api_detail::on_own_stack([&] { return run_with_token(*command, token, ending_); });
-  if (output) return response_to_output(std::move(*output));
-  return api_refusal(503, cause_kind::no_answer,
-                     output.error().text + (r.changes() ? ". Check the history before you repeat the change." : ""));
+  return api_detail::on_own_stack([&] { return execute(words, token, longest_command, r.changes()); });
 }
 
 } // namespace troupe::web

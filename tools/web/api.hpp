@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tools/web/api_response.hpp"
+#include "tools/web/pending_results.hpp"
 #include "tools/web/route_command.hpp"
 #include "tools/web/slots.hpp"
 
@@ -17,6 +18,7 @@ inline constexpr std::size_t max_token_checks = 2;
 inline constexpr std::size_t max_waiting_children = max_children - 1; // of routes that wait, so that the others answer
 inline constexpr std::size_t max_queued_commands = 16;                // for each of the two limits on children
 inline constexpr std::size_t max_queued_checks = 64;
+inline constexpr std::size_t max_result_waits = 8; // requests that wait for a pending command
 
 class api { // for all threads of the server
 public:
@@ -29,11 +31,17 @@ public:
   void end() { ending_ = true; }                                          // kills the commands
 
 private:
+  api_response execute(const std::vector<std::string>& command, const std::string& token, std::chrono::seconds limit,
+                       bool changes);
+  api_response settle(std::vector<std::string> command, const std::string& token);
+
   std::string program_, socket_, document_;
   slots checks_{max_token_checks, max_queued_checks};
   slots children_{max_children, max_queued_commands};
   slots waiting_children_{max_waiting_children, max_queued_commands};
+  slots result_waits_{max_result_waits, max_result_waits};
   std::atomic<bool> ending_ = false;
+  pending_results results_; // last, because its commands use the other members
 };
 
 } // namespace troupe::web

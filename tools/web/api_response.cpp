@@ -41,8 +41,9 @@ api_response with_headers(int status, std::string body) {
   return {status, std::move(body), status == 401 ? "WWW-Authenticate: Bearer\r\n" : ""};
 }
 
-std::string refusal_body(const std::string& kind, const std::string& text) {
-  const nlohmann::json body{{"error", text}, {"kind", kind}, {"subjects", nlohmann::json::object()}};
+std::string refusal_body(const std::string& kind, const std::string& text,
+                         const nlohmann::json& subjects = nlohmann::json::object()) {
+  const nlohmann::json body{{"error", text}, {"kind", kind}, {"subjects", subjects}};
   return body.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 
@@ -64,6 +65,12 @@ api_response api_refusal(int status, cause_kind kind, const std::string& text) {
 api_response busy_refusal() {
   return {503, api_statuses::refusal_body("busy", "too many requests at once. Nothing was done. Try again."),
           "Retry-After: 1\r\n"};
+}
+
+api_response pending_response(const std::string& result_id) {
+  return {202, api_statuses::refusal_body(name_of(cause_kind::still_running),
+                                          "still in progress. Request /v1/results/" + result_id + ".",
+                                          {{"result", result_id}})};
 }
 
 } // namespace troupe::web

@@ -19,5 +19,6 @@ api_response response_to_output(std::string output);
 // A refusal by troupe-web itself, in the form of a command's.
 api_response api_refusal(int status, cause_kind kind, const std::string& text);
 api_response busy_refusal();
+api_response pending_response(const std::string& result_id);
 
 } // namespace troupe::web

@@ -31,14 +31,14 @@ std::vector<std::string> environment_with(const std::string& token) {
   return out;
 }
 
-result<std::string> read_output(int from, const std::atomic<bool>& ending) {
-  const auto deadline = env::posix_now() + longest_command;
+result<std::string> read_output(int from, std::chrono::seconds limit, const std::atomic<bool>& ending) {
+  const auto deadline = env::posix_now() + limit;
   std::string out;
   std::array<char, 16384> room{};
   while (out.size() <= max_command_output) {
     if (ending) return failure("troupe-web is shutting down");
     if (env::posix_now() >= deadline)
-      return failure(fmt::format("the command did not finish within {} s", longest_command.count()));
+      return failure(fmt::format("the command did not finish within {} s", limit.count()));
     pollfd waits{from, POLLIN, 0};
     if (::poll(&waits, 1, check_interval) <= 0) continue;
     const auto got = ::read(from, room.data(), room.size());
@@ -62,7 +62,7 @@ result<std::string> find_troupe_program() {
 }
 
 result<std::string> run_with_token(std::vector<std::string> command, const std::string& token,
-                                   const std::atomic<bool>& ending) {
+                                   std::chrono::seconds limit, const std::atomic<bool>& ending) {
   auto ends = cli::make_pipe();
   if (!ends) return tl::unexpected(ends.error());
   const auto child = cli::spawn_child({.arguments = std::move(command),
@@ -72,7 +72,7 @@ result<std::string> run_with_token(std::vector<std::string> command, const std::
                                        .errors = cli::spawn_options::discard});
   if (!child) return failure("cannot start `troupe`: " + child.error().text);
   ends->writer = {};
-  auto output = command_runner::read_output(ends->reader.get(), ending);
+  auto output = command_runner::read_output(ends->reader.get(), limit, ending);
   if (!output) ::kill(*child, SIGKILL);
   cli::wait_for_exit(*child);
   return output;

@@ -18,6 +18,6 @@ result<std::string> find_troupe_program();
 
 // Returns the standard output, whatever the exit status. The command is killed when `ending` becomes true.
 result<std::string> run_with_token(std::vector<std::string> command, const std::string& token,
-                                   const std::atomic<bool>& ending);
+                                   std::chrono::seconds limit, const std::atomic<bool>& ending);
 
 } // namespace troupe::web

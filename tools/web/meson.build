@@ -8,7 +8,7 @@ page_source = custom_target('page-of-troupe-web', output: 'page.cpp', input: pag
 server_sources += files('facts.cpp', 'request.cpp', 'roles.cpp', 'told.cpp')
 web_sources += files('feed.cpp', 'hub.cpp', 'main.cpp', 'role_watch.cpp', 'server.cpp')
 server_sources += files('api_response.cpp', 'openapi.cpp', 'route_command.cpp', 'routes.cpp')
-web_sources += files('api.cpp', 'command_runner.cpp')
+web_sources += files('api.cpp', 'command_runner.cpp', 'pending_results.cpp')
 web_sources += [manual_sources, page_source]
 
 unit_tests += [['tools', files('routes.test.cpp')]]

@@ -50,7 +50,7 @@ constexpr const char* schemas = R"({
     "settled": {"type": "boolean"}, "result": {"type": "string"}, "waited_ms": {"type": "integer"}}},
   "Change": {"type": "object", "required": ["changed"], "properties": {
     "changed": {"type": "boolean"}, "dry_run": {"type": "boolean"}, "would_change": {"type": "boolean"},
-    "plan": {"type": "object"},
+    "plan": {"type": "object"}, "settled": {"type": "boolean"},
     "warnings": {"type": "array", "items": {"type": "object", "required": ["kind", "text"], "properties": {
       "kind": {"type": "string"}, "text": {"type": "string"}}}}}}
 })";
@@ -72,7 +72,7 @@ document responses_of(const route& r, const document& success) {
   const auto add = [&](const char* status, std::string_view meaning) {
     out[status] = response_with(meaning, named_schema("Refusal"));
   };
-  if (r.waits) add("202", fmt::format("Still in progress after {} s", longest_route_wait.count()));
+  if (r.waits || r.changes()) add("202", fmt::format("Still in progress after {} s", longest_route_wait.count()));
   add("400", "The request is malformed");
   add("401", "The token is missing, unknown, expired or revoked");
   add("403", "The token lacks the right, or the request comes from another site");
@@ -106,7 +106,8 @@ document body_of(const route& r) {
                     {"items", named_schema("Name")},
                     {"minItems", r.least_arguments},
                     {"maxItems", r.most_arguments}}},
-                  {"dry_run", {{"type", "boolean"}, {"description", "Check and show the plan, but change nothing"}}}};
+                  {"dry_run", {{"type", "boolean"}, {"description", "Check and show the plan, but change nothing"}}},
+                  {"settle", {{"type", "boolean"}, {"description", "Wait for the result, as --settle does"}}}};
   if (r.takes_reason) fields["reason"] = {{"type", "string"}, {"description", "Recorded in the history"}};
   document schema{{"type", "object"}, {"properties", fields}, {"additionalProperties", false}};
   if (r.least_arguments > 0) schema["required"] = document::array({"arguments"});
@@ -137,7 +138,9 @@ std::string openapi_document(const std::string& version) {
                                              {"summary", "This document"},
                                              {"responses", openapi::responses_of({}, {{"type", "object"}})}};
   auto schemas = document::parse(openapi::schemas);
-  schemas["Name"] = {{"type", "string"}, {"pattern", "^[A-Za-z0-9][A-Za-z0-9._-]*$"}, {"maxLength", config::max_name}};
+  schemas["Name"] = {{"type", "string"},
+                     {"pattern", "^[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]+)?$"},
+                     {"maxLength", config::max_name + max_instance_suffix}};
   const document out{
       {"openapi", "3.1.0"},
       {"info",

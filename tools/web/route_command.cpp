@@ -15,11 +15,16 @@ namespace route_command {
 
 struct words {
   std::vector<std::string> options, arguments;
+  bool dry_run = false, settle = false;
 };
 
 // The error does not repeat the text, which may be a misplaced token.
 result<void> check_name(const std::string& text, std::string_view place) {
-  if (auto fault = conf::name_fault(text); !fault.empty()) return failure(fmt::format("{}: {}", place, fault));
+  const auto colon = text.find(':'); // an instance of a numbered clone is NAME:NUMBER
+  const bool is_instance = colon < text.size() - 1 && text.size() - colon <= max_instance_suffix &&
+                           text.find_first_not_of("0123456789", colon + 1) == std::string::npos;
+  if (auto fault = conf::name_fault(is_instance ? text.substr(0, colon) : text); !fault.empty())
+    return failure(fmt::format("{}: {}", place, fault));
   return {};
 }
 
@@ -75,9 +80,10 @@ result<void> read_reason(const route& r, const nlohmann::json& value, words& out
 result<void> read_field(const route& r, const std::string& key, const nlohmann::json& value, words& out) {
   if (key == "arguments") return read_arguments(value, out);
   if (key == "reason") return read_reason(r, value, out);
-  if (key != "dry_run") return failure("unknown field; use `arguments`, `reason` or `dry_run`");
-  if (!value.is_boolean()) return failure("`dry_run` must be true or false");
-  if (value.get<bool>()) out.options.emplace_back("--dry-run");
+  if (key != "dry_run" && key != "settle")
+    return failure("unknown field; use `arguments`, `reason`, `dry_run` or `settle`");
+  if (!value.is_boolean()) return failure(fmt::format("`{}` must be true or false", key));
+  (key == "settle" ? out.settle : out.dry_run) = value.get<bool>();
   return {};
 }
 
@@ -100,7 +106,7 @@ result<void> read_input(const route& r, const route_input& in, words& out) {
 
 } // namespace route_command
 
-result<std::vector<std::string>> command_line_of(const route& r, const route_input& in, const std::string& socket) {
+result<command_line> command_line_of(const route& r, const route_input& in, const std::string& socket) {
   route_command::words given;
   if (!r.action.empty()) given.arguments.emplace_back(r.action);
   if (auto read = route_command::read_input(r, in, given); !read) return tl::unexpected(read.error());
@@ -108,11 +114,15 @@ result<std::vector<std::string>> command_line_of(const route& r, const route_inp
   std::vector<std::string> out{std::string(r.command), "--json", "--socket=" + socket,
                                fmt::format("--wait={}s", route_daemon_wait.count())};
   if (!r.option.empty()) out.emplace_back(r.option);
-  if (r.waits) out.push_back(fmt::format("--timeout={}s", longest_route_wait.count()));
+  const bool settles = given.settle && !given.dry_run;
+  if (given.dry_run) out.emplace_back("--dry-run");
+  if (settles) out.emplace_back("--settle");
+  if (settles || r.waits)
+    out.push_back(fmt::format("--timeout={}s", (settles ? longest_settle : longest_route_wait).count()));
   out.insert(out.end(), given.options.begin(), given.options.end());
   if (!given.arguments.empty()) out.emplace_back("--");
   out.insert(out.end(), given.arguments.begin(), given.arguments.end());
-  return out;
+  return command_line{std::move(out), settles};
 }
 
 } // namespace troupe::web

@@ -15,7 +15,12 @@ struct route_input {
   std::string_view body;
 };
 
-// Without the program's name. The client's words are names that follow `--`, or the values of fixed options.
-result<std::vector<std::string>> command_line_of(const route& r, const route_input& in, const std::string& socket);
+struct command_line {
+  // Without the program's name. The client's words are names that follow `--`, or the values of fixed options.
+  std::vector<std::string> words;
+  bool settles = false; // it runs for up to longest_settle
+};
+
+result<command_line> command_line_of(const route& r, const route_input& in, const std::string& socket);
 
 } // namespace troupe::web

@@ -10,7 +10,9 @@
 namespace troupe::web {
 
 inline constexpr std::chrono::seconds longest_route_wait{20}; // for an operation, or for the cluster to settle
+inline constexpr std::chrono::seconds longest_settle{600};    // of a command with `settle`, in several requests
 inline constexpr std::size_t max_arguments = 256;
+inline constexpr std::size_t max_instance_suffix = 8; // characters of ":NUMBER"
 inline constexpr std::string_view openapi_path = "/v1/openapi.json";
 
 struct query_parameter {
@@ -23,9 +25,9 @@ struct query_parameter {
 struct route {
   std::string path;               // if it has a placeholder, the part before it
   std::string_view placeholder{}; // the name of the last segment, which becomes an argument
-  std::string_view command{};
-  std::string_view option{}; // always passed
-  std::string_view action{}; // always the first argument
+  std::string_view command{};     // empty: the route returns the result of an earlier request
+  std::string_view option{};      // always passed
+  std::string_view action{};      // always the first argument
   std::string_view summary{};
   std::string_view result{}; // the name of the response's schema in the OpenAPI document
   bool waits = false;        // for up to longest_route_wait

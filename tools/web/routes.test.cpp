@@ -18,7 +18,7 @@ std::string line_of(std::string_view path, std::string_view query, std::string_v
   const auto words = web::command_line_of(*r, {path, query, body}, "s");
   if (!words) return words.error().text;
   std::string out;
-  for (const auto& word : *words) out += (out.empty() ? "" : "|") + word;
+  for (const auto& word : words->words) out += (out.empty() ? "" : "|") + word;
   return out;
 }
 
@@ -30,6 +30,12 @@ TEST_CASE("a client's words are arguments after -- or values of fixed options") 
         "history|--json|--socket=s|--wait=10s|--outages|--since=2h|--|db|n1");
   CHECK(line_of("/v1/history", "since=2027-01-31T14:00:00.250Z").ends_with("|--since=2027-01-31T14:00:00.250Z"));
   CHECK(line_of("/v1/history", "since=--all").starts_with("parameter `since`: use an age"));
+  CHECK(line_of("/v1/commands/stop", "", R"({"arguments": ["cl:0"], "settle": true})") ==
+        "stop|--json|--socket=s|--wait=10s|--settle|--timeout=600s|--|cl:0");
+  CHECK(line_of("/v1/commands/stop", "", R"({"arguments": ["db"], "settle": true, "dry_run": true})") ==
+        "stop|--json|--socket=s|--wait=10s|--dry-run|--|db");
+  for (const auto* name : {"cl:", "cl:x", ":0", "-x:0", "cl:0:1"})
+    CHECK(line_of("/v1/wait", std::string("name=") + name).starts_with("parameter `name`: "));
   CHECK(line_of("/v1/why/--help", "").starts_with("the end of the path: a name must start"));
   CHECK(line_of("/v1/history", "until=1h") == "unknown parameter; use `name`, `since`, `last`");
   CHECK(web::find_route("/v1/commands/fence") == nullptr);

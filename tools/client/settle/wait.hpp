@@ -13,10 +13,12 @@ namespace troupe::cli::settle {
 verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress = {});
 verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress);
 
-// One question. An error is `unreachable` or `pending`, so that poll_until() asks again.
+// One question. An error is `unreachable` or `pending`, so that poll_until() asks again. Only an invalid
+// token is final.
 template <class Wanted>
 tl::expected<Wanted, verdict> query(const talk_options& o, const console::request& r) {
   return answer_to<Wanted>(o, r).map_error([](const no_answer& none) {
+    if (none.cause.is(cause_kind::invalid_token)) return verdict{result_kind::blocked, none.why, usual_patience};
     return verdict{none.status == unreachable ? result_kind::unreachable : result_kind::pending, none.why};
   });
 }

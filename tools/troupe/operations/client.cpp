@@ -141,6 +141,8 @@ or_error<operation_view> await_operation(const talk_options& o, log_index id, du
     if (!latest && latest.error().why.what.kind == cause_kind::unknown_operation)
       return settle::quorate_status(o) ? verdict{result_kind::blocked, latest.error().why.text, result_margin}
                                        : verdict{result_kind::pending, "no quorum"};
+    if (!latest && latest.error().why.what.kind == cause_kind::invalid_token)
+      return {result_kind::blocked, latest.error().why.text, settle::usual_patience};
     if (!latest) return {result_kind::pending, latest.error().why.text};
     if (latest->line.ended || (enough && enough(*latest))) return {};
     return {result_kind::pending, progress_line(latest->line)};

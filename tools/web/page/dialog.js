@@ -8,7 +8,6 @@ import { finding } from "./problems.js";
 const DEBOUNCE = 250;  // milliseconds; an arrow key in the list of nodes does not start a dry run each time
 const POLL = 1000;     // milliseconds between two questions about the result
 const MAX_PROBLEMS = 3;
-const MAX_FOLLOW = 10 * 60 * 1000; // milliseconds, as for --settle
 
 const dialog = document.getElementById("dialog");
 const pause = (milliseconds) => new Promise((resume) => { setTimeout(resume, milliseconds); });
@@ -49,7 +48,7 @@ function unresolved(plan) {
 
 function dryRun({ trial, changed }) {
   if (!trial) return el("p", { class: "faint" }, "Checking ...");
-  if (trial.status !== 200) return finding(refusal(trial, trial.status === 0 ? "The dry run failed" : "Refused"));
+  if (trial.status !== 200) return finding(refusal(trial, trial.status === 0 || trial.status >= 500 ? "The dry run failed" : "Refused"));
   const { body } = trial, steps = stepsOf(body.plan), open = unresolved(body.plan);
   return [
     changed && finding({ is: "bad", what: "The plan has changed, so nothing was done. Read it and confirm again." }),
@@ -120,31 +119,43 @@ function report(run, result) {
   render();
 }
 
-const isOpen = ({ status, body }) => status === 202 || body.kind === "busy";
+const isBusy = ({ body }) => body.kind === "busy";
 
-async function lastAnswer(run, path) {
-  for (const began = Date.now(); Date.now() - began < MAX_FOLLOW; await pause(POLL)) {
+// troupe-web ends a command after ten minutes, which also ends this loop.
+async function lastAnswer(run, accepted) {
+  const path = `results/${accepted.body.subjects.result}`;
+  for (;;) {
+    await pause(POLL);
     const answer = run === current && await ask(run, path);
-    if (!answer || !isOpen(answer)) return answer;
+    if (!answer || (answer.status !== 202 && !isBusy(answer))) return answer;
   }
-  return { status: 0, body: { error: "It is still in progress. Run `troupe status`" } };
 }
 
-async function followUp(run, accepted) {
-  report(run, { is: "busy", what: "Requested. In progress ...", details: ["The cluster continues if you close this dialog."] });
-  const operation = accepted.status === 202 && accepted.body.subjects?.operation;
-  if (operation) {
-    const ended = await lastAnswer(run, `operations/${operation}`);
-    if (!ended) return;
-    if (ended.status !== 200) return report(run, refusal(ended, "Requested, but not completed"));
+// `followed`: the answer is the result of --settle. `polled`: it did not come with the request itself.
+function resultOf(answer, followed, polled) {
+  const { status, body } = answer;
+  if (status === 200 || status === 202) {
+    if (!followed) return { is: "bad", what: "Requested, but not followed", details: ["Too many changes are in progress. Check the state below."] };
+    return body.remaining_claims?.length > 0 ? { is: "bad", what: "One request was cancelled, but others remain. See the operator requests." }
+      : { is: "good", what: "Done" };
   }
-  const { subject } = run.action;
-  const settled = await lastAnswer(run, subject ? `wait?${new URLSearchParams({ name: subject })}` : "wait");
-  if (!settled) return;
-  const remain = run.answer.remaining_claims?.length > 0;
-  report(run, settled.status !== 200 ? { ...refusal(settled, "Requested, but not completed"), is: "bad" }
-    : remain ? { is: "bad", what: "One request was cancelled, but others remain. See the operator requests." }
-    : { is: "good", what: "Done" });
+  if (status === 409) return body.changed ? { ...refusal(answer, "Requested, but not completed"), is: "bad" } : refusal(answer, "Failed");
+  const unknown = polled || ((status === 0 || status >= 500) && !isBusy(answer));
+  const failure = refusal(answer, unknown ? "The result is unknown" : "Failed");
+  if (status === 0) failure.details.push("Check the history before you repeat the change.");
+  return failure;
+}
+
+// If troupe-web cannot follow one more change, the operator must still be able to make it.
+async function carryOut(run) {
+  const reason = run.reason ? { reason: run.reason } : {};
+  let answer = await post(run, { ...reason, settle: true });
+  const followed = answer && !isBusy(answer), polled = followed && answer.status === 202;
+  if (answer && !followed) answer = await post(run, reason);
+  if (polled) answer = await lastAnswer(run, answer);
+  if (!answer) return;
+  run.answer = answer.body;
+  report(run, resultOf(answer, followed, polled));
 }
 
 // The dialog may have been open for long, so the dry run is repeated first.
@@ -161,14 +172,7 @@ async function confirm(run) {
     return;
   }
   report(run, { is: "busy", what: "In progress ...", details: ["The cluster continues if you close this dialog."] });
-  const answer = await post(run, run.reason ? { reason: run.reason } : {});
-  if (!answer) return;
-  run.answer = answer.body;
-  if (answer.status === 200 || answer.status === 202) return followUp(run, answer);
-  const unknown = (answer.status === 0 || answer.status >= 500) && answer.body.kind !== "busy";
-  const failure = refusal(answer, unknown ? "The result is unknown" : "Failed");
-  if (answer.status === 0) failure.details.push("Check the history before you repeat the change.");
-  report(run, failure);
+  return carryOut(run);
 }
 
 // `signedOut` is called if the token is rejected.

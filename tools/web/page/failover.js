@@ -25,7 +25,7 @@ export function outageLine(outage) {
   return el("p", { class: "outage" }, over ? mark("off", "ended") : mark("danger"), el("span", {},
     resources && el("b", {}, `${resources} `,
       over ? `down for ${seconds(outage.downtime)}` : "STILL DOWN since"),
-    " ", el("a", { class: "when", href: to("event", `${outage.lost}`) }, `${day(outage.at)} ${clock(outage.at)} UTC`),
+    " ", el("a", { class: "when", href: to("event", `${outage.lost}`) }, `${day(outage.at)} ${clock(outage.at)}Z`),
     el("span", { class: "detail" }, outage.told)));
 }
 

@@ -45,7 +45,7 @@ export function event(known, subject) {
   return [
     section(`Event ${self.index}`, el("p", {}, self.what),
       self.refused && el("p", { class: "bad" }, `rejected: ${self.refused}`),
-      el("p", { class: "faint" }, `${day(self.at)} ${clock(self.at)} UTC, ${who}${self.why ? ` (${self.why})` : ""}`)),
+      el("p", { class: "faint" }, `${day(self.at)} ${clock(self.at)}Z, ${who}${self.why ? ` (${self.why})` : ""}`)),
     before.length > 0 && section("Causes", eventRows(before)),
     after.length > 0 && section("Effects", eventRows(after)),
   ];
