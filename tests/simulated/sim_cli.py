@@ -71,6 +71,29 @@ def test_plan(folder):
         "the plan of a scenario is that scenario")
 
 
+@pytest.mark.parametrize("options", ["--seed 14", "--seed 9", "--seed 2 --basic --nodes 3 --also watchdog-close"])
+def test_a_complete_file_holds_the_run(folder, options):
+    saved = folder / "saved.toml"
+    saved.write_text(run("plan", "--complete", *options.split())[1])
+    assert run("run", "--scenario", str(saved)) == run("run", *options.split())
+    other_seed = run("plan", "--complete", "--scenario", str(saved), "--seed", "77", "--plant", "ignore-stalls")[1]
+    assert other_seed.splitlines() == ["seed = 77", *saved.read_text().splitlines()[1:]], (
+        "neither the seed nor the hints of a plant change the draws, the cluster or the plan")
+
+
+@pytest.mark.parametrize("text, message", [
+    ("machines = 3", "bad.toml: has no seed. Add --seed."),
+    ("seed = -1", "bad.toml:1:8: seed: expects a whole number"),
+    ('seed = 1\ndraws = ["first:nonesuch"]', "bad.toml: draws: 'first:nonesuch' is not a draw"),
+    ("seed = 1\ncluster = '''\n[cluster]\nname = 5\n'''", "bad.toml:4:8:"),
+    ("seed = 1\ncluster = 'cluster.name = \"empty\"'", "bad.toml: cluster: needs a resource"),
+    ("seed = 1\ndraws = ['swapped-plugs']\ncluster = '#'", "bad.toml: cluster: the script of this run has its own")])
+def test_a_wrong_saved_run_is_refused(folder, text, message):
+    (folder / "bad.toml").write_text(text)
+    code, _, err = run("run", "--scenario", str(folder / "bad.toml"))
+    assert code == 2 and message in err, err
+
+
 @pytest.mark.slow
 def test_plants_and_sweeps():
     code, out, _ = run("--list-plants")

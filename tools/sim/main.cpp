@@ -4,6 +4,7 @@
 #include "tools/sim/crowd/crowd.hpp"
 #include "tools/sim/crowd/meter.hpp"
 #include "tools/sim/scenarios/optional_draws.hpp"
+#include "tools/sim/scenarios/saved_world.hpp"
 #include "tools/sim/plants/catalog.hpp"
 #include "tools/sim/storms/stand_in.hpp"
 #include "tools/sim/sweep.hpp"
@@ -26,7 +27,7 @@ namespace {
 constexpr int exit_good = 0, exit_violation = 1, exit_usage = 2;
 
 struct arguments {
-  std::uint64_t seed = 1;
+  std::optional<std::uint64_t> seed;
   std::string seeds;
   std::optional<std::size_t> machines_asked;
   std::size_t light = 1000;
@@ -40,7 +41,7 @@ struct arguments {
   bool calm = false;
   std::vector<std::string> plants;
   std::vector<std::string> also;
-  bool basic = false, no_hints = false, require_coverage = false;
+  bool basic = false, no_hints = false, require_coverage = false, complete = false;
 
   // As asked for; else where the planted bug shows, as the catalogue says.
   [[nodiscard]] sweep_options settings() const {
@@ -59,22 +60,29 @@ struct arguments {
   }
 };
 
-// The world of the seed, with the plan of a file if one is given.
-result<world_options> world_for(const arguments& a) {
+result<world_options> world_of_file(const arguments& a, saved_run saved) {
+  const auto seed = a.seed ? a.seed : saved.seed;
+  if (!seed) return failure(fmt::format("{}: has no seed. Add --seed.\n", a.scenario_file));
   auto how = a.settings();
+  how.machines = saved.plan.machines.size();
+  how.basic = how.basic || !saved.cluster.empty();
+  if (saved.draw_names) saved.draw_names->insert(a.also.begin(), a.also.end());
+  return with_saved_run(options_of_seed(*seed, how), std::move(saved), a.scenario_file);
+}
+
+// The world of the seed, except for what a scenario file holds.
+result<world_options> world_for(const arguments& a) {
   if (a.scenario_file.empty()) {
-    auto options = options_of_seed(a.seed, how);
+    if (!a.seed) return failure("--seed is required\n");
+    auto options = options_of_seed(*a.seed, a.settings());
     options.calm = a.calm;
     if (a.calm) options.plan.plan = {options.plan.plan.back()}; // heal, of nothing
     return options;
   }
   const auto file = conf::read_text_file(a.scenario_file, conf::max_file);
   if (!file) return failure(file.error().text + "\n");
-  return parse_scenario(file->text, a.scenario_file).map([&](scenario plan) {
-    how.machines = plan.machines.size();
-    auto options = options_of_seed(a.seed, how);
-    options.plan = std::move(plan);
-    return options;
+  return parse_saved_run(file->text, a.scenario_file).and_then([&](saved_run saved) {
+    return world_of_file(a, std::move(saved));
   });
 }
 
@@ -99,7 +107,7 @@ int plan_command(const arguments& a) {
     fmt::print(stderr, "{}", s.error().text);
     return exit_usage;
   }
-  fmt::print("{}", to_toml(s->plan));
+  fmt::print("{}", a.complete ? complete_scenario(*s) : to_toml(s->plan));
   return exit_good;
 }
 
@@ -128,7 +136,7 @@ int tell_verdict(const run_report& report) {
 }
 
 int crowd_command(const arguments& a) {
-  auto world = crowd::world_of(a.light, a.seed);
+  auto world = crowd::world_of(a.light, a.seed.value_or(1));
   if (!world) {
     fmt::print(stderr, "{}", world.error().text);
     return exit_usage;
@@ -150,7 +158,7 @@ int run_command(const arguments& a) {
   auto ran = run_traced(*s, a.trace_file);
   if (!ran) return exit_usage;
   const auto& report = *ran;
-  fmt::print("seed {}: {} machines, {} of faults and {} of quiet, {} faults planned\n", a.seed, plan.machines.size(),
+  fmt::print("seed {}: {} machines, {} of faults and {} of quiet, {} faults planned\n", s->seed, plan.machines.size(),
              show(plan.faults_for), show(plan.never_heals ? duration{} : plan.quiet_for), plan.plan.size());
   fmt::print("draws: {}\n", fmt::join(s->drawn.also(), ", "));
   fmt::print("{} messages handled, {} datagrams, {} trace lines, trace {:016x}\n", report.resumes, report.datagrams,
@@ -183,6 +191,7 @@ int sweep_command(const arguments& a) {
   }
   auto how = a.settings();
   std::tie(how.first, how.last) = *seeds;
+  if (a.require_coverage) how.most_failed = SIZE_MAX; // coverage is a property of all the seeds
   auto report = sweep(how, standard_invariants(), [&](const run_report& one) {
     if (one.violations.empty()) return;
     fmt::print("seed {} FAILED\n{}replay: {}\n\n", one.seed, tell_story(one), replay_line(one.seed, how));
@@ -193,11 +202,14 @@ int sweep_command(const arguments& a) {
   fmt::print("services were down for {}\n", show(report.away));
   for (const auto& g : report.gaps)
     fmt::print("NEVER: {}: {}\n", g.goal, g.reason.empty() ? "this sweep did not test it" : g.reason);
+  std::vector<std::uint64_t> failed;
+  for (const auto& one : report.failed) failed.push_back(one.seed);
+  if (!failed.empty()) fmt::print("failed seeds: {}\n", fmt::join(failed, ", "));
   bool incomplete = a.require_coverage && std::ranges::count(report.gaps, "", &gap::reason) != 0;
   return report.failed.empty() && !incomplete ? exit_good : exit_violation;
 }
 
-void common_options(CLI::App& command, arguments& a, bool with_plants, std::int64_t least_seconds = 10) {
+void common_options(CLI::App& command, arguments& a, std::int64_t least_seconds = 10) {
   command.add_option("--nodes", a.machines_asked, "Number of nodes (default: 2 to 5 by the seed; with --also or --basic, 5)")
       ->check(CLI::Range(std::size_t{1}, max_machines));
   command.add_option("--seconds", a.seconds, "Virtual seconds with faults")
@@ -216,12 +228,11 @@ void common_options(CLI::App& command, arguments& a, bool with_plants, std::int6
         return known ? "" : fmt::format("'{}' is not an optional fault class; use {}, or all", name, fmt::join(names, ", "));
       });
   command.add_flag("--basic", a.basic, "Draw only the basic cluster and faults, and what --also names");
-  if (with_plants) command.add_flag("--strict")->group(""); // released; every run is strict
-  if (with_plants) command.add_flag("--no-hints", a.no_hints, "Ignore the settings that --list-plants gives for a bug");
-  if (with_plants)
-    command.add_option("--plant", a.plants, "Plant this bug (see --list-plants)")->check([](const std::string& name) {
-      return plant_named(name) ? "" : "'" + name + "' is not a bug that can be planted; see --list-plants";
-    });
+  command.add_flag("--strict")->group(""); // released; every run is strict
+  command.add_flag("--no-hints", a.no_hints, "Ignore the settings that --list-plants gives for a bug");
+  command.add_option("--plant", a.plants, "Plant this bug (see --list-plants)")->check([](const std::string& name) {
+    return plant_named(name) ? "" : "'" + name + "' is not a bug that can be planted; see --list-plants";
+  });
 }
 
 CLI::App* add_storms(CLI::App& app, storms::arguments& a) {
@@ -249,14 +260,15 @@ int main_of_troupe_sim(int argc, char** argv) {
                "List the bugs that can be planted, with the judge and the settings that detect each");
 
   auto* plan = app.add_subcommand("plan", "Print the fault plan of a seed as a scenario file");
-  common_options(*plan, a, false);
-  plan->add_option("--seed", a.seed, "The random seed")->required();
+  common_options(*plan, a);
+  plan->add_option("--seed", a.seed, "The random seed; required unless the scenario file has one");
+  plan->add_flag("--complete", a.complete, "Also print the seed, the draws and the cluster");
   plan->add_option("--scenario", a.scenario_file, "Validate this scenario file and print it in full");
 
   auto* run = app.add_subcommand("run", "Run one seed");
-  common_options(*run, a, true);
-  run->add_option("--seed", a.seed, "The random seed")->required();
-  run->add_option("--scenario", a.scenario_file, "Read the faults from this file; the seed decides everything else");
+  common_options(*run, a);
+  run->add_option("--seed", a.seed, "The random seed; required unless the scenario file has one");
+  run->add_option("--scenario", a.scenario_file, "Read the run from this file; the seed decides what the file omits");
   run->add_option("--cluster", a.cluster_file, "Use this cluster.toml, with the nodes n1, n2 and so on (implies --basic)");
   run->add_option("--trace", a.trace_file, "Write the full trace to this file");
   run->add_flag("--calm", a.calm, "Simulate an idle cluster: no faults, few requests, default tolerate")
@@ -264,7 +276,7 @@ int main_of_troupe_sim(int argc, char** argv) {
   run->add_flag("--load", a.load, "Print the number of messages handled by each kind of actor");
 
   auto* sweep_app = app.add_subcommand("sweep", "Run a range of seeds");
-  common_options(*sweep_app, a, true, 120);
+  common_options(*sweep_app, a, 120);
   sweep_app->add_option("--seeds", a.seeds, "The first and last seed, as A..B")->required();
   sweep_app->add_flag("--require-coverage", a.require_coverage, "Fail if the seeds leave a gap that has no recorded reason");
 

@@ -147,6 +147,7 @@ sim_command_sources += files(
   'judges/user/operation_ends.cpp',
   'judges/user/request_costs.cpp',
   'scenarios/scenario_file.cpp',
+  'scenarios/saved_world.cpp',
   'plants/catalog.cpp',
   'plants/hooks.cpp',
   'plants/kernel_plants.cpp',

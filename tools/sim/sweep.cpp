@@ -39,7 +39,7 @@ sweep_report sweep(const sweep_options& how, const invariant_registry& invariant
   sweep_report all;
   coverage reached;
   bool sought = false;
-  for (auto seed = how.first; seed <= how.last && !sought && (!how.plants.empty() || all.failed.size() < max_failed);
+  for (auto seed = how.first; seed <= how.last && !sought && (!how.plants.empty() || all.failed.size() < how.most_failed);
        ++seed) {
     auto report = run_seed(options_of_seed(seed, how), invariants);
     reached.merge(report.reached);
@@ -48,7 +48,7 @@ sweep_report sweep(const sweep_options& how, const invariant_registry& invariant
     all.away.add(report.away);
     if (after_each) after_each(report);
     sought = !how.plants.empty() && (how.basic ? finds(report, how.plants) : !report.violations.empty());
-    bool kept = sought || all.failed.size() < max_failed;
+    bool kept = sought || all.failed.size() < how.most_failed;
     if (!report.violations.empty() && kept) all.failed.push_back(std::move(report));
   }
   all.gaps = gaps_in(reached, invariants);

@@ -6,6 +6,8 @@
 
 namespace troupe::sim {
 
+inline constexpr std::size_t max_failed = 20;
+
 struct sweep_options {
   std::uint64_t first = 1;
   std::uint64_t last = 1;
@@ -16,17 +18,16 @@ struct sweep_options {
   std::set<std::string> plants{};
   draws drawn{};
   bool basic = false;  // the seeds select no optional draws
+  std::size_t most_failed = max_failed;
 };
 
 struct sweep_report {
   std::uint64_t seeds = 0;
-  std::vector<run_report> failed; // stops at max_failed; with a plant where that is found: the last
+  std::vector<run_report> failed; // stops at most_failed; with a plant where that is found: the last
   tally effects;
   absences away;
   std::vector<gap> gaps;
 };
-
-inline constexpr std::size_t max_failed = 20;
 
 world_options options_of_seed(std::uint64_t seed, const sweep_options& how);
 

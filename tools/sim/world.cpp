@@ -77,6 +77,32 @@ static config::cluster on_machines(config::cluster c, const std::vector<machine_
   return c;
 }
 
+static bool uses_sbd(const draws& drawn) {
+  return drawn.has("sbd") || drawn.has("sbd-missing");
+}
+
+static config::cluster draw_configuration(const kernel& k, const std::vector<machine_identity>& machines,
+                                          const world_options& options) {
+  const auto& drawn = options.drawn;
+  auto c = draw_cluster(machines, k.random_for("cluster"), drawn);
+  if (uses_sbd(drawn)) fence_by_sbd(c);
+  const bool opens = opening_of(options.plan, drawn) != duration{};
+  if (drawn.has(opens ? draw::always_even : draw::even_voters)) // an opening needs its voters
+    draw_voters(c, forgetful_machines(options.plan), k.random_for("voters"), drawn.has(draw::always_even));
+  if (has_watchdogs(k, drawn) && !adds_guarded_resource(drawn)) trust_watchdogs(c, k.random_for("watchdogs"));
+  if (drawn.has(draw::storage)) rest_on_storage(c, k.random_for("storage"), drawn.has("storage-first"));
+  auto cloud = k.random_for("cloud");
+  if (drawn.has(draw::guests)) add_guest(c, cloud);
+  if (drawn.has(draw::capacity)) add_scarcity(c, cloud);
+  if (drawn.has("sites")) divide_into_sites(c);
+  draw_addresses(c, drawn, k.random_for("address resources"));
+  add_cluster_layers(c, drawn, k.random_for("layers"));
+  if (drawn.has("site-promises"))
+    for (auto& d : c.devices) d.site = drawn.has("remote-devices") ? "elsewhere" : "";
+  if (options.calm) c.tolerate = config::cluster{}.tolerate;
+  return c;
+}
+
 static void add_second_addresses(config::cluster& c, const kernel& k) {
   for (auto& n : c.nodes) {
     auto text = transport::to_text(on_network(address_of(k.find(n.name)), true));
@@ -141,7 +167,7 @@ world::world(world_options options)
     machines_.push_back(
         std::make_unique<machine>(machine{{}, process_table{kernel_, m, grid_}, nullptr, how, {}, init_waits, {}, {}}));
     machines_.back()->processes.requires_variables(how.resource_agents.variables);
-    if (options_.given ? needs_watchdogs(*options_.given)
+    if (options_.given ? needs_watchdogs(*options_.given) || adds_guarded_resource(options_.drawn)
                        : options_.with_operators && (has_watchdogs(kernel_, options_.drawn) || adds_guarded_resource(options_.drawn)))
       machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, watchdog_driver_of(options_.drawn, m), [this, m] {
         power_off(m, truth_cause::watchdog);
@@ -220,36 +246,18 @@ void world::let_operators_in() {
   auto end_service = [this](const std::string& slice) {
     for (auto& m : machines_) m->processes.kill_service(slice, truth_cause::by_hand);
   };
-  auto configuration = draw_cluster(identities_, kernel_.random_for("cluster"), options_.drawn);
-  if (options_.drawn.has("sbd") || options_.drawn.has("sbd-missing")) {
-    fence_by_sbd(configuration);
-    attach_sbd_disk();
-  }
-  auto forgetful = forgetful_machines(options_.plan);
-  const instant opening_ends{opening_of(options_.plan, options_.drawn)};
-  if (options_.drawn.has(opening_ends == instant{} ? draw::even_voters : draw::always_even)) // an opening needs its voters
-    draw_voters(configuration, forgetful, kernel_.random_for("voters"), options_.drawn.has(draw::always_even));
-  if (has_watchdogs(kernel_, options_.drawn) && !adds_guarded_resource(options_.drawn)) trust_watchdogs(configuration, kernel_.random_for("watchdogs"));
-  if (options_.drawn.has(draw::storage)) {
-    rest_on_storage(configuration, kernel_.random_for("storage"), options_.drawn.has("storage-first"));
+  if (uses_sbd(options_.drawn)) attach_sbd_disk();
+  if (options_.drawn.has(draw::storage))
     storage_keeper_ = std::make_unique<storage_keeper>(kernel_, instant{options_.plan.faults_for}, [this](machine_index m) {
       power_off(m, "shut out, and rebooted");
       restore_power(m);
     });
-  }
-  auto cloud = kernel_.random_for("cloud");
-  if (options_.drawn.has(draw::guests)) add_guest(configuration, cloud);
-  if (options_.drawn.has(draw::capacity)) add_scarcity(configuration, cloud);
-  if (options_.drawn.has("sites")) divide_into_sites(configuration);
-  draw_addresses(configuration, options_.drawn, kernel_.random_for("address resources"));
-  add_cluster_layers(configuration, options_.drawn, kernel_.random_for("layers"));
-  if (options_.drawn.has("site-promises"))
-    for (auto& d : configuration.devices) d.site = options_.drawn.has("remote-devices") ? "elsewhere" : "";
-  installed_ = configuration;
+  auto forgetful = forgetful_machines(options_.plan);
+  const instant opening_ends{opening_of(options_.plan, options_.drawn)};
+  installed_ = options_.given ? on_machines(*options_.given, identities_) : draw_configuration(kernel_, identities_, options_);
+  auto configuration = installed_;
   if (options_.plants.contains(plant::misplaced_fence_device) && options_.drawn.has("sites"))
     for (auto& d : configuration.devices) d.site = "elsewhere";
-  if (options_.calm) configuration.tolerate = config::cluster{}.tolerate;
-  if (options_.given) configuration = on_machines(*options_.given, identities_);
   if (options_.drawn.has(two_networks_draw)) add_second_addresses(configuration, kernel_);
   trace_configuration(kernel_, configuration, "cluster");
   guests_ = std::make_unique<guest_machines>(

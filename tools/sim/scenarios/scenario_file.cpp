@@ -1,5 +1,5 @@
 // Scenario files. The only place of the simulator that knows toml++.
-#include "tools/sim/scenarios/scenario.hpp"
+#include "tools/sim/scenarios/saved_run.hpp"
 
 #include "conf/toml/tree.hpp"
 
@@ -37,7 +37,7 @@ public:
     root_ = std::move(parsed);
   }
 
-  scenario read();
+  saved_run read();
   [[nodiscard]] const std::string& wrong() const { return wrong_; }
 
 private:
@@ -93,6 +93,23 @@ private:
     const auto* list = n.as_array();
     if (list == nullptr) return complain(n.source(), fmt::format("{}: expects a list of machines", key));
     for (const auto& each : *list) take(each, key, into.emplace_back());
+  }
+  void take(const toml::node& n, std::string_view key, std::optional<std::uint64_t>& into) {
+    auto value = n.value_exact<std::int64_t>();
+    if (value && *value >= 0)
+      into = static_cast<std::uint64_t>(*value);
+    else
+      complain(n.source(), fmt::format("{}: expects a whole number, 0 or more", key));
+  }
+  void take(const toml::node& n, std::string_view key, std::optional<std::set<std::string>>& into) {
+    const auto* list = n.as_array();
+    if (list == nullptr) return complain(n.source(), fmt::format("{}: expects a list of names", key));
+    into.emplace();
+    for (const auto& each : *list) {
+      std::string name;
+      take(each, key, name);
+      into->insert(std::move(name));
+    }
   }
   template <class T>
   void take_if(const toml::table& from, std::string_view key, T& into, std::vector<std::string>& known) {
@@ -186,11 +203,18 @@ void reader::read_fault(const toml::table& table, scenario& s) {
   s.plan.push_back(std::move(f));
 }
 
-scenario reader::read() {
-  scenario s;
+saved_run reader::read() {
+  saved_run run;
+  auto& s = run.plan;
   std::vector<std::string> known;
   read_header(s, known);
   known.emplace_back("fault");
+  take_if(root_, "seed", run.seed, known);
+  take_if(root_, "draws", run.draw_names, known);
+  take_if(root_, "calm", run.calm, known);
+  take_if(root_, "cluster", run.cluster, known);
+  // A multi-line string begins on the line after its quotes.
+  if (!run.cluster.empty()) run.cluster.insert(0, root_.get("cluster")->source().begin.line, '\n');
   refuse_unknown(root_, known);
   if (const auto* list = root_.get("fault")) {
     if (list->is_array_of_tables() && list->as_array()->size() <= max_faults)
@@ -201,12 +225,16 @@ scenario reader::read() {
   std::stable_sort(s.plan.begin(), s.plan.end(), [](const fault& a, const fault& b) { return a.at < b.at; });
   if (s.plan.empty() || !std::holds_alternative<faults::heal>(s.plan.back().what))
     s.plan.push_back({s.faults_for, {}, faults::heal{}});
-  return s;
+  return run;
 }
 
 } // namespace
 
 result<scenario> parse_scenario(const std::string& text, const std::string& file) {
+  return parse_saved_run(text, file).map([](saved_run run) { return std::move(run.plan); });
+}
+
+result<saved_run> parse_saved_run(const std::string& text, const std::string& file) {
   if (const auto at = conf::too_deep(text))
     return failure(fmt::format("{}:{}:{}: nested deeper than {} levels\n", file, at->line, at->column, conf::max_depth));
   try {
