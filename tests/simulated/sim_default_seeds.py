@@ -1,32 +1,21 @@
 """Default runs of the simulator: they are clean, exercise everything, and find the planted bugs."""
 import re
-import shlex
 import subprocess
 
 import pytest
 
-from project import SIM, SOURCE
+from project import SIM
 
-# The plants without hints. Any 40 consecutive seeds should find each.
+# These measure the power of default seeds: any 40 consecutive ones should find each. sim_plants.py tests all plants.
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
           "skip-repair": "I8", "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
           "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
-FAILING_ON = SOURCE / "tests/simulated/failing-on.toml"
-# These need rarer faults: (invariant, seed, options).
-RARE_PLANTS = {"forget-power-on": ("I7", 7, f"--basic --scenario {shlex.quote(str(FAILING_ON))}"),
-               "omit-warnings": ("I17", 36, "--nodes 2 --seconds 240 --quiet 60 --also request-costs"),
-               "forget-quorum-gaps": ("I16", 1, "--basic --nodes 3 --also power-cut"),
-               "skip-repair": ("I8", 87, "--basic --nodes 3 --calm --also hard-placement"),
-               "blame-every-off-plug": ("I16", 1, "--basic --nodes 3 --also console --also power-cut")}
-# Add a seed here after you have fixed the bug that it found.
-CLEAN = [1, 2, 3, 4, 6, 8, 58]
-# These run only in the full tier.
-CLEAN += [pytest.param(seed, marks=pytest.mark.slow)
-          for seed in (12, 16, 20, 24, 41, 50, 53, 60, 64, 85, 90, 100, 103, 128, 131, 155, 171, 297, 464, 505, 657,
-                       1015, 1026, 1033, 1044, 1072, 1086, 1119, 1133, 1150, 1184, 2097, 2113, 2137, 2163, 2190)]
+DEFAULT_TIER = (1, 2, 3, 4, 6, 8, 58)
+# Any 80 consecutive seeds contain the whole deck.
+CLEAN = [pytest.param(seed, marks=() if seed in DEFAULT_TIER else pytest.mark.slow) for seed in range(1, 81)]
 
 
 def run(*arguments):
@@ -44,7 +33,7 @@ def test_seed(seed):
 @pytest.mark.timeout(3600)
 def test_every_gap_has_a_reason():
     code, out = run("sweep", "--seeds", "2001..2200", "--require-coverage")
-    assert code == 0, out
+    assert code == 0, "".join(re.findall(r"^failed seeds: .*\n", out, re.MULTILINE)) + out
 
 
 def test_a_gap_fails_a_sweep_on_request():
@@ -53,13 +42,17 @@ def test_a_gap_fails_a_sweep_on_request():
     assert code == 1 and "NEVER: key node.runs-in:" in out and "VIOLATED" not in out, out
 
 
+def test_a_sweep_names_its_failed_seeds():
+    """The sweep looks for I5, the invariant of the first plant. The second plant violates I1 before that."""
+    code, out = run("sweep", "--seeds", "1..22", "--nodes", 2, "--basic", "--require-coverage",
+                    "--plant", "acts-from-log", "--plant", "own-clock-in-apply")
+    failed = re.findall(r"^seed (\d+) FAILED", out, re.MULTILINE)
+    assert code == 1 and len(failed) > 20 and f"failed seeds: {', '.join(failed)}\n" in out, out
+
+
 def test_released_flags_are_accepted():
     assert run("--list-known") == (0, "")
     assert run("run", "--seed", 1, "--basic", "--nodes", 1, "--strict")[0] == 0
-
-
-def test_the_lists_are_complete():
-    assert set(re.findall(r"^(\S+) +I\d+ +- nodes", run("--list-plants")[1], re.MULTILINE)) == {*PLANTS, *RARE_PLANTS}
 
 
 @pytest.mark.slow
@@ -68,29 +61,6 @@ def test_plant(name):
     code, out = run("sweep", "--seeds", "1..40", "--plant", name)
     assert code == 1 and f"VIOLATED {PLANTS[name]}:" in out, out
     assert run("run", "--seed", re.search(r"^seed (\d+) FAILED", out, re.MULTILINE)[1])[0] == 0
-
-
-@pytest.mark.parametrize("name", RARE_PLANTS)
-def test_rare_plant(name):
-    invariant, seed, options = RARE_PLANTS[name]
-    arguments = ("run", "--seed", seed, *shlex.split(options))
-    assert run(*arguments)[0] == 0
-    assert f"VIOLATED {invariant}:" in run(*arguments, "--plant", name)[1], "Find a new seed with a sweep."
-
-
-def test_a_supply_is_restored_after_an_interrupted_attempt():
-    arguments = ("run", "--seed", 61)
-    assert run(*arguments)[0] == 0
-    assert "VIOLATED I7: the plug of" in run(*arguments, "--plant", "forget-power-on")[1]
-
-
-def test_a_group_fails_over_during_a_long_cut(folder):
-    plan = folder / "cut.toml"
-    plan.write_text('machines = 3\nfaults-for = "200s"\nquiet-for = "40s"\n'
-                    'fault = [{ at = "40s", kind = "partition", from = ["n1"], to = ["n2", "n3"] }]\n')
-    arguments = ("run", "--seed", 4400005, "--scenario", plan)
-    assert run(*arguments)[0] == 0
-    assert "VIOLATED I8:" in run(*arguments, "--plant", "groups-wait-for-fenced")[1]
 
 
 def test_silence_counts_right_after_an_election(folder):
@@ -122,9 +92,3 @@ def test_the_only_voter_does_not_blame_others_for_its_own_disk(folder):
     code, out = run("run", "--seed", 2, "--cluster", cluster, "--scenario", plan, "--trace", trace)
     assert code == 0, out
     assert "n2 is lost" not in trace.read_text()
-
-
-@pytest.mark.slow
-def test_a_node_without_quorum_that_cannot_launch_agents_stops_later():
-    code, out = run("run", "--seed", 21, "--nodes", 3, "--also", "power-cut")
-    assert code == 0, out
