@@ -46,7 +46,7 @@ RULES = [
 READS_CONSTRAINTS = (
     "messages/config/model.cpp",
     # They measure, compare, validate or copy a configuration.
-    "actors/cluster/large.hpp", "actors/cluster/earlier_orders.cpp", "actors/cluster/rules/rules_versions.cpp",
+    "actors/cluster/large.hpp", "actors/cluster/stop_order/earlier_orders.cpp", "actors/cluster/rules/rules_versions.cpp",
     "actors/cluster/rules/soundness.cpp", "actors/console/inquiry/excerpt.cpp", "actors/scheduler/native/parts.cpp",
     "actors/scheduler/native/best_case.cpp", "actors/scheduler/native/random_cluster.hpp",
     # Its text_of() prints a constraint as it is written.

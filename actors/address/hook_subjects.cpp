@@ -1,6 +1,6 @@
 #include "actors/address/hook_subjects.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"

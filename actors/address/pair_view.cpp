@@ -1,8 +1,8 @@
 #include "actors/address/pair_view.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plain_pair.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

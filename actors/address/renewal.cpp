@@ -1,7 +1,7 @@
 #include "actors/address/renewal.hpp"
 
 #include "actors/address/timing.hpp"
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "messages/types/assert.hpp"
 
 #include <utility>

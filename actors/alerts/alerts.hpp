@@ -6,7 +6,7 @@
 #include "actors/alerts/mailroom.hpp"
 #include "actors/alerts/news.hpp"
 #include "actors/attributes/finding_publisher.hpp"
-#include "actors/cluster/known_secrets.hpp"
+#include "actors/cluster/reports/known_secrets.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/env.hpp"
 #include "actors/watching/observed.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/model.hpp"

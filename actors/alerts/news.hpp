@@ -1,10 +1,10 @@
 // What of the log is news for people: the events of alerts, made of commands. Pure.
 //
-// Every node makes the same of what the state keeps (cluster/kept_news.hpp), so that whoever leads next can go on where
-// the last leader was.
+// Every node makes the same of what the state keeps (cluster/reports/kept_news.hpp), so that whoever leads next can go
+// on where the last leader was.
 #pragma once
 
-#include "actors/cluster/kept_news.hpp"
+#include "actors/cluster/reports/kept_news.hpp"
 #include "agents/alert/call.hpp"
 #include "messages/command/command.hpp"
 

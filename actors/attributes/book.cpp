@@ -1,9 +1,9 @@
 #include "actors/attributes/book.hpp"
 
-#include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/followed_rows.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/console/console.hpp"

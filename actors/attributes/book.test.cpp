@@ -1,6 +1,6 @@
 #include "actors/attributes/book.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>

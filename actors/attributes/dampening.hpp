@@ -8,7 +8,7 @@
 #pragma once
 
 #include "actors/attributes/book.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 
 namespace troupe::attributes {
 

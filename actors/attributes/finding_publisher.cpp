@@ -2,7 +2,7 @@
 
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "actors/cluster/followed_rows.hpp"
-#include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "messages/findings/catalog.hpp"
 #include "messages/findings/published.hpp"
 

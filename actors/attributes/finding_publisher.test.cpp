@@ -1,7 +1,7 @@
 #include "actors/attributes/finding_publisher.hpp"
 
 #include "actors/attributes/book.hpp"
-#include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/trust/restrictions.hpp"

@@ -1,7 +1,7 @@
 #include "actors/cluster/guests.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 
 #include <algorithm>
 

@@ -1,10 +1,10 @@
 #include "actors/cluster/holdings.hpp"
 
 #include "actors/cluster/compat/level_9/leaving_mark.hpp"
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/guests.hpp"
-#include "actors/cluster/lost_starts.hpp"
-#include "actors/cluster/stop_retries.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
+#include "actors/cluster/failures/stop_retries.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/storage_fencing.hpp"

@@ -1,7 +1,7 @@
 // What "the same node" means for a colocation with `by`.
 #pragma once
 
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 
 namespace troupe::cluster {
 

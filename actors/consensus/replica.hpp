@@ -291,7 +291,7 @@ private:
   contacts contacts_;
   catch_up catch_up_;
   tie tie_;
-  standing standing_;
+  split_standing standing_;
   own_progress own_;
   peer_progress peers_;
   leader_path path_;

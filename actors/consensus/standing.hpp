@@ -14,10 +14,10 @@
 
 namespace troupe::consensus {
 
-class standing {
+class split_standing {
 public:
   // An earlier daemon may have decided any slot of the recovered log alone.
-  explicit standing(const replica_log& recovered)
+  explicit split_standing(const replica_log& recovered)
     : shared_from_(recovered.last().next()) {}
 
   void set_joined(bool joined) { joined_ = joined; }

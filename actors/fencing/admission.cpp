@@ -1,7 +1,7 @@
 #include "actors/fencing/admission.hpp"
 
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/storage_access.hpp"
 #include "messages/console/console.hpp"
 #include "messages/types/backoff.hpp"
 

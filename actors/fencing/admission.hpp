@@ -3,8 +3,8 @@
 //   ask in the log  ->  on, all devices  ->  read back as on, all  ->  say so in the log
 //
 // `on` is never called without a yes to the question just before it: the kernel says no to a boot that was shut out,
-// and after a yes it takes no "off" for a proof until it has heard the end (actors/cluster/storage_access.hpp). What
-// this node has read of the log decides nothing: it may be old.
+// and after a yes it takes no "off" for a proof until it has heard the end (actors/cluster/fencing/storage_access.hpp).
+// What this node has read of the log decides nothing: it may be old.
 //
 // Who is in reads that back now and then, and when the configuration changes. Disks may forget their keys.
 #pragma once

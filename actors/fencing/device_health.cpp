@@ -1,5 +1,5 @@
 // The health of a fence device, from periodic checks, tests and real attempts. See device_work.hpp.
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/fencing/device_work.hpp"
 #include "agents/fence/ineffective.hpp"
 #include "agents/fence/shutting_out.hpp"

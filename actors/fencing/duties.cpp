@@ -2,9 +2,9 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_proof.hpp"
-#include "actors/cluster/plug_trust.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
 

@@ -12,7 +12,7 @@
 // chooses the next route. The log is told that no `off` was sent, also if others have closed the attempt.
 //
 // A target that still answers is not off, whatever the devices say: the attempt fails, and its plugs are reported as
-// wrong. A level with such a plug is not called again, unless the attempt is a test of it (cluster/plug_trust.hpp).
+// wrong. A level with such a plug is not called again, unless the attempt is a test of it (cluster/fencing/plug_trust.hpp).
 //
 // Several devices stand for several power supplies, so all must be off at the same moment; each is read once more
 // after the last has gone off, because a late `on` of somebody's earlier attempt may have come in between. One that

@@ -1,7 +1,7 @@
 #include "actors/fencing/fencing.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/detector/messages.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/fencing/fencing_boot.hpp"

@@ -1,7 +1,7 @@
 #include "actors/fencing/fencing_plugs.hpp"
 
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_trust.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/fencing/fencing_split.hpp"
 #include "messages/console/console.hpp"

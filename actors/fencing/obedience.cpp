@@ -1,6 +1,6 @@
 #include "actors/fencing/obedience.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "agents/fence/protocol.hpp"
 
 #include <fmt/format.h>

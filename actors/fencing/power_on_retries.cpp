@@ -1,8 +1,8 @@
 #include "actors/fencing/power_on_retries.hpp"
 
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_trust.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/console/console.hpp"
 #include "messages/types/backoff.hpp"

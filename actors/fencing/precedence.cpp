@@ -1,7 +1,7 @@
 #include "actors/fencing/precedence.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/device_work.hpp"
 #include "actors/fencing/turn_schedule.hpp"

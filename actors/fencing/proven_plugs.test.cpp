@@ -1,5 +1,5 @@
 // How a plug becomes proven, and what a reading of it then does (docs/internals/safety-fencing.md#proven-plugs).
-#include "actors/cluster/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_proof.hpp"
 #include "actors/fencing/executor_scene.hpp"
 #include "actors/fencing/suspect_readings.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/fencing/routes.hpp"
 
-#include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/fencing/last_resort.hpp"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 // The slowest of all voters counts: all turns have to be of one length.
 #pragma once
 
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/state.hpp"
 #include "messages/command/command.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/fencing/supply_readings.hpp"
 
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_trust.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/level.hpp"
 

@@ -1,7 +1,7 @@
 // What a node that shuts down waits for, and for how long. Pure.
 #pragma once
 
-#include "actors/cluster/resources_to_stop.hpp"
+#include "actors/cluster/requests/resources_to_stop.hpp"
 #include "actors/cluster/state.hpp"
 
 #include <map>

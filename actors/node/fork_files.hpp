@@ -2,7 +2,7 @@
 // the latest fork is kept. Files are renamed, so the copy needs almost no free space.
 #pragma once
 
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/env/disk.hpp"
 #include "messages/command/genesis.hpp"
 

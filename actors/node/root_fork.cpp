@@ -1,6 +1,6 @@
 #include "actors/node/root_fork.hpp"
 
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/history/history.hpp"
 #include "actors/node/fork_files.hpp"
 #include "actors/watchdog/watchdog.hpp"

@@ -18,7 +18,7 @@
 #include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/votes.hpp"
-#include "actors/cluster/pair_loss.hpp"
+#include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/node/root.hpp"

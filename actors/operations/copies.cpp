@@ -1,8 +1,8 @@
 #include "actors/operations/copies.hpp"
 
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/promotion.hpp"

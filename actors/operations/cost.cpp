@@ -3,7 +3,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/causes/kinds.hpp"

@@ -3,7 +3,7 @@
 #include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/messages.hpp"
-#include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/operations/request_warnings.hpp"

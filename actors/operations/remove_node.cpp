@@ -1,6 +1,6 @@
 // The core of `troupe node remove`: admit, drain, admit again, shut down, remove from the configuration. The kernel
 // ends the operation when the node has no vote (remove_node_rules.cpp).
-#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/operations/admission.hpp"

@@ -1,9 +1,9 @@
 #include "actors/operations/request_warnings.hpp"
 
-#include "actors/cluster/decisive_attributes.hpp"
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/addresses/pair_loss.hpp"
+#include "actors/cluster/attributes/decisive_attributes.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/rules/request_effect.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"

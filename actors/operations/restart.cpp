@@ -1,9 +1,9 @@
-// The steps of a restart (actors/cluster/restarts.hpp). Each one must leave a way back to service.
+// The steps of a restart (actors/cluster/requests/restarts.hpp). Each one must leave a way back to service.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/reports/record_text.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/operations/stability.hpp"

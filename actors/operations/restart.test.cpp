@@ -1,4 +1,4 @@
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 #include "actors/operations/testing.hpp"
 #include "actors/scheduler/native/random_cluster.hpp"
 #include "messages/causes/kinds.hpp"

@@ -1,7 +1,7 @@
 // The kernel has revoked the ticket and requested the fencing. This core only determines the result.
-#include "actors/cluster/directive_claims.hpp"
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/operations/core.hpp"
 #include "messages/causes/kinds.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/operations/rolling_history.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/operations/compat/level_11/earlier_scores.hpp"
 #include "messages/causes/kinds.hpp"
 

@@ -1,8 +1,8 @@
 // The steps of a rolling update. The client only logs in and runs the command (task_of()).
+#include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/operations/admission.hpp"
 #include "actors/operations/compat/level_11/earlier_scores.hpp"
 #include "actors/operations/rolling_history.hpp"

@@ -1,5 +1,5 @@
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/operations/testing.hpp"
 #include "messages/causes/kinds.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/causes/kinds.hpp"

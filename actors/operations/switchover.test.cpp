@@ -1,4 +1,4 @@
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/operations/evaluation.hpp"
 #include "actors/operations/switchover_route.hpp"

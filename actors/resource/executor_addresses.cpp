@@ -1,7 +1,7 @@
 // The executor's child that keeps addresses. A cluster without addresses has none.
 #include "actors/address/keeper.hpp"
-#include "actors/cluster/address_failover.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/resource/executor.hpp"
 #include "messages/config/model.hpp"

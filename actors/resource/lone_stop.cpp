@@ -1,7 +1,7 @@
 #include "actors/resource/lone_stop.hpp"
 
-#include "actors/cluster/former_orders.hpp"
-#include "actors/cluster/stop_rule.hpp"
+#include "actors/cluster/stop_order/former_orders.hpp"
+#include "actors/cluster/stop_order/stop_rule.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The order in which a node that is alone stops what it holds. Pure.
 //
-// It follows the same orders and the same rule as the leader (actors/cluster/stop_rule.hpp), by the configurations that
+// It follows the same orders and the same rule as the leader (actors/cluster/stop_order/stop_rule.hpp), by the configurations that
 // this node knows. Dependents on other nodes count as inactive. A failed stop delays no other one. A demotion and its
 // stop are one step, so orders can form a cycle; it is cut at the first name.
 #pragma once

@@ -12,7 +12,7 @@
 #pragma once
 
 #include "actors/cluster/changes.hpp"
-#include "actors/cluster/earlier_orders.hpp"
+#include "actors/cluster/stop_order/earlier_orders.hpp"
 #include "actors/resource/wanted.hpp"
 
 #include <set>
@@ -34,7 +34,7 @@ struct holding { // what may be active here, on this start of the machine
   instance what;
   blueprint how;
 };
-struct earlier_orders { // see actors/cluster/earlier_orders.hpp
+struct earlier_orders { // see actors/cluster/stop_order/earlier_orders.hpp
   std::vector<cluster::earlier_configuration> configurations{};
   std::map<resource_name, log_index> apply_from{}; // by resource; all apply to one that is missing
 };

@@ -1,7 +1,7 @@
 #include "actors/supervisor/director.hpp"
 
 #include "actors/cluster/compat/level_9/leaving_mark.hpp"
-#include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/large.hpp"
 #include "actors/env/plant.hpp"

@@ -1,8 +1,8 @@
 // Decides whom this node asks on the network of each address, and what the answers mean. Pure.
 //
 // It asks the next few peers in the order of their names for their own IP address, at the MAC address that they report.
-// It also asks for each address that this node holds. actors/cluster/address_reach.hpp combines the reports of all
-// nodes.
+// It also asks for each address that this node holds. actors/cluster/addresses/address_reach.hpp combines the reports
+// of all nodes.
 #pragma once
 
 #include "agents/address/host.hpp"

@@ -1,7 +1,7 @@
 // Schedules the tests of this node's conditions, and applies `fall` and `rise` to their results. Pure.
 #pragma once
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/tracking/network_watch.hpp"
 
 #include <map>

@@ -342,7 +342,7 @@ struct lease {
   bool operator==(const lease&) const = default;
 };
 
-// --- attributes: what agents and operators note of a node; promotion scores are such (see actors/cluster/attributes.hpp) ---
+// --- attributes: what agents and operators note of a node; promotion scores are such (see actors/cluster/attributes/attributes.hpp) ---
 enum class lifetime : std::uint8_t {
   reboot,  // until its node is lost, leaves or starts anew
   forever,

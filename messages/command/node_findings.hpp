@@ -69,7 +69,7 @@ struct findings_record {
   bool operator==(const findings_record&) const = default;
 };
 
-// See actors/cluster/former_findings.hpp.
+// See actors/cluster/reports/former_findings.hpp.
 struct former_findings_key {
   node_name node{};
   command::finding_source source{};

@@ -275,7 +275,7 @@ struct directive {
   std::optional<command::restart_progress> restart{};
   std::optional<command::rolling_progress> rolling{};
   command::directive_origin origin{};
-  std::vector<directive> other_claims{}; // see actors/cluster/directive_claims.hpp; these have none themselves
+  std::vector<directive> other_claims{}; // see actors/cluster/requests/directive_claims.hpp; these have none themselves
   bool operator==(const directive&) const = default;
 };
 
@@ -363,7 +363,7 @@ struct kept_version {
   node_name node{};
   std::string user{};
   std::string note{};
-  std::vector<command::directive> removed_requests{}; // see actors/cluster/removed_requests.hpp
+  std::vector<command::directive> removed_requests{}; // see actors/cluster/requests/removed_requests.hpp
   bool operator==(const kept_version& other) const {
     bool same = what == other.what || (what && other.what && *what == *other.what);
     return same && at == other.at && node == other.node && user == other.user && note == other.note &&

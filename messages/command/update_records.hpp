@@ -8,7 +8,7 @@
 
 namespace troupe::cluster {
 
-// A node's state with its storage fence devices. actors/cluster/storage_access.hpp has the transitions.
+// A node's state with its storage fence devices. actors/cluster/fencing/storage_access.hpp has the transitions.
 enum class access : std::uint8_t {
   needless, // it is not the target of such a device
   unasked,  // it has not requested access in this boot, with these devices

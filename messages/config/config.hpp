@@ -181,7 +181,7 @@ struct track {
   duration timeout = std::chrono::seconds{1};
   std::uint32_t fall = 2;  // consecutive failures until the condition has failed
   std::uint32_t rise = 2;  // consecutive successes until it holds again
-  std::int32_t weight = 0; // 0: a failure rules the node out; above 0: score while it holds; below 0: while it fails
+  std::int32_t weight = 0; // 0: a failure is avoided; above 0: score while it holds; below 0: while it fails
   bool required = false;   // the address does not run where the condition fails, even if it then runs nowhere
   std::vector<node_name> nodes{}; // sorted: those that test it; empty: all
   bool operator==(const track&) const = default;

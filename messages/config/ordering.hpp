@@ -32,7 +32,8 @@ inline bool binds_both_ways(const edge& e) {
   return e.symmetrical && brings_up(e.first_action) && brings_up(e.then_action);
 }
 
-// A stop or demotion that comes before the stop of a resource. cluster/stop_rule.hpp says when it is waited for.
+// A stop or demotion that comes before the stop of a resource. cluster/stop_order/stop_rule.hpp says when it is waited
+// for.
 struct stop_order {
   edge link;                   // as in successors(): `other` stops first
   bool holds_demotion = false; // it also delays the demotion that precedes the stop

@@ -1,5 +1,5 @@
 // Restricted nodes: what they may submit, and which secrets they get.
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "messages/config/trust.hpp"
 #include "tests/simulated/as_written.hpp"

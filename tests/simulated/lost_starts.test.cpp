@@ -1,5 +1,5 @@
 // A node that is lost during a start, with the leader's cores and the kernel.
-#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
 
 #include "actors/supervisor/actions/ready.hpp"
 #include "tests/simulated/as_written.hpp"

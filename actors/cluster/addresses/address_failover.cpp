@@ -1,8 +1,8 @@
-#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
 
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plain_pair.hpp"
 
 #include <algorithm>
 

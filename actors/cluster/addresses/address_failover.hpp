@@ -1,7 +1,7 @@
 // What the leases of addresses mean for the failure of a node. The planner, `status` and the history share these. Pure.
 #pragma once
 
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 
 #include <set>
 

@@ -1,4 +1,4 @@
-#include "actors/cluster/address_reach.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
 
 #include "actors/cluster/holdings.hpp"
 

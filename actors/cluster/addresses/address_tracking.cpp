@@ -1,6 +1,6 @@
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 
-#include "actors/cluster/address_reach.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"

@@ -1,6 +1,6 @@
-#include "actors/cluster/pair_loss.hpp"
+#include "actors/cluster/addresses/pair_loss.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/votes.hpp"
 

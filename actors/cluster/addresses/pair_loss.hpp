@@ -1,7 +1,7 @@
 // What `pair-failover` means for the loss of a node. Plans, `status` and operations share these. Pure.
 #pragma once
 
-#include "actors/cluster/plain_pair.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 
 namespace troupe::cluster {
 

@@ -1,9 +1,9 @@
-#include "actors/cluster/plain_pair.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
-#include "actors/cluster/conditions.hpp"
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
 
 namespace troupe::cluster {
 

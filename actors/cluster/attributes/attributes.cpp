@@ -1,4 +1,4 @@
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/sites.hpp"

@@ -1,6 +1,6 @@
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 
-#include "actors/cluster/decisive_attributes.hpp"
+#include "actors/cluster/attributes/decisive_attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 

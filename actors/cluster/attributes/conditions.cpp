@@ -1,6 +1,6 @@
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"

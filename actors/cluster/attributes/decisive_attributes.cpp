@@ -1,8 +1,8 @@
-#include "actors/cluster/decisive_attributes.hpp"
+#include "actors/cluster/attributes/decisive_attributes.hpp"
 
-#include "actors/cluster/conditions.hpp"
-#include "actors/cluster/health.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/attributes/health.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/promotion.hpp"

@@ -1,6 +1,6 @@
-#include "actors/cluster/health.hpp"
+#include "actors/cluster/attributes/health.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "messages/types/text.hpp"
 
 #include <algorithm>

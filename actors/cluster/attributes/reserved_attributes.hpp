@@ -2,8 +2,8 @@
 // proof, make two nodes fence each other, or start a resource in two clusters.
 #pragma once
 
-#include "actors/cluster/attribute_records.hpp"
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/level.hpp"

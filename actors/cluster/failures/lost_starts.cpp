@@ -1,4 +1,4 @@
-#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
 
 #include "actors/cluster/holdings.hpp"
 #include "messages/types/backoff.hpp"

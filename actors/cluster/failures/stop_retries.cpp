@@ -1,6 +1,6 @@
-#include "actors/cluster/stop_retries.hpp"
+#include "actors/cluster/failures/stop_retries.hpp"
 
-#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>

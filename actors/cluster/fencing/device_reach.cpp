@@ -1,9 +1,9 @@
-#include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
 
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/node_findings.hpp"
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/findings/kinds.hpp"
 

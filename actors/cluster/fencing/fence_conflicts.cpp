@@ -1,4 +1,4 @@
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"

@@ -1,4 +1,4 @@
-#include "actors/cluster/left_over.hpp"
+#include "actors/cluster/fencing/left_over.hpp"
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"

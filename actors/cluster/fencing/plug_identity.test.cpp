@@ -1,5 +1,5 @@
-#include "actors/cluster/plug_proof.hpp"
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/fencing/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/cluster/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_proof.hpp"
 
 #include "conf/own_agent.hpp"
 #include "messages/config/node_kinds.hpp"

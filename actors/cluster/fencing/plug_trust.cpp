@@ -1,4 +1,4 @@
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 
 #include "actors/cluster/holdings.hpp"
 #include "conf/conflicts/plug_location.hpp"

@@ -1,4 +1,4 @@
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 
 #include "actors/cluster/holdings.hpp"
 

@@ -1,11 +1,11 @@
 #include "actors/cluster/ledger/history_context.hpp"
 
-#include "actors/cluster/address_failover.hpp"
-#include "actors/cluster/address_reach.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plain_pair.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/storage_fencing.hpp"
 

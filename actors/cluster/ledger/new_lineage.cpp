@@ -1,8 +1,8 @@
 #include "actors/cluster/ledger/new_lineage.hpp"
 
-#include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/console/console.hpp"

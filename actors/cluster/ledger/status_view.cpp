@@ -5,7 +5,7 @@
 #include <algorithm>
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "messages/config/node_kinds.hpp"
 
 namespace troupe::cluster {

@@ -1,7 +1,7 @@
 // The kernel notes which instances have stopped, and aborts at once. The leader takes the steps and stores the result.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 #include "messages/causes/kinds.hpp"
 
 namespace troupe::cluster::rules {

@@ -2,10 +2,10 @@
 #include "actors/cluster/rules/rules.hpp"
 
 #include "actors/cluster/compat/level_9/released_directives.hpp"
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/console/console.hpp"

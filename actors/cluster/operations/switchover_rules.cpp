@@ -1,9 +1,9 @@
 #include "actors/cluster/operations/switchover_rules.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/replica_lag.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>

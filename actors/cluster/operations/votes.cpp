@@ -1,6 +1,6 @@
 #include "actors/cluster/operations/votes.hpp"
 
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/causes/kinds.hpp"
 

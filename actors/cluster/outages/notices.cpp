@@ -1,10 +1,10 @@
 #include "actors/cluster/outages/notices.hpp"
 
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/outages/steps.hpp"
-#include "actors/cluster/plain_pair.hpp"
+#include "actors/cluster/reports/kept_news.hpp"
 
 #include <algorithm>
 

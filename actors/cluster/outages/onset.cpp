@@ -1,14 +1,14 @@
 #include "actors/cluster/outages/onset.hpp"
 
-#include "actors/cluster/address_failover.hpp"
-#include "actors/cluster/address_leases.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
-#include "actors/cluster/plain_pair.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -2,12 +2,12 @@
 
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/grouping.hpp"
 #include "actors/cluster/outages/notices.hpp"
 #include "actors/cluster/outages/reported_gaps.hpp"
 #include "actors/cluster/outages/scope.hpp"
 #include "actors/cluster/outages/steps.hpp"
+#include "actors/cluster/reports/kept_news.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The promises of docs/reference/outages.md, and those of alerts.md that the kernel decides.
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/kept_news.hpp"
 #include "actors/cluster/outages/accounts.hpp"
+#include "actors/cluster/reports/kept_news.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/address_steps.hpp"
 #include "actors/cluster/testing/script.hpp"

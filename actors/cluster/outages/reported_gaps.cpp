@@ -1,8 +1,8 @@
 #include "actors/cluster/outages/reported_gaps.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
-#include "actors/cluster/plain_pair.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "actors/cluster/outages/scope.hpp"
 
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/outages/serving.hpp"
-#include "actors/cluster/plain_pair.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

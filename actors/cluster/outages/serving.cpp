@@ -1,11 +1,11 @@
 #include "actors/cluster/outages/serving.hpp"
 
-#include "actors/cluster/conditions.hpp"
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
-#include "actors/cluster/plain_pair.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
-#include "actors/cluster/former_findings.hpp"
+#include "actors/cluster/reports/former_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/kept_news.hpp"
+#include "actors/cluster/reports/kept_news.hpp"
 
 #include <algorithm>
 

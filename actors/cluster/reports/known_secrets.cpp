@@ -1,6 +1,6 @@
-#include "actors/cluster/known_secrets.hpp"
+#include "actors/cluster/reports/known_secrets.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/console/limits.hpp"
 #include "messages/promotion.hpp"

@@ -1,4 +1,4 @@
-#include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
 #include "messages/findings/kinds.hpp"

@@ -1,4 +1,4 @@
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 
 #include "messages/types/calendar.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/command/directive_owners.hpp"

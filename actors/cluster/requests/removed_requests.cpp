@@ -1,8 +1,8 @@
-#include "actors/cluster/removed_requests.hpp"
+#include "actors/cluster/requests/removed_requests.hpp"
 
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/predecessors.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 

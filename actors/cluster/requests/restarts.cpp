@@ -1,4 +1,4 @@
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 
 #include "actors/cluster/compat/level_9/released_directives.hpp"
 #include "actors/cluster/holdings.hpp"

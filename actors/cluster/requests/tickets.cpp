@@ -1,9 +1,9 @@
-#include "actors/cluster/tickets.hpp"
+#include "actors/cluster/requests/tickets.hpp"
 
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/fencing/left_over.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/left_over.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/config/ticket.hpp"
 

@@ -1,9 +1,9 @@
 // The failure record of a resource on a node.
+#include "actors/cluster/failures/lost_starts.hpp"
+#include "actors/cluster/failures/restart_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/restart_pauses.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"

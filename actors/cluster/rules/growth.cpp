@@ -1,6 +1,6 @@
 #include "actors/cluster/rules/growth.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "messages/public_limits.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "actors/cluster/rules/lasting_stops.hpp"
 
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/predecessors.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // What moves while it runs: questions about its holders (holdings.hpp).
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 
 namespace troupe::cluster {
 

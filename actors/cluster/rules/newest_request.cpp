@@ -1,7 +1,7 @@
 #include "actors/cluster/rules/newest_request.hpp"
 
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 
 #include <algorithm>
 

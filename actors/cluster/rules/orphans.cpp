@@ -1,10 +1,10 @@
 #include "actors/cluster/rules/orphans.hpp"
 
-#include "actors/cluster/attributes.hpp"
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/removed_requests.hpp"
-#include "actors/cluster/tickets.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
+#include "actors/cluster/requests/removed_requests.hpp"
+#include "actors/cluster/requests/tickets.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>

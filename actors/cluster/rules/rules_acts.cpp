@@ -1,16 +1,16 @@
 // Acts: [K1] no instance starts beyond its max, [K2] none is promoted beyond its, [K3] one open act per instance and
 // node, which no deadline frees, [K4] only for a joined session, past the gate [K7], of what was inventoried there, [K5] only
 // while everything its planner relied on still holds.
-#include "actors/cluster/address_leases.hpp"
-#include "actors/cluster/conditions.hpp"
-#include "actors/cluster/evacuation.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/requests/evacuation.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "actors/cluster/stop_retries.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/failures/stop_retries.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // The leases of addresses (docs/internals/safety-addresses.md). Renewals never reach the log. The kernel keeps one
 // record for each node that holds addresses, counts the voters at which its lease has lapsed, and frees the guarded
 // addresses when they are a majority.
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 

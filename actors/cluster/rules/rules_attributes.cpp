@@ -1,8 +1,8 @@
 // Attributes of nodes and of the cluster: noted, never judged. Promotion scores among them are an input of place().
-#include "actors/cluster/attribute_records.hpp"
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
 #include "messages/config/secret_reference.hpp"

@@ -1,11 +1,11 @@
 #include "actors/cluster/rules/rules_directives.hpp"
 
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
+#include "actors/cluster/requests/tickets.hpp"
 #include "actors/cluster/rules/newest_request.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
-#include "actors/cluster/tickets.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "messages/config/sites.hpp"
 

@@ -1,8 +1,8 @@
 // Tokens and the removal of a node. A join is a config_set that names its token, so it is ordered in the log with
 // the token's revocation, expiry and other uses.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/votes.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 namespace troupe::cluster::rules {

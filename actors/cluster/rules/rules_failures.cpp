@@ -1,8 +1,8 @@
 // What follows when an operation fails, beside that it is counted, where its definition says so (on-fail). Else
 // whatever has failed is stopped and started again.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/directive_owners.hpp"

@@ -2,15 +2,15 @@
 // for an open attempt; a watchdog's (rules_leases.cpp) and a storage's (rules_storage.cpp) free, and say nothing of the
 // machine; [K7] one open attempt per target, and no acts there until late-margin after it closed, unless its
 // executor reports that it has sent no `off`.
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/left_over.hpp"
-#include "actors/cluster/lost_starts.hpp"
-#include "actors/cluster/plug_trust.hpp"
-#include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/fencing/left_over.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
+#include "actors/cluster/fencing/power_cycle.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/level.hpp"
 

@@ -1,8 +1,8 @@
 // Published findings and delayed attributes. Only their number is limited; no safety rule depends on them.
-#include "actors/cluster/attributes.hpp"
-#include "actors/cluster/former_findings.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/reports/former_findings.hpp"
 #include "actors/cluster/rules/delayed_deletions.hpp"
 #include "actors/cluster/rules/rules.hpp"
 

@@ -3,8 +3,8 @@
 // A lock is an order to stop that the cluster gives itself, with the node in `to` and an end. So placing, `status` and
 // `why` know it like an operator's, and `troupe start` replaces it. It only ever keeps something from running.
 // Rejected: to keep the assignment to a node that is gone. Every reader of assignments would have to know of that.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/command/released_notes.hpp"
 

@@ -1,10 +1,10 @@
 // When the loss of a node counts as a failure of a start, and when that is taken back. See lost_starts.hpp.
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
+#include "actors/cluster/failures/restart_pauses.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/restart_pauses.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/actions.hpp"
 

@@ -13,7 +13,7 @@
 //
 // Agents expect a demotion and the promotion that follows it to be told as one change. So the round of a promotion that a
 // demotion has announced goes back to before that one (`succession`).
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"

@@ -1,9 +1,9 @@
 // The directives of level 9: bans, restarts and rolling updates. See also compat/level_9/released_directives.hpp.
 #include "actors/cluster/compat/level_9/released_directives.hpp"
 #include "actors/cluster/compat/level_9/restart_steps.hpp"
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>

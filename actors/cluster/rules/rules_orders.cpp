@@ -1,8 +1,8 @@
 // What an operator has ordered for a node's machine, or for all: an ordered fencing stands until the boot that it was
 // meant for is dead; a shutdown puts every member that is here on a standby of its own.
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/fencing/left_over.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/left_over.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/sites.hpp"
 

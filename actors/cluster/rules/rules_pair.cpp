@@ -1,7 +1,7 @@
 // The log follows what the nodes of a plain pair have served outside it (docs/internals/safety-addresses.md). This is
 // the one rule that frees a holder without a proof, so it applies only to addresses with `pair-failover`.
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plain_pair.hpp"
 #include "actors/cluster/rules/rules.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // The records of plugs: which are wrong, which are proven, and which still have to be powered on
 // (messages/command/plugs.hpp).
+#include "actors/cluster/fencing/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_proof.hpp"
-#include "actors/cluster/plug_trust.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "messages/config/storage_fencing.hpp"

@@ -1,6 +1,6 @@
 // Reports: what a node says of itself, in the order in which it said it [K9]. Only a stop's good end, or a probe of this
 // session, frees a holder: a monitor that finds nothing frees nothing.
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/rules/observed_roles.hpp"
@@ -8,7 +8,7 @@
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/rules/results.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "actors/cluster/stop_retries.hpp"
+#include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"

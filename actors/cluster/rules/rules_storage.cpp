@@ -1,9 +1,9 @@
 // Who is let in by the devices that shut nodes out of a storage, and what it proves that one is shut out: see
 // storage_access.hpp.
-#include "actors/cluster/attribute_records.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "actors/cluster/storage_access.hpp"
 
 #include <algorithm>
 

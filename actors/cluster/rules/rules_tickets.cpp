@@ -1,8 +1,8 @@
 #include "actors/cluster/rules/rules_tickets.hpp"
 
-#include "actors/cluster/attribute_records.hpp"
-#include "actors/cluster/directive_claims.hpp"
-#include "actors/cluster/tickets.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
+#include "actors/cluster/requests/tickets.hpp"
 
 namespace troupe::cluster::rules {
 

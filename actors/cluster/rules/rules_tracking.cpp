@@ -1,5 +1,5 @@
 // What nodes report about their fitness for addresses. No safety rule depends on it.
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 

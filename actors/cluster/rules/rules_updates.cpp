@@ -1,6 +1,6 @@
 // Tickets, fork reports and the progress of alerts. Only their number is limited; no safety rule depends on them.
-#include "actors/cluster/attribute_records.hpp"
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"

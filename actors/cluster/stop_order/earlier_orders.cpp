@@ -1,4 +1,4 @@
-#include "actors/cluster/earlier_orders.hpp"
+#include "actors/cluster/stop_order/earlier_orders.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,6 +1,6 @@
-#include "actors/cluster/former_orders.hpp"
+#include "actors/cluster/stop_order/former_orders.hpp"
 
-#include "actors/cluster/wait_graph.hpp"
+#include "actors/cluster/stop_order/wait_graph.hpp"
 #include "messages/config/model.hpp"
 
 #include <tuple>

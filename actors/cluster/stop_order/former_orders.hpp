@@ -5,7 +5,7 @@
 // order takes effect at the next stop. Former orders that would close a cycle of waits are left out.
 #pragma once
 
-#include "actors/cluster/earlier_orders.hpp"
+#include "actors/cluster/stop_order/earlier_orders.hpp"
 #include "messages/config/ordering.hpp"
 
 namespace troupe::cluster {

@@ -1,4 +1,4 @@
-#include "actors/cluster/wait_graph.hpp"
+#include "actors/cluster/stop_order/wait_graph.hpp"
 
 #include "messages/types/assert.hpp"
 

@@ -1,7 +1,7 @@
 // For tests above the kernel: an address, and the commands of its lease.
 #pragma once
 
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>

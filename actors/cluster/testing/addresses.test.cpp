@@ -1,4 +1,4 @@
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
 

@@ -1,7 +1,7 @@
 // For tests of directives: n1 and n2 are at site "a", and db is in the group "shop" with "app".
 #pragma once
 
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/cluster/evacuation.hpp"
+#include "actors/cluster/requests/evacuation.hpp"
 
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"

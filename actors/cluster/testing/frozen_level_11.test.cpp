@@ -1,8 +1,8 @@
 // Level 11 is released. These logs pass through the rules that it introduced, and their digests must stay.
 // messages/frozen pins the bytes of its commands and records. `agent_waits` has no rule in the kernel.
-#include "actors/cluster/failure_pauses.hpp"
-#include "actors/cluster/fence_conflicts.hpp"
-#include "actors/cluster/removed_requests.hpp"
+#include "actors/cluster/failures/failure_pauses.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
+#include "actors/cluster/requests/removed_requests.hpp"
 #include "actors/cluster/testing/golden_log.hpp"
 
 namespace troupe::cluster::frozen_11_test {

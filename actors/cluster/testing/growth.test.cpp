@@ -1,5 +1,5 @@
 // The size limits of the state: what is refused at them, and that everything accepted can be read back.
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "messages/command/command_codec.hpp"

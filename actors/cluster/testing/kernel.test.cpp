@@ -1,6 +1,6 @@
 // The kernel's rules, each shown to refuse: K1 to K5 and K9 in docs/internals/safety.md.
 // K6 to K8 are in kernel_fencing.test.cpp.
-#include "actors/cluster/failure_pauses.hpp"
+#include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/cluster/state_codec.hpp"
 

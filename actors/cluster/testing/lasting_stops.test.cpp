@@ -1,4 +1,4 @@
-#include "actors/cluster/removed_requests.hpp"
+#include "actors/cluster/requests/removed_requests.hpp"
 #include "actors/cluster/testing/claim_script.hpp"
 #include "messages/config/numbered.hpp"
 

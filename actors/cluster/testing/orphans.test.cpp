@@ -1,5 +1,5 @@
-#include "actors/cluster/attributes.hpp"
-#include "actors/cluster/removed_requests.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/requests/removed_requests.hpp"
 #include "actors/cluster/testing/claim_script.hpp"
 
 #include <doctest/doctest.h>

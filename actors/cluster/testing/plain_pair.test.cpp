@@ -1,7 +1,7 @@
-#include "actors/cluster/plain_pair.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 
-#include "actors/cluster/address_failover.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/address_steps.hpp"
 

@@ -1,7 +1,7 @@
 // For tests of plugs: three nodes on one PDU, with db on n1.
 #pragma once
 
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 namespace troupe::cluster::test {

@@ -1,5 +1,5 @@
 // Wrong plugs, pending power-ons, and power cuts that the cluster must not make.
-#include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/fencing/power_cycle.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/plug_script.hpp"
 #include "messages/command/command_codec.hpp"

@@ -2,7 +2,7 @@
 // does not.
 #pragma once
 
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 namespace troupe::cluster::test {

@@ -1,4 +1,4 @@
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/operations/records.hpp"
 #include "actors/cluster/testing/claim_script.hpp"
 #include "actors/cluster/testing/plug_script.hpp"

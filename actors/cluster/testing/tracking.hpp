@@ -1,7 +1,7 @@
 // For tests: addresses with tracks, and the reports of nodes about them.
 #pragma once
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // Typed commands and records, in the encoding of level 8 and in that of level 9.
-#include "actors/cluster/attribute_records.hpp"
-#include "actors/cluster/attributes.hpp"
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/storage_script.hpp"

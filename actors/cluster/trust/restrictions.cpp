@@ -1,8 +1,8 @@
 #include "actors/cluster/trust/restrictions.hpp"
 
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/trust.hpp"

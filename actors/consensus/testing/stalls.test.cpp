@@ -346,7 +346,7 @@ TEST_CASE("stalls: a rebooted voter fences its stalled peer, unless the peer may
 TEST_CASE("stalls: a rebooted voter is confirmed only if it has all that its peer may have decided alone") {
   replica_log log;
   const auto confirms = [&](std::uint64_t shared_from, std::uint64_t chosen) {
-    standing s(log);
+    split_standing s(log);
     s.answered({.attempt = 1,
                 .granted = true,
                 .promised = {},

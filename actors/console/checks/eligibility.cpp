@@ -1,6 +1,6 @@
 #include "actors/console/checks/eligibility.hpp"
 
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "messages/config/model.hpp"

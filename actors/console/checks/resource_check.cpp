@@ -1,7 +1,7 @@
 #include "actors/console/checks/resource_check.hpp"
 
-#include "actors/cluster/address_reach.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/resource/verdict.hpp"
 #include "agents/alert/run_as.hpp"

@@ -1,8 +1,8 @@
 #include "actors/console/inquiry/backup_view.hpp"
 
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/directive_claims.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "messages/config/sites.hpp"
 #include "messages/config/trust.hpp"

@@ -2,15 +2,15 @@
 
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/health/assessment.hpp"
-#include "actors/console/inquiry/address_findings.hpp"
-#include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/addresses/address_findings.hpp"
+#include "actors/console/inquiry/addresses/pair_status.hpp"
+#include "actors/console/inquiry/fencing/fence_order.hpp"
+#include "actors/console/inquiry/fencing/plug_findings.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
-#include "actors/console/inquiry/pair_status.hpp"
-#include "actors/console/inquiry/plug_findings.hpp"
-#include "actors/console/inquiry/service_advice.hpp"
-#include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/resources/service_advice.hpp"
+#include "actors/console/inquiry/resources/services.hpp"
+#include "actors/console/inquiry/secrets/unreadable_secrets.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
-#include "actors/console/inquiry/unreadable_secrets.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 
 namespace troupe::console {

@@ -2,7 +2,7 @@
 
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/console/health/assessment.hpp"
-#include "actors/console/inquiry/placement_findings.hpp"
+#include "actors/console/inquiry/resources/placement_findings.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"

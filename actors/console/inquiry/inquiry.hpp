@@ -8,7 +8,7 @@
 #include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
-#include "actors/console/inquiry/survival_check.hpp"
+#include "actors/console/inquiry/fencing/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"

@@ -1,8 +1,8 @@
 #include "actors/console/inquiry/own_knowledge.hpp"
 
-#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plain_pair.hpp"
 #include "conf/timers.hpp"
 
 #include <fmt/format.h>

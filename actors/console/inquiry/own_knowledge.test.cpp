@@ -2,7 +2,7 @@
 
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/resources/services.hpp"
 #include "actors/console/inquiry/why.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 

@@ -2,8 +2,8 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/console/inquiry/addresses/pair_status.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
-#include "actors/console/inquiry/pair_status.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"

@@ -1,5 +1,5 @@
 #include "actors/cluster/testing/script.hpp"
-#include "actors/console/inquiry/service_advice.hpp"
+#include "actors/console/inquiry/resources/service_advice.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,10 +1,10 @@
 #include "actors/console/inquiry/published_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/node_findings.hpp"
-#include "actors/cluster/record_text.hpp"
-#include "actors/console/inquiry/plug_findings.hpp"
-#include "actors/console/inquiry/tracking_findings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
+#include "actors/cluster/reports/record_text.hpp"
+#include "actors/console/inquiry/addresses/tracking_findings.hpp"
+#include "actors/console/inquiry/fencing/plug_findings.hpp"
 #include "agents/fence/ineffective.hpp"
 #include "messages/findings/kinds.hpp"
 

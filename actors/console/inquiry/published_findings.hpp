@@ -1,9 +1,9 @@
-// Adds the findings that nodes have published (cluster/node_findings.hpp) to a status, so that every node shows the
-// same ones. Pure.
+// Adds the findings that nodes have published (cluster/reports/node_findings.hpp) to a status, so that every node shows
+// the same ones. Pure.
 #pragma once
 
 #include "actors/cluster/compat/level_9/trouble_attributes.hpp"
-#include "actors/cluster/device_reach.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
 #include "messages/console/console.hpp"
 
 namespace troupe::console {

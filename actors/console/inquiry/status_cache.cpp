@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/status_cache.hpp"
 
-#include "actors/console/inquiry/conflict_findings.hpp"
-#include "actors/console/inquiry/placement_findings.hpp"
+#include "actors/console/inquiry/resources/conflict_findings.hpp"
+#include "actors/console/inquiry/resources/placement_findings.hpp"
 #include "actors/console/inquiry/weakness.hpp"
 
 #include <algorithm>

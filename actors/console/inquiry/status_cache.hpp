@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/resources/services.hpp"
 
 #include <memory>
 #include <mutex>

@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/status_cache.hpp"
 
 #include "actors/console/inquiry/cluster_health.hpp"
-#include "actors/console/inquiry/survival_check.hpp"
+#include "actors/console/inquiry/fencing/survival_check.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 
 namespace troupe::console::status_cache_test {

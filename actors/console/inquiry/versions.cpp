@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/versions.hpp"
 
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/removed_requests.hpp"
+#include "actors/cluster/requests/removed_requests.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/weakness.hpp"
 
 #include "actors/cluster/testing/storage_script.hpp"
-#include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/resources/services.hpp"
 #include "messages/findings/testing.hpp"
 
 #include <doctest/doctest.h>

@@ -1,6 +1,6 @@
 // Requests that read or set attributes.
 #include "actors/attributes/attributes.hpp"
-#include "actors/cluster/known_secrets.hpp"
+#include "actors/cluster/reports/known_secrets.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "messages/causes/kinds.hpp"

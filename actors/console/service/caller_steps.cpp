@@ -1,6 +1,6 @@
 #include "actors/console/service/caller_steps.hpp"
 
-#include "actors/cluster/known_secrets.hpp"
+#include "actors/cluster/reports/known_secrets.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/operations/request_warnings.hpp"

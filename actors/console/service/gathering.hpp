@@ -2,10 +2,10 @@
 // answer, because a status is for when something is wrong.
 #pragma once
 
+#include "actors/console/inquiry/fencing/survival_check.hpp"
 #include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
-#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"
 #include "messages/console/console.hpp"

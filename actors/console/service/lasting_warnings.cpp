@@ -1,11 +1,11 @@
 #include "actors/console/service/lasting_warnings.hpp"
 
-#include "actors/cluster/node_findings.hpp"
 #include "actors/cluster/outages/accounts.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "actors/console/compat/level_11/moving_failures.hpp"
 #include "actors/console/health/finders.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
-#include "actors/console/inquiry/survival_check.hpp"
+#include "actors/console/inquiry/fencing/survival_check.hpp"
 #include "actors/supervisor/survival/survival.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"

@@ -1,9 +1,9 @@
 // Requests that change the cluster, and those of operations.
 #include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
+#include "actors/console/inquiry/addresses/pair_sightings.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
-#include "actors/console/inquiry/pair_sightings.hpp"
-#include "actors/console/inquiry/secret_removal.hpp"
+#include "actors/console/inquiry/secrets/secret_removal.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/changes.hpp"

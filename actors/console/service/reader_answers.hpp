@@ -2,7 +2,7 @@
 // all of them on a worker thread, in the order of their arrival.
 #pragma once
 
-#include "actors/cluster/known_secrets.hpp"
+#include "actors/cluster/reports/known_secrets.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 #include "messages/console/console.hpp"

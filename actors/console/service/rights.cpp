@@ -1,6 +1,6 @@
 #include "actors/console/service/rights.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/config/token_access.hpp"
 #include "messages/operations/text.hpp"

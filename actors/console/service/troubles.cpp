@@ -1,6 +1,6 @@
 #include "actors/console/service/troubles.hpp"
 
-#include "actors/cluster/node_findings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/hook_findings.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"

@@ -1,6 +1,6 @@
 #include "actors/console/service/veil.hpp"
 
-#include "actors/cluster/known_secrets.hpp"
+#include "actors/cluster/reports/known_secrets.hpp"
 
 namespace troupe::console {
 

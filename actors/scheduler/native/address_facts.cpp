@@ -1,8 +1,8 @@
 #include "actors/scheduler/native/address_facts.hpp"
 
-#include "actors/cluster/address_leases.hpp"
-#include "actors/cluster/address_reach.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Places a configuration without a cluster. Whatever only a cluster can know is assumed to be favourable, so a conflict
 // that is found here can never go away.
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/scheduler/native/conflicts.hpp"

@@ -1,6 +1,6 @@
 #include "actors/scheduler/native/hard_rules.hpp"
 
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/actions.hpp"
 #include "messages/config/model.hpp"

@@ -1,5 +1,5 @@
 // Locations with conditions: what nodes say, and what the calendar shows.
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/scheduler/native/standing_placement.hpp"
 #include "messages/config/ticket.hpp"

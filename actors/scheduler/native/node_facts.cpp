@@ -1,6 +1,6 @@
 #include "actors/scheduler/native/node_facts.hpp"
 
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "actors/scheduler/native/situation.hpp"
 
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/fencing/power_cycle.hpp"
 #include "messages/config/model.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "actors/scheduler/native/standing_placement.hpp"
 
-#include "actors/cluster/conditions.hpp"
-#include "actors/cluster/failure_pauses.hpp"
-#include "actors/cluster/health.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/failures/failure_pauses.hpp"
+#include "actors/cluster/attributes/health.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/promotion.hpp"

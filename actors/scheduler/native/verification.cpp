@@ -1,6 +1,6 @@
 #include "actors/scheduler/native/verification.hpp"
 
-#include "actors/cluster/failure_pauses.hpp"
+#include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/same_place.hpp"

@@ -1,5 +1,5 @@
 // Finds the resources whose advice a change of the state may affect.
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/supervisor/actions/ready.hpp"

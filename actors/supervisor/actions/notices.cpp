@@ -1,6 +1,6 @@
 #include "actors/supervisor/actions/notices.hpp"
 
-#include "actors/cluster/stop_retries.hpp"
+#include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/supervisor/actions/pacing.hpp"
 
 #include <algorithm>

@@ -9,7 +9,7 @@
 // second makes a retry wait for minutes.
 #pragma once
 
-#include "actors/cluster/restart_pauses.hpp"
+#include "actors/cluster/failures/restart_pauses.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "messages/types/time.hpp"
 

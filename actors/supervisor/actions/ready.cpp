@@ -1,9 +1,9 @@
 #include "actors/supervisor/actions/ready.hpp"
 
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/restarts.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/requests/restarts.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/supervisor/actions/notices.hpp"
 #include "actors/supervisor/actions/outlook.hpp"
 #include "actors/supervisor/actions/situation.hpp"

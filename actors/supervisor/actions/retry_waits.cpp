@@ -1,5 +1,5 @@
 // Retries that depend on the leader's clock: of a failed stop, and of a start during which nodes were lost.
-#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 #include "actors/supervisor/actions/situation.hpp"
 
-#include "actors/cluster/address_leases.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
-#include "actors/cluster/restarts.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/requests/restarts.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "messages/config/model.hpp"
 

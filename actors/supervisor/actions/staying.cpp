@@ -1,9 +1,9 @@
 // Decides whether an instance keeps running, from its own state and that of its dependencies.
-#include "actors/cluster/conditions.hpp"
+#include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/failures/restart_pauses.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/restart_pauses.hpp"
-#include "actors/cluster/restarts.hpp"
-#include "actors/cluster/stop_rule.hpp"
+#include "actors/cluster/requests/restarts.hpp"
+#include "actors/cluster/stop_order/stop_rule.hpp"
 #include "actors/supervisor/actions/situation.hpp"
 
 #include <algorithm>

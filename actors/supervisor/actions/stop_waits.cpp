@@ -1,7 +1,7 @@
 // Which dependents a stop or demotion waits for: finds the stop orders that apply and the state of each dependent, and
 // asks cluster::judge_stop().
-#include "actors/cluster/former_orders.hpp"
-#include "actors/cluster/stop_rule.hpp"
+#include "actors/cluster/stop_order/former_orders.hpp"
+#include "actors/cluster/stop_order/stop_rule.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/supervisor/actions/situation.hpp"

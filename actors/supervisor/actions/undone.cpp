@@ -1,8 +1,8 @@
 #include "actors/supervisor/actions/undone.hpp"
 
-#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
+#include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 

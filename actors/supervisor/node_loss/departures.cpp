@@ -1,8 +1,8 @@
 #include "actors/supervisor/node_loss/departures.hpp"
 
-#include "actors/cluster/device_reach.hpp"
-#include "actors/cluster/fence_conflicts.hpp"
-#include "actors/cluster/resources_to_stop.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
+#include "actors/cluster/requests/resources_to_stop.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
 #include "messages/level.hpp"

@@ -1,6 +1,6 @@
 #include "actors/supervisor/node_loss/election.hpp"
 
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/supervisor/node_loss/departures.hpp"
 #include "actors/supervisor/node_loss/site_votes.hpp"

@@ -27,8 +27,8 @@
 // Executors are members that have joined and are neither witnesses nor light, but not the target, and not one that waits for a proof itself while there
 // are others. The leader's own node comes first, because it surely hears of the attempt; then by name.
 //
-// Attempts that conflict run one after another (cluster/fence_conflicts.hpp). A drained node is also fenced to get a
-// power proof for its earlier boot (cluster/power_cycle.hpp).
+// Attempts that conflict run one after another (cluster/fencing/fence_conflicts.hpp). A drained node is also fenced to get a
+// power proof for its earlier boot (cluster/fencing/power_cycle.hpp).
 //
 // No attempt is proposed for a node under suspicion [K8]; nor, while it lasts, for one that is away for a planned restart,
 // which may prove more than a device; nor for a boot that is known to be dead [I9].

@@ -1,8 +1,8 @@
 #include "actors/supervisor/node_loss/fence_queue.hpp"
 
+#include "actors/cluster/fencing/plug_trust.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_trust.hpp"
-#include "actors/cluster/storage_access.hpp"
 #include "actors/fencing/last_resort.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/config/sites.hpp"

@@ -2,7 +2,7 @@
 // The rules that follow from the state alone are in cluster/fence_conflicts.
 #pragma once
 
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 
 namespace troupe::supervisor {
 

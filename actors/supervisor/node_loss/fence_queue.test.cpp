@@ -1,5 +1,5 @@
 // Fence attempts on nodes that are online: one after another, and power cycles.
-#include "actors/cluster/power_cycle.hpp"
+#include "actors/cluster/fencing/power_cycle.hpp"
 #include "actors/supervisor/node_loss/fence_scene.hpp"
 
 namespace troupe::fence_plan_test {

@@ -1,7 +1,7 @@
 #include "actors/supervisor/node_loss/stop_retry_plan.hpp"
 
+#include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/stop_retries.hpp"
 #include "messages/types/backoff.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "actors/supervisor/placement/first_results.hpp"
 
-#include "actors/cluster/address_reach.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 
 #include <algorithm>

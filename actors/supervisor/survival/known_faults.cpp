@@ -1,9 +1,9 @@
 #include "actors/supervisor/survival/known_faults.hpp"
 
-#include "actors/cluster/device_reach.hpp"
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/storage_access.hpp"
 #include "actors/consensus/configuration.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
 #include "messages/config/sites.hpp"

@@ -1,7 +1,7 @@
 #include "actors/supervisor/survival/sbd_disks.hpp"
 
-#include "actors/cluster/device_reach.hpp"
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
+#include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/fencing/obedience.hpp"
 #include "agents/fence/sbd/layout.hpp"
 

@@ -1,9 +1,9 @@
 #include "actors/supervisor/survival/successor.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/replica_lag.hpp"
 #include "agents/needs.hpp"
 #include "agents/ocf/exit_codes.hpp"
 

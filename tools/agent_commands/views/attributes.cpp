@@ -1,6 +1,6 @@
 #include "tools/agent_commands/views/attributes.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "conf/pacemaker_words.hpp"
 #include "tools/agent_commands/views/resource_tree.hpp"
 #include "tools/agent_commands/views/xml.hpp"

@@ -1,7 +1,7 @@
 // A claim on a directive ends only by its expiry, by its own origin, or by an operator who lifts or overrules it.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

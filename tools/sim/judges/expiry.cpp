@@ -1,5 +1,5 @@
 // I14 as well: what an operator has said until a date ends then, by cluster time, and not before.
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

@@ -1,8 +1,8 @@
 // I14: `on-fail` and `on-twice` have the consequences that docs/reference/cluster-toml.md lists, and `block` holds
 // until a cleanup. Where the consequence is a directive, heeded.cpp and maintenance.cpp judge that it is obeyed.
-#include "actors/cluster/address_leases.hpp"
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/machines/process_table.hpp"

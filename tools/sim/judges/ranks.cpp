@@ -1,6 +1,6 @@
 // I14 as well: of several instances the one is promoted whose agent, or an operator, speaks best of it. Judged by
 // clones that are tied to no place, of which one instance may be promoted, while all of them run and are well.
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/restraints.hpp"

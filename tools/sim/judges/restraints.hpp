@@ -1,8 +1,8 @@
 // What the configuration and the operators' directives forbid for one resource, and where the log places it.
 #pragma once
 
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/guests.hpp"
-#include "actors/cluster/storage_access.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
 #include <set>

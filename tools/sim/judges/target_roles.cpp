@@ -1,6 +1,6 @@
 // From level 11 on, an operator's newest start or stop decides for every resource that it names, and no configuration
 // change ends a stop (docs/reference/requests.md#operator-requests).
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/numbered.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"

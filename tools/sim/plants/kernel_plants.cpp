@@ -1,10 +1,10 @@
 #include "tools/sim/plants/kernel_plants.hpp"
 
-#include "actors/cluster/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_proof.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/env/plant.hpp"
 
 namespace troupe::cluster::kernel_plants {

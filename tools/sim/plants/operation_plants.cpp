@@ -1,6 +1,6 @@
 // The plants that spoil operations. See kernel_plants.hpp.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/env/plant.hpp"
 #include "messages/causes/kinds.hpp"
 #include "tools/sim/plants/kernel_plants.hpp"

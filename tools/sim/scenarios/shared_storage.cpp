@@ -1,6 +1,6 @@
 #include "tools/sim/scenarios/shared_storage.hpp"
 
-#include "actors/cluster/storage_access.hpp"
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "tools/sim/machines/disk_array.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "tools/troupe/takeover/cib_state.hpp"
 
-#include "actors/cluster/reserved_attributes.hpp"
+#include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "tools/pacemaker/cib/values.hpp"
 #include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/notation.hpp"

@@ -1,8 +1,8 @@
 #include "actors/cluster/compat/level_9/released_directives.hpp"
 
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/causes/kinds.hpp"
 
 namespace troupe::cluster {

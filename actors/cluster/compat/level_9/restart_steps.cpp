@@ -1,7 +1,7 @@
 #include "actors/cluster/compat/level_9/restart_steps.hpp"
 
 #include "actors/cluster/compat/level_9/released_directives.hpp"
-#include "actors/cluster/restarts.hpp"
+#include "actors/cluster/requests/restarts.hpp"
 
 #include <algorithm>
 

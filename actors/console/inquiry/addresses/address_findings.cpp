@@ -1,9 +1,9 @@
-#include "actors/console/inquiry/address_findings.hpp"
+#include "actors/console/inquiry/addresses/address_findings.hpp"
 
-#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
+#include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/address_findings.hpp"
+#include "actors/console/inquiry/addresses/address_findings.hpp"
 
 #include "actors/cluster/testing/address_steps.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"

@@ -1,8 +1,8 @@
-#include "actors/console/inquiry/pair_sightings.hpp"
+#include "actors/console/inquiry/addresses/pair_sightings.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
+#include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/findings/kinds.hpp"
 

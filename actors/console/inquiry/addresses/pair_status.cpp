@@ -1,7 +1,7 @@
-#include "actors/console/inquiry/pair_status.hpp"
+#include "actors/console/inquiry/addresses/pair_status.hpp"
 
+#include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/pair_loss.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <algorithm>

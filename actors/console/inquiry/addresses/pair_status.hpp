@@ -1,7 +1,7 @@
 // Corrects a status by what is known of the addresses of a plain pair (pair_sightings.hpp). Pure.
 #pragma once
 
-#include "actors/console/inquiry/pair_sightings.hpp"
+#include "actors/console/inquiry/addresses/pair_sightings.hpp"
 
 namespace troupe::console {
 

@@ -1,6 +1,6 @@
-#include "actors/console/inquiry/pair_status.hpp"
+#include "actors/console/inquiry/addresses/pair_status.hpp"
 
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/testing/pair_script.hpp"
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/health/quorum.hpp"

@@ -1,7 +1,7 @@
-#include "actors/console/inquiry/tracking_findings.hpp"
+#include "actors/console/inquiry/addresses/tracking_findings.hpp"
 
-#include "actors/cluster/address_reach.hpp"
-#include "actors/cluster/address_tracking.hpp"
+#include "actors/cluster/addresses/address_reach.hpp"
+#include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/findings/kinds.hpp"
 

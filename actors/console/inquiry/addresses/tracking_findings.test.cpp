@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/tracking_findings.hpp"
+#include "actors/console/inquiry/addresses/tracking_findings.hpp"
 
 #include "actors/cluster/testing/tracking.hpp"
 #include "messages/findings/testing.hpp"

@@ -1,9 +1,9 @@
-#include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/fencing/fence_order.hpp"
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/left_over.hpp"
-#include "actors/cluster/record_text.hpp"
+#include "actors/cluster/fencing/left_over.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/config/sites.hpp"

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/fence_order.hpp"
+#include "actors/console/inquiry/fencing/fence_order.hpp"
 
 #include "actors/cluster/testing/script.hpp"
 

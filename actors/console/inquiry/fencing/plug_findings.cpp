@@ -1,8 +1,8 @@
-#include "actors/console/inquiry/plug_findings.hpp"
+#include "actors/console/inquiry/fencing/plug_findings.hpp"
 
+#include "actors/cluster/fencing/plug_proof.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/plug_proof.hpp"
-#include "actors/cluster/plug_trust.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/findings/kinds.hpp"
 

@@ -1,7 +1,7 @@
-#include "actors/console/inquiry/storage_view.hpp"
+#include "actors/console/inquiry/fencing/storage_view.hpp"
 
+#include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/storage_access.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <set>

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/conflict_findings.hpp"
+#include "actors/console/inquiry/resources/conflict_findings.hpp"
 
 #include "conf/conflicts/conflicts.hpp"
 #include "messages/findings/kinds.hpp"

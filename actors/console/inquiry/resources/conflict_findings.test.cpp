@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/conflict_findings.hpp"
+#include "actors/console/inquiry/resources/conflict_findings.hpp"
 
 #include "actors/cluster/testing/script.hpp"
 #include "actors/console/inquiry/new_faults.hpp"

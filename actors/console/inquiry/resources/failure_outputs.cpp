@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/failure_outputs.hpp"
+#include "actors/console/inquiry/resources/failure_outputs.hpp"
 
 #include "actors/cluster/holdings.hpp"
 

@@ -1,10 +1,10 @@
-#include "actors/console/inquiry/instance_findings.hpp"
+#include "actors/console/inquiry/resources/instance_findings.hpp"
 
+#include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/lost_starts.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/record_text.hpp"
 #include "actors/cluster/reload.hpp"
+#include "actors/cluster/reports/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "messages/findings/kinds.hpp"

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/missing_needs.hpp"
+#include "actors/console/inquiry/resources/missing_needs.hpp"
 
 #include "actors/cluster/what_if.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/placement_findings.hpp"
+#include "actors/console/inquiry/resources/placement_findings.hpp"
 
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"

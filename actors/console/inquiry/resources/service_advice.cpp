@@ -1,6 +1,6 @@
-#include "actors/console/inquiry/service_advice.hpp"
+#include "actors/console/inquiry/resources/service_advice.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "agents/services/advice.hpp"

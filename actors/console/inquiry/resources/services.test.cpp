@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/services.hpp"
+#include "actors/console/inquiry/resources/services.hpp"
 
 #include "actors/cluster/testing/script.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/unmanaged_findings.hpp"
+#include "actors/console/inquiry/resources/unmanaged_findings.hpp"
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"

@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/secret_removal.hpp"
+#include "actors/console/inquiry/secrets/secret_removal.hpp"
 
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"

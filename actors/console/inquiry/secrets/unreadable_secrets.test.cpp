@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/unreadable_secrets.hpp"
+#include "actors/console/inquiry/secrets/unreadable_secrets.hpp"
 
 #include "actors/cluster/testing/script.hpp"
 #include "conf/sealed.hpp"

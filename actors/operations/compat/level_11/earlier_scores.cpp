@@ -1,8 +1,8 @@
 #include "actors/operations/compat/level_11/earlier_scores.hpp"
 
+#include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
-#include "actors/cluster/replica_lag.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "tools/sim/judges/addresses/pair_rules.hpp"
 
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/machines/address_table.hpp"

@@ -1,7 +1,7 @@
 // I15: with no-quorum = "stop", who is left without a majority of the voters begins to stop what it runs within
 // no-contact-stop and a moment; with "freeze" it never does. Judged by the machines alone: while so many voters are
 // off, paused, without a daemon or cut off from it, it can hear no leader.
-#include "actors/cluster/address_failover.hpp"
+#include "actors/cluster/addresses/address_failover.hpp"
 #include "conf/timers.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/addresses/pair_rules.hpp"

@@ -1,6 +1,6 @@
 // I7: after the faults all nodes have joined, nothing is open or still moving, and no resource runs too often or with old
 // parameters. user/serving.cpp checks that everything runs. A node that was down late, or a slow agent, extends the run.
-#include "actors/cluster/lost_starts.hpp"
+#include "actors/cluster/failures/lost_starts.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"

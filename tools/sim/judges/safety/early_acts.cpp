@@ -3,8 +3,8 @@
 // later, so it can only be later still. What switches the machine on again may land whenever it likes; and the end of
 // an instance that the system has started beside the cluster need not wait. Nobody can keep a call to its time
 // on a machine that is paused.
+#include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/stop_retries.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 

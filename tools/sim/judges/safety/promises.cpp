@@ -1,8 +1,8 @@
 // I14: what agents and operators rely on. Who asked for notices is told before something is done to one of the
 // instances; an attribute that lasts until a reboot is gone after it; a failure is remembered for failure-timeout, and
 // no longer.
+#include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/stop_retries.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 

@@ -1,6 +1,6 @@
 #include "tools/sim/judges/user/demand.hpp"
 
-#include "actors/cluster/attributes.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"

@@ -1,7 +1,7 @@
 // I17: an operation ends by its deadline, and leaves no claim and no reservation. A switchover leaves no directive.
 // A cancellation does not free a node on which the command of a rolling update is running.
-#include "actors/cluster/directive_claims.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
 #include "tools/sim/judges/user/delays.hpp"

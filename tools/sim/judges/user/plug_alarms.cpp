@@ -1,7 +1,7 @@
 // I16: a device check does not blame the working plug of a node that has lost its power, or that runs on its
 // other supply.
-#include "actors/cluster/node_findings.hpp"
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "messages/findings/queries.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 

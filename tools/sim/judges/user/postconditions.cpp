@@ -1,7 +1,7 @@
 // I17: an answer of the console agrees with the log, and an accepted command has written what it says. Each type of
 // request and of command has a postcondition here; a type without one does not compile.
-#include "actors/cluster/attributes.hpp"
-#include "actors/cluster/directive_claims.hpp"
+#include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/service/rights.hpp"
 #include "actors/history/incidents.hpp"

@@ -1,5 +1,5 @@
 // I7: a redundant supply that a fence attempt has switched off is powered on again if its node keeps running.
-#include "actors/cluster/plug_trust.hpp"
+#include "actors/cluster/fencing/plug_trust.hpp"
 #include "agents/processes.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 
