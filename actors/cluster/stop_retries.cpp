@@ -31,7 +31,8 @@ bool has_failed(const command::act_done& done) {
 bool predates_cleanup(const state& s, const holder_key& key) {
   const auto& h = s.find(key)->value;
   return s.has(feature::stop_retries) && std::holds_alternative<stop_failed>(h.now) &&
-         s.find(failure_key{key.resource, key.node}) == nullptr && h.open && h.open->id < s.version_of(cleanup_key{});
+         s.find(failure_key{key.resource, key.node}) == nullptr && h.open && h.open->id < s.version_of(cleanup_key{}) &&
+         (!s.has(feature::outages) || h.open->id < s.version_of(key));
 }
 
 // Beyond this fail count a node stays avoided, so a resource cannot circle between nodes that recover only for a stop.
@@ -60,6 +61,19 @@ bool is_retryable_stop(const state& s, const holder_key& key) {
 
 bool is_failed_retry(const state& s, const holder_key& key, const command::act_done& done) {
   return stop_retry_detail::has_failed(done) && is_retryable_stop(s, key);
+}
+
+void rules::note_cleanup_during_stops(transaction& t, const command::cleanup& c) {
+  if (!t.now().has(feature::outages)) return;
+  std::map<holder_key, holder> stopping;
+  for (const auto& [key, h] : t.now().all<holder_key>())
+    if (h.value.open && std::holds_alternative<stop_failed>(h.value.now) &&
+        (c.resource.empty() || key.resource == c.resource) && (c.node.empty() || key.node == c.node))
+      stopping.emplace(key, h.value);
+  for (auto& [key, h] : stopping) {
+    t.erase(key); // so that its version is that of the cleanup
+    t.put(key, std::move(h));
+  }
 }
 
 bool rules::end_stop_retry(transaction& t, const holder_key& key, const command::act_done& done) {

@@ -23,6 +23,8 @@ namespace rules {
 
 // Call it for each result of an open action. True: the result needs no further handling.
 bool end_stop_retry(transaction& t, const holder_key& key, const command::act_done& done);
+// Marks the repeated stops that are in progress and that this cleanup concerns. If one fails, another follows.
+void note_cleanup_during_stops(transaction& t, const command::cleanup& c);
 
 } // namespace rules
 

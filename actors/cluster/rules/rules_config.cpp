@@ -2,6 +2,7 @@
 #include "actors/cluster/address_failover.hpp"
 #include "actors/cluster/attribute_records.hpp"
 #include "actors/cluster/restarts.hpp"
+#include "actors/cluster/stop_retries.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes.hpp"
 #include "actors/cluster/failure_pauses.hpp"
@@ -337,6 +338,7 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
     if (meant) t.erase(key);
   }
   forget_aborted_restarts(t, c.resource);
+  note_cleanup_during_stops(t, c);
   if (t.now().has(feature::background_probes)) set_record(t, cleanup_key{}, last_cleanup{t.at(), c.resource});
   if (!c.resource.empty() || !t.now().has(feature::flapping_penalty)) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
