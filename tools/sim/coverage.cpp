@@ -25,6 +25,8 @@ const std::map<std::string_view, std::string_view> reasons{
     {"key resource.monitored", "every drawn resource has a monitor, and the key only hides a notice"},
     {"key resource.promotable.node-max", one_per_node},
     {"judge I8 in a calm world nothing goes away", "it needs a plan without faults; sim_cli.py runs --calm"},
+    {"judge I17 a fence request stops nothing on a healthy node",
+     "few seeds are calm for 30 s before a fence request; address_leases.test.cpp has such a run"},
     {"command secret_copies", "a sealed box takes its key from the system's entropy, so a run would not replay"},
     {"key group.clone.node-max", one_per_node},
 };

@@ -329,6 +329,27 @@ bool is_blocked(const situation& w, const std::string& resource) {
          std::ranges::any_of(w.relations(resource).tied, [&](const auto& r) { return delay_detail::blocks(w, r); });
 }
 
+bool waits_for_blocked_stop(const situation& w, const std::string& resource) {
+  const auto& c = w.config();
+  return std::ranges::any_of(c.orders, [&](const config::order& o) {
+    const auto later = members_of(c, o.then);
+    auto cannot_stop = [&](const auto& h) {
+      const auto& name = h.first.resource.text;
+      return std::ranges::count(later, name) != 0 && !is_left_alone(w, name, h.first.node) && is_blocked(w, name);
+    };
+    return o.symmetrical && w.relations(resource).tied.contains(members_of(c, o.first).front()) &&
+           std::ranges::any_of(w.log().all<cluster::holder_key>(), cannot_stop);
+  });
+}
+
+bool waits_for_blocked_move(const situation& w, const std::string& resource) {
+  return std::ranges::any_of(w.relations(resource).needs, [&](const dependencies::need& need) {
+    const auto assigned = delay_detail::assigned_nodes(w, need.resource);
+    const auto has_to_stop = [&](const auto& instance) { return std::ranges::count(assigned, instance.first) == 0; };
+    return std::ranges::any_of(w.instances(need.resource), has_to_stop) && waits_for_blocked_stop(w, need.resource);
+  });
+}
+
 bool outage_clock::count(const situation& w, duration extra) {
   return count(w, extra, w.quorum().has_grey_node());
 }

@@ -13,6 +13,12 @@ namespace troupe::sim {
 // Something that only a repair or an operator ends, such as no quorum, maintenance, or a node that cannot be fenced.
 [[nodiscard]] bool is_blocked(const situation& w, const std::string& resource);
 
+// An optional order applies when both stops are due, and that of an instance on a lost node stays due.
+[[nodiscard]] bool waits_for_blocked_stop(const situation& w, const std::string& resource);
+
+// The resource was stopped for the move of a dependency, whose own stop waits in that way.
+[[nodiscard]] bool waits_for_blocked_move(const situation& w, const std::string& resource);
+
 // Of an online node, which the cluster fences only if it can spare it.
 [[nodiscard]] bool can_be_power_cycled(const situation& w, const node_name& node);
 

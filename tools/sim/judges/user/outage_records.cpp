@@ -44,6 +44,7 @@ public:
     if (e.kind == truth_kind::daemon_up) without_quorum_.insert(name_of(e.machine));
     if (e.kind == truth_kind::daemon_down && without_quorum_.contains(name_of(e.machine))) last_write_moved_at_ = e.at;
     if (e.kind == truth_kind::daemon_down) joined_at_.erase(name_of(e.machine));
+    if (e.kind == truth_kind::daemon_down) reports_from_[name_of(e.machine)] = instant::max();
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
@@ -55,12 +56,23 @@ public:
   }
 
   void logged(const log_line& line) override {
-    if (line.signal.kind == env::log_kind::became_leader) leader_ = name_of(line.machine);
+    const auto node = name_of(line.machine);
+    if (line.signal.kind == env::log_kind::quorum_lost) reports_from_[node] = instant::max();
+    if (line.signal.kind == env::log_kind::quorum_gained) reports_from_[node] = line.at + 1s;
+    if (env::begins_self_stop(line.signal.kind)) rejoining_.insert(node);
+    if (line.signal.kind == env::log_kind::joined && rejoining_.erase(node) > 0) reports_from_[node] = line.at + 1s;
+    if (line.signal.kind != env::log_kind::became_leader) return;
+    leader_ = node;
+    const auto stop = clock_stops_.extract(node);
+    if (stop && line.at <= stop.mapped().until + 3 * world_.config().tolerate) of_new_leader_ = stop.mapped();
   }
 
   void struck(instant at, const fault& f) override {
     const auto* paused = std::get_if<faults::pause>(&f.what);
-    if (paused != nullptr && paused->clock_stops && paused->node == leader_) leader_clock_stopped_until_ = at + f.lasts;
+    if (paused != nullptr) resumed_at_[paused->node] = std::max(resumed_at_[paused->node], at + f.lasts);
+    if (paused == nullptr || !paused->clock_stops) return;
+    if (paused->node == leader_) leader_clock_stopped_until_ = at + f.lasts;
+    clock_stops_[paused->node] = {at, at + f.lasts};
   }
 
   void each_second(instant at) override {
@@ -85,6 +97,9 @@ private:
     std::optional<instant> ended{};
     std::optional<instant> migration_ended{};
     bool was_noticed = false; // the log has a failed monitor
+  };
+  struct clock_stop {
+    instant from, until;
   };
   struct watch { // of a service that has served since it became wanted
     service what;
@@ -128,6 +143,7 @@ private:
 
   void fact(instant at, const command::command& c, const cluster::state& after) override {
     without_quorum_.clear();
+    last_command_at_ = at;
     if (const auto* join = std::get_if<command::node_joined>(&c.what)) joined_at_[join->node] = at;
     records_ = after.all<cluster::availability_key>();
     if (const auto* report = std::get_if<command::report>(&c.what)) note_failed_monitors(*report);
@@ -170,6 +186,14 @@ private:
     });
   }
 
+  // Nothing is recorded without quorum. A node that resumes after a pause does not know yet whether it has one.
+  [[nodiscard]] bool reaches_log(const node_name& node) const {
+    const auto from = reports_from_.find(node);
+    if (rejoining_.contains(node) || (from != reports_from_.end() && from->second > world_.now())) return false;
+    const auto resumed = resumed_at_.find(node);
+    return resumed == resumed_at_.end() || last_command_at_ >= resumed->second + 1s || world_.quorum().contains(node);
+  }
+
   // A node of a plain pair may serve long before the log hears of it.
   [[nodiscard]] bool could_report(const node_name& node) const {
     const auto joined = joined_at_.find(node);
@@ -180,6 +204,7 @@ private:
     const auto& log = world_.log();
     return std::ranges::any_of(serving_nodes(world_, s), [&](const node_name& node) {
       if (!log.is<cluster::joined>(node) || log.find(cluster::inventory_key{node}) != nullptr) return false;
+      if (!reaches_log(node)) return false;
       if (fails_over_in_pair(world_, s.resource) && !could_report(node)) return false;
       const auto* h =
           log.find(cluster::holder_key{resource_name{s.resource}, 0, node, log.find(cluster::member_key{node})->boot});
@@ -228,6 +253,7 @@ private:
     for (const auto& g : gaps) {
       length += *g.ended - g.began;
       allowed += unseen_part(s, g);
+      allowed += std::max(std::min(*g.ended, of_new_leader_.until) - std::max(g.began, of_new_leader_.from), {});
     }
     count_case();
     const auto recorded = total_of(s.resource) - total_before;
@@ -244,6 +270,11 @@ private:
   std::map<std::string, watch> watched_;
   instant clocks_disagreed_at_{}, leader_clock_stopped_until_{};
   node_name leader_;
+  std::map<node_name, clock_stop> clock_stops_; // the latest of each node
+  clock_stop of_new_leader_{};                  // it was elected at the end of that pause
+  std::map<node_name, instant> reports_from_, resumed_at_;
+  std::set<node_name> rejoining_; // they have stopped their resources on their own
+  instant last_command_at_{};
   std::map<node_name, instant> joined_at_; // of the running daemons
   std::set<node_name> without_quorum_;     // their daemons have started after the last command
   instant last_write_moved_at_{};          // one of them has ended, and its successor dates the gap by its last write

@@ -13,6 +13,9 @@ namespace effects_judge {
 
 using namespace std::chrono_literals;
 
+constexpr std::string_view despite_fence_request = "despite a fence request";
+constexpr duration longest_wait_for_actions = 30s;
+
 using old_instance = std::tuple<std::string, node_name, instant>; // and when it started
 
 class effect_observer final : public user_judge {
@@ -24,7 +27,8 @@ public:
     for (const auto& d : duties()) {
       auto& clock = open_.insert(*before.try_emplace(d, at).first).first->second;
       if (!world_.quorum().contains(d.node) || is_left_alone(world_, d.resource, d.node) ||
-          is_blocked(world_, d.resource) || waits_for_blocked_stop(d.resource))
+          is_blocked(world_, d.resource) || waits_for_blocked_stop(world_, d.resource) ||
+          retry_waits_for_action(d, clock.since()))
         continue;
       count_case();
       if (!is_in_progress(world_, d.resource) && clock.count(world_))
@@ -68,7 +72,7 @@ private:
     switch (key.kind) {
     case standby: return on_node ? "in standby" : "";
     case fence:
-      return on_node && world_.quorum().can_fence(node) && !world_.quorum().depends_on(node) ? "despite a fence request"
+      return on_node && world_.quorum().can_fence(node) && !world_.quorum().depends_on(node) ? despite_fence_request
                                                                                              : "";
     case ban:
       return of_resource && key.node == node &&
@@ -85,19 +89,13 @@ private:
     return {};
   }
 
-  // An optional order applies when both stops are due, and that of an instance on a lost node stays due.
-  [[nodiscard]] bool waits_for_blocked_stop(const std::string& resource) const {
-    const auto& c = world_.config();
-    return std::ranges::any_of(c.orders, [&](const config::order& o) {
-      const auto later = members_of(c, o.then);
-      auto cannot_stop = [&](const auto& h) {
-        const auto& name = h.first.resource.text;
-        return std::ranges::count(later, name) != 0 && !is_left_alone(world_, name, h.first.node) &&
-               is_blocked(world_, name);
-      };
-      return o.symmetrical && world_.relations(resource).tied.contains(members_of(c, o.first).front()) &&
-             std::ranges::any_of(world_.log().all<cluster::holder_key>(), cannot_stop);
-    });
+  // The retry of a failed fence request leaves room for the actions on its target (docs/reference/fencing.md).
+  [[nodiscard]] bool retry_waits_for_action(const duty& d, instant since) const {
+    if (d.despite != despite_fence_request || world_.log().find(cluster::attempt_key{d.node}) == nullptr) return false;
+    return world_.now() < since + longest_wait_for_actions &&
+           std::ranges::any_of(world_.calls(world_.now() - 1s), [&](const situation::call* c) {
+             return c->kind == situation::call_kind::action && c->node == d.node;
+           });
   }
 
   [[nodiscard]] bool can_move(const std::string& resource, const node_name& to) const {

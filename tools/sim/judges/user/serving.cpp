@@ -33,7 +33,9 @@ public:
       }
       auto& clock = outages_.try_emplace(s, at).first->second;
       // A needed service that is down is judged by itself.
-      if (!is_wanted(world_, s) || !has_its_needs(world_, s) || is_blocked(world_, s.resource)) continue;
+      if (!is_wanted(world_, s) || !has_its_needs(world_, s) || is_blocked(world_, s.resource) ||
+          waits_for_blocked_move(world_, s.resource))
+        continue;
       count_case();
       if (!is_in_progress(world_, s.resource) && could_grow(world_, s) && clock.count(world_))
         report(at, "I8",
@@ -44,7 +46,7 @@ public:
 
   void at_end(instant end) override {
     for (const auto& s : services_of(world_.config())) {
-      if (is_blocked(world_, s.resource)) continue;
+      if (is_blocked(world_, s.resource) || waits_for_blocked_move(world_, s.resource)) continue;
       if (const auto rule = broken_rule(world_, s.resource); !rule.empty())
         return report(end, "I7", "the final placement breaks the " + rule);
       if (is_short(world_, s) && could_grow(world_, s)) report(end, "I7", s.name() + " has not recovered");
