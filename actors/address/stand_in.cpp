@@ -43,6 +43,7 @@ void stand_in::notice_pause(instant now) {
   const auto pause = now - *std::exchange(deadline_, now);
   if (pause < renewal_interval(view_.length) / 2) return;
   peer_.paused_for(pause);
+  backlog_ends_ = now + renewal_interval(view_.length) / 2;
   together_at_ = std::min(together_at_ + pause, now);
   if (pause < round_limit(view_.length)) return;
   together_at_ = now;

@@ -128,6 +128,7 @@ private:
   instant asked_at_{};
 
   bool is_reporting_ = false;
+  instant backlog_ends_{};                           // of the messages that have waited during a pause
   std::map<resource_name, gap_meter> reported_gaps_; // until the report is accepted
   instant report_at_{};
   std::optional<instant> deadline_;

@@ -23,14 +23,18 @@ void stand_in::measure(entry& e, const service& has, instant now) {
   }
   const bool is_claimed = peer_.claims(id_of(e.is.ip), now);
   if (is_claimed || arp_of(e).peer_serves()) {
-    e.served_at = std::max(e.served_at, is_claimed ? peer_.heard_at() : arp_of(e).peer_answered_at());
+    // What arrives at the end of a pause may have been sent at its begin.
+    const auto seen_at = is_claimed ? peer_.heard_at() : arp_of(e).peer_answered_at();
+    if (seen_at > backlog_ends_) e.served_at = std::max(e.served_at, seen_at);
     e.served_last = false;
     // Unless this daemon has seen the peer begin, that may have been long ago.
     if (e.gap.lasts() && (e.was_absent || now > e.unclaimed_at + round_limit(view_.length))) e.missed_log = false;
     return e.missed_log ? e.gap.end(now) : e.gap.clear();
   }
   if (peer_.is_in_contact(now)) e.unclaimed_at = now;
-  if (e.is.forbidden == obstacle::stopped || e.is.here == logged::pinned || view_.peer.empty()) {
+  // Maintenance ends no gap that this daemon has seen begin.
+  const bool is_left_alone = e.is.here == logged::pinned && (!e.gap.lasts() || e.gap.is_estimated());
+  if (e.is.forbidden == obstacle::stopped || is_left_alone || view_.peer.empty()) {
     e.served_at = now;
     e.missed_log = false;
     return e.gap.clear();
@@ -71,7 +75,8 @@ std::optional<addresses_served> stand_in::own_report(instant now) {
     const bool reports_service =
         serves && is_news && e.is.may_adopt && (e.is.here == logged::no || e.is.here == logged::running);
     // While the log has it running, the gap can still end here.
-    const bool reports_gap = e.missed_log && e.is.here != logged::running && e.ordered != order_kind::serve;
+    const bool is_logged = e.is.here == logged::running || e.is.here == logged::pinned;
+    const bool reports_gap = e.missed_log && !is_logged && e.ordered != order_kind::serve;
     if (!reports_service && !reports_gap) continue;
     out.addresses.push_back({name, e.gap.as_of(now), reports_service});
     reported_gaps_[name] = std::exchange(e.gap, {});

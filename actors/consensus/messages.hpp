@@ -126,6 +126,7 @@ struct leadership {
   bool ours = false; // proposals are taken
   node_name leader;  // empty: nobody known
   node_name via;     // who relays its ticks to us; the leader itself when we hear it directly, or lead
+  instant last_contact{}; // with a quorum, before this change
 };
 struct proposal_answer { // to each proposal, in their order
   std::optional<refused> why; // unset: it is taken

@@ -19,6 +19,16 @@ std::string text_of(const quorum_change& c) {
   return text + " No vote from " + missing + ". Resources cannot be started or recovered here without quorum.";
 }
 
+void contact_history::heard(instant at, duration silence) {
+  if (at > heard_at_ + silence) {
+    silent_from_ = last_contact();
+    resumed_at_ = at;
+  } else if (at > resumed_at_ + silence) {
+    silent_from_.reset();
+  }
+  heard_at_ = std::max(heard_at_, at);
+}
+
 void quorum_watch::heard(const replica& core, const node_name& from, journal_id journal, instant now) {
   auto is_sender = [&](const voter& v) { return v.node == from && v.journal == journal; };
   if (leaderless_ && std::ranges::any_of(core.log().voters().voters, is_sender)) heard_[journal] = now;
@@ -54,8 +64,9 @@ std::optional<quorum_change> quorum_watch::check(const replica& core, instant no
     return loss_ = count(core, false, now);
   }
   // The winner of an even split has no quorum until it has changed the voters.
+  if (core.may_propose() || !core.is_leading()) contact_.heard(core.leader_heard(now), core.limits().leader_silence);
   bool is_news = loss_ || !had_quorum_;
-  if (is_news && !core.may_propose() && core.status().now == role::leader) return std::nullopt;
+  if (is_news && !core.may_propose() && core.is_leading()) return std::nullopt;
   auto change = is_news ? std::optional(count(core, true, now)) : std::nullopt;
   had_quorum_ = true;
   loss_.reset();

@@ -1,5 +1,5 @@
-// Decides when a node reports that it has lost or gained quorum, for the log and for alerts. Nothing else depends on
-// it.
+// Decides when a node reports that it has lost or gained quorum, for the log and for alerts, and dates the loss for
+// the records of outages. Nothing else depends on it.
 //
 // A node has quorum while it is in contact with a leader that a majority answers. An ordinary election is no loss: the
 // report waits for three times `leader_silence`, which is after an election and before resources are stopped.
@@ -22,12 +22,24 @@ struct quorum_change {
 
 std::string text_of(const quorum_change& change);
 
+// A process that resumes after a pause first reads old heartbeats. So a contact ends a silence only when it has lasted.
+class contact_history {
+public:
+  void heard(instant at, duration silence);
+  [[nodiscard]] instant last_contact() const { return silent_from_.value_or(heard_at_); }
+
+private:
+  instant heard_at_{}, resumed_at_{};
+  std::optional<instant> silent_from_;
+};
+
 class quorum_watch {
 public:
   void heard(const replica& core, const node_name& from, journal_id journal, instant now);
   // Call after each input to `core`. A replica without a leader wakes regularly, so this needs no timer.
   std::optional<quorum_change> check(const replica& core, instant now);
   [[nodiscard]] const std::optional<quorum_change>& loss() const { return loss_; } // as reported; unset: none now
+  [[nodiscard]] instant last_contact() const { return contact_.last_contact(); }   // with a quorum
 
 private:
   [[nodiscard]] quorum_change count(const replica& core, bool quorate, instant now) const;
@@ -38,6 +50,7 @@ private:
   std::optional<leaderless> leaderless_;
   std::map<journal_id, instant> heard_; // voters, while there is no leader
   std::optional<quorum_change> loss_;
+  contact_history contact_;
   bool had_quorum_ = false;
 };
 

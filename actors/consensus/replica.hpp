@@ -134,6 +134,7 @@ public:
   // When the newest tick of a leader came; on the leader: when a quorum of the voters had last answered. Before the
   // first of them: when this replica began.
   [[nodiscard]] instant leader_heard(instant now) const;
+  [[nodiscard]] bool is_leading() const { return std::holds_alternative<leading_state>(state_); }
   [[nodiscard]] bool may_propose() const;
   // The newest slot that is known to be chosen, here or by anybody's word: what lies before it will be applied.
   [[nodiscard]] slot_number newest_known() const { return std::max(catch_up_.newest(), log_.chosen()); }

@@ -156,7 +156,8 @@ void carry_out_one(replica_actor* self, want_snapshot&) {
 }
 void tell_leadership(replica_actor* self) {
   auto& state = self->state;
-  self->send(state.owner_of_state, leadership{state.core->may_propose(), state.core->leader(), state.core->via()});
+  self->send(state.owner_of_state, leadership{state.core->may_propose(), state.core->leader(), state.core->via(),
+                                              state.quorum.last_contact()});
 }
 void carry_out_one(replica_actor* self, leading&) {
   tell_leadership(self);

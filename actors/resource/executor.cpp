@@ -97,6 +97,15 @@ void note(executor_actor* self, const happened& h) {
   }
 }
 
+// Until its next report, the records of outages assume that a node has stopped its clones without quorum.
+static void confirm_after_quorum_gap(executor_actor* self, const cluster::delta& changed) {
+  for (const auto& each : changed.changes) {
+    const auto* c = std::get_if<cluster::row_change<cluster::quorum_gap_key>>(&each);
+    if (c != nullptr && c->now && c->now->value.length > self->state.view->configuration().tolerate)
+      self->state.reports->confirm_session();
+  }
+}
+
 void send_report(executor_actor* self) {
   auto& state = self->state;
   auto report = state.reports->next(*state.view, env::now_of(self), state.host.status());
@@ -213,6 +222,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](const cluster::state_changed& s) {
         follow_addresses(self, *s.what);
+        confirm_after_quorum_gap(self, *s.what);
         threads::offload_if(
             cluster::has_large_configuration(*s.what), self, [=] { self->state.view->take(*s.what); },
             [=, more = s.more] { has_read(more); });
@@ -261,8 +271,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         if (auto* probe = std::get_if<command::probed>(&h.item)) on_probe_ended(self, *probe);
         if (self->state.report_filter && !self->state.report_filter(h)) return then();
         if (auto* probe = std::get_if<command::probed>(&h.item)) add_last_service(self, *probe);
-        if (auto* done = std::get_if<command::act_done>(&h.item))
-          self->state.unserved_since.erase({done->resource, done->ordinal});
+        if (auto* done = std::get_if<command::act_done>(&h.item)) follow_unserved(self, *done);
         self->state.reports->add(h.session, std::move(h.item));
         then();
       },

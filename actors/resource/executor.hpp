@@ -172,7 +172,11 @@ struct executor_state {
   std::vector<instance> in_sample;
   host_watch host;
   std::map<instance, std::uint64_t> overdue_monitors; // with the life of the actor that reported it
-  std::map<instance, instant> unserved_since; // without quorum; until a probe reports it
+  struct interruption {
+    instant since;
+    bool is_stopped = false; // false: only the lease of an address has run out
+  };
+  std::map<instance, interruption> unserved; // without quorum; until it runs again
   command::host_status logged_host;
   std::map<instance, instance_entry> instances;
   std::uint64_t last_life = 0, last_number = 0;
@@ -228,6 +232,8 @@ void note_duplicate(executor_actor* self, const command::probed& probe);
 
 // executor_addresses.cpp, for the records of outages
 void on_lease_starved(executor_actor* self, const address::lease_starved& told);
+executor_state::interruption& note_unserved(executor_actor* self, const instance& what, instant since);
+void follow_unserved(executor_actor* self, const command::act_done& done);
 void add_last_service(executor_actor* self, command::probed& probe);
 
 // executor_commands.cpp

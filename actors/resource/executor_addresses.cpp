@@ -58,8 +58,9 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
     if (held.how != address::protection::guarded || fails_over_in_pair(state, held.resource)) continue;
     const instance what{held.resource, 0};
     if (told.since) {
-      state.unserved_since.try_emplace(what, *told.since);
-    } else if (state.view->here() == standing::active && state.unserved_since.contains(what)) {
+      note_unserved(self, what, *told.since);
+    } else if (const auto known = state.unserved.find(what);
+               state.view->here() == standing::active && known != state.unserved.end() && !known->second.is_stopped) {
       command::probed serves{held.resource, 0, command::finding::started};
       add_last_service(self, serves);
       state.reports->add(state.view->session(), serves);
@@ -67,13 +68,33 @@ void on_lease_starved(executor_actor* self, const address::lease_starved& told) 
   }
 }
 
+executor_state::interruption& note_unserved(executor_actor* self, const instance& what, instant since) {
+  return self->state.unserved.try_emplace(what, executor_state::interruption{since}).first->second;
+}
+
+// The result of a stop does not say since when the instance was down, so a later probe still has to.
+void follow_unserved(executor_actor* self, const command::act_done& done) {
+  auto& state = self->state;
+  const auto known = state.unserved.find({done.resource, done.ordinal});
+  if (known == state.unserved.end()) return;
+  if (state.view->action_of(known->first, done.act) == config::action::start)
+    state.unserved.erase(known);
+  else
+    known->second.is_stopped = true;
+}
+
 void add_last_service(executor_actor* self, command::probed& probe) {
-  const auto* configured = self->state.view->model().named(probe.resource.text).as_resource;
-  if (const auto known = self->state.unserved_since.extract({probe.resource, probe.ordinal}))
+  auto& state = self->state;
+  const auto* configured = state.view->model().named(probe.resource.text).as_resource;
+  if (const auto known = state.unserved.find({probe.resource, probe.ordinal}); known != state.unserved.end()) {
     probe.call.served_until =
-        self->state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - known.mapped());
-  else if (configured != nullptr && config::is_address(*configured) && probe.found == command::finding::started)
+        state.env->calendar.now() - std::chrono::floor<stamp::duration>(env::now_of(self) - known->second.since);
+    known->second.is_stopped = true; // kept, because the report is lost if the session ends first
+    if (probe.found == command::finding::started || probe.found == command::finding::promoted)
+      state.unserved.erase(known);
+  } else if (configured != nullptr && config::is_address(*configured) && probe.found == command::finding::started) {
     probe.call.served_until = {}; // it has not been interrupted
+  }
 }
 
 static std::set<resource_name> served_by_lone_holder(const executor_state& state) {

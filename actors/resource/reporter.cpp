@@ -67,7 +67,7 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     drop_closed(view);
   }
   bool host_changed = host != host_accepted_ && view.has_feature(feature::host_status);
-  if (waiting_.empty() && !host_changed) return {};
+  if (!std::exchange(confirms_, false) && waiting_.empty() && !host_changed) return {};
   in_flight_ = true;
   host_sent_ = host_changed ? host : host_accepted_;
   std::size_t bytes = 0;

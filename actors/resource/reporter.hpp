@@ -25,6 +25,8 @@ public:
 
   // What happened in that session; what an older one had to say is dropped.
   void add(session_id of, command::report_item item);
+  // The next report goes even if it is empty.
+  void confirm_session() { confirms_ = true; }
   // The next report, if one may go now. It is under way until answered() or not_taken().
   std::optional<command::report> next(const node_view& view, instant now, const command::host_status& host = {});
   void answered(session_id of, const outcome& what);
@@ -46,6 +48,7 @@ private:
   std::deque<command::report_item> waiting_;
   std::vector<command::report_item> on_its_way_;
   bool in_flight_ = false;
+  bool confirms_ = false;
   command::host_status host_sent_, host_accepted_;
   std::optional<log_index> resume_at_; // refused there: the view must have come so far
   std::optional<instant> retry_at_;

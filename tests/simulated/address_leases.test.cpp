@@ -367,4 +367,106 @@ TEST_CASE("address: its holder outlasts the graceful shutdown of all other nodes
   CHECK((c.served_on() == "n1" || c.served_on() == "n2"));
 }
 
+TEST_CASE("address: a fence request that fails leaves it on its healthy node") {
+  leasing c({.rest = "[fence.power]\nagent = 'fence_sim'\ntargets = ['n1', 'n2', 'n3']\n"});
+  c.run(40s); // the judge of fence tests needs a calm cluster
+  c.strike(10min, faults::fence_fails{{n1}});
+  c.order("n2", command::directive{.kind = command::directive_kind::fence,
+                                   .subject = "n1",
+                                   .boot = cluster::member_of(c.state, n1)->boot});
+  c.run(30s);
+  REQUIRE(c.state.find(cluster::attempt_key{n1}) != nullptr);
+  CHECK(c.gaps.empty());
+}
+
+// --- docs/reference/outages.md ---
+
+const std::string database = "[resource.db]\nagent = 'ocf:troupe:simulated'\nmonitor.interval = '1s'\n";
+
+duration recorded_downtime(const leasing& c, const char* resource) {
+  const auto& known = c.state.find(cluster::availability_key{resource_name{resource}})->value;
+  return known.planned.downtime + known.unplanned.downtime;
+}
+
+void check_record(const leasing& c) {
+  duration real{};
+  for (const auto& gap : c.gaps) real += gap.to.value() - gap.from;
+  std::string records;
+  for (const auto& [key, o] : c.state.all<cluster::outage_key>())
+    records += fmt::format(" {}+{}", o.value.began.time_since_epoch() / 1ms, o.value.downtime / 1ms);
+  for (const auto& gap : c.gaps)
+    records += fmt::format(" real {}..{}", gap.from.time_since_epoch() / 1ms, gap.to->time_since_epoch() / 1ms);
+  INFO("begins and lengths in ms:", records);
+  REQUIRE(real > 2s);
+  CHECK(recorded_downtime(c, "vip") / 1ms >= (real - 500ms) / 1ms);
+  CHECK(recorded_downtime(c, "vip") / 1ms <= (real + 20s) / 1ms);
+}
+
+TEST_CASE("outages: a time without quorum counts although the leader never changed meanwhile") {
+  for (const auto& holder : {n1, n2, n3}) { // one of them leads
+    INFO(holder.text);
+    leasing c({.holder = holder.text});
+    c.strike(30s, faults::partition{{n1}, {n2, n3}});
+    c.strike(30s, faults::partition{{n2}, {n3}});
+    c.strike(10min, faults::power_loss{holder, true});
+    c.run(60s);
+    check_record(c);
+  }
+}
+
+TEST_CASE("outages: a failure that a stalled node could not report counts") {
+  leasing c({.rest = database + as_written::prefers("db", "n3") +
+                     "[fence.power]\nagent = 'fence_sim'\ntargets = ['n1', 'n2', 'n3']\n"});
+  c.strike(10min, faults::tcp_blocked{n3});
+  c.run(1s);
+  c.strike(1ms, faults::service_dies{n3, "db"});
+  const auto died_at = c.now();
+  do c.run(1s);
+  while (c.running_on("db").empty() && c.now() < died_at + 2min);
+  const auto real = c.now() - died_at;
+  c.run(5s);
+  CHECK(recorded_downtime(c, "db") / 1ms >= (real - 1s) / 1ms);
+}
+
+TEST_CASE("outages: an address that was stopped without quorum starts again when quorum returns") {
+  leasing c({.of_address = "monitor.interval = '60s'\n"});
+  c.strike(20s, faults::power_loss{n2, true});
+  c.strike(10min, faults::power_loss{n3, true});
+  c.run(45s);
+  REQUIRE(c.is_online("n2"));
+  REQUIRE_FALSE(c.served_on().empty());
+  check_record(c);
+}
+
+TEST_CASE("outages: a pair counts the time until its voter notices the loss of the holder") {
+  leasing c({.nodes = 2, .voters = 1, .holder = "n2", .of_address = "pair-failover = true\n"});
+  SUBCASE("the voter is paused") {
+    c.strike(10s, faults::pause{n1});
+    c.run(2s);
+    c.strike(10min, faults::power_loss{n2, true});
+  }
+  SUBCASE("the daemon of the voter restarts") {
+    c.strike(10min, faults::power_loss{n2, true});
+    c.run(config::default_tolerate - 300ms);
+    c.order("n1", command::cleanup{}); // a write to the data directory
+    c.run(100ms);
+    c.strike(400ms, faults::daemon_restart{n1});
+  }
+  c.run(40s);
+  check_record(c);
+}
+
+TEST_CASE("outages: maintenance does not erase the downtime of a pair's address") {
+  leasing c({.nodes = 2, .voters = 1, .of_address = "pair-failover = true\n"});
+  c.strike(10min, faults::power_loss{n2, true});
+  c.run(20s);
+  c.strike(15s, faults::carrier_loss{{n1}, "eth0"});
+  c.run(8s);
+  c.order("n1", command::directive{.kind = command::directive_kind::maintenance});
+  c.run(1s);
+  c.order("n1", command::directive{.kind = command::directive_kind::maintenance, .lifted = true});
+  c.run(30s);
+  check_record(c);
+}
+
 } // namespace troupe::address_leases_test

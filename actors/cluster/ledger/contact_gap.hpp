@@ -19,28 +19,46 @@ public:
     , leaderless_since_(now)
     , before_start_(std::max(span(last_written, date), stamp::duration{})) {}
 
-  void note(bool has_leader, instant now, stamp date) {
-    if (has_leader == ended_.has_value()) return;
-    const bool was_stable = !has_leader && now - *ended_ > stable_after;
+  // This node learns of a silence only when it has lasted, and often only from the next leader.
+  void lost(instant last_contact, instant now, stamp date) {
+    if (!ended_) return;
+    const auto since = std::max(last_contact, *ended_);
+    const bool was_stable = since - *ended_ > stable_after;
     if (was_stable) {
-      began_ = date;
+      began_ = date - std::chrono::floor<stamp::duration>(now - since);
       is_from_disk_ = false;
     }
-    if (was_stable || (!has_leader && is_logged_)) {
-      leaderless_since_ = now;
+    if (was_stable || is_logged_) {
+      leaderless_since_ = since;
       before_start_.reset();
     }
     is_logged_ = false;
-    ended_ = has_leader ? std::optional(now) : std::nullopt;
+    ended_.reset();
+  }
+
+  void regained(instant now) {
+    if (!ended_) ended_ = now;
+  }
+
+  // Cluster time continues from each applied command, even from one that had to wait for a quorum.
+  void note_clock_set_back(stamp::duration by, instant now) {
+    if (ended_ && now - std::max(*ended_, set_back_at_) > stable_after) set_back_by_ = {};
+    if (by > usual_delay) set_back_at_ = now;
+    if (by > usual_delay || set_back_by_ > stamp::duration{})
+      set_back_by_ = std::max(set_back_by_ + by, stamp::duration{});
   }
 
   // The present leader has logged the gap, so the next gap is a separate one even after a short contact.
-  void note_logged() { is_logged_ = ended_.has_value(); }
+  void note_logged() {
+    is_logged_ = ended_.has_value();
+    set_back_by_ = {};
+  }
 
   [[nodiscard]] command::quorum_regained as_command(instant now) const {
-    const auto uncounted = before_start_.value_or(stamp::duration{});
-    return {uncounted + std::chrono::floor<stamp::duration>(now - leaderless_since_), uncounted,
-            before_start_.has_value()};
+    const auto before_start = before_start_.value_or(stamp::duration{});
+    const auto set_back = set_back_at_ >= leaderless_since_ ? set_back_by_ : stamp::duration{};
+    const auto watched = std::chrono::floor<stamp::duration>(now - leaderless_since_);
+    return {before_start + std::max(watched, set_back), before_start + set_back, before_start_.has_value()};
   }
 
   // 0: there was no gap recently, or its begin is unknown. A light node writes no log.
@@ -51,11 +69,14 @@ public:
 private:
   static constexpr duration stable_after = std::chrono::seconds{3};        // a shorter contact does not end a gap
   static constexpr duration explains_joins_for = std::chrono::minutes{10}; // a node first finishes its stops
+  static constexpr stamp::duration usual_delay{250};                       // of a command, until it is applied
 
   stamp began_{};
   instant leaderless_since_{};
   std::optional<stamp::duration> before_start_{}; // of this daemon, if the gap began earlier
   std::optional<instant> ended_{};
+  instant set_back_at_{};
+  stamp::duration set_back_by_{}; // the time that the log has not counted yet
   bool is_from_disk_ = true;
   bool is_logged_ = false;
 };

@@ -10,26 +10,40 @@ TEST_CASE("contact gap: a join carries the begin of the latest time without a le
   cluster::contact_gap gap(stamp{100s}, instant{}, stamp{200s});
   CHECK(gap.last_contact(instant{1s}, false) == stamp{100s});
   CHECK(gap.last_contact(instant{1s}, true) == stamp{}); // a light node writes no log
-  gap.note(true, instant{2s}, stamp{202s});
-  gap.note(false, instant{3s}, stamp{203s}); // too short to join
+  gap.regained(instant{2s});
+  gap.lost(instant{3s}, instant{3s}, stamp{203s}); // too short to join
   CHECK(gap.last_contact(instant{4s}, false) == stamp{100s});
-  gap.note(true, instant{5s}, stamp{205s});
+  gap.regained(instant{5s});
   CHECK(gap.last_contact(instant{1h}, false) == stamp{});
-  gap.note(false, instant{2h}, stamp{300s});
-  gap.note(false, instant{3h}, stamp{400s});
+  gap.lost(instant{2h}, instant{2h}, stamp{300s});
+  gap.lost(instant{3h}, instant{3h}, stamp{400s});
   CHECK(gap.last_contact(instant{4h}, true) == stamp{300s});
 }
 
 TEST_CASE("contact gap: a new leader logs each time without a leader once") {
   using command::quorum_regained;
   cluster::contact_gap gap(stamp{100s}, instant{}, stamp{200s});
-  gap.note(true, instant{2s}, stamp{202s});
-  gap.note(false, instant{3s}, stamp{203s}); // that leader has logged nothing
-  gap.note(true, instant{5s}, stamp{9h});    // the clock was set meanwhile
+  gap.regained(instant{2s});
+  gap.lost(instant{3s}, instant{3s}, stamp{203s}); // that leader has logged nothing
+  gap.regained(instant{5s});
   CHECK(gap.as_command(instant{5s}) == quorum_regained{105s, 100s, true});
   gap.note_logged();
-  gap.note(false, instant{6s}, stamp{9h});
+  gap.lost(instant{6s}, instant{6s}, stamp{9h});
   CHECK(gap.as_command(instant{10s}) == quorum_regained{4s, 0s, false});
+}
+
+TEST_CASE("contact gap: it begins at the last contact, and includes what cluster time has lost") {
+  using command::quorum_regained;
+  cluster::contact_gap gap(stamp{100s}, instant{}, stamp{100s});
+  gap.regained(instant{1s});
+  gap.note_clock_set_back(5s, instant{20s}); // long before
+  gap.note_clock_set_back(1ms, instant{30s});
+  gap.lost(instant{60s}, instant{70s}, stamp{170s});
+  CHECK(gap.last_contact(instant{70s}, false) == stamp{160s});
+  CHECK(gap.as_command(instant{70s}) == quorum_regained{10s, 0s, false});
+  gap.note_clock_set_back(15s, instant{70s}); // two commands that have waited
+  gap.note_clock_set_back(-3s, instant{70s});
+  CHECK(gap.as_command(instant{70s}) == quorum_regained{12s, 12s, false});
 }
 
 } // namespace troupe::contact_gap_test

@@ -1,4 +1,5 @@
 // The ledger on the leader: commands of the whole cluster into batches, and what time makes due.
+#include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/ledger_parts.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
@@ -35,7 +36,10 @@ stamp time_now(ledger_actor* self) {
 
 void note_time(ledger_actor* self) {
   auto& state = self->state;
-  state.time.saw(state.content.now(), env::now_of(self), state.leads && counts_cluster_time(state));
+  const auto now = env::now_of(self);
+  const auto before = state.time.at(now);
+  state.time.saw(state.content.now(), now, state.leads && counts_cluster_time(state));
+  state.gap.note_clock_set_back(span(state.time.at(now), before), now);
 }
 
 // Whatever else lies in the mailbox comes before the flush, and into the same batch.
@@ -187,9 +191,18 @@ static void log_quorum_gap(ledger_actor* self) {
   c.from.why = reason::result;
   c.from.by.node = state.set.self;
   auto gap = state.gap.as_command(env::now_of(self));
-  // If the log has this node's departure, the others had quorum for some of that time. Their joins tell the length.
-  const auto* own = member_of(state.content, state.set.self);
-  if (own == nullptr || !is_trusted(*own) || gap.missing > outage_rules::longest_age) gap = {.is_estimated = true};
+  // If the log has this node's departure, the others had quorum for some of that time: at least until the last command.
+  // An idle log may have had none for hours. The other nodes rejoin after a long gap, and then tell its length.
+  if (const auto* own = member_of(state.content, state.set.self); own == nullptr || !is_trusted(*own)) {
+    constexpr stamp::duration longest_guess = std::chrono::seconds{30};
+    const auto last = state.content.now();
+    const auto counted = span(last, time_now(self));
+    const auto by_date = span(date_of(state.content, last), state.env->calendar.now());
+    gap.missing = std::min({gap.missing, std::max(counted, by_date), longest_guess});
+    gap.uncounted = std::max(gap.missing - counted, stamp::duration{});
+    gap.is_estimated = true;
+  }
+  if (gap.missing > outage_rules::longest_age) gap = {.is_estimated = true};
   c.what = gap;
   add_to_batch(self, std::move(c));
 }
@@ -197,9 +210,10 @@ static void log_quorum_gap(ledger_actor* self) {
 void change_leader(ledger_actor* self, const consensus::leadership& l) {
   auto& state = self->state;
   if (l.ours != state.leads || l.leader != state.leader) log_leader(self, l);
-  if (l.leader != state.leader) state.gap.note(false, env::now_of(self), state.env->calendar.now());
   // The winner of an even split is elected long before it has quorum.
-  state.gap.note(l.leader == state.set.self ? l.ours : !l.leader.empty(), env::now_of(self), state.env->calendar.now());
+  const bool has_quorum = l.leader == state.set.self ? l.ours : !l.leader.empty();
+  if (l.leader != state.leader || !has_quorum) state.gap.lost(l.last_contact, env::now_of(self), state.env->calendar.now());
+  if (has_quorum) state.gap.regained(env::now_of(self));
   state.leader = l.leader;
   if (!l.ours || !state.leads) {
     state.to_log->forget();

@@ -26,6 +26,10 @@ outages::span tolerate(const state& s) {
   return std::chrono::ceil<outages::span>(s.config().value.tolerate);
 }
 
+outages::span lost_alone(const state& s) {
+  return 3 * tolerate(s);
+}
+
 outages::span boot_grace(const state& s) {
   return std::chrono::ceil<outages::span>(s.config().value.boot_grace);
 }
@@ -37,6 +41,12 @@ void move_begin(onset& first, const std::optional<past_moment>& gap) {
   const bool is_earlier = gap->age > first.age + negligible;
   if (is_earlier) first.age = gap->age;
   if (is_earlier || gap->is_estimated) first.doubt = uncertainty::estimated_begin;
+}
+
+bool maintenance_began_after(const state& s, std::optional<log_index> entry) {
+  return entry && std::ranges::any_of(s.all<directive_key>(), [&](const auto& each) {
+           return each.first.kind == directive_kind::maintenance && each.second.version > *entry;
+         });
 }
 
 cause requested(cause_kind kind, const node_name& node, const resource_name& resource, const entry<directive>& by) {
@@ -182,8 +192,13 @@ onset onset_finder::since_quorum_gap(onset first) const {
   auto slack = is_trusted(*member_of(s_, node)) ? time_to_stop(s_) : onset_detail::tolerate(s_);
   if (unheard_since_gap(s_, node)) slack = time_to_stop(s_) + onset_detail::boot_grace(s_);
   const auto gap = begin_of_gap(s_, first.age, slack, last_word_of(s_, node));
-  if (gap && gap->age > first.age)
-    onset_detail::move_begin(first, begin_of_gap(s_, first.age, slack, last_report_of(s_, node)));
+  if (!gap || gap->age <= first.age) return first;
+  auto begin = begin_of_gap(s_, first.age, slack, last_report_of(s_, node));
+  // A daemon that has restarted has forgotten for how long the node had been silent.
+  if (begin && begin->is_estimated && first.why.kind != cause_kind::no_quorum)
+    begin->age +=
+        first.why.kind == cause_kind::lease_expired ? onset_detail::tolerate(s_) : onset_detail::lost_alone(s_);
+  onset_detail::move_begin(first, begin);
   return first;
 }
 
@@ -205,8 +220,17 @@ std::optional<onset> onset_finder::of_node(const node_name& node) const {
             uncertainty::estimated_begin};
   // A light node writes no log, and a daemon that has restarted without quorum has written since.
   onset_detail::move_begin(
-      out, begin_of_gap(s_, out.age, age_of_absence(node) ? outages::span{} : onset_detail::boot_grace(s_)));
+      out, begin_of_gap(s_, out.age, age_of_absence(node) ? time_to_stop(s_) : onset_detail::boot_grace(s_)));
   return out;
+}
+
+// An instance that was not probed after the node's absence may have been down since.
+std::optional<onset> onset_finder::of_instance(const resource_name& resource, const node_name& node) const {
+  auto whole = of_node(node);
+  if (whole && !std::holds_alternative<command::node_joined>(c_.what) && not_inventoried(s_, resource, node) &&
+      unprobed_absence(s_, node))
+    onset_detail::move_begin(*whole, past_moment{*age_of_absence(node), true});
+  return whole;
 }
 
 onset onset_finder::of_probe(const node_name& node, const command::probed& p) const {
@@ -241,10 +265,15 @@ std::optional<onset> onset_finder::of_restart(const resource_name& resource, con
   const auto gap = absent_for ? begin_of_gap(s_, *absent_for) : std::nullopt;
   const auto age = gap ? gap->age : absent_for.value_or(outages::span{});
   const auto* lease = s_.find(address_lease_key{node});
-  const bool is_leased = std::ranges::count(guarded_addresses(s_, node), resource, &holder_key::resource) > 0;
-  const bool has_ended = is_leased ? lacked_quorum_for(s_, age) > onset_detail::tolerate(s_)
-                                   : lacked_quorum_for(s_, age) > time_to_stop(s_) && !is_address(s_, resource) &&
-                                         s_.config().value.no_quorum == config::no_quorum_policy::stop;
+  // Only the node's daemon can remove the gate for a maintenance that has begun meanwhile.
+  const bool is_leased = std::ranges::count(guarded_addresses(s_, node), resource, &holder_key::resource) > 0 ||
+                         (lease != nullptr && is_address(s_, resource) &&
+                          onset_detail::maintenance_began_after(s_, first_gap_within(s_, age)));
+  // A daemon renews no lease before it has joined.
+  const bool has_ended =
+      is_leased ? std::max(lacked_quorum_for(s_, age), since_first_gap(s_, age)) > onset_detail::tolerate(s_)
+                : lacked_quorum_for(s_, age) > time_to_stop(s_) && !is_address(s_, resource) &&
+                      s_.config().value.no_quorum == config::no_quorum_policy::stop;
   if (!has_ended) return std::nullopt;
   // A lone holder serves its addresses for as long as its daemon runs.
   const bool was_alone = is_leased && served_without_quorum(s_.model(), node, lease->value).contains(resource);
@@ -316,7 +345,9 @@ outages::cause onset_finder::of_stop(const resource_name& resource, const node_n
 }
 
 onset onset_finder::of(const outages::availability& before) {
-  if (auto whole = of_node(before.node)) return std::move(*whole);
+  if (auto whole = of_instance(before.resource, before.node)) return std::move(*whole);
+  if (const auto target = arrival_of(s_, before.resource)) // of a live migration
+    if (auto whole = of_instance(before.resource, target->node)) return std::move(*whole);
   if (served_in(c_.what) != nullptr) return {{cause_kind::lease_expired, before.node}, onset_detail::tolerate(s_)};
   if (const auto gap = unheard_since_gap(s_, before.node); gap && !std::holds_alternative<command::act>(c_.what))
     return since_quorum_gap({{cause_kind::no_quorum, before.node}});

@@ -35,6 +35,7 @@ private:
   [[nodiscard]] outages::span age_of(stamp cluster_time) const;
   [[nodiscard]] std::optional<outages::span> age_of_absence(const node_name& node) const;
   [[nodiscard]] onset since_quorum_gap(onset first) const;
+  [[nodiscard]] std::optional<onset> of_instance(const resource_name& resource, const node_name& node) const;
   [[nodiscard]] onset of_loss(const command::node_lost& c) const;
   [[nodiscard]] std::optional<onset> of_restart(const resource_name& resource, const node_name& node) const;
   [[nodiscard]] const command::report_item* item_about(const command::report& r, const resource_name& resource);

@@ -65,7 +65,7 @@ private:
     if (node && a.is == service_state::down && was_primary == a.as_primary && !is_word_of(*node) &&
         !gaps_.has(resource))
       node.reset();
-    if (a.outage != 0) begin_earlier(a);
+    if (a.outage != 0) begin_earlier(a, holders);
     if (node && a.is == service_state::serving) {
       const auto past =
           node == a.node ? onsets_.past_interruption(resource, a.node) : onsets_.before_replacement(resource, a.node);
@@ -110,7 +110,7 @@ private:
   }
 
   // When quorum returns, the leader may stop or move a resource before it learns that it has long been down.
-  void begin_earlier(availability& a) {
+  void begin_earlier(availability& a, const std::set<holder_key>& holders) {
     const auto* before = book_.find(a.outage);
     if (before == nullptr || before->relapses > 0 || (a.is != service_state::down && !grouping_.is_recent(*before)))
       return;
@@ -127,7 +127,7 @@ private:
         names_node(*before, node))
       return;
     const auto since = book_.now(*before) - first->age;
-    const auto gain = (is_down ? a.since : stored->value.began) - since;
+    const auto gain = (is_down ? a.since : counted_from(stored->value, a, node, holders)) - since;
     if (gain <= noticeable || (!is_down && first->doubt == outages::uncertainty::estimated_begin)) return;
     auto& o = book_.edit(a.outage);
     if (o.is_planned()) make_unplanned(o, a, first->why);
@@ -143,6 +143,16 @@ private:
     else
       o.downtime += o.began - since;
     o.began = since;
+  }
+
+  // A resource that is back may have joined its outage late. Only the probe that frees its old instance corrects that,
+  // so that nothing is counted twice.
+  [[nodiscard]] stamp counted_from(const record& o, const availability& a, const node_name& node,
+                                   const std::set<holder_key>& touched) const {
+    if (!std::holds_alternative<command::report>(c_.what) || std::ranges::count(touched, node, &holder_key::node) == 0)
+      return o.began;
+    const auto first = std::ranges::find(o.steps, a.resource, &outages::step::resource);
+    return first != o.steps.end() ? first->from : a.since;
   }
 
   // The downtime of resources that are back already stays in their planned totals.

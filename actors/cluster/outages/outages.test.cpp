@@ -176,9 +176,9 @@ TEST_CASE("outages: a power cut of all nodes counts although cluster time stood 
   c.silence("n3", 1min); // as long as the leader has listened
   c.fence("n3");
   for (const auto* resource : {"db", "app", "solo"}) c.run(resource, "n1");
-  CHECK(c.only().downtime() == 21min);
+  CHECK(c.only().downtime() == 21min + 9s); // n3 may have been silent before
   CHECK(c.only().what.doubt == uncertainty::estimated_begin);
-  CHECK(c.of("solo").unplanned.downtime == 21min);
+  CHECK(c.of("solo").unplanned.downtime == 21min + 9s);
 }
 
 TEST_CASE("outages: after a power cut, a node that stays off has served nothing") {
@@ -194,7 +194,7 @@ TEST_CASE("outages: after a power cut, a node that stays off has served nothing"
   c.pass(10s);
   c.operator_says(command::directive{.kind = directive_kind::fence, .subject = "n1", .boot = c.node("n1").boot});
   c.fence("n1");
-  CHECK(c.of("db").unplanned.downtime == 20min + 10s);
+  CHECK(c.of("db").unplanned.downtime == 9s + 20min + 10s);
 }
 
 TEST_CASE("outages: a resource is down from the failure of the instance that it must run with") {
@@ -234,10 +234,13 @@ TEST_CASE("outages: one that is found after a time without quorum includes that 
     c.pass(1s);
   }
   const char* resource = "db";
+  auto unnoticed = 0s; // a restarted leader has forgotten an earlier silence
   SUBCASE("the leader has only just begun to listen") {
+    unnoticed = 9s;
     c.silence("n1", 3s);
   }
   SUBCASE("the lease lapses") {
+    unnoticed = 3s;
     resource = "vip";
     for (const auto* voter : {"n2", "n3"}) test::lapse(c, "n1", voter);
   }
@@ -259,7 +262,7 @@ TEST_CASE("outages: one that is found after a time without quorum includes that 
     c.stop("app", "n1");
     c.restart_daemon("n1", 10s);
   }
-  CHECK(c.of(resource).unplanned == outages::totals{1, 10min + 2s});
+  CHECK(c.of(resource).unplanned == outages::totals{1, 10min + 2s + unnoticed});
   CHECK(c.all().front().what.doubt == uncertainty::estimated_begin);
 }
 
@@ -307,7 +310,67 @@ TEST_CASE("outages: a node that was online tells a restarted leader when quorum 
   c.boot("n3", 1, c.clock - 5min);
   c.pass(3s);
   c.silence("n1", 3s);
-  CHECK(c.only().downtime() == 5min + 3s);
+  CHECK(c.only().downtime() == 9s + 5min + 3s);
+}
+
+TEST_CASE("outages: a node that is lost before its probes has served nothing since its absence") {
+  site c;
+  c.lack_quorum(1min);
+  c.restart_daemon("n1", 1min);
+  c.pass(20s);
+  c.restart_daemon("n1", 5s);
+  c.pass(20s);
+  c.silence("n1", 4s);
+  CHECK(c.only().downtime() == 100s);
+  CHECK(c.only().what.doubt == uncertainty::estimated_begin);
+}
+
+TEST_CASE("outages: an address has no lease until its restarted daemon has joined") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  c.lack_quorum(1s, true);
+  auto until_join = 0s;
+  SUBCASE("in time") {}
+  SUBCASE("too late") {
+    until_join = 5s;
+  }
+  SUBCASE("too late, and maintenance has begun meanwhile") {
+    until_join = 5s;
+    c.request(directive_kind::maintenance, "");
+  }
+  c.pass(until_join);
+  c.restart_daemon("n1", until_join + 1s);
+  CHECK(c.of("vip").unplanned.count == (until_join > 0s ? 1 : 0));
+}
+
+TEST_CASE("outages: one in progress includes the time that neither cluster time nor a date has counted") {
+  site c;
+  c.crash("app", "n1");
+  c.pass(1s);
+  REQUIRE(c.say(command::quorum_regained{9s, 9s}, "n2") == refusal::none);
+  CHECK(c.only().downtime() == 10s);
+}
+
+TEST_CASE("cleanup: only one that concerns the instance excuses the failure of a stop in progress") {
+  site c;
+  c.stop("app", "n1");
+  c.done("app", "n1", act_end::failed, 1);
+  c.operator_says(command::cleanup{});
+  REQUIRE(c.stop("app", "n1") == refusal::none);
+  bool is_counted = true;
+  SUBCASE("another node") {
+    c.operator_says(command::cleanup{{}, node_name{"n2"}});
+  }
+  SUBCASE("another resource") {
+    c.operator_says(command::cleanup{resource_name{"solo"}, {}});
+  }
+  SUBCASE("this instance") {
+    c.operator_says(command::cleanup{resource_name{"app"}, node_name{"n1"}});
+    is_counted = false;
+  }
+  c.done("app", "n1", act_end::failed, 1);
+  CHECK((c.s.find(failure_key{resource_name{"app"}, node_name{"n1"}}) != nullptr) == is_counted);
 }
 
 TEST_CASE("outages: the times without quorum are bounded, and need their level") {

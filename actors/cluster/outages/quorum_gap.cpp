@@ -19,6 +19,11 @@ void effect(transaction& t, const provenance&, const command::quorum_regained& c
   const auto& gaps = t.now().all<quorum_gap_key>();
   if (gaps.size() == outages::max_quorum_gaps) t.erase(quorum_gap_key(gaps.begin()->first));
   t.put(quorum_gap_key{t.at()}, {t.at(), t.now().now(), c.missing, c.uncounted, c.is_estimated});
+  if (c.is_estimated) return; // measured by a system clock, so the dates show it already
+  std::vector<outage_key> ongoing;
+  for (const auto& [key, stored] : t.now().all<outage_key>())
+    if (!stored.value.is_over()) ongoing.push_back(key);
+  for (const auto& key : ongoing) t.update(key, [&](outages::record& o) { o.opened += c.uncounted; });
 }
 
 } // namespace troupe::cluster::rules
@@ -35,10 +40,26 @@ static void extend_estimated_gap(transaction& t, outages::span absent_for) {
   t.update(quorum_gap_key{last.entry}, [&](outages::quorum_gap& gap) { gap.length = length; });
 }
 
+std::optional<stamp> unprobed_absence(const state& s, const node_name& node) {
+  constexpr std::chrono::minutes longest_probes{10}; // an older inventory waits for something else
+  const auto* absent = s.find(absence_key{node});
+  const auto* inventory = s.find(inventory_key{node});
+  if (absent == nullptr || inventory == nullptr || span(absent->value.to, date_of(s, s.now())) > longest_probes)
+    return std::nullopt;
+  const auto is_unconfirmed = [&](const resource_name& r) {
+    const auto* held = s.find(holder_key{r, 0, node, inventory->value.boot});
+    return held != nullptr && held->version <= absent->version;
+  };
+  return std::ranges::any_of(inventory->value.pending, is_unconfirmed) ? std::optional(absent->value.from)
+                                                                       : std::nullopt;
+}
+
 void note_absence(transaction& t, const command::command& c) {
   const auto& s = t.now();
   const auto* joins = std::get_if<command::node_joined>(&c.what);
   if (joins == nullptr || !s.has(feature::outages)) return;
+  // A session that ended before its probes has not told what the absence before it has stopped.
+  const auto unexplained = unprobed_absence(s, joins->node);
   t.erase(absence_key{joins->node}); // so that its version is always that of the session
   // If the log has the node's departure, the others had quorum without it.
   const auto& before = *member_of(s, joins->node);
@@ -46,7 +67,7 @@ void note_absence(transaction& t, const command::command& c) {
   const auto today = date_of(s, s.now());
   const auto length = span(joins->last_contact, s.now());
   if (std::holds_alternative<joined>(before.here)) extend_estimated_gap(t, std::min(length, longest_age));
-  t.put(absence_key{joins->node}, {joins->node, today - length, today});
+  t.put(absence_key{joins->node}, {joins->node, std::min(today - length, unexplained.value_or(today)), today});
 }
 
 std::optional<past_moment> begin_of_gap(const state& s, outages::span age, outages::span slack, log_index heard) {
@@ -71,6 +92,13 @@ outages::span lacked_quorum_for(const state& s, outages::span time) {
   for (const auto& [key, gap] : s.all<quorum_gap_key>())
     if (span(gap.value.ended_at, s.now()) < time) longest = std::max(longest, gap.value.length);
   return longest;
+}
+
+outages::span since_first_gap(const state& s, outages::span time) {
+  const auto first = first_gap_within(s, time);
+  if (!first) return {};
+  const auto& gap = s.find(quorum_gap_key{*first})->value;
+  return gap.length + span(gap.ended_at, s.now());
 }
 
 std::optional<log_index> first_gap_within(const state& s, outages::span time) {
@@ -100,6 +128,9 @@ outages::span time_to_stop(const state& s) {
 std::optional<outages::absence> unheard_since_gap(const state& s, const node_name& node) {
   if (s.all<absence_key>().empty()) return std::nullopt;
   const auto heard = last_word_of(s, node);
+  // A node that has stopped its resources needs a new session to report, even before the others have joined.
+  if (const auto& gaps = s.all<quorum_gap_key>(); !gaps.empty() && gaps.rbegin()->first.entry < heard)
+    return std::nullopt;
   const auto& voters = s.constitution().voters;
   std::vector<outages::absence> absent;
   for (const auto& each : voters)

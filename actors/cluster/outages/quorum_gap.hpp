@@ -12,6 +12,9 @@ inline constexpr outages::span longest_age = std::chrono::days{365};
 // Before the effect of an accepted command: keeps the last contact that a join reports.
 void note_absence(transaction& t, const command::command& c);
 
+// The date on which the node lost contact, if it has rejoined but has not probed all of its instances since.
+[[nodiscard]] std::optional<stamp> unprobed_absence(const state& s, const node_name& node);
+
 // A moment before this command.
 struct past_moment {
   outages::span age{};
@@ -27,6 +30,9 @@ struct past_moment {
 
 // The entry that ended the first gap in the last `time`.
 [[nodiscard]] std::optional<log_index> first_gap_within(const state& s, outages::span time);
+
+// The time since that gap began, or 0.
+[[nodiscard]] outages::span since_first_gap(const state& s, outages::span time);
 
 // The latest entry that shows that the node was alive.
 [[nodiscard]] log_index last_word_of(const state& s, const node_name& node);

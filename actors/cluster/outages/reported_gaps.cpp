@@ -73,7 +73,9 @@ std::optional<onset> reported_gaps::missed_onset(const outages::availability& be
   const auto known = gaps_detail::bounded(gap->since);
   const auto unseen = begin_of_gap(s_, known).value_or(past_moment{known}).age - known;
   if (before.node == told_->holder && unseen + gap->downtime < margin()) return std::nullopt;
-  return onset{why, gaps_detail::age_of(*gap) + unseen, outages::uncertainty::estimated_begin};
+  // The previous daemon may have been about to notice the loss of its peer.
+  const auto unnoticed = before.node != told_->holder ? margin() : outages::span{};
+  return onset{why, gaps_detail::age_of(*gap) + unseen + unnoticed, outages::uncertainty::estimated_begin};
 }
 
 void reported_gaps::correct_begin(outages::availability& a, outage_book& book) {

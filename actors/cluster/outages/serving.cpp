@@ -67,7 +67,10 @@ bool serves(const state& s, const holder_key& key, const holder& h, bool as_prim
   const auto* up = std::get_if<running>(&h.now);
   if (up == nullptr || !up->healthy) return false;
   const auto unfinished = unfinished_action(h);
-  if (unfinished == config::action::stop) return arrival_of(s, key.resource).has_value();
+  if (unfinished == config::action::stop) {
+    const auto target = arrival_of(s, key.resource);
+    return target && is_trusted(*member_of(s, target->node));
+  }
   if (as_primary && (h.role != role::promoted || unfinished)) return false;
   return !up->unready || up->unready->after == command::check_after::reload ||
          up->unready->after == command::check_after::promote;

@@ -4,6 +4,7 @@
 #include "actors/supervisor/placement/adoption.hpp"
 #include "actors/consensus/stall_text.hpp"
 #include "actors/supervisor/node_loss/loss_evidence.hpp"
+#include "conf/stall_limit.hpp"
 
 #include <fmt/format.h>
 
@@ -23,14 +24,18 @@ bool is_settled(const cluster::member& m) {
   return !m.configured || cluster::is_written_off(m);
 }
 
-std::optional<instant> heard_of(const look& l, const node_name& node) {
+const consensus::member_contact* contact_of(const look& l, const node_name& node) {
   auto found = std::ranges::find(l.members, node, &consensus::member_contact::node);
-  return found == l.members.end() ? std::nullopt : found->heard;
+  return found == l.members.end() ? nullptr : &*found;
+}
+
+bool is_stalled(const consensus::member_contact* contact) {
+  return contact != nullptr && contact->withdrawn_for != consensus::stall_cause::none;
 }
 
 std::string evidence_of(const look& l, const node_name& node, const loss_evidence& silence) {
-  auto found = std::ranges::find(l.members, node, &consensus::member_contact::node);
-  if (found == l.members.end() || found->withdrawn_for == consensus::stall_cause::none) return to_text(silence);
+  const auto* found = contact_of(l, node);
+  if (!is_stalled(found)) return to_text(silence);
   return fmt::format("stalled: {}", consensus::stall_text(found->withdrawn_for));
 }
 
@@ -103,7 +108,9 @@ std::vector<verdict> loss_watch::judge(const cluster::state& s, const look& l) {
     auto& r = at->second;
     // A join is a sign of life: silence begins anew. What the first look shows has been silent under leaders before.
     if (r.session != m.session) r = record{m.session, r.heard, {}, {}, 0, {}}, fresh = true;
-    auto heard = heard_of(l, key.node);
+    const auto* contact = contact_of(l, key.node);
+    auto heard = contact != nullptr ? contact->heard : std::nullopt;
+    if (contact != nullptr && std::exchange(r.applied, contact->applied) != contact->applied) r.applied_at = l.now;
     if (fresh && !by.first) r.heard = heard;
     count(r, heard, l, by);
     auto* away = std::get_if<cluster::detached>(&m.here);
@@ -195,6 +202,10 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     auto code = suspended ? reason::mass_loss : why.host_answers ? reason::daemon_away : reason::node_silent;
     auto silence = std::chrono::floor<std::chrono::milliseconds>(whole_silence(m, r.heard, r.silence, l));
     if (r.heard) why.silence = silence;
+    // It could report no failure since its log stopped, long before it withdrew.
+    if (is_stalled(contact_of(l, node)) && s.has(feature::outages))
+      silence = std::chrono::floor<std::chrono::milliseconds>(
+          std::max(silence + conf::stall_limit(timers_), l.now - r.applied_at.value_or(l.now)));
     out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why), silence}};
   } else {
     nearest_ = nearest_ ? std::min(*nearest_, missing) : missing;

@@ -78,6 +78,8 @@ private:
     duration watched{};          // counted, of this leadership
     std::size_t presence = 0;    // which alternative, when the last verdict was given
     std::optional<instant> told; // that verdict
+    slot_number applied{};       // by the member
+    std::optional<instant> applied_at{};
   };
   struct measure { // how far the quorum's clock has come since the last look
     duration growth{};
