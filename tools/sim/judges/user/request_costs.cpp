@@ -21,7 +21,7 @@ bool ends_quorum(const operations::cause& warning) {
 
 bool announces_loss(const operations::cause& warning, const service& s) {
   return std::ranges::count(warning.resources, resource_name{s.resource}) != 0 &&
-         (s.promoted || warning.kind != "would-demote");
+         warning.kind != cause_kind::deferred && (s.promoted || warning.kind != "would-demote");
 }
 
 class cost_observer final : public assurance_judge {
