@@ -30,8 +30,10 @@ bool names_node(const outages::record& o, const node_name& node) {
 outages::record* outage_grouping::claim_expiry(const node_name& lost) {
   for (const auto& [key, stored] : s_.all<outage_key>()) {
     const auto& before = stored.value;
-    if (before.why.kind == cause_kind::lease_expired && before.why.node == lost && is_recent(before) &&
-        before.entry.value >= member_of(s_, lost)->session.value)
+    // A reboot shows only in a new session.
+    const auto& m = *member_of(s_, lost);
+    const bool is_of_session = m.boot == s_.index() ? !before.is_over() : before.entry.value >= m.session.value;
+    if (before.why.kind == cause_kind::lease_expired && before.why.node == lost && is_recent(before) && is_of_session)
       expired_ = key.id;
   }
   return expired_ != 0 ? &book_.edit(expired_) : nullptr;

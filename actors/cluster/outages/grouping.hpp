@@ -18,8 +18,8 @@ public:
 
   // An existing outage with the same cause, or else a new one.
   outages::record& outage_for(const outages::availability& a, const onset& first);
-  // An address lease often expires just before its node is declared lost. Returns the outage of that expiry, or null.
-  // The other resources of the node then join it.
+  // An address lease often expires just before its node is declared lost, or is found to have rebooted. Returns the
+  // outage of that expiry, or null. The other resources of the node then join it.
   outages::record* claim_expiry(const node_name& lost);
 
   [[nodiscard]] const outages::record* outage_of(const resource_name& resource) const; // null: it is not down

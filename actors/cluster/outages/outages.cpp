@@ -37,6 +37,7 @@ public:
     const auto [resources, wishes_changed] = scope_of(t_, c_);
     follow_fencing(s_, c_, book_);
     if (const auto* lost = std::get_if<command::node_lost>(&c_.what)) explain_expiry(lost->node);
+    if (const auto* joined = std::get_if<command::node_joined>(&c_.what)) explain_expiry(joined->node);
     for (const auto& [resource, holders] : resources) enter_reported_gap(resource);
     std::vector<const decltype(scope::resources)::value_type*> in_order;
     for (const auto& each : resources) in_order.push_back(&each);
@@ -101,11 +102,12 @@ private:
     return report != nullptr ? report->node == node : std::holds_alternative<command::suspected>(c_.what);
   }
 
-  // The outage of an expired address lease gets the loss of its node as its cause.
+  // The outage of an expired address lease gets the loss or reboot of its node as its cause.
   void explain_expiry(const node_name& node) {
-    auto* o = grouping_.claim_expiry(node);
+    const auto fault = onsets_.of_node(node);
+    auto* o = fault ? grouping_.claim_expiry(node) : nullptr;
     if (o == nullptr) return;
-    o->why = onsets_.of_node(node)->why;
+    o->why = fault->why;
     for (const auto& each : std::vector(o->resources)) follow(each.resource, {}, false);
   }
 

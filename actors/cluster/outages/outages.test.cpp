@@ -591,6 +591,19 @@ TEST_CASE("outages: an expired lease and the loss of its node are one") {
   }
 }
 
+TEST_CASE("outages: a reboot explains an expired lease") {
+  site c;
+  c.run("vip", "n1");
+  c.pass(1min);
+  test::lapse(c, "n1", "n2");
+  test::lapse(c, "n1", "n3");
+  REQUIRE(c.only().what.why.kind == cause_kind::lease_expired);
+  c.boot("n1", 2, c.clock - 20s);
+  CHECK(c.only().what.why.kind == cause_kind::node_rebooted);
+  CHECK(c.only().what.affected == 3);
+  CHECK(c.only().downtime() >= 20s);
+}
+
 TEST_CASE("outages: the records are bounded, and the totals outlast them") {
   site c(shop(false));
   c.crash("app", "n1");
