@@ -429,29 +429,38 @@ TEST_CASE("outages: a failure that a stalled node could not report counts") {
 }
 
 TEST_CASE("outages: an address that was stopped without quorum starts again when quorum returns") {
-  leasing c({.of_address = "monitor.interval = '60s'\n"});
-  c.strike(20s, faults::power_loss{n2, true});
-  c.strike(10min, faults::power_loss{n3, true});
-  c.run(45s);
-  REQUIRE(c.is_online("n2"));
-  REQUIRE_FALSE(c.served_on().empty());
-  check_record(c);
+  for (const duration tolerate : {duration{500ms}, config::default_tolerate})
+    for (const auto& [holder, returns, stays_off] :
+         {std::tuple(n1, n2, n3), std::tuple(n3, n2, n1), std::tuple(n2, n1, n3), std::tuple(n3, n1, n2)}) {
+      const auto node = holder.text;
+      INFO(node, ", tolerate in ms: ", tolerate / 1ms);
+      leasing c({.holder = node, .tolerate = tolerate, .of_address = "monitor.interval = '90s'\n"});
+      c.strike(10min, faults::power_loss{stays_off, true});
+      c.run(10s);
+      c.strike(10s, faults::power_loss{returns, true});
+      c.run(35s);
+      REQUIRE_FALSE(c.served_on().empty());
+      check_record(c);
+    }
 }
 
-TEST_CASE("outages: a pair counts the time until its voter notices the loss of the holder") {
+TEST_CASE("outages: a claim that has waited during a pause does not shorten the downtime of a pair") {
+  leasing c({.nodes = 2, .voters = 1, .of_address = "pair-failover = true\n"});
+  c.strike(12s, faults::pause{n1});
+  c.run(5s);
+  REQUIRE(c.served_on() == "n2");
+  c.strike(10min, faults::power_loss{n2, true});
+  c.run(40s);
+  CHECK(recorded_downtime(c, "vip") / 1ms >= 7s / 1ms);
+}
+
+TEST_CASE("outages: a pair counts the silence of the holder before a restart of its voter") {
   leasing c({.nodes = 2, .voters = 1, .holder = "n2", .of_address = "pair-failover = true\n"});
-  SUBCASE("the voter is paused") {
-    c.strike(10s, faults::pause{n1});
-    c.run(2s);
-    c.strike(10min, faults::power_loss{n2, true});
-  }
-  SUBCASE("the daemon of the voter restarts") {
-    c.strike(10min, faults::power_loss{n2, true});
-    c.run(config::default_tolerate - 300ms);
-    c.order("n1", command::cleanup{}); // a write to the data directory
-    c.run(100ms);
-    c.strike(400ms, faults::daemon_restart{n1});
-  }
+  c.strike(10min, faults::power_loss{n2, true});
+  c.run(config::default_tolerate - 300ms);
+  c.order("n1", command::cleanup{}); // a write to the data directory
+  c.run(100ms);
+  c.strike(400ms, faults::daemon_restart{n1});
   c.run(40s);
   check_record(c);
 }

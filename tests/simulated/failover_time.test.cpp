@@ -220,7 +220,7 @@ TEST_CASE("failover time: after a power cut it counts from the last write") {
   SUBCASE("an operator confirms") {
     s.confirm_off(n3, n1);
   }
-  s.check_outage(from, n1);
+  s.check_outage(from - 3 * config::default_tolerate, n1); // n3 may have been silent for so long before
 }
 
 } // namespace troupe::sim::failover_time_test
