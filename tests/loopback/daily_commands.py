@@ -305,8 +305,9 @@ def test_a_terminal_shows_the_progress_until_the_result(c, agent):
     form(c, agent, DB)
     agent.hold("stop db n1")
     keyboard, terminal = pty.openpty()
-    with subprocess.Popen([TROUPE, "stop", "db", "--socket", c["n1"].control], stdin=terminal, stdout=terminal,
-                          stderr=terminal) as client:
+    # A test run in the background inherits SIGINT as ignored.
+    with subprocess.Popen(["env", "--default-signal=INT", TROUPE, "stop", "db", "--socket", c["n1"].control],
+                          stdin=terminal, stdout=terminal, stderr=terminal) as client:
         os.close(terminal)
         seen = b""
         while b"waiting:" not in seen:
