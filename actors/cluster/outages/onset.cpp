@@ -191,9 +191,11 @@ onset onset_finder::since_quorum_gap(onset first) const {
   // A loss comes with a measured silence, and hides whether the node has reported in its session.
   auto slack = is_trusted(*member_of(s_, node)) ? time_to_stop(s_) : onset_detail::tolerate(s_);
   if (unheard_since_gap(s_, node)) slack = time_to_stop(s_) + onset_detail::boot_grace(s_);
-  const auto gap = begin_of_gap(s_, first.age, slack, last_word_of(s_, node));
+  // If a lease was not renewed after the gap, later entries of its node are reports that waited for quorum.
+  const bool is_unrenewed = first.why.kind == cause_kind::lease_expired && begin_of_gap(s_, first.age);
+  const auto gap = begin_of_gap(s_, first.age, slack, is_unrenewed ? log_index{} : last_word_of(s_, node));
   if (!gap || gap->age <= first.age) return first;
-  auto begin = begin_of_gap(s_, first.age, slack, last_report_of(s_, node));
+  auto begin = is_unrenewed ? gap : begin_of_gap(s_, first.age, slack, last_report_of(s_, node));
   // A daemon that has restarted has forgotten for how long the node had been silent.
   if (begin && begin->is_estimated && first.why.kind != cause_kind::no_quorum)
     begin->age +=

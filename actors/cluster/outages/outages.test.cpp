@@ -304,6 +304,17 @@ TEST_CASE("outages: one that begins after a time without quorum does not include
   CHECK(c.only().what.doubt != uncertainty::estimated_begin);
 }
 
+TEST_CASE("outages: a report that waited for quorum does not hide that a lease ended without it") {
+  site c;
+  c.run("vip", "n1");
+  c.start("solo", "n1");
+  c.pass(1min);
+  c.lack_quorum(9s);
+  c.done("solo", "n1");
+  for (const auto* voter : {"n2", "n3"}) test::lapse(c, "n1", voter);
+  CHECK(c.of("vip").unplanned == outages::totals{1, 9s});
+}
+
 TEST_CASE("outages: a node that was online tells a restarted leader when quorum was lost") {
   site c;
   c.lack_quorum(0s, true);
