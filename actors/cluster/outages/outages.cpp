@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/outages/grouping.hpp"
 #include "actors/cluster/outages/notices.hpp"
+#include "actors/cluster/outages/quorum_gap.hpp"
 #include "actors/cluster/outages/reported_gaps.hpp"
 #include "actors/cluster/outages/scope.hpp"
 #include "actors/cluster/outages/steps.hpp"
@@ -199,8 +200,9 @@ private:
     auto& o = grouping_.outage_for(a, first);
     const auto now = book_.now(o);
     // It cannot have failed before it served. That date says nothing after the clocks were set back.
+    // If they disagree, the dates may also omit a time without quorum.
     if (const auto served = span(a.since, date_of(s_, s_.now())); !a.node.empty() && served >= outages::span{})
-      first.age = std::min(first.age, served);
+      first.age = std::min(first.age, std::max(served, since_first_gap(s_, served)));
     const auto since = now - first.age;
     interrupt(o, since, !outages::is_planned(first.why.kind) && !outages::is_of_node(first.why.kind));
     o.active_at = s_.now();

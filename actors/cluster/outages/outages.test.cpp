@@ -363,6 +363,17 @@ TEST_CASE("outages: one in progress includes the time that neither cluster time 
   CHECK(c.only().downtime() == 10s);
 }
 
+TEST_CASE("outages: one that began without quorum includes the time that neither cluster time nor a date has counted") {
+  site c;
+  c.run("solo", "n1");
+  c.pass(2s);
+  REQUIRE(c.say(command::quorum_regained{30s, 30s, false}, "n2") == refusal::none);
+  c.join("n1");
+  c.report("n1",
+           {command::probed{resource_name{"solo"}, 0, command::finding::not_held, 7, {.served_until = c.clock - 20s}}});
+  CHECK(c.of("solo").unplanned == outages::totals{1, 20s});
+}
+
 TEST_CASE("cleanup: only one that concerns the instance excuses the failure of a stop in progress") {
   site c;
   c.stop("app", "n1");
