@@ -88,14 +88,16 @@ bool warms_up(const situation& w, const config::resource& r) {
          });
 }
 
-// A failing check is retried for the start timeout, which a daemon restart renews (docs/reference/cluster-toml.md).
+// A failing check is retried for the start timeout. A daemon restart and the end of maintenance renew that timeout
+// (docs/reference/cluster-toml.md).
 bool waits_for_broken_check(const situation& w, const config::resource& r) {
   return std::ranges::any_of(w.log().all<cluster::holder_key>(), [&](const auto& h) {
     const auto* believed = std::get_if<cluster::running>(&h.second.value.now);
     if (h.first.resource != r.name || believed == nullptr || !believed->unready) return false;
     const auto* real = w.find(r.name.text, h.first.node);
     return real != nullptr && real->broken &&
-           (w.now() < real->since + r.start_timeout || !w.health().machine_ok(h.first.node, w.now() - r.start_timeout));
+           (w.now() < std::max(real->since, real->maintained_until) + r.start_timeout ||
+            !w.health().machine_ok(h.first.node, w.now() - r.start_timeout));
   });
 }
 

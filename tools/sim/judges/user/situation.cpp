@@ -1,6 +1,7 @@
 #include "tools/sim/judges/user/situation.hpp"
 
 #include "conf/timers.hpp"
+#include "tools/sim/judges/user/demand.hpp"
 #include "tools/sim/machines/process_table.hpp"
 
 #include <fmt/format.h>
@@ -177,7 +178,15 @@ void situation::note_fencing(const node_name& target) {
   for (const auto& d : config().devices) until = std::max(until, log_.after(d.timeout + config().late_margin));
 }
 
+void situation::note_maintenance() {
+  for (auto& [resource, on_nodes] : instances_)
+    for (auto& [node, real] : on_nodes)
+      if (real.broken && log_.resource(resource) != nullptr && is_left_alone(*this, resource, node))
+        real.maintained_until = now_;
+}
+
 void situation::read(const command::body& what) {
+  if (std::holds_alternative<command::directive>(what)) note_maintenance();
   if (const auto* join = std::get_if<command::node_joined>(&what))
     quorum_.joined(join->node), mass_loss_.erase(join->node);
   if (const auto* left = std::get_if<command::node_left>(&what)) quorum_.left(left->node);
@@ -198,7 +207,9 @@ void situation::read(const command::body& what) {
 
 void situation::each_second(instant at) {
   now_ = at;
-  if (!log_.empty()) quorum_.update(at, log_, health_, journals_.voters_left());
+  if (log_.empty()) return;
+  quorum_.update(at, log_, health_, journals_.voters_left());
+  note_maintenance();
 }
 
 const std::map<node_name, situation::instance>& situation::instances(const std::string& resource) const {

@@ -14,7 +14,8 @@ public:
   struct instance {
     std::string parameters;
     instant since{};
-    instant warms_since{}; // its start, or its last reload
+    instant warms_since{};      // its start, or its last reload
+    instant maintained_until{}; // the latest time in maintenance, while it was broken
     bool promoted = false;
     bool broken = false;    // it fails its health check
     bool checked = false;   // it has passed its health check since it started
@@ -72,6 +73,7 @@ private:
   void disturb_member(instant at);
   [[nodiscard]] instant counts_until(const operation_event& op, call_kind kind);
   void note_fencing(const node_name& target);
+  void note_maintenance();
   void see_machine(const truth_event& event);
   void read(const command::body& what);
   [[nodiscard]] bool had_fault(const node_name& node, instant since) const;
