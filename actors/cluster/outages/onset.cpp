@@ -241,7 +241,8 @@ onset onset_finder::of_probe(const node_name& node, const command::probed& p) co
     onset out{{cause_kind::found_stopped, node, p.resource},
               absent_for.value_or(outages::span{}),
               uncertainty::estimated_begin};
-    if (absent_for) onset_detail::move_begin(out, begin_of_gap(s_, out.age));
+    // The previous daemon may have ended after the gap, but before it could report its stops.
+    if (absent_for) onset_detail::move_begin(out, begin_of_gap(s_, out.age, time_to_stop(s_)));
     return out;
   }
   const auto age = age_of(p.call.served_until);

@@ -315,6 +315,15 @@ TEST_CASE("outages: a report that waited for quorum does not hide that a lease e
   CHECK(c.of("vip").unplanned == outages::totals{1, 9s});
 }
 
+TEST_CASE("outages: a daemon that ends just after a time without quorum has not reported its stops") {
+  site c;
+  c.lack_quorum(1min);
+  c.pass(2s);
+  c.restart_daemon("n1", 1s);
+  c.probe("n1", "db");
+  CHECK(c.of("db").unplanned == outages::totals{1, 62s});
+}
+
 TEST_CASE("outages: a node that was online tells a restarted leader when quorum was lost") {
   site c;
   c.lack_quorum(0s, true);

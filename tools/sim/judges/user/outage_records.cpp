@@ -31,6 +31,10 @@ bool is_confirmed(const cluster::holder& h, const service& s) {
   return up != nullptr && up->healthy && !up->unready && !h.open && (!s.promoted || h.role == config::role::promoted);
 }
 
+bool is_silent(truth_cause cause) {
+  return cause == truth_cause::crash || cause == truth_cause::by_hand || cause == truth_cause::by_itself;
+}
+
 bool has_failed(const cluster::holder& h) {
   if (const auto* up = std::get_if<cluster::running>(&h.now)) return !up->healthy;
   return std::holds_alternative<cluster::failed>(h.now) || std::holds_alternative<cluster::stop_failed>(h.now);
@@ -48,11 +52,12 @@ public:
     const auto found = watched_.find(e.slice);
     if (found == watched_.end()) return;
     auto& w = found->second;
+    if (e.kind == truth_kind::service_stopped && is_silent(e.cause)) w.silent_ends[name_of(e.machine)] = e.at;
     const bool was_down = !w.gaps.empty() && !w.gaps.back().ended;
     if (really_runs(w.what) != was_down) return;
     if (was_down) return void(w.gaps.back().ended = e.at);
     if (w.gaps.empty()) w.total_before = total_of(e.slice);
-    w.gaps.push_back({e.at, name_of(e.machine), e.cause, is_migrating(e.slice)});
+    w.gaps.push_back({e.at, name_of(e.machine), e.cause, is_migrating(e.slice), hidden_until(w)});
   }
 
   void logged(const log_line& line) override {
@@ -94,6 +99,7 @@ private:
     node_name node;
     truth_cause cause{};
     bool in_migration = false; // the simulated instance is on neither node for a while
+    instant hidden_until{};    // by an instance that has died before, and counts as serving until its monitor is due
     std::optional<instant> ended{};
     std::optional<instant> migration_ended{};
     bool was_noticed = false; // the log has a failed monitor
@@ -105,7 +111,17 @@ private:
     service what;
     std::vector<gap> gaps{}; // since the log last knew that it serves
     duration total_before{};
+    std::map<node_name, instant> silent_ends{};
   };
+
+  [[nodiscard]] instant hidden_until(const watch& w) const {
+    const auto* r = world_.log().resource(w.what.resource);
+    instant until{};
+    for (const auto& [key, h] : world_.log().all<cluster::holder_key>())
+      if (r != nullptr && key.resource == r->name && is_confirmed(h.value, w.what) && w.silent_ends.contains(key.node))
+        until = std::max(until, w.silent_ends.at(key.node) + time_to_notice(*r).value_or(0s));
+    return until;
+  }
 
   void note_failed_monitors(const command::report& report) {
     for (const auto& item : report.items) {
@@ -228,10 +244,9 @@ private:
   // is no outage until it has failed.
   [[nodiscard]] duration unseen_part(const service& s, const gap& g) const {
     if (g.in_migration) return std::min(g.migration_ended.value_or(*g.ended), *g.ended) - g.began;
-    const bool is_silent =
-        g.cause == truth_cause::crash || g.cause == truth_cause::by_hand || g.cause == truth_cause::by_itself;
     const bool was_disturbed = !world_.health().machine_ok(g.node, g.began) || world_.member_disturbed_at() >= g.began;
-    if (!is_silent || (g.was_noticed && !was_disturbed)) return {};
+    if (!is_silent(g.cause)) return std::max(std::min(g.hidden_until, *g.ended) - g.began, {});
+    if (g.was_noticed && !was_disturbed) return {};
     const auto length = *g.ended - g.began;
     return std::min(length, time_to_notice(*world_.log().resource(s.resource)).value_or(length));
   }
