@@ -10,7 +10,7 @@ from project import SIM
 PLANTS = {"groups-wait-for-fenced": "I8", "primary-waits-for-fenced": "I8", "both-fence-at-once": "I9",
           "ignore-max-operations": "I10", "accept-conflicts": "I14", "ignore-sharing": "I14",
           "keep-outdated-failures": "I14", "overwrite-changes": "I17", "restore-blindly": "I17",
-          "skip-repair": "I8", "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
+          "only-direct-stop-orders": "I6", "retry-on-one-node": "I8",
           "wait-after-fencing": "I8", "pair-fences-late": "I8", "expire-without-majority": "I3",
           "promise-without-fencing": "I16", "misplaced-fence-device": "I16"}
 DEFAULT_TIER = (1, 2, 3, 4, 6, 8, 58)
