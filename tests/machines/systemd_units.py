@@ -355,6 +355,8 @@ def test_early_start(n):
     n.say("listen", [f"127.0.0.1:{n.port}", f"{LATE}:{n.port}"])
     n.say("agent-commands", "/run/none")
     n.say("identity", str(n.folder / "identity.key"))  # last: with it the next start succeeds
+    # An attempt that has read the old file may still fail, and `systemctl start` would report that.
+    n.wait("it is active", lambda: n.show("trouped", "ActiveState") == "active")
     n.form()
     daemon = n.show("trouped", "MainPID")
     assert f"{LATE}:{n.port} from node.toml is not configured" in n.logged(), n.logged()
