@@ -92,7 +92,7 @@ def run_with_progress(command: list[str]) -> int:
 
 
 def build() -> None:
-    print("Building Troupe. The first build takes 10 to 15 minutes on two cores.", flush=True)
+    print("Building Troupe. The first build takes 5 to 15 minutes on two cores.", flush=True)
     if run_with_progress([str(SOURCE / "tools/build"), "--node"]) != 0:
         raise Refused("the build failed. Fix the error above, and run tools/demo again.\n"
                       "If the compiler was killed for lack of memory, set TROUPE_JOBS=1.")
