@@ -15,9 +15,9 @@ def pair(make_lab):
     return make_lab(names=("n1", "n2"))
 
 
-def service(c):
+def service(c, on="n1"):
     return (f'[resource.db]\nagent = "ocf:troupe:service"\nparams = {{ log = {toml(c.run_log.path)}, run = "/run" }}\n'
-            '[[location]]\nresource = "db"\nnode = "n1"\nscore = 100\n')
+            f'[[location]]\nresource = "db"\nnode = "{on}"\nscore = 100\n')
 
 
 def is_stopping(node):
@@ -30,17 +30,18 @@ def shut_down(node):
 
 
 def test_a_node_without_carrier_is_fenced_by_its_peer(pair):
+    """The holder is n2. If the cut interrupts a commit, both nodes take their last turn, and n1 has the earlier one."""
     c = pair
     address = (f'[resource.vip]\nagent = "troupe:address"\nparams = {{ ip = "{IPV4}/24" }}\n'
                '[[colocation]]\nresource = "vip"\nwith = "db"\n')
     c.plain = True  # a fenced node stays off
-    c.form(c.config(service(c) + address, tolerate="2s"))
+    c.form(c.config(service(c, on="n2") + address, tolerate="2s"))
     c.wait("both vote", lambda: all(voters(n) == {"n1", "n2"} and n.says()["health"] == "ok" for n in c))
-    assert where(c, c["n1"], "vip") == ["n1"]
-    c["n1"].cable.cut()
+    c.wait("both know that n2 has the address", lambda: all(where(c, n, "vip") == ["n2"] for n in c))
+    c["n2"].cable.cut()
     c.wait("a node is fenced", lambda: shots(c))
-    assert shots(c) == ["n1"]
-    c.wait("n2 has taken over", lambda: where(c, c["n2"]) == ["n2"])
+    assert shots(c) == ["n2"]
+    c.wait("n1 has taken over", lambda: where(c, c["n1"]) == ["n1"])
 
 
 @pytest.mark.slow
