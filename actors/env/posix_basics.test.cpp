@@ -142,7 +142,8 @@ TEST_CASE("this host: the same at every reading; a missing or bad file is named"
   CHECK(read_host(temp.path() + "/none").error().text ==
         "cannot open " + temp.path() + "/none: No such file or directory");
   std::ofstream(path) << "x";
-  CHECK(read_host(path).error().text == path + ": a machine id must have 32 hexadecimal digits");
+  CHECK(read_host(path).error().text == path + ": a machine id must have 32 hexadecimal digits. Run "
+                                               "`systemd-machine-id-setup`, or set `machine-id` in node.toml");
 }
 
 } // namespace troupe::posix_test

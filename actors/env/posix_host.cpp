@@ -94,7 +94,9 @@ result<host_identity> read_host(const std::string& machine_id_file) {
   auto content = read_small(machine_id_file);
   if (!content) return tl::unexpected(content.error());
   auto machine = machine_of(*content);
-  if (!machine) return failure(fmt::format("{}: {}", machine_id_file, machine.error().text));
+  if (!machine)
+    return failure(fmt::format("{}: {}. Run `systemd-machine-id-setup`, or set `machine-id` in node.toml",
+                               machine_id_file, machine.error().text));
   return host_identity{*machine, *boot};
 }
 

@@ -1,6 +1,7 @@
 """Passwords, secrets and the values of [environment] in answers, streams, alerts, reports and command lines."""
 import base64
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -166,7 +167,11 @@ def test_the_url_of_a_health_check_is_in_no_command_line(c, service):  # noqa: F
 def test_a_join_token_leaves_the_command_line(c):
     token = c["n1"].troupe("token", "create", "--json").json["token"]
     c["n1"].kill()  # the command keeps asking
-    words = [TROUPE, "join", token, "--directory", c.folder / "new", "--name", "n2", "--address", "127.0.0.1:1",
+    home = c.folder / "new"
+    home.mkdir()
+    (home / "machine-id").write_text(os.urandom(16).hex() + "\n")  # /etc/machine-id is empty in a container
+    (home / "node.toml").write_text(f'machine-id = "{home}/machine-id"\n')
+    words = [TROUPE, "join", token, "--directory", home, "--name", "n2", "--address", "127.0.0.1:1",
              "--wait", f"{DEADLINE}s"]
     with subprocess.Popen(words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as join:
         try:
