@@ -14,6 +14,7 @@ from lab.cluster import Answer, NodeQueries
 from lab.network import free_ports
 from lab.waiting import wait_for
 from polling import with_backoff
+from project import TEST_AGENTS
 
 DEADLINE = 60  # seconds for anything that is awaited
 AGENTS = pathlib.Path(__file__).resolve().parent.parent / "agents"
@@ -62,7 +63,7 @@ class Node(NodeQueries):
         lines = [f'name = "{self.name}"', f'listen = ["127.0.0.1:{self.port}"]',
                  f'identity = "{self.folder / "identity.key"}"', f'machine-id = "{self.folder / "machine-id"}"',
                  f'data = "{self.folder / "data"}"', f'control = "{self.control}"',
-                 f'resource-agents = ["{AGENTS / "resource.d"}", "/usr/lib/ocf/resource.d"]',
+                 f'resource-agents = ["{AGENTS / "resource.d"}", "{TEST_AGENTS}", "/usr/lib/ocf/resource.d"]',
                  f'fence-agents = ["{AGENTS / "fence"}", "/usr/sbin"]']
         if self.cluster.cgroup:
             lines.append(f'cgroup = "{self.cluster.cgroup / self.name}"')

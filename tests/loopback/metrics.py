@@ -52,6 +52,11 @@ target = "stopped"
 resource = "db"
 node = "n1"
 score = "infinity"
+[[location]]
+resource = "db"
+where = "node != n1"
+score = "-infinity"
+look = false  # the nodes share the state file
 """
 
 

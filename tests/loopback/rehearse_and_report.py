@@ -13,7 +13,7 @@ PASSWORD = "correct-horse-battery"
 
 def dummy(c, name):
     """One that no earlier test has left running."""
-    return (f'[resource.{name}]\nagent = "ocf:heartbeat:Dummy"\nmonitor = {{ interval = "60s" }}\n'
+    return (f'[resource.{name}]\nagent = "ocf:troupe-test:per-node"\nmonitor = {{ interval = "60s" }}\n'
             f'params = {{ state = "{c.folder / name}" }}\n')
 
 

@@ -19,7 +19,7 @@ MARK = '<img src="x" onerror="document.title = 1">'  # a text of an operator
 
 def services(c):
     """Which no earlier test has left running."""
-    return "".join(f'[resource.{name}]\nagent = "ocf:heartbeat:Dummy"\nmonitor = {{ interval = "10s" }}\n'
+    return "".join(f'[resource.{name}]\nagent = "ocf:troupe-test:per-node"\nmonitor = {{ interval = "10s" }}\n'
                    f'params = {{ state = "{c.folder / name}" }}\n' for name in ("db", "mail", "site"))
 
 
