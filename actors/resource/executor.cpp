@@ -108,7 +108,7 @@ static void confirm_after_quorum_gap(executor_actor* self, const cluster::delta&
 
 void send_report(executor_actor* self) {
   auto& state = self->state;
-  auto report = state.reports->next(*state.view, env::now_of(self), state.host.status());
+  auto report = state.reports->next(*state.view, env::now_of(self), state.host.status(), state.turns->waiting() > 0);
   if (!report) return;
   auto session = report->session;
   command::command c;

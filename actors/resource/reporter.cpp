@@ -54,7 +54,17 @@ void reporter::drop_closed(const node_view& view) {
   });
 }
 
-std::optional<command::report> reporter::next(const node_view& view, instant now, const command::host_status& host) {
+bool reporter::collects_probes(instant now) const {
+  const auto found_nothing = [](const command::report_item& item) {
+    const auto* probe = std::get_if<command::probed>(&item);
+    return probe != nullptr && probe->found == command::finding::not_held;
+  };
+  return sent_at_ && now < *sent_at_ + probe_batch_interval && std::ranges::all_of(waiting_, found_nothing);
+}
+
+std::optional<command::report> reporter::next(const node_view& view, instant now, const command::host_status& host,
+                                              bool has_backlog) {
+  collects_until_.reset();
   if (view.session() > session_) begin_session(view.session());
   if (retry_at_ && now >= *retry_at_) retry_at_.reset(); // also while nothing may be said, or its alarm rings for ever
   if (view.session() != session_ || view.here() != standing::active || in_flight_ || lost_its_way())
@@ -67,8 +77,15 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     drop_closed(view);
   }
   bool host_changed = host != host_accepted_ && view.has_feature(feature::host_status);
-  if (!std::exchange(confirms_, false) && waiting_.empty() && !host_changed) return {};
+  if (!std::exchange(confirms_, false) && !host_changed) {
+    if (waiting_.empty()) return {};
+    if (has_backlog && collects_probes(now)) {
+      collects_until_ = *sent_at_ + probe_batch_interval;
+      return {};
+    }
+  }
   in_flight_ = true;
+  sent_at_ = now;
   host_sent_ = host_changed ? host : host_accepted_;
   std::size_t bytes = 0;
   auto end = waiting_.begin();

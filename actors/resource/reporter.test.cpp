@@ -19,6 +19,7 @@ struct desk {
   node_view view{node_name{"n1"}, boot_id{mark(1)}};
   reporter core{node_name{"n1"}};
   instant now{10s};
+  bool has_backlog = false;
   std::optional<command::report> sent;
 
   desk() {
@@ -29,7 +30,7 @@ struct desk {
   void look() { view.take(s.s); }
   void add(command::report_item item) { core.add(view.session(), std::move(item)); }
   std::string next() {
-    sent = core.next(view, now);
+    sent = core.next(view, now, {}, has_backlog);
     if (!sent) return "";
     std::string out = std::to_string(sent->number);
     for (auto& i : sent->items) out += ", " + test::words(i);
@@ -50,6 +51,35 @@ command::report_item health(const char* name, bool healthy) {
 }
 
 } // namespace
+
+TEST_CASE("a node with a backlog collects the probes that found nothing") {
+  desk d;
+  d.has_backlog = true;
+  d.add(probe("db"));
+  REQUIRE(d.next() == "1, probed not-held 7");
+  REQUIRE(d.arrives() == refusal::none);
+  d.add(probe("redis"));
+  REQUIRE(d.next() == "");
+  REQUIRE(d.core.next_deadline() == d.now + probe_batch_interval);
+
+  SUBCASE("until the interval is over") {
+    d.now += probe_batch_interval;
+    CHECK(d.next() == "2, probed not-held 7");
+  }
+  SUBCASE("until the backlog is gone") {
+    d.has_backlog = false;
+    CHECK(d.next() == "2, probed not-held 7");
+  }
+  SUBCASE("until a probe finds an instance") {
+    d.add(command::probed{resource_name{"db"}, 0, command::finding::started, 0});
+    CHECK(d.next().starts_with("2, probed not-held 7, probed started"));
+  }
+  SUBCASE("until a monitor fails") {
+    d.add(health("db", false));
+    CHECK(d.next().starts_with("2, probed not-held 7, "));
+  }
+  CHECK_FALSE(d.core.next_deadline());
+}
 
 TEST_CASE("one report on its way; what comes meanwhile goes together into the next") {
   desk d;
