@@ -31,7 +31,7 @@ unit_tests += [['requests', files(
   'simulated/requests/clusters.cpp',
   'simulated/requests/judges.cpp',
   'simulated/requests/matrix.test.cpp',
-  'simulated/requests/regular_commits.test.cpp',
+  'simulated/requests/idle_pauses.test.cpp',
   'simulated/requests/process_copy.cpp',
   'simulated/requests/requests.cpp',
   'simulated/requests/sending.cpp',

@@ -95,6 +95,7 @@ struct contact_list {
   instant listening_since{}; // the start of this replica: a member that was never heard is silent for at least as long
   std::vector<node_name> unproven{}; // see replica::unproven_voters
   bool first_fencing_round = false;  // `seeks_proof`, and not every fencing level has failed yet
+  instant unproven_since{};
 };
 
 // --- tells those who watch ---

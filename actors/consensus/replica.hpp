@@ -145,6 +145,7 @@ public:
   [[nodiscard]] bool quorum_blocked(instant now) const;
   // On the leader: the voters that have accepted nothing since a long idle pause ended. Their disks may have hung in it.
   [[nodiscard]] std::vector<node_name> unproven_voters() const;
+  [[nodiscard]] instant unproven_since() const; // the end of that pause
   [[nodiscard]] std::vector<stalled_node> stalled(instant now) const; // may include this node
 
 private:
@@ -178,6 +179,7 @@ private:
     instant proposed_at{};               // the newest slot
     instant calm_since{};                // no proposal of the owner, and no sign of a stall
     std::vector<node_name> unproven{};   // see unproven_voters()
+    instant unproven_since{};
     slot_number news{};                  // the newest chosen one with commands
     std::vector<journal_id> half{};      // we lead in an even split: only to elect these
     std::optional<instant> feed_at{};    // a crowd of learners gets what it has not been told

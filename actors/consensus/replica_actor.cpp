@@ -419,7 +419,8 @@ caf::behavior running(replica_actor* self) {
         auto& s = self->state;
         return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
                             seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now()),
-                            s.listening_since, s.core->unproven_voters(), seeks_proof(s) && s.failed_in != s.split.round};
+                            s.listening_since, s.core->unproven_voters(), seeks_proof(s) && s.failed_in != s.split.round,
+                            s.core->unproven_since()};
       },
       [=](ask_calendars) {
         auto& s = self->state;

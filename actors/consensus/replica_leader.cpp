@@ -54,6 +54,7 @@ proposal_result replica::propose(shared_batch value, instant now, effects& out) 
     return refused::too_large;
   if (l.open.empty()) l.progress_at = now;
   if (idle_pause(l) > limits_.idle_noop) {
+    l.unproven_since = now;
     l.unproven.clear();
     for (const auto& v : voters_.voters()) l.unproven.push_back(v.node);
   }
@@ -136,6 +137,11 @@ duration replica::idle_pause(const leading_state& l) const {
 std::vector<node_name> replica::unproven_voters() const {
   const auto* l = std::get_if<leading_state>(&state_);
   return l != nullptr ? l->unproven : std::vector<node_name>{};
+}
+
+instant replica::unproven_since() const {
+  const auto* l = std::get_if<leading_state>(&state_);
+  return l != nullptr ? l->unproven_since : instant{};
 }
 
 // An idle leader shows itself that its disk and a majority still write. That goes out with the tick that is nearest to

@@ -34,6 +34,7 @@ constexpr duration part_patience = std::chrono::seconds{5};
 constexpr duration thinking_patience = std::chrono::minutes{2};
 constexpr std::size_t checks_at_once = 16;
 constexpr int lasting_silence = 4; // times `silence_noted`; a shorter silence is often only load
+constexpr duration write_patience = std::chrono::seconds{10}; // for the first vote after an idle pause
 
 struct inquiry {
   evaluator_parts parts;
@@ -78,9 +79,12 @@ void note_contacts(inquiry& q, const consensus::contact_list& contacts, instant 
     else if (now >= *m.heard + quiet && cluster::acting_session(*q.state, m.node))
       q.briefly_silent.insert(m.node);
   }
-  for (const auto& node : contacts.unproven)
-    if (!faults.stalled.contains(node) && !faults.silent.contains(node) && cluster::acting_session(*q.state, node))
-      q.briefly_silent.insert(node);
+  for (const auto& node : contacts.unproven) {
+    if (faults.stalled.contains(node) || faults.silent.contains(node)) continue;
+    // A relayed voter never votes. Admission takes its cut link into account.
+    if (!cluster::acting_session(*q.state, node) || faults.is_cut(q.parts.self, node)) continue;
+    (now < contacts.unproven_since + write_patience ? q.briefly_silent : faults.stalled).insert(node);
+  }
 }
 
 void note_replica(inquiry& q, const consensus::replica_status& replica) {

@@ -43,17 +43,13 @@ std::optional<cause> fault_of_voter(const state& s, const node_name& node, const
   return std::nullopt;
 }
 
-bool is_cut(const node_faults& faults, const node_name& a, const node_name& b) {
-  return faults.cut_links.contains({a, b}) || faults.cut_links.contains({b, a});
-}
-
 // Unset: one of the voters reaches `needed` of them directly, including itself.
 std::optional<cause> broken_link(const std::vector<node_name>& voters, const node_faults& faults, std::size_t needed) {
   cause found{name_of(cause_kind::needed_as_relay)};
   for (const auto& leader : voters) {
     std::size_t reached = 0;
     for (const auto& other : voters) {
-      if (!is_cut(faults, leader, other))
+      if (!faults.is_cut(leader, other))
         ++reached;
       else if (found.nodes.empty())
         found.nodes = {leader, other};

@@ -16,6 +16,10 @@ struct node_faults {
   std::set<node_name> catching_up{}; // their journals have no vote yet
   std::set<node_name> leaving{};     // below level 10: they have announced their departure earlier
   std::set<std::pair<node_name, node_name>> cut_links{};
+
+  [[nodiscard]] bool is_cut(const node_name& a, const node_name& b) const {
+    return cut_links.contains({a, b}) || cut_links.contains({b, a});
+  }
 };
 
 struct vote_check {

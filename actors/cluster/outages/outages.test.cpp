@@ -383,27 +383,6 @@ TEST_CASE("outages: one that began without quorum includes the time that neither
   CHECK(c.of("solo").unplanned == outages::totals{1, 20s});
 }
 
-TEST_CASE("cleanup: only one that concerns the instance excuses the failure of a stop in progress") {
-  site c;
-  c.stop("app", "n1");
-  c.done("app", "n1", act_end::failed, 1);
-  c.operator_says(command::cleanup{});
-  REQUIRE(c.stop("app", "n1") == refusal::none);
-  bool is_counted = true;
-  SUBCASE("another node") {
-    c.operator_says(command::cleanup{{}, node_name{"n2"}});
-  }
-  SUBCASE("another resource") {
-    c.operator_says(command::cleanup{resource_name{"solo"}, {}});
-  }
-  SUBCASE("this instance") {
-    c.operator_says(command::cleanup{resource_name{"app"}, node_name{"n1"}});
-    is_counted = false;
-  }
-  c.done("app", "n1", act_end::failed, 1);
-  CHECK((c.s.find(failure_key{resource_name{"app"}, node_name{"n1"}}) != nullptr) == is_counted);
-}
-
 TEST_CASE("outages: the times without quorum are bounded, and need their level") {
   site c;
   for (std::size_t i = 0; i < outages::max_quorum_gaps + 2; ++i) c.lack_quorum(1s);

@@ -159,6 +159,29 @@ TEST_CASE("cleanup forgets what it names") {
   CHECK_FALSE(c.s.find(failed));
 }
 
+TEST_CASE("only a cleanup that concerns the instance excuses the failure of a stop in progress") {
+  script c;
+  c.assemble();
+  c.run("db", "n1");
+  c.stop("db", "n1");
+  c.done("db", "n1", command::act_end::failed, 1);
+  c.operator_says(command::cleanup{});
+  REQUIRE(c.stop("db", "n1") == refusal::none);
+  bool is_counted = true;
+  SUBCASE("another node") {
+    c.operator_says(command::cleanup{{}, node_name{"n2"}});
+  }
+  SUBCASE("another resource") {
+    c.operator_says(command::cleanup{resource_name{"redis"}, {}});
+  }
+  SUBCASE("this instance") {
+    c.operator_says(command::cleanup{resource_name{"db"}, node_name{"n1"}});
+    is_counted = false;
+  }
+  c.done("db", "n1", command::act_end::failed, 1);
+  CHECK((c.s.find(failure_key{resource_name{"db"}, node_name{"n1"}}) != nullptr) == is_counted);
+}
+
 TEST_CASE("assignments name what there is, in order, all or none") {
   script c;
   auto say = [&](const char* resource, std::vector<command::placement> places) {
