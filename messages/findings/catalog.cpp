@@ -215,7 +215,7 @@ constexpr kind_entry entries[] = {
      "If a resource waits for its probes, {node} is fenced after boot-grace",
      "Start trouped on {node}, with a cluster member as a seed in node.toml"},
     {node_restarting, "node-restarting", progress, scope::node, general, "trouped on {node} is restarting",
-     "Its resources keep running, but are not monitored"},
+     "Its resources were left running, and are not monitored. If the machine fails, they do not fail over"},
     {node_leaving, "node-leaving", progress, scope::node, general, "{node} is shutting down: moving its resources",
      "If this makes no progress for five minutes, {node} stops its resources itself"},
     {node_unreachable, "node-unreachable", warning, scope::node, general, "{node} does not answer this node", "",

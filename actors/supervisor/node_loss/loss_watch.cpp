@@ -39,13 +39,6 @@ std::string evidence_of(const look& l, const node_name& node, const loss_evidenc
   return fmt::format("stalled: {}", consensus::stall_text(found->withdrawn_for));
 }
 
-// For the history. Unlike the counted silence, it includes the time without quorum. An announced absence is no outage,
-// and neither is the time before a node's first join.
-duration whole_silence(const cluster::member& m, std::optional<instant> heard, duration counted, const look& l) {
-  if (is<cluster::detached>(m.here) || is<cluster::never_seen>(m.here)) return counted;
-  return std::max(counted, l.leader_heard - heard.value_or(l.listening_since));
-}
-
 } // namespace
 
 loss_watch::loss_watch(node_name self, bool ignores_hosts)
@@ -164,6 +157,21 @@ bool loss_watch::host_answers(const node_name& node, const record& r) const {
   return at != hosts_.end() && !ignores_hosts_ && (!r.heard || at->second > *r.heard); // else it was in an earlier silence
 }
 
+// A host that is up refuses each new connection. One attempt in between may go to an address that is down.
+bool loss_watch::host_is_up(const node_name& node, const record& r, instant now) const {
+  return host_answers(node, r) && now <= hosts_.at(node) + 2 * timers_.reconnect_max + timers_.connect_limit;
+}
+
+// For the history. Unlike the counted silence, it includes the time without quorum. An announced absence is no outage
+// while the host is up, and neither is the time before a node's first join.
+duration loss_watch::whole_silence(const node_name& node, const cluster::member& m, const record& r,
+                                   const look& l) const {
+  const bool is_announced = is<cluster::detached>(m.here);
+  if (is<cluster::never_seen>(m.here) || (is_announced && host_is_up(node, r, l.now))) return r.silence;
+  const auto last_sign = is_announced && host_answers(node, r) ? hosts_.at(node) : r.heard.value_or(l.listening_since);
+  return std::max(r.silence, l.leader_heard - last_sign);
+}
+
 // The detector's word on this session; what it thinks of an earlier one says nothing.
 const detector::opinion* loss_watch::accusation(const node_name& node, const record& r) const {
   auto at = opinions_.find(node);
@@ -181,9 +189,9 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
   }
   bool suspended = is<cluster::under_suspicion>(m.here);
 
-  loss_evidence why{r.silence, r.heard.has_value(), host_answers(node, r), accusation(node, r)};
+  loss_evidence why{r.silence, r.heard.has_value(), host_is_up(node, r, l.now), accusation(node, r)};
   auto limit = why.accusation ? timers_.lost_if_suspected : timers_.lost_alone;
-  if (why.host_answers) limit = std::max(limit, timers_.restart_grace);
+  if (host_answers(node, r)) limit = std::max(limit, timers_.restart_grace);
   auto missing = limit - r.silence;
   if (never || !r.heard) missing = std::max(missing, timers_.boot_grace - r.watched);
 
@@ -200,7 +208,7 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     return std::nullopt;
   } else if (missing <= duration{}) {
     auto code = suspended ? reason::mass_loss : why.host_answers ? reason::daemon_away : reason::node_silent;
-    auto silence = std::chrono::floor<std::chrono::milliseconds>(whole_silence(m, r.heard, r.silence, l));
+    auto silence = std::chrono::floor<std::chrono::milliseconds>(whole_silence(node, m, r, l));
     if (r.heard) why.silence = silence;
     // It could report no failure since its log stopped, long before it withdrew.
     if (is_stalled(contact_of(l, node)) && s.has(feature::outages))

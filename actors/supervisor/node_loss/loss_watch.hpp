@@ -94,6 +94,9 @@ private:
                                    const look& l, const measure& by);
   std::optional<verdict> judge_ourselves(const cluster::member& m, const look& l, const measure& by);
   [[nodiscard]] bool host_answers(const node_name& node, const record& r) const;
+  [[nodiscard]] bool host_is_up(const node_name& node, const record& r, instant now) const;
+  [[nodiscard]] duration whole_silence(const node_name& node, const cluster::member& m, const record& r,
+                                       const look& l) const;
   [[nodiscard]] const detector::opinion* accusation(const node_name& node, const record& r) const;
   void plan_next(const cluster::state& s, const look& l, const measure& by);
   void forget_others(const cluster::state& s);

@@ -327,6 +327,26 @@ TEST_CASE("detached: its silence begins at `until`") {
   CHECK(b.all[0].at - until <= 2350ms);
 }
 
+TEST_CASE("detached: the recorded silence begins when its host has stopped answering") {
+  for (const auto up_for : {0s, 20s, 100s}) {
+    CAPTURE(up_for.count());
+    bench b;
+    b.run_for(10s);
+    REQUIRE(b.world.say(command::detach{n3, b.world.session("n3"), b.world.clock + 60s}, "n3") == refusal::none);
+    const auto since = b.dies(n3);
+    for (auto t = 0s; t < 100s; ++t) {
+      b.run_for(1s);
+      if (t < up_for) b.core.host_answered(n3, b.now);
+    }
+    REQUIRE(b.all.size() == 1);
+    const auto& lost = std::get<command::node_lost>(b.all[0].what.what);
+    const bool is_up = up_for > 60s;
+    CHECK(b.all[0].what.why == (is_up ? reason::daemon_away : reason::node_silent));
+    CHECK((lost.evidence.find("the host is up") != std::string::npos) == is_up);
+    CHECK(std::chrono::abs(b.all[0].at - lost.silence - since - (is_up ? 60s : up_for)) < 500ms);
+  }
+}
+
 TEST_CASE("detached with what is in maintenance: its silence begins when that ends, or at `until`") {
   bench b;
   b.run_for(10s);
