@@ -169,9 +169,16 @@ private:
     recount(own);
   }
 
+  // A start that is rejected at once, as with "not installed", leaves only a failure record.
+  [[nodiscard]] bool has_failed_now(const holder_key& key) const {
+    if (const auto* held = s_.find(key)) return has_failed(held->value);
+    const auto* recorded = s_.find(failure_key{key.resource, key.node});
+    return recorded != nullptr && recorded->version == s_.index() &&
+           recorded->value.operation == failed_operation::start;
+  }
+
   void begin_if_wanted(availability& a, const std::set<holder_key>& holders) {
-    const auto failure = std::ranges::find_if(
-        holders, [&](const holder_key& key) { return s_.find(key) != nullptr && has_failed(s_.find(key)->value); });
+    const auto failure = std::ranges::find_if(holders, [&](const holder_key& key) { return has_failed_now(key); });
     const bool has_served = std::exchange(a.is, service_state::unwanted) == service_state::serving;
     if ((!has_served && failure == holders.end()) || !is_wanted(s_, a.resource)) return;
     if (has_served) return enter_outage(a, onsets_.of(a));

@@ -566,7 +566,12 @@ TEST_CASE("outages: a requested stop is none, also for what depends on it") {
   c.run("db", "n1");
   CHECK(c.all().empty());
   c.start("app", "n1");
-  c.done("app", "n1", act_end::failed, 1);
+  SUBCASE("a start fails") {
+    c.done("app", "n1", act_end::failed, 1);
+  }
+  SUBCASE("a start is rejected") {
+    c.done("app", "n1", act_end::not_run, 5);
+  }
   c.pass(31s);
   CHECK(c.only().what.why.kind == cause_kind::first_start);
   CHECK(c.notices() == words{"overdue 1"});
