@@ -38,4 +38,23 @@ TEST_CASE("outage records: one that is missing, too short or never closed is fou
   if (!expected.empty()) CHECK(c.first().text.ends_with(expected));
 }
 
+TEST_CASE("outage records: a crashed instance of a clone hides an outage only until its monitor is due") {
+  auto monitored = fenced_cluster();
+  auto& monitor = monitored.resources[1].monitors.emplace_back();
+  monitor.interval = 10s;
+  monitor.timeout = 5s;
+  for (const auto gap : {14s, 20s}) {
+    CAPTURE(gap.count());
+    running c(outages_are_recorded, known_level, monitored);
+    c.stop("redis", n3);
+    c.truth(truth_kind::service_stopped, n1, "redis", truth_cause::crash);
+    c.stop("redis", n2);
+    c.objects_after(gap);
+    c.log.clock += gap;
+    c.stop("redis", n1);
+    c.start("redis", n2);
+    CHECK(c.objects_after(1s) == (gap > 15s));
+  }
+}
+
 } // namespace troupe::sim::user_judges_test

@@ -78,6 +78,23 @@ TEST_CASE("serving: a reason pauses the count, and does not reset it") {
   CHECK(c.objects_after(1s));
 }
 
+TEST_CASE("serving: a failing check is excused for one start timeout, and for another one after maintenance") {
+  auto checked = fenced_cluster();
+  checked.resources[0].check.emplace().tcp = "localhost:1";
+  checked.resources[0].monitors.emplace_back().interval = 1s;
+  running c(it_serves, known_level, checked);
+  c.stop("db", n1), c.start("db", n1);
+  c.truth(truth_kind::check_broken, n1, "db");
+  SUBCASE("without maintenance") {}
+  SUBCASE("after maintenance") {
+    c.request({directive_kind::maintenance, "db"});
+    CHECK_FALSE(c.objects_after(100s));
+    c.request({directive_kind::maintenance, "db", true});
+  }
+  CHECK_FALSE(c.objects_after(checked.resources[0].start_timeout + 5s));
+  CHECK(c.objects_after(5s));
+}
+
 TEST_CASE("serving: retries on a node where the start fails do not renew the limit") {
   running c(it_serves);
   c.stop("db", n1);
