@@ -173,6 +173,7 @@ enum class feature : std::uint32_t {
   pair_failover = 12, // resource keys `pair-failover` and `ignore-arp`; a node reports the addresses that it serves
   address_hooks = 12, // resource key `hook`
   api_tokens = 12, // `troupe token create --api`
+  command_agent = 12, // `ocf:troupe:command`; after a downgrade, its stop would fail and fence the node
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -73,6 +73,7 @@ TEST_CASE("each key of level 8 is named") {
 TEST_CASE("the key with the highest level is named") {
   CHECK(required("cluster.health = {}\nresource.vm.migrate.timeout = '90s'") == "9 resource.vm.migrate.timeout");
   CHECK(required("resource.vm.migrate.timeout = '120s'") == "8 resource.vm.migrate");
+  CHECK(required("resource.r.agent = 'ocf:troupe:command'") == "12 resource.r.agent");
   CHECK(required("alert.a.format = 'slack'") == "9 alert.a.format");
 }
 

@@ -269,7 +269,8 @@ section_spec resource_section() {
           "most 63 bytes). An init script must support `start`, `stop` and `status`. `troupe:address` is the built-in "
           "virtual IP, with the parameters `ip` and `interface`.")
           .required(R"("ocf:heartbeat:IPaddr2")")
-          .since(feature::addresses, has_word(text_of(config::address_agent()))),
+          .since(feature::addresses, has_word(text_of(config::address_agent())))
+          .since(feature::command_agent, has_word("ocf:troupe:command")),
       key("params", &resource::params, parameters(),
           "Passed to the agent as `OCF_RESKEY_*`. A change restarts the resource.")
           .since(feature::secrets, has_secret),
