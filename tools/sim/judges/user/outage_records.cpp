@@ -35,9 +35,9 @@ bool is_silent(truth_cause cause) {
   return cause == truth_cause::crash || cause == truth_cause::by_hand || cause == truth_cause::by_itself;
 }
 
-bool has_failed(const cluster::holder& h) {
-  if (const auto* up = std::get_if<cluster::running>(&h.now)) return !up->healthy;
-  return std::holds_alternative<cluster::failed>(h.now) || std::holds_alternative<cluster::stop_failed>(h.now);
+bool runs_healthy(const cluster::holder& h) {
+  const auto* up = std::get_if<cluster::running>(&h.now);
+  return up != nullptr && up->healthy;
 }
 
 class outage_observer final : public user_judge {
@@ -188,13 +188,13 @@ private:
                                [&](const auto& i) { return i.second.promoted || !s.promoted; });
   }
 
-  // A resource is down from the failure of the clone instance that it must run with.
+  // A resource is down from the failure of the clone instance that it must run with, until that has started again.
   [[nodiscard]] bool has_its_clones(const service& s, const node_name& node) const {
     const auto& c = world_.config();
     const auto boot = world_.log().find(cluster::member_key{node})->boot;
     const auto is_well = [&](const std::string& other) {
       const auto* h = world_.log().find(cluster::holder_key{resource_name{other}, 0, node, boot});
-      return !is_clone(c, other) || (h != nullptr && !has_failed(*h));
+      return !is_clone(c, other) || (h != nullptr && runs_healthy(*h));
     };
     return std::ranges::all_of(c.colocations, [&](const config::colocation& k) {
       return !k.weight.must() || std::ranges::count(members_of(c, k.what), s.resource) == 0 ||

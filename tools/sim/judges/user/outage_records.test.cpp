@@ -57,4 +57,21 @@ TEST_CASE("outage records: a crashed instance of a clone hides an outage only un
   }
 }
 
+TEST_CASE("outage records: a resource is down until the clone instance that it needs has started again") {
+  auto colocated = fenced_cluster();
+  auto& rule = colocated.colocations.emplace_back();
+  rule.what = "db";
+  rule.with = "redis";
+  rule.weight = score::infinity();
+  running c(outages_are_recorded, known_level, colocated);
+  c.log.report("n1", {command::monitored{resource_name{"redis"}, 0, false, 7}});
+  c.stop("redis", n1);
+  c.act(config::action::start, "redis", "n1");
+  REQUIRE(is_in_outage(c.log.s, resource_name{"db"}));
+  CHECK_FALSE(c.objects_after(2s));
+  c.done("redis", "n1");
+  CHECK_FALSE(is_in_outage(c.log.s, resource_name{"db"}));
+  CHECK_FALSE(c.objects_after(2s));
+}
+
 } // namespace troupe::sim::user_judges_test
