@@ -75,7 +75,11 @@ std::vector<attempt::output> attempt::tick(instant now) {
   if (auto* open = std::get_if<calling>(&now_); open != nullptr && open->what == action::off) return tend(now, *open);
   const auto* pause = std::get_if<pausing>(&now_);
   if (pause == nullptr || now < pause->until) return {};
-  return next_try(now);
+  if (rules_.what != aim::off || now <= pause->until + retry_pause) return next_try(now);
+  // This machine has stood still, and the withdrawal of the attempt may be among its unread messages.
+  if (now + retry_pause >= ends_) return end(false, "this node was delayed until the device's budget had run out");
+  now_ = pausing{now + retry_pause};
+  return {};
 }
 
 std::vector<attempt::output> attempt::cancel() {

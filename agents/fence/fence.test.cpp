@@ -120,6 +120,23 @@ TEST_CASE("a device that answers again gets no off until its target has had time
   CHECK(c.said == "off status status off ");
 }
 
+TEST_CASE("a machine that stood still during a pause sends no off at once") {
+  carrier c({.timeout = 20s, .budget = 60s, .read_first = true, .rejoin_wait = 4s});
+  c.answer(is_on);
+  SUBCASE("it waits for the news") {
+    CHECK(c.core.tick(c.now += 13s).empty());
+    CHECK(c.core.due() == c.now + retry_pause);
+    c.pause_over();
+    CHECK(c.said == "status off ");
+  }
+  SUBCASE("it gives up after the budget") {
+    const auto out = c.core.tick(c.now += 1min);
+    REQUIRE(out.size() == 1);
+    REQUIRE(std::holds_alternative<attempt::over>(out.front()));
+    CHECK_FALSE(std::get<attempt::over>(out.front()).reached);
+  }
+}
+
 TEST_CASE("a first reading tells whether the plug was off before") {
   for (const auto* before : {&is_on, &is_off, &failed}) {
     carrier c({.timeout = 20s, .budget = 60s, .read_first = true});
