@@ -197,6 +197,18 @@ TEST_CASE("outages: after a power cut, a node that stays off has served nothing"
   CHECK(c.of("db").unplanned.downtime == 9s + 20min + 10s);
 }
 
+TEST_CASE("outages: a power cut counts for a clone that the last node to join did not run") {
+  auto with_clone = shop();
+  with_clone.resources[3].clone.emplace();
+  site c(with_clone);
+  for (const auto* name : {"n2", "n3"}) c.run("solo", name);
+  c.pass(1min);
+  c.lack_quorum(20min, true);
+  for (const auto* name : {"n2", "n1"}) c.boot(name, 2, c.clock - 20min);
+  c.run("solo", "n1");
+  CHECK(c.of("solo").unplanned == outages::totals{1, 20min});
+}
+
 TEST_CASE("outages: a resource is down from the failure of the instance that it must run with") {
   auto with_proxy = shop();
   with_proxy.resources[3].clone.emplace();

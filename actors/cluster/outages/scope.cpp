@@ -29,9 +29,14 @@ scope scope_of(const transaction& t, const command::command& c) {
   for (const auto& [resource, holders] : out.resources)
     std::ranges::move(companions_of(s, resource), std::back_inserter(companions));
   for (const auto& each : companions) out.resources.try_emplace(each);
+  // A join may show that quorum was missing, so that the instances of clones on other nodes no longer count.
+  const auto* join = std::get_if<command::node_joined>(&c.what);
+  const bool was_absent = join != nullptr && s.find(absence_key{join->node}) != nullptr;
   if (!nodes.empty())
-    for (const auto& [key, held] : s.all<holder_key>())
+    for (const auto& [key, held] : s.all<holder_key>()) {
       if (nodes.contains(key.node)) out.resources[key.resource].insert(key);
+      if (was_absent && s.model().named(key.resource.text).clone != nullptr) out.resources.try_emplace(key.resource);
+    }
   if (report != nullptr) // a probe or monitor that confirms an instance changes no holder
     for (const auto& item : report->items) {
       const auto* p = std::get_if<command::probed>(&item);
