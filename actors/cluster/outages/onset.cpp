@@ -289,13 +289,15 @@ std::optional<onset> onset_finder::past_interruption(const resource_name& resour
 }
 
 std::optional<onset> onset_finder::before_replacement(const resource_name& resource, const node_name& node) {
-  auto first = of_node(node);
+  auto first = of_instance(resource, node);
   if (const auto* r = std::get_if<command::report>(&c_.what); r != nullptr && r->node == node)
     if (const auto* probe = std::get_if<command::probed>(item_about(*r, resource))) first = of_probe(node, *probe);
   const auto gap = first ? first_gap_within(s_, first->age) : std::nullopt;
   bool are_all_new = gap.has_value();
-  for_each_holder_of(s_, resource, [&](const holder_key& key, const holder&) {
-    are_all_new = are_all_new && (key.node == node || s_.version_of(key) > *gap);
+  const bool as_primary = needs_primary(s_, resource);
+  for_each_holder_of(s_, resource, [&](const holder_key& key, const holder& h) {
+    const bool is_replica = as_primary && h.role != config::role::promoted;
+    are_all_new = are_all_new && (key.node == node || is_replica || s_.version_of(key) > *gap);
   });
   if (!are_all_new) return std::nullopt;
   first->doubt = uncertainty::estimated_begin;

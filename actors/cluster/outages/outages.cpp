@@ -115,7 +115,7 @@ private:
   // When quorum returns, the leader may stop or move a resource before it learns that it has long been down.
   void begin_earlier(availability& a, const std::set<holder_key>& holders) {
     const auto* before = book_.find(a.outage);
-    if (before == nullptr || before->relapses > 0 || (a.is != service_state::down && !grouping_.is_recent(*before)))
+    if (before == nullptr || (a.is != service_state::down && (before->relapses > 0 || !grouping_.is_recent(*before))))
       return;
     const auto listed = std::ranges::find(before->resources, a.resource, &outages::affected_resource::resource);
     const bool is_down = a.is == service_state::down;
@@ -140,7 +140,8 @@ private:
       a.since = since;
     else
       a.unplanned.downtime += gain;
-    if (since >= o.began) return;
+    if (o.relapses > 0) o.changed = std::max(o.began, std::min(o.changed, since)); // only the current interruption
+    if (since >= o.began || o.relapses > 0) return;
     if (o.downtime == outages::span{} && !o.is_over())
       o.changed = since;
     else

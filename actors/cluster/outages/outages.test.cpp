@@ -298,6 +298,50 @@ TEST_CASE("outages: a clone that starts elsewhere before its node reports a stop
   CHECK(c.of("solo").unplanned == (has_second ? outages::totals{} : outages::totals{1, 20s}));
 }
 
+TEST_CASE("outages: a replica that has kept running does not hide the outage of the primary") {
+  auto two_primaries = shop();
+  two_primaries.resources[1].promotable->max = 2;
+  site c(two_primaries);
+  c.run("redis", "n1"), c.run("redis", "n3");
+  c.act(config::action::promote, "redis", "n1"), c.done("redis", "n1");
+  c.pass(1min);
+  c.lack_quorum(30s);
+  c.run("redis", "n2");
+  c.act(config::action::promote, "redis", "n2"), c.done("redis", "n2");
+  c.join("n1");
+  c.report("n1", {command::probed{
+                     resource_name{"redis"}, 0, command::finding::not_held, 7, {.served_until = c.clock - 20s}}});
+  CHECK(c.of("redis").unplanned == outages::totals{1, 20s});
+}
+
+TEST_CASE("outages: a replaced clone instance whose node is lost before its probes was down since the absence") {
+  auto with_clone = shop();
+  with_clone.resources[3].clone.emplace();
+  site c(with_clone);
+  c.run("solo", "n1");
+  c.pass(2min);
+  c.lack_quorum(1min);
+  c.restart_daemon("n1", 1min);
+  c.run("solo", "n2");
+  c.pass(20s);
+  c.silence("n1", 4s);
+  CHECK(c.of("solo").unplanned.downtime >= 1min);
+}
+
+TEST_CASE("outages: the loss of its node also corrects the begin of a relapse") {
+  site c;
+  c.crash("app", "n1");
+  c.pass(1s);
+  c.halt("app", "n1");
+  c.run("app", "n1");
+  c.pass(20s);
+  c.stop("app", "n1");
+  c.silence("n1", 10s);
+  c.fence("n1");
+  const auto at_fencing = c.of("db").unplanned.downtime;
+  CHECK(c.of("app").unplanned.downtime == 1s + at_fencing);
+}
+
 TEST_CASE("outages: one that begins after a time without quorum does not include it") {
   site c;
   c.lack_quorum(5min);
