@@ -68,8 +68,9 @@ public:
     if (line.signal.kind == env::log_kind::joined && rejoining_.erase(node) > 0) reports_from_[node] = line.at + 1s;
     if (line.signal.kind != env::log_kind::became_leader) return;
     leader_ = node;
-    const auto stop = clock_stops_.extract(node);
-    if (stop && line.at <= stop.mapped().until + 3 * world_.config().tolerate) of_new_leader_ = stop.mapped();
+    const auto stop = clock_stops_.find(node);
+    if (stop != clock_stops_.end() && line.at <= stop->second.until + 3 * world_.config().tolerate)
+      of_new_leader_ = stop->second;
   }
 
   void struck(instant at, const fault& f) override {
@@ -261,6 +262,17 @@ private:
     return is_wrong && (health.had<faults::pause>(since) || std::ranges::any_of(world_.config().nodes, was_restarted));
   }
 
+  static duration overlap(const gap& g, const clock_stop& stop) {
+    return std::max(std::min(*g.ended, stop.until) - std::max(g.began, stop.from), {});
+  }
+
+  // A new daemon dates its absence by the system clock, which is wrong after it has stood still.
+  [[nodiscard]] duration missed_by_restarted_daemon(const gap& g) const {
+    const auto stop = clock_stops_.find(g.node);
+    const bool applies = stop != clock_stops_.end() && world_.health().daemon_started(g.node, g.began);
+    return applies ? overlap(g, stop->second) : duration{};
+  }
+
   void judge(instant at, const service& s, const std::vector<gap>& gaps, duration total_before) {
     const auto began = gaps.front().began;
     if (depends_on_wrong_clock(began) || last_write_moved_at_ > began) return;
@@ -268,7 +280,7 @@ private:
     for (const auto& g : gaps) {
       length += *g.ended - g.began;
       allowed += unseen_part(s, g);
-      allowed += std::max(std::min(*g.ended, of_new_leader_.until) - std::max(g.began, of_new_leader_.from), {});
+      allowed += std::max(overlap(g, of_new_leader_), missed_by_restarted_daemon(g));
     }
     count_case();
     const auto recorded = total_of(s.resource) - total_before;
