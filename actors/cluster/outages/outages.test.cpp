@@ -334,8 +334,9 @@ TEST_CASE("outages: the loss of its node also corrects the begin of a relapse") 
   c.pass(1s);
   c.halt("app", "n1");
   c.run("app", "n1");
-  c.pass(20s);
-  c.stop("app", "n1");
+  c.pass(15s);
+  c.crash("app", "n1");
+  REQUIRE(c.only().what.relapses == 1);
   c.silence("n1", 10s);
   c.fence("n1");
   const auto at_fencing = c.of("db").unplanned.downtime;
