@@ -50,6 +50,7 @@ struct metadata {
   std::vector<parameter> parameters;
   std::vector<described_action> actions;
   std::string summary{}, description{};
+  std::string extends{}; // <special tag="extends">: an agent whose running instances `reload-agent` takes over
 
   [[nodiscard]] const parameter* find(std::string_view parameter_name) const;
   [[nodiscard]] bool can(std::string_view action_name) const;

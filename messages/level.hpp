@@ -2,14 +2,14 @@
 //
 // Replicas that run different versions must compute the same state, byte for byte. Any change to the effect or the
 // encoding of a command is therefore a feature of a new level. A cluster starts at the level of its founder, and
-// command::level_set raises it once every member supports the new level. Levels up to 11 are released.
+// command::level_set raises it once every member supports the new level. Levels up to 12 are released.
 #pragma once
 
 #include <cstdint>
 
 namespace troupe {
 
-inline constexpr std::uint32_t known_level = 12; // the highest level that this program supports
+inline constexpr std::uint32_t known_level = 13; // the highest level that this program supports
 
 // The value of a feature is the level that introduced it, so features of the same level compare equal.
 enum class feature : std::uint32_t {
@@ -174,6 +174,13 @@ enum class feature : std::uint32_t {
   address_hooks = 12, // resource key `hook`
   api_tokens = 12, // `troupe token create --api`
   command_agent = 12, // `ocf:troupe:command`; after a downgrade, its stop would fail and fence the node
+
+  positions = 13, // resource key `promotable.by-position`, the synchronous set, and `troupe promote --lose-data`
+  demotion_notices = 13, // a primary that ended without a demotion is announced as demoted
+  fallen_scores = 13, // a replica whose promotion score has fallen is not promoted
+  retired_settings = 13, // an agent keeps the settings of its start until its last stop
+  colocated_starts = 13, // a resource does not start where the one that it must run with is blocked
+  extended_agents = 13, // an agent takes over the running instances of the agent that it extends
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -51,6 +51,7 @@ log_codec_sources += files(
   'operations/codec.cpp',
   'address/codec.cpp',
   'outages/codec.cpp',
+  'replication/codec.cpp',
 )
 codec_sources += files(
   'console/console.cpp',

@@ -99,6 +99,7 @@ enum class plant : std::uint8_t {
   trust_missing_sbd,
   ignore_dampening,
   omit_warnings,
+  show_undecided_sync_set,
 
   // Kernel plants come last. They corrupt the replicated state after a command.
   drain_every_node,
@@ -145,6 +146,9 @@ enum class plant : std::uint8_t {
   wait_after_fencing,
   expire_without_majority,
   forget_quorum_gaps,
+  promote_without_positions,
+  keep_sync_set,
+  stale_sync_set_request,
 
   count, // not a plant
 };

@@ -76,6 +76,23 @@ struct of_item {
             .cause = c.note};
   }
   event_data operator()(const command::notified& n) const { return {.kind = kind::notify_result, .request = n.round}; }
+  event_data operator()(const replication::report& r) const { return std::visit(*this, r.what); }
+  event_data operator()(const replication::primary_report& p) const {
+    if (!p.members.empty()) return {.kind = kind::sync_set_requested, .nodes = p.members};
+    event_data d{.kind = kind::replica_lag};
+    for (const auto& each : p.lags) {
+      d.nodes.push_back(each.node);
+      d.value += (d.value.empty() ? "" : ", ") + each.node.text + " " + std::to_string(each.behind) + " " + each.unit;
+    }
+    d.value = cut(d.value, max_noted);
+    return d;
+  }
+  event_data operator()(const replication::position_report& p) const {
+    return {.kind = kind::position_result,
+            .result = p.error.empty() ? event_result::ok : event_result::failed,
+            .value = p.value ? std::to_string(*p.value) : std::string(),
+            .cause = p.error};
+  }
 };
 
 event_data of_host(const command::host_status& h, const node_name& node) {
@@ -204,6 +221,9 @@ struct of_command {
   }
   event_data operator()(const command::cleanup& c) {
     return {.kind = kind::cleanup, .node = c.node, .resource = c.resource};
+  }
+  event_data operator()(const command::loss_accepted& c) {
+    return {.kind = kind::loss_accepted, .node = c.node, .resource = c.resource};
   }
   event_data operator()(const command::assigned& c) {
     for (const auto& item : c.items) {

@@ -68,6 +68,16 @@ inline std::string words(const command::report_item& item) {
     return fmt::format("check {} {}{}", c->wait.value, results[static_cast<std::size_t>(c->result)],
                        c->note.empty() ? "" : ": " + c->note);
   }
+  if (auto* r = std::get_if<replication::report>(&item)) {
+    if (auto* p = std::get_if<replication::position_report>(&r->what))
+      return fmt::format("position {} {}{}", p->question.value, p->value ? std::to_string(*p->value) : "none",
+                         p->error.empty() ? "" : ": " + p->error);
+    auto& primary = std::get<replication::primary_report>(r->what);
+    auto text = fmt::format("primary {}", primary.generation.value);
+    for (auto& node : primary.members) text += " " + node.text;
+    for (auto& lag : primary.lags) text += fmt::format(" {}={}", lag.node.text, lag.behind);
+    return text;
+  }
   auto& m = std::get<command::monitored>(item);
   return fmt::format("monitored {} {}{}", m.healthy ? "healthy" : "failed", m.exit_code,
                      m.note.empty() ? "" : ": " + m.note);

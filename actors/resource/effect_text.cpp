@@ -30,6 +30,11 @@ struct item_text {
     constexpr const char* results[] = {"health check pending", "health check passed", "health check failed"};
     return with(results[static_cast<std::size_t>(c.result)], c.exit_code, c.note);
   }
+  std::string operator()(const replication::report& r) const {
+    const auto* p = std::get_if<replication::position_report>(&r.what);
+    if (p == nullptr) return "state of the replicas";
+    return p->error.empty() ? fmt::format("position {}", p->value.value_or(0)) : "no position: " + p->error;
+  }
   std::string operator()(const command::notified& n) const {
     return fmt::format("notification {} delivered", n.round.value);
   }

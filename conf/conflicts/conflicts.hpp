@@ -16,6 +16,7 @@ struct agent_traits {
   std::map<config::agent_ref, std::vector<parameter_set>> unique;
   std::set<std::string> bmc_agents; // fence agents that control only the machine at their address
   std::map<config::agent_ref, std::set<std::string>> reloadable{}; // parameters that `reload-agent` applies
+  std::map<config::agent_ref, std::string> extends{}; // the agent whose running instances `reload-agent` takes over
 };
 
 // One side of a conflict.

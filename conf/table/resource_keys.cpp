@@ -162,6 +162,10 @@ static row<resource> promotable_key() {
           "The agent scores a replica only after the primary is gone. A healthy replica without a score then counts "
           "as a successor. It is still not promoted without a score.")
           .since(feature::agent_elections),
+      key("by-position", &options::by_position, boolean(),
+          "Promote only an instance that is shown to have all confirmed commits. The agent must have the action "
+          "`position`. Promotion scores are ignored.")
+          .since(feature::positions),
   };
   return key_group("promotable", &resource::promotable,
                    "Run as a clone with promoted (primary) and unpromoted instances.", keys);

@@ -19,6 +19,7 @@
 #include "messages/config/patch.hpp"
 #include "messages/level.hpp"
 #include "messages/operations/operation.hpp"
+#include "messages/replication/records.hpp"
 #include "messages/types/compiled_once.hpp"
 
 #include <cstdint>
@@ -250,11 +251,12 @@ struct monitored { // a recurring monitor's answer has changed
 // --- notices: instances of a clone with notify = true are told before something is done to one of them, and after it.
 // Rounds: all are told (before), what was told of is done (acting), all are told (after), and the next round may begin ---
 enum class notice_stage : std::uint8_t { before, acting, after };
-struct notified { // told; what the agent thought of it is nobody's concern
+struct notified {
   resource_name resource{};
   std::uint32_t ordinal = 0;
   log_index round{};
   notice_stage stage{};
+  bool failed = false; // it counts only for the demotion of a lost primary (feature::demotion_notices)
   bool operator==(const notified&) const = default;
 };
 struct reloaded { // the result of `reload-agent`
@@ -279,14 +281,14 @@ struct checked { // the health check of an instance that is not ready (feature::
   call_details call{};
   bool operator==(const checked&) const = default;
 };
-using report_item = std::variant<act_done, probed, monitored, notified, reloaded, checked>;
+using report_item = std::variant<act_done, probed, monitored, notified, reloaded, checked, replication::report>;
 // Null for an item that does not come from a call.
 template <class Item>
 auto* details_in(Item& item) {
   using result = std::conditional_t<std::is_const_v<Item>, const call_details*, call_details*>;
   return std::visit([]<class One>(One& one) -> result {
-    if constexpr (std::is_same_v<std::remove_const_t<One>, notified>) return nullptr;
-    else return &one.call;
+    if constexpr (requires { one.call; }) return &one.call;
+    else return nullptr;
   }, item);
 }
 struct report {
@@ -374,6 +376,7 @@ struct restored_state {
   std::vector<directive> directives{};
   std::vector<attribute_item> attributes{};
   log_index as_of{}; // of the state that the items were chosen for; 0: unconditional (feature::restore_conflicts)
+  bool from_backup = false; // the synchronous sets become invalid (feature::positions)
   bool operator==(const restored_state&) const = default;
 };
 struct config_set {
@@ -454,7 +457,7 @@ using any_body =
                  notice_turned, voters_elected, calendars, lease, denied, late_power_off, storage_report, ticket_set,
                  fork_report, alert_progress, evacuation, secret_copies, token_created, token_revoked, node_removal,
                  findings_changed, attribute_delayed, plug_report, operation_requested, operation_cancelled,
-                 operation_reported, operation_advanced, address_report, quorum_regained>;
+                 operation_reported, operation_advanced, address_report, quorum_regained, loss_accepted>;
 // A class of its own, so that what copies, moves and compares all kinds is compiled once, in command.cpp, and not in every
 // source that touches a command.
 struct body : any_body {

@@ -192,6 +192,11 @@ void fill_item(wire::command::ReportItem::Builder w, const notified& c) {
   auto n = w.initNotified();
   n.setRound(c.round.value);
   n.setStage(to_wire(c.stage));
+  n.setFailed(c.failed);
+}
+void fill_item(wire::command::ReportItem::Builder w, const replication::report& c) {
+  w.setResource(c.resource.text);
+  w.setReplication(embedded::as_data(c));
 }
 void fill_item(wire::command::ReportItem::Builder w, const reloaded& c) {
   w.setResource(c.resource.text);
@@ -290,6 +295,7 @@ void fill(wire_command::Builder b, const voters_elected& c) {
   }
 }
 void fill(wire_command::Builder b, const tick&) { b.setTick(); }
+void fill(wire_command::Builder b, const loss_accepted& c) { b.setLossAccepted(embedded::as_data(c)); }
 void fill(wire_command::Builder b, const quorum_regained& c) {
   auto w = b.initQuorumRegained();
   w.setMissing(c.missing.count());
@@ -431,7 +437,8 @@ report_item item_from(wire::command::ReportItem::Reader r) {
                    call};
   case wire::command::ReportItem::NOTIFIED:
     return notified{resource, r.getOrdinal(), log_index{r.getNotified().getRound()},
-                    enum_from(r.getNotified().getStage(), notice_stage::after, "stage")};
+                    enum_from(r.getNotified().getStage(), notice_stage::after, "stage"), r.getNotified().getFailed()};
+  case wire::command::ReportItem::REPLICATION: return embedded::from_data<replication::report>(r.getReplication());
   }
   throw malformed{"unknown item of a report"};
 }
@@ -573,6 +580,7 @@ body body_from(wire_command::Reader r) {
   case wire_command::FENCE_PROOF: return fencing_from(r);
   case wire_command::LEVEL_SET: return level_set{r.getLevelSet()};
   case wire_command::TICK: return tick{};
+  case wire_command::LOSS_ACCEPTED: return embedded::from_data<loss_accepted>(r.getLossAccepted());
   case wire_command::QUORUM_REGAINED:
     return quorum_regained{std::chrono::milliseconds{r.getQuorumRegained().getMissing()},
                            std::chrono::milliseconds{r.getQuorumRegained().getUncounted()},
@@ -615,6 +623,7 @@ body body_from(wire_command::Reader r) {
 
 void fill_restored(wire::command::RestoredState::Builder w, const restored_state& c) {
   w.setAsOf(c.as_of.value);
+  w.setFromBackup(c.from_backup);
   auto directives = w.initDirectives(list_size(c.directives));
   for (unsigned i = 0; i < directives.size(); ++i) fill_directive(directives[i], c.directives[i]);
   auto items = w.initAttributes(list_size(c.attributes));
@@ -622,7 +631,7 @@ void fill_restored(wire::command::RestoredState::Builder w, const restored_state
 }
 
 restored_state restored_from(wire::command::RestoredState::Reader r) {
-  restored_state out{.as_of = log_index{r.getAsOf()}};
+  restored_state out{.as_of = log_index{r.getAsOf()}, .from_backup = r.getFromBackup()};
   bounded(r.getDirectives().size(), max_restored_items, "directives");
   bounded(r.getAttributes().size(), max_restored_items, "attributes");
   for (auto each : r.getDirectives()) out.directives.push_back(directive_from(each));
@@ -655,6 +664,7 @@ bool can_encode(const body& what, std::uint32_t level) {
   if (is_enrollment(what)) return has(level, feature::enrollment);
   if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
   if (std::holds_alternative<quorum_regained>(what)) return has(level, feature::outages);
+  if (std::holds_alternative<loss_accepted>(what)) return has(level, feature::positions);
   if (const auto* set = std::get_if<config_set>(&what); set && set->patch)
     return has(level, feature::configuration_patches);
   if (const auto* set = std::get_if<config_set>(&what); set && config::needs_address_level(set->configuration))
@@ -670,7 +680,8 @@ bool can_encode(const body& what, std::uint32_t level) {
   if (const auto* r = std::get_if<report>(&what)) {
     auto is_too_new = [&](const report_item& item) {
       return (std::holds_alternative<reloaded>(item) && !has(level, feature::reload_agent)) ||
-             (std::holds_alternative<checked>(item) && !has(level, feature::readiness));
+             (std::holds_alternative<checked>(item) && !has(level, feature::readiness)) ||
+             (std::holds_alternative<replication::report>(item) && !has(level, feature::positions));
     };
     return (!r->host || has(level, feature::host_status)) && std::ranges::none_of(r->items, is_too_new);
   }

@@ -103,6 +103,10 @@ holder holder_from(wire::state::Holder::Reader r) {
   h.found = r.getFound();
   h.doubtful = r.getDoubtful();
   h.debug = r.getDebug();
+  if (const auto was = r.getRetired(); r.hasRetired())
+    h.retired = {log_index{was.getVersion()},
+                 {was.getMax(), was.getNodeMax(), was.getPromotedMax(), was.getPromotedNodeMax()},
+                 was.getNotify()};
   return h;
 }
 
@@ -150,14 +154,19 @@ notices notices_from(wire::state::Notices::Reader r) {
   n.stage = enum_from(r.getStage(), command::notice_stage::after, "stage");
   bounded(r.getAsked().size(), config::max_nodes, "nodes");
   for (auto a : r.getAsked()) n.asked[node_from(a.getNode())] = session_id{a.getSession()};
+  n.of_lost_primary = r.getOfLostPrimary();
   return n;
 }
 
 untold untold_from(wire::state::Untold::Reader r) {
-  untold u;
-  bounded(r.getGone().size(), config::max_nodes, "nodes");
-  for (auto name : r.getGone()) u.gone.push_back(node_from(name));
-  return u;
+  const auto nodes_from = [](auto list) {
+    bounded(list.size(), config::max_nodes, "nodes");
+    std::vector<node_name> nodes;
+    for (auto name : list) nodes.push_back(node_from(name));
+    return nodes;
+  };
+  return {nodes_from(r.getGone()), nodes_from(r.getPrimaries()), nodes_from(r.getFailed()), r.getAttempts(),
+          stamp_from(r.getRetryAt())};
 }
 
 directive claim_from(wire::state::StoredDirective::Reader r) {
@@ -297,6 +306,14 @@ void read_entry(wire_entry::Reader e, Put put) {
   case wire_entry::QUORUM_GAP: {
     auto record = embedded::from_data<outages::quorum_gap>(e.getQuorumGap());
     return put(quorum_gap_key{record.entry}, record);
+  }
+  case wire_entry::SYNC_SET: {
+    auto record = embedded::from_data<replication::sync_set>(e.getSyncSet());
+    return put(sync_set_key{record.resource}, record);
+  }
+  case wire_entry::REPLICA_SCORES: {
+    auto record = embedded::from_data<replication::replica_scores>(e.getReplicaScores());
+    return put(replica_scores_key{record.resource}, record);
   }
   case wire_entry::FORMER_FINDINGS: {
     auto found = findings_wire::read(e.getFormerFindings().getFindings());

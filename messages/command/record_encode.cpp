@@ -115,6 +115,14 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   w.setFound(h.found);
   w.setDoubtful(h.doubtful);
   w.setDebug(h.debug);
+  if (!h.retired) return;
+  auto retired = w.initRetired();
+  retired.setVersion(h.retired->version.value);
+  retired.setMax(h.retired->may.max);
+  retired.setNodeMax(h.retired->may.node_max);
+  retired.setPromotedMax(h.retired->may.promoted_max);
+  retired.setPromotedNodeMax(h.retired->may.promoted_node_max);
+  retired.setNotify(h.retired->notify);
 }
 
 void fill(wire_entry::Builder e, const assignment_key& key, const assignment& value) {
@@ -232,6 +240,7 @@ void fill(wire_entry::Builder e, const notices_key& key, const notices& n) {
   fill_planned(w.initWhat(), n.what);
   fill_places(w.initActive(list_size(n.active)), n.active);
   w.setStage(to_wire(n.stage));
+  w.setOfLostPrimary(n.of_lost_primary);
   auto asked = w.initAsked(list_size(n.asked));
   unsigned i = 0;
   for (auto& [node, session] : n.asked) {
@@ -262,8 +271,14 @@ void fill(wire_entry::Builder e, const succession_key& key, const succession& s)
 void fill(wire_entry::Builder e, const untold_key& key, const untold& u) {
   auto w = e.initUntold();
   w.setResource(key.resource.text);
-  auto gone = w.initGone(list_size(u.gone));
-  for (unsigned i = 0; i < gone.size(); ++i) gone.set(i, u.gone[i].text);
+  const auto fill_nodes = [](auto list, const std::vector<node_name>& nodes) {
+    for (unsigned i = 0; i < list.size(); ++i) list.set(i, nodes[i].text);
+  };
+  fill_nodes(w.initGone(list_size(u.gone)), u.gone);
+  if (!u.primaries.empty()) fill_nodes(w.initPrimaries(list_size(u.primaries)), u.primaries);
+  if (!u.failed.empty()) fill_nodes(w.initFailed(list_size(u.failed)), u.failed);
+  w.setAttempts(u.attempts);
+  w.setRetryAt(to_wire(u.retry_at));
 }
 
 void fill(wire_entry::Builder e, const kept_version_key& key, const kept_version& v) {
@@ -327,6 +342,12 @@ void fill(wire_entry::Builder e, const absence_key&, const outages::absence& rec
 }
 void fill(wire_entry::Builder e, const quorum_gap_key&, const outages::quorum_gap& record) {
   e.setQuorumGap(embedded::as_data(record));
+}
+void fill(wire_entry::Builder e, const sync_set_key&, const replication::sync_set& record) {
+  e.setSyncSet(embedded::as_data(record));
+}
+void fill(wire_entry::Builder e, const replica_scores_key&, const replication::replica_scores& record) {
+  e.setReplicaScores(embedded::as_data(record));
 }
 void fill(wire_entry::Builder e, const former_findings_key& key, const former_findings& record) {
   auto w = e.initFormerFindings();

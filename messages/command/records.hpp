@@ -175,6 +175,15 @@ struct open_act {
   bool operator==(const open_act&) const = default;
 };
 
+// What the agent of an instance was told until a change removed its resource, made it another service, or took away
+// `clone`, `promotable` or `notify`. It is told the same until the instance has stopped (feature::retired_settings).
+struct retired_settings {
+  log_index version{}; // the configuration before that change
+  allowance may;
+  bool notify = false;
+  bool operator==(const retired_settings&) const = default;
+};
+
 struct holder {
   phase now;
   config::role role = config::role::started; // promoted: may be promoted
@@ -185,6 +194,7 @@ struct holder {
   bool found = false;
   bool doubtful = false; // and that look had failed: nobody has seen it run there. From level 8 on.
   bool debug = false;    // started by `troupe debug-start`, and not in regular use (feature::spared_debug_starts)
+  std::optional<retired_settings> retired{};
   bool operator==(const holder&) const = default;
 };
 
@@ -303,6 +313,7 @@ struct notices {
   std::vector<command::placement> active{}; // where it ran when the round began, with the roles of then
   command::notice_stage stage{};
   std::map<node_name, session_id> asked{}; // who has still to be told in this stage, in this session
+  bool of_lost_primary = false;            // the round announces a demotion that no agent has carried out
   bool operator==(const notices&) const = default;
 };
 
@@ -314,6 +325,11 @@ struct untold_key {
 };
 struct untold {
   std::vector<node_name> gone{}; // sorted
+  // feature::demotion_notices; both sorted
+  std::vector<node_name> primaries{}; // their demotion is still to be announced
+  std::vector<node_name> failed{};    // the notification of that demotion has failed on these nodes
+  std::uint32_t attempts = 0;         // failed rounds of that notification
+  stamp retry_at{};
   bool operator==(const untold&) const = default;
 };
 
@@ -434,7 +450,8 @@ struct charter { // what makes it this cluster
   each(plug_key, plug_record) each(operation_key, operations::record) \
   each(address_lease_key, address::lease_record) each(tracking_key, address::tracking_results) \
   each(outage_key, outages::record) each(availability_key, outages::availability) each(absence_key, outages::absence) \
-  each(former_findings_key, former_findings) each(quorum_gap_key, outages::quorum_gap)
+  each(former_findings_key, former_findings) each(quorum_gap_key, outages::quorum_gap) \
+  each(sync_set_key, replication::sync_set) each(replica_scores_key, replication::replica_scores)
 
 template <class Key>
 struct record_of;

@@ -136,6 +136,7 @@ struct promotable_options { // implies a clone
   std::optional<std::int32_t> score{}; // of an instance whose agent has said none; unset: that one is not promoted
   std::uint32_t failure_threshold = 0; // after so many failures on a node it is not promoted there; 0: no limit
   bool agent_elects = false;           // the agent scores a replica only when the primary is gone (level 12)
+  bool by_position = false;            // the primary is chosen by the action `position`, not by scores (level 13)
   bool operator==(const promotable_options&) const = default;
 };
 

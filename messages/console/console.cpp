@@ -51,6 +51,7 @@ bool may_order(const command::body& what) {
   if (const auto* change = std::get_if<command::config_set>(&what)) return !change->patch;
   return std::holds_alternative<command::directive>(what) ||
          std::holds_alternative<command::cleanup>(what) || std::holds_alternative<command::level_set>(what) ||
+         std::holds_alternative<command::loss_accepted>(what) ||
          std::holds_alternative<command::evacuation>(what) || command::is_enrollment(what) ||
          (command::concerns_operation(what) && !std::holds_alternative<command::operation_advanced>(what)) ||
          std::holds_alternative<command::attributes>(what) || std::holds_alternative<command::ticket_set>(what) ||

@@ -66,6 +66,7 @@ static bool is(wire_fields& w, ask_status& x) {
   w.maybe("hasTally", "tally", x.tally);
   w("scope", x.scope);
   if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
+  if (w.reads() || !x.caller.empty()) w("caller", x.caller, max_subject);
   return w.member("status");
 }
 static bool is(wire_fields& w, ask_actors&) {
@@ -124,6 +125,7 @@ static bool is(wire_fields& w, note_attribute& x) {
 }
 static bool is(wire_fields& w, ask_config& x) {
   if (w.reads() || !x.resource.empty()) w("resource", x.resource, max_subject);
+  if (w.reads() || !x.caller.empty()) w("caller", x.caller, max_subject);
   return w.member("configOf", x.version) || w.member("config");
 }
 static bool is(wire_fields& w, ask_node& x) {

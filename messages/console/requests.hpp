@@ -30,6 +30,7 @@ struct ask_status {
   status_scope scope = status_scope::whole;
   std::string resource{};               // limits status_scope::records as in ask_config
   std::optional<failure_tally> tally{}; // with `settling`; daemons up to level 11 ignore it
+  std::string caller{}; // the resource whose agent asks; the answer has the settings of its instance on this node
   bool operator==(const ask_status&) const = default;
 };
 struct ask_actors {
@@ -107,6 +108,7 @@ struct ask_config {
   // The name or clone ID of a resource or group. If set, the active configuration is answered with an excerpt
   // (actors/console/inquiry/excerpt.hpp), which must not be applied. Daemons up to level 9 ignore it.
   std::string resource{};
+  std::string caller{}; // the resource whose agent asks; the answer has the settings of its instance on this node
   bool operator==(const ask_config&) const = default;
 };
 struct ask_evacuations { // answered with evacuation_list

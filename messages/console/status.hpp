@@ -212,6 +212,7 @@ struct cluster_status { // from the state
   std::vector<operations::summary> operations{};       // those that are open or need attention
   bool fails_over_by_lease = false;                    // no failover needs fencing
   std::vector<outages::account> outages{};             // the newest unplanned ones, oldest first
+  std::vector<replication::sync_set> sync_sets{};      // of the resources with `promotable.by-position`
   TROUPE_DECLARE_SPECIAL_MEMBERS(cluster_status);
   bool operator==(const cluster_status&) const = default;
 };

@@ -228,6 +228,7 @@ static void fields(wire_fields& w, cluster_status& x) {
   embedded_list(w, "operations", x.operations);
   w("failsOverByLease", x.fails_over_by_lease);
   outage_list_field(w, "outages", x.outages);
+  outage_list_field(w, "syncSets", x.sync_sets);
 }
 static void fields(wire_fields& w, link_line& x) {
   w("peer", x.peer);

@@ -27,6 +27,9 @@ std::string_view name_of(wait_reason why) {
   case wait_reason::health_check: return "health-check";
   case wait_reason::launch_fault: return "launch-fault";
   case wait_reason::lease_expired: return "lease-expired";
+  case wait_reason::positions: return "positions";
+  case wait_reason::demotion_notice: return "demotion-notice";
+  case wait_reason::lagging: return "lagging";
   case wait_reason::alone: return "alone";
   case wait_reason::fence_ordered: return "fence-ordered";
   case wait_reason::unknown: break;

@@ -30,6 +30,9 @@ enum class wait_reason : std::uint8_t {
   health_check,     // its own health check has not passed yet
   launch_fault,     // the node cannot launch agents
   lease_expired,    // the node has not yet confirmed the expiry of its address lease
+  positions,        // no instance is shown to have all confirmed commits yet; the node has not given its position
+  demotion_notice,  // the notification that the lost primary is demoted has failed on the node
+  lagging,          // its promotion score has fallen
   alone,            // its own node stopped it for lack of quorum
   fence_ordered,    // of a node, not an instance: an operator has requested its fencing
   unknown,          // sent by a newer daemon

@@ -1,5 +1,5 @@
-// The bytes of values that commands, records and answers embed as Data. messages/address/codec.cpp and
-// messages/outages/codec.cpp list the types.
+// The bytes of values that commands, records and answers embed as Data. The codec.cpp of messages/address,
+// messages/outages and messages/replication list the types.
 #pragma once
 
 #include "messages/types/bytes.hpp"

@@ -157,6 +157,12 @@ constexpr row entries[] = {
     {kind::finding_raised, "finding_raised", "node, resource, name",
      "part: `name` is the kind of finding, and `cause` its text"},
     {kind::finding_cleared, "finding_cleared", "node, resource, name", "part: that finding ended"},
+    {kind::sync_set_requested, "sync_set_requested", "node, resource, nodes",
+     "part: the primary asks for this synchronous set"},
+    {kind::replica_lag, "replica_lag", "node, resource, nodes, value",
+     "part: the primary reports the replicas that follow it, and their lag"},
+    {kind::position_result, "position_result", "node, resource, result, value, cause", "part: the action `position`"},
+    {kind::loss_accepted, "loss_accepted", "node, resource", "`troupe promote --lose-data`"},
     {kind::level_raised, "level_raised", "level", "`troupe raise-level`"},
     {kind::clocks_measured, "clocks_measured", "time_ms", "how far the system clocks are ahead of cluster time"},
     {kind::clock_skew, "clock_skew", "node, time_ms", "part: how far this clock is ahead of the others"},
@@ -170,7 +176,7 @@ constexpr row entries[] = {
 };
 
 constexpr auto names = [] {
-  std::array<std::string_view, static_cast<std::size_t>(kind::api_token_created) + 1> by_value{};
+  std::array<std::string_view, static_cast<std::size_t>(kind::loss_accepted) + 1> by_value{};
   for (const auto& each : entries) by_value.at(static_cast<std::size_t>(each.is)) = each.name;
   return by_value;
 }();

@@ -118,6 +118,10 @@ enum class event_kind : std::uint8_t {
   addresses_observed,
   address_served,
   api_token_created,
+  sync_set_requested,
+  replica_lag,
+  position_result,
+  loss_accepted,
 };
 
 enum class event_action : std::uint8_t { none, start, stop, promote, demote, migrate };

@@ -194,6 +194,15 @@ std::string without_cause(const event_data& d) {
   case kind::voters_changed: return "voters are now " + join_names(d.nodes);
   case kind::clocks_measured: return "system clocks are " + offset_of(d) + " cluster time";
   case kind::clock_skew: return "clock of " + node + " is " + offset_of(d) + " the other nodes";
+  case kind::sync_set_requested:
+    return fmt::format("{} on {} requested the synchronous set {}", resource, node, join_names(d.nodes));
+  case kind::replica_lag:
+    return d.nodes.empty() ? fmt::format("{} on {} has no replica", resource, node)
+                           : fmt::format("replication lag of {}: {}", resource, d.value);
+  case kind::position_result:
+    return d.result == event_result::ok ? fmt::format("{} on {} is at position {}", resource, node, d.value)
+                                        : fmt::format("{} on {} has no valid position", resource, node);
+  case kind::loss_accepted: return fmt::format("loss of data accepted: {} may be promoted on {}", resource, node);
   case kind::level_raised: return fmt::format("cluster level raised to {}", d.level);
   case kind::quorum_regained: return fmt::format("quorum regained after {} s", (d.time.count() + 500) / 1000);
   case kind::timer_expired: return "timer expired";

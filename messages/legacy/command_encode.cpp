@@ -139,6 +139,9 @@ void fill_item(wire::legacy_command::ReportItem::Builder, const reloaded&) {
 void fill_item(wire::legacy_command::ReportItem::Builder, const checked&) {
   TROUPE_ASSERT(false, "a check result needs feature::readiness");
 }
+void fill_item(wire::legacy_command::ReportItem::Builder, const replication::report&) {
+  TROUPE_ASSERT(false, "the report needs feature::positions");
+}
 void fill(wire_command::Builder b, const report& c) {
   auto w = b.initReport();
   w.setNode(c.node.text);

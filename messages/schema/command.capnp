@@ -90,6 +90,7 @@ struct Command {
     operationAdvanced @46 :OperationAdvanced;
     addressReport @47 :Data; # see messages/embedded/codec.hpp
     quorumRegained @49 :QuorumRegained;
+    lossAccepted @50 :Data; # see messages/embedded/codec.hpp
   }
 }
 
@@ -266,6 +267,7 @@ struct ReportItem {
     notified :group {
       round @8 :UInt64;
       stage @9 :UInt8;
+      failed @17 :Bool;
     }
     reloaded :group {
       definition @12 :UInt64;
@@ -276,6 +278,7 @@ struct ReportItem {
       after @15 :UInt8;
       result @16 :UInt8;
     }
+    replication @18 :Data;  # see messages/embedded/codec.hpp
   }
   onFail @10 :UInt8;          # monitored: what its definition wants to follow; level 8
   call @11 :CallDetails;
@@ -353,6 +356,7 @@ struct RestoredState {
   directives @0 :List(Directive);
   attributes @1 :List(AttributeItem);
   asOf @2 :UInt64;
+  fromBackup @3 :Bool;
 }
 
 struct Planned {

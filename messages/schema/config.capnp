@@ -123,6 +123,7 @@ struct Promotable {
   score :union { unset @2 :Void; value @3 :Int32 $min(.minScore) $max(.maxScore); }
   failureThreshold @4 :UInt32 $max(.maxFailures);
   agentElects @5 :Bool;
+  byPosition @6 :Bool;
 }
 
 struct InstanceNumber {

@@ -64,6 +64,7 @@ struct Request @0xc3a58e2f70d1964b {
   tally @50 :Parts.FailureTally;
   ofOutages @51 :Bool;      # of history
   apiToken @53 :Text;       # null: none
+  caller @54 :Text;         # of status and config
 }
 
 struct ChangeTerms {
@@ -383,6 +384,7 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   operations @30 :List(Data);
   failsOverByLease @31 :Bool;
   outages @32 :List(Data);
+  syncSets @33 :List(Data);
 }
 
 struct Finding @0xb6f04d1e93a8c572 {

@@ -26,6 +26,7 @@ schemas = [
   'operation_rolling_update',
   'operation_switchover',
   'outage',     # messages/outages
+  'replication', # messages/replication
   'state',      # the cluster's records and snapshots
 ]
 

@@ -52,6 +52,8 @@ struct Entry {
     absence @39 :Data;
     formerFindings @40 :FormerFindings;
     quorumGap @41 :Data;    # see messages/embedded/codec.hpp
+    syncSet @42 :Data;
+    replicaScores @43 :Data;
   }
 }
 
@@ -145,6 +147,16 @@ struct Holder {
   unready @21 :CheckWait;   # running
   stopRetries @22 :UInt32;  # stop failed
   debug @23 :Bool;
+  retired @24 :RetiredSettings;
+}
+
+struct RetiredSettings {
+  version @0 :UInt64;
+  max @1 :UInt32;
+  nodeMax @2 :UInt32;
+  promotedMax @3 :UInt32;
+  promotedNodeMax @4 :UInt32;
+  notify @5 :Bool;
 }
 
 struct CheckWait {
@@ -298,6 +310,7 @@ struct Notices {
   active @4 :List(Command.Placement);
   stage @5 :UInt8;
   asked @6 :List(Asked);
+  ofLostPrimary @7 :Bool;
 }
 
 struct Succession {
@@ -308,6 +321,10 @@ struct Succession {
 struct Untold {
   resource @0 :Text;
   gone @1 :List(Text);
+  primaries @2 :List(Text);
+  failed @3 :List(Text);
+  attempts @4 :UInt32;
+  retryAt @5 :Int64;
 }
 
 struct StorageAccess {

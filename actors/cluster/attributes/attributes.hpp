@@ -24,7 +24,7 @@ bool is_always_accepted(const state& s, const std::string& attribute);
 const std::string* attribute_of(const state& s, const node_name& node, command::lifetime lasts,
                                 const std::string& name);
 
-// nullopt: its agent has said none, or no number.
+// nullopt: its agent has said none, or no number. With `promotable.by-position`, the cluster computes the score.
 std::optional<score> promotion_score(const state& s, const resource_name& resource, const node_name& node);
 
 // Nobody is promoted yet, and another instance is being started: it may have better data, and say so when it is up.

@@ -254,7 +254,7 @@ onset onset_finder::of_probe(const node_name& node, const command::probed& p) co
 const command::report_item* onset_finder::item_about(const command::report& r, const resource_name& resource) {
   if (items_.empty())
     for (const auto& item : r.items)
-      if (!std::holds_alternative<command::notified>(item))
+      if (command::details_in(item) != nullptr)
         items_[std::visit([](const auto& i) { return i.resource; }, item)] = &item;
   return items_.contains(resource) ? items_.at(resource) : nullptr;
 }

@@ -14,6 +14,7 @@
 #include "actors/cluster/rules/lease_coverage.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
 #include "actors/cluster/rules/orphans.hpp"
+#include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_directives.hpp"
 #include "actors/cluster/state_codec.hpp"
@@ -89,6 +90,7 @@ static tl::expected<applied, refusal> try_apply(state& s, log_index at, const co
     note_rest(t, c);
     forget_told_news(t, c);
     rules::forget_stopped_orphans(t);
+    rules::follow_sync_sets(t);
     rules::follow_addresses(t);
     keep_expiry_news(t, c);
     leases.carry_over(t);

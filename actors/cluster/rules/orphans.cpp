@@ -55,6 +55,8 @@ public:
   bool is_orphan(const assignment_key& key, const auto&) const { return !is_configured(key.resource); }
   bool is_orphan(const notices_key& key, const auto&) const { return !exists(key.resource); }
   bool is_orphan(const untold_key& key, const auto&) const { return !is_configured(key.resource); }
+  bool is_orphan(const sync_set_key& key, const auto&) const { return !exists(key.resource); }
+  bool is_orphan(const replica_scores_key& key, const auto&) const { return !is_configured(key.resource); }
   bool is_orphan(const succession_key& key, const auto&) const { return !is_configured(key.resource); }
 
   // Of both.

@@ -150,6 +150,10 @@ bool notifies(const config::cluster& c, const resource_name& resource); // as co
 void ask_anew(transaction& t, const node_name& node); // its new session, what the last one was to tell
 void note_untold(transaction& t, const resource_name& resource, const node_name& gone);
 
+// replication/rules_loss.cpp
+refusal check(const state& s, const provenance& from, const command::loss_accepted& c);
+void effect(transaction& t, const provenance& from, const command::loss_accepted& c);
+
 // rules_calendars.cpp
 refusal check(const state& s, const provenance& from, const command::calendars& c);
 void effect(transaction& t, const provenance& from, const command::calendars& c);

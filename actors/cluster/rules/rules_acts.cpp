@@ -1,6 +1,6 @@
 // Acts: [K1] no instance starts beyond its max, [K2] none is promoted beyond its, [K3] one open act per instance and
 // node, which no deadline frees, [K4] only for a joined session, past the gate [K7], of what was inventoried there, [K5] only
-// while everything its planner relied on still holds.
+// while everything its planner relied on still holds, [K10] no instance is promoted that may lack a confirmed commit.
 #include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/requests/evacuation.hpp"
@@ -8,6 +8,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
+#include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
@@ -77,6 +78,7 @@ refusal check_promote(const state& s, const command::act& c, const holder* here)
   if (!here) return refusal::not_held;
   if (!std::holds_alternative<running>(here->now) || here->role == config::role::promoted) return refusal::wrong_phase;
   if (switchover_forbids_promotion(s, c.at)) return refusal::stale_if;
+  if (auto* set = sync_set_of(s, c.at.resource); set && !is_complete(s, *set, c.at.node)) return refusal::stale_if;
   auto& may = configured->may;
   if (may_be_active_on(s, c.at.resource, c.at.node).promoted >= may.promoted_node_max)
     return refusal::would_promote_twice;

@@ -12,6 +12,7 @@
 #include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
+#include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_directives.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
@@ -132,10 +133,11 @@ void release(transaction& t, const resource_name& resource) {
   for (auto& key : well) free_holder(t, key);
 }
 
-std::optional<log_index> reloadable_from(const standing& before, config::resource was, const config::resource& now,
-                                         bool reloadable) {
+std::optional<log_index> reloadable_from(const state& s, const standing& before, config::resource was,
+                                         const config::resource& now, bool reloadable) {
   if (config::is_same_service(was, now)) return before.reloadable_from;
   was.params = now.params;
+  if (reloadable && s.has(feature::extended_agents)) was.agent = now.agent;
   if (!reloadable || !config::is_same_service(was, now)) return std::nullopt;
   return before.reloadable_from.value_or(before.defined_at);
 }
@@ -164,7 +166,8 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
       redefined.push_back({r.name, !config::is_same_service(same->value, r), r.managed && !same->value.managed});
     record.resources[r.name] = {defined_at, allowance_of(next, r)};
     if (same)
-      record.resources[r.name].reloadable_from = reloadable_from(found->second, same->value, r, reloadable.contains(r.name));
+      record.resources[r.name].reloadable_from =
+          reloadable_from(t.now(), found->second, same->value, r, reloadable.contains(r.name));
   }
   t.put(configuration_key{}, std::move(record));
   const auto& configured = t.now().config().resources;
@@ -217,6 +220,7 @@ void remove_members(transaction& t, const config::cluster& next) {
     t.erase(directive_key{command::directive_kind::fence, key.node.text});
     forget_bans(t, key.node);
     forget_attributes(t, key.node);
+    forget_copies_on(t, key.node);
     t.erase(member_key{key.node});
   }
 }
@@ -272,6 +276,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
   forget_outdated_proofs(t);
   finish_removals(t, removed);
   trim_tracking(t);
+  configure_sync_sets(t);
 }
 
 refusal check(const state& s, const provenance& from, const command::config_set& c) {
@@ -320,6 +325,7 @@ void effect(transaction& t, const provenance& from, const command::config_set& c
   for (auto& node : replaced) t.update(member_key{node}, [](member& m) { m.machine = {}; });
   for (auto& node : replaced) forget_secrets(t, node);
   for (auto& node : replaced) forget_scores_of_machine(t, node);
+  for (auto& node : replaced) forget_copies_on(t, node);
   install_restored(t, from, c.restored);
 }
 

@@ -7,6 +7,7 @@
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/rules/results.hpp"
+#include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/trust/restrictions.hpp"
@@ -269,6 +270,10 @@ void item(reading& in, command::reloaded done) {
 void item(reading& in, const command::checked& c) {
   holder_key key{c.resource, c.ordinal, in.r.node, member_of(in.t.now(), in.r.node)->boot};
   if (auto failure = apply_check_result(in.t, key, c)) item(in, *failure);
+}
+
+void item(reading& in, const replication::report& r) {
+  apply_replication_report(in.t, in.r.node, r);
 }
 
 void item(reading& in, const command::notified& n) {

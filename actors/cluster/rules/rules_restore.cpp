@@ -1,5 +1,6 @@
 // The directives and attributes that come with a restored configuration. Either all of them apply, or nothing does.
 #include "actors/cluster/rules/restore_conflicts.hpp"
+#include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_directives.hpp"
 
@@ -35,6 +36,7 @@ refusal check_restored(const state& s, const provenance& from, const command::co
 }
 
 void install_restored(transaction& t, const provenance& from, const command::restored_state& restored) {
+  if (restored.from_backup) invalidate_sync_sets(t);
   const auto refused = try_restore(t, from, restored);
   TROUPE_ASSERT(refused == refusal::none, "check_restored() has accepted the items");
 }

@@ -53,6 +53,8 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::assignment_key>& row) { to.mark(row.key.resource.text); }
     void operator()(const cluster::row_change<cluster::holder_key>& row) { to.mark(row.key.resource.text); }
     void operator()(const cluster::row_change<cluster::failure_key>& row) { to.mark(row.key.resource.text); }
+    void operator()(const cluster::row_change<cluster::sync_set_key>& row) { to.mark(row.key.resource.text); }
+    void operator()(const cluster::row_change<cluster::replica_scores_key>& row) { to.mark(row.key.resource.text); }
     void operator()(const cluster::row_change<cluster::directive_key>& row) {
       bool one = to.known_ && to.known_->part_named.contains(row.key.subject);
       one ? to.mark(row.key.subject) : to.mark_all(); // of a node, or of everything

@@ -56,6 +56,12 @@ std::string text_of(const wait& w) {
   case hold::launch_fault: return subject + " waits: " + w.other.text + " cannot launch agents";
   case hold::lease_expired:
     return subject + " waits: the address lease of " + w.other.text + " has expired, and is not yet renewed";
+  case hold::positions:
+    return subject + " waits: the new primary is being chosen" +
+           (w.other.empty() ? "" : ", and " + w.other.text + " has not reported its position yet");
+  case hold::demotion_notice:
+    return subject + " waits: the notification of the lost primary has failed on " + w.other.text;
+  case hold::lagging: return subject + " is not promoted: the replica lags";
   case hold::fence_ordered:
   case hold::alone:
   case hold::unknown: break;

@@ -20,6 +20,9 @@ refusal_subjects request(const command::directive& d) {
 refusal_subjects request(const command::cleanup& c) {
   return {{"resource", c.resource.text}, {"node", c.node.text}};
 }
+refusal_subjects request(const command::loss_accepted& c) {
+  return {{"resource", c.resource.text}, {"node", c.node.text}};
+}
 refusal_subjects request(const command::attributes& c) {
   if (c.items.size() != 1) return {};
   return {{"node", c.items.front().node.text}, {"name", c.items.front().name}};

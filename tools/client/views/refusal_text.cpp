@@ -65,6 +65,19 @@ std::string text_of(const command::cleanup& c, refusal why) {
   if (why == refusal::unknown_node) return no_node(c.node);
   return why == refusal::unknown_resource ? no_resource(c.resource.text) : std::string();
 }
+std::string text_of(const command::loss_accepted& c, refusal why) {
+  const auto& name = c.resource.text;
+  switch (why) {
+  case refusal::unknown_node: return no_node(c.node);
+  case refusal::unknown_resource: return no_resource(name);
+  case refusal::not_promotable: return name + " is not promotable: `promotable` is not set in its configuration";
+  case refusal::not_held: return name + " does not run on " + c.node.text + ". Choose a node with a healthy replica.";
+  case refusal::would_promote_twice:
+    return name + " has a primary, or may still have one on a node that is not yet fenced or probed. See `troupe why " +
+           name + "`. To change a running primary, use `troupe switchover`.";
+  default: return {};
+  }
+}
 std::string text_of(const command::attributes& c, refusal why) {
   return why == refusal::unknown_node && !c.items.empty() ? no_node(c.items.front().node) : std::string();
 }

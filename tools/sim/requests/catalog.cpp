@@ -79,6 +79,7 @@ public:
   template <daemon_command T>
   void operator()(T&) {}
   void operator()(command::cleanup& r) { r = {resource(), coin() ? node() : node_name{}}; }
+  void operator()(command::loss_accepted& r) { r = {resource(), node()}; }
   void operator()(command::level_set& r) { r.level = known_level; }
   void operator()(command::fork_report& r) { r.node = node(); }
   void operator()(command::node_removal& r) { r.node = node(); } // console_users adds the other steps

@@ -53,6 +53,10 @@ struct record_check {
     const auto* found = s.find(cluster::ticket_key{c.name});
     return (found != nullptr ? found->value.state : command::ticket_state::revoked) == c.state;
   }
+  bool operator()(const command::loss_accepted& c) const {
+    const auto* found = s.find(cluster::sync_set_key{c.resource});
+    return found == nullptr || found->value.members == std::vector{c.node};
+  }
   bool operator()(const command::evacuation& c) const {
     const auto* found = s.find(cluster::evacuation_key{c.node});
     return (found != nullptr ? found->value.state : command::evacuation_state::cleared) == c.state;

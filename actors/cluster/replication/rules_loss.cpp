@@ -1,0 +1,27 @@
+// `troupe promote --lose-data`: an operator lets an instance be promoted that is not shown to be complete.
+#include "actors/cluster/holdings.hpp"
+#include "actors/cluster/replication/positions.hpp"
+#include "actors/cluster/replication/sync_set_rules.hpp"
+#include "actors/cluster/rules/rules.hpp"
+
+namespace troupe::cluster::rules {
+
+refusal check(const state& s, const provenance& from, const command::loss_accepted& c) {
+  if (!s.has(feature::positions)) return refusal::bad_level;
+  if (!from.by.user) return refusal::not_its_own;
+  const auto* configured = standing_of(s, c.resource);
+  if (configured == nullptr) return refusal::unknown_resource;
+  if (configured->may.promoted_max == 0) return refusal::not_promotable;
+  const auto* m = member_of(s, c.node);
+  if (m == nullptr) return refusal::unknown_node;
+  if (may_be_active(s, c.resource).promoted >= configured->may.promoted_max) return refusal::would_promote_twice;
+  const auto* held = s.find(holder_key{c.resource, 0, c.node, m->boot});
+  const bool runs = held != nullptr && std::holds_alternative<running>(held->value.now) && acting_session(s, c.node);
+  return runs ? refusal::none : refusal::not_held;
+}
+
+void effect(transaction& t, const provenance&, const command::loss_accepted& c) {
+  if (sync_set_of(t.now(), c.resource) != nullptr) make_only_member(t, c.resource, c.node);
+}
+
+} // namespace troupe::cluster::rules
