@@ -10,7 +10,7 @@ TEST_AGENTS = SOURCE / "tests/resource.d"
 PACKAGES = SOURCE / os.environ.get("TROUPE_PACKAGES", "build-package")
 SCHEDULER_CASES = SOURCE / os.environ.get("TROUPE_SCHEDULER_CASES", "../shared/scheduler-cases")
 
-RELEASES = {"084a5d7": 8, "43a0489": 9, "1ec0c2d": 10, "c45f940": 11}  # commit: level
+RELEASES = {"084a5d7": 8, "43a0489": 9, "1ec0c2d": 10, "c45f940": 11, "d214545": 12}  # commit: level
 # The upgrade tests start from this release. `tools/build-release COMMIT` builds it.
 UPGRADE_FROM = os.environ.get("TROUPE_UPGRADE_FROM", list(RELEASES)[-1])
 RELEASED_BIN = SOURCE / os.environ.get("TROUPE_RELEASED_BIN", f"build-release/{UPGRADE_FROM}/build/bin")

@@ -155,6 +155,7 @@ unit_tests += [['cluster', files(
   'testing/frozen_level_9.test.cpp',
   'testing/frozen_level_10.test.cpp',
   'testing/frozen_level_11.test.cpp',
+  'testing/frozen_level_12.test.cpp',
   'testing/kernel.test.cpp',
   'testing/kernel_fencing.test.cpp',
   'testing/plugs.test.cpp',

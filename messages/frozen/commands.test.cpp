@@ -1,7 +1,7 @@
-// The bytes of each kind of command in a log of level 10, and of what level 11 added. See samples.hpp.
+// The bytes of each kind of command in a log of level 10, and of what levels 11 and 12 added. See samples.hpp.
 #include "messages/command/command_codec.hpp"
 #include "messages/frozen/config_samples.hpp"
-#include "messages/frozen/level_11_samples.hpp"
+#include "messages/frozen/level_12_samples.hpp"
 #include "messages/frozen/operation_samples.hpp"
 
 namespace troupe::frozen::commands_test {
@@ -243,6 +243,20 @@ TEST_CASE("level 11: the bytes of the new members of commands") {
     p.pin("eb8a326f", operation_advanced{.id = log_index{1},
                                          .version = log_index{2},
                                          .next = a_change(r, level_11::a_rolling_update(r).step)});
+  }
+  p.check_digests();
+}
+
+TEST_CASE("level 12: the bytes of the new members of configurations, joins, reports and alert positions") {
+  command_pins p;
+  p.level = 12;
+  for (sample_round r; r.number < sample_round::count; ++r.number) {
+    p.pin("354c1bd3", config_set{.replaces = log_index{1}, .configuration = level_12::a_cluster(r)});
+    p.pin("fa7d7edb", config_set{.replaces = log_index{1}, .patch = config::patch{.rest = level_12::a_cluster(r)}});
+    p.pin("a0006465", node_joined{.node = n1, .replaces = session, .max_level = 12, .last_contact = stamp{2s}});
+    const monitored failure{.resource = db, .healthy = false, .call = {.served_until = stamp{2s}}};
+    p.pin("f258d072", report{.node = n1, .session = session, .number = 7, .items = {failure}});
+    p.pin("6a647c51", alert_progress{.alert = "alert", .position = level_12::an_alert_position(r)});
   }
   p.check_digests();
 }

@@ -1,7 +1,7 @@
-// The bytes of each kind of record in a snapshot of level 10, and of what level 11 added. See samples.hpp.
+// The bytes of each kind of record in a snapshot of level 10, and of what levels 11 and 12 added. See samples.hpp.
 #include "messages/command/record_codec.hpp"
 #include "messages/frozen/config_samples.hpp"
-#include "messages/frozen/level_11_samples.hpp"
+#include "messages/frozen/level_12_samples.hpp"
 #include "messages/frozen/operation_samples.hpp"
 
 namespace troupe::frozen::records_test {
@@ -274,6 +274,43 @@ TEST_CASE("level 11: the bytes of the new members of records") {
           {.id = log_index{1},
            .what = operations::rolling_update{},
            .step = operations::rolling_update_progress{.history = r.maybe(operations::rolling_history{})}});
+  }
+  p.check_digests();
+}
+
+TEST_CASE("level 12: the bytes of the new members of configurations") {
+  record_pins p;
+  for (sample_round r; r.number < sample_round::count; ++r.number) {
+    p.pin("c79c7c75", configuration_key{}, {.value = level_12::a_cluster(r), .resources = {}});
+    p.pin("10d1b45f", definition_key{.resource = db, .defined_at = log_index{1}}, level_12::a_resource(r));
+    p.pin("b811b661", kept_version_key{log_index{1}},
+          {.what = std::make_shared<const config::cluster>(level_12::a_cluster(r))});
+  }
+  p.check_digests();
+}
+
+TEST_CASE("level 12: the numbers of the enumerators of outages") {
+  using namespace outages;
+  using enum outages::cause_kind;
+  record_pins p;
+  for (const auto kind :
+       {node_lost,     daemon_lost,    node_rebooted, node_fenced, lease_expired, no_quorum,        resource_failed,
+        found_stopped, unit_restarted, address_unfit, standby,     node_shutdown, cluster_shutdown, move,
+        restart,       switchover,     configuration, maintenance, placement,     first_start})
+    p.pin("1cbd4d8a", outage_key{1}, {.id = 1, .why = {.kind = kind}});
+  for (sample_round r; r.number < sample_round::count; ++r.number) {
+    const step one{.kind = r.of({step_kind::silence, step_kind::fencing, step_kind::lease_expiry, step_kind::reboot,
+                                 step_kind::failure, step_kind::action}),
+                   .result = r.of({step_result::in_progress, step_result::done, step_result::failed,
+                                   step_result::rejoined, step_result::interrupted})};
+    const auto service = r.of({service_state::unwanted, service_state::serving, service_state::down});
+    p.pin("b2290855", outage_key{1},
+          {.id = 1,
+           .doubt = r.of({uncertainty::none, uncertainty::not_fenced, uncertainty::served_until_fenced,
+                          uncertainty::estimated_begin}),
+           .resources = {{db, n1, n2, service}},
+           .steps = {one},
+           .alert = r.of({alert_state::none, alert_state::node_loss, alert_state::raised, alert_state::deferred})});
   }
   p.check_digests();
 }

@@ -9,8 +9,8 @@ import tarfile
 from lab import network
 from lab.cluster import toml
 from project import TROUPE
-from release_lab import (SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in, passphrase_option, reopen,
-                         wait_for_resources)
+from release_lab import (SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in, outages_of,
+                         passphrase_option, reopen, wait_for_resources)
 
 FENCING = """
 [fence.power]
@@ -23,6 +23,14 @@ SERVICE = """
 agent = "ocf:troupe:service"
 monitor = {{ interval = "1s", timeout = "20s" }}
 params.log = {log}
+"""
+HOOK = 'hook = {{ on = ["active"], command = ["/bin/touch", {file}], retries = 2 }}'
+STAND_IN = """
+[resource.vip]
+agent = "troupe:address"
+params.ip = "10.66.0.200/24"
+pair-failover = true
+{hook}
 """
 RESOURCES = """
 [resource.db]{service}
@@ -43,6 +51,7 @@ check = {{ command = ["/bin/true"] }}
 agent = "troupe:address"
 params.ip = "10.66.0.200/24"
 track = {{ command = ["/bin/true"], timeout = "20s", required = true, nodes = ["n1", "n2"] }}
+{hook}
 [[location]]
 resource = "db"
 node = "n2"
@@ -58,18 +67,23 @@ program = "/bin/true"
 """
 
 
+def hook(c):
+    return HOOK.format(file=toml(c.folder / "hook-ran"))
+
+
 def use_features(c):
     n1 = c["n1"]
     settings = {"fencing": FENCING.format(targets=toml(list(c.nodes)), switch=toml(c.power.path)), "tolerate": "3s"}
     c.form(c.config("", **settings))
     subprocess.run([TROUPE, "secret", "set", "folder", "--socket", n1.control], input=b"/run/.\n", check=True)
-    resources = RESOURCES.format(service=SERVICE.format(log=toml(c.run_log.path)))
+    resources = RESOURCES.format(service=SERVICE.format(log=toml(c.run_log.path)), hook=hook(c))
     n1.order("apply", c.config(resources, **settings), "-m", "kept comment")
     n1.order("ticket", "grant", "site")
     n1.order("stop", "off", "--reason", "kept reason")
     n1.order("attribute", "set", "n1", "rack", "kept-rack")
     n1.order("ban", "billing", "n2", "--reason", "kept ban")
     n1.order("token", "create")
+    n1.order("resource", "add", "worker", "--command", "/bin/sleep 86400", "--secret", "FOLDER=folder", "--yes")
     wait_for_resources(c)
     n1.order("wait", "vip")
     n1.order("restart", "cache")
@@ -86,23 +100,48 @@ def cut_power(c):
         node.machine.crash()
 
 
-def record_cluster(directory, shape):
-    archive = directory / f"{shape}.tar.gz"
-    with lab_in(shape=shape) as c, tarfile.open(archive, "w:gz") as stored:
-        use_features(c)
-        c["n1"].order("backup", directory / f"{shape}.backup", *passphrase_option(c))
-        cut_power(c)
-        keys = {node.name: node.key for node in c}
+def store_nodes(c, archive):
+    """Returns their public keys."""
+    with tarfile.open(archive, "w:gz") as stored:
         for node in c:
             for name in ("data", "identity.key", "machine-id"):
                 stored.add(node.folder / name, f"{node.name}/{name}")
+    return {node.name: node.key for node in c}
+
+
+def record_stand_in(directory):
+    with lab_in(shape="pair") as c:
+        c.form(c.config(STAND_IN.format(hook=hook(c)), fencing="", tolerate="3s"))
+        c["n1"].order("standby", "n2")
+        c["n1"].order("wait", "vip")
+        configuration = configuration_of(c)
+        c.wait("the hook runs on n1", (c.folder / "hook-ran").exists)
+        c["n1"].machine.crash()
+        (c.folder / "hook-ran").unlink()
+        c.wait("n2 accepts the override", lambda: c["n2"].troupe("address", "stand-in", "vip", "on").status == 0)
+        c.wait("n2 serves the address", (c.folder / "hook-ran").exists)
+        c["n2"].machine.crash()
+        recorded = {"keys": store_nodes(c, directory / "stand-in.tar.gz"), "config": configuration}
+    (directory / "stand-in.json").write_text(json.dumps(recorded, indent=1) + "\n")
+
+
+def record_cluster(directory, shape):
+    archive = directory / f"{shape}.tar.gz"
+    with lab_in(shape=shape) as c:
+        use_features(c)
+        token = c["n1"].order("token", "create", "--api", "ci", "--ttl", "365d", "--json").json["token"]
+        outages = outages_of(ask_questions(c))
+        c["n1"].order("backup", directory / f"{shape}.backup", *passphrase_option(c))
+        cut_power(c)
+        keys = store_nodes(c, archive)
     fields = []
     for _ in range(2):  # a field that appears only once depends on timing
         with lab_in(shape=shape) as c:
             reopen(c, archive, keys)
             fields.append(fields_of(ask_questions(c)))
             configuration = configuration_of(c)
-    recorded = {"keys": keys, "config": configuration, "fields": sorted(set.intersection(*fields))}
+    recorded = {"keys": keys, "api_token": token, "outages": outages, "config": configuration,
+                "fields": sorted(set.intersection(*fields))}
     (directory / f"{shape}.json").write_text(json.dumps(recorded, indent=1) + "\n")
 
 
@@ -124,6 +163,7 @@ def main():
     record_flags(directory)
     for shape in SHAPES:
         record_cluster(directory, shape)
+    record_stand_in(directory)
 
 
 if __name__ == "__main__":

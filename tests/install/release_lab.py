@@ -21,6 +21,7 @@ QUESTIONS = {
     9: ("drill", "device test", "wait db"),
     10: ("operation list", "address list", "resource list", "resource show db", "constraint list", "node list",
          "device list", "secret list", "alert list", "token list"),
+    12: ("history --outages",),
 }
 OPTIONS = {"history": ("--last", 1000)}  # timing decides which kinds of entries are the newest
 
@@ -48,18 +49,23 @@ def wait_for_resources(c, what="the resources run", placed=lambda holders: True)
     """`sealed` needs the secret, `billing` needs the ticket, and `off` must stay stopped."""
     def run():
         holders = c.holders(c["n1"]) or {}
-        return set(holders) - {"vip"} == {"db", "cache", "sealed", "billing"} and placed(holders)
+        return set(holders) - {"vip", "worker"} == {"db", "cache", "sealed", "billing"} and placed(holders)
     c.wait(what, run)
 
 
-def reopen(c, archive, keys):
-    """n2 was fenced before the power cut, so the other nodes must start without it."""
+def unpack_nodes(c, archive, keys):
     with tarfile.open(archive) as stored:
         stored.extractall(c.folder)
     for node in c:
         node.key = keys[node.name]
     for node in c:
         node.write_config()
+
+
+def reopen(c, archive, keys):
+    """n2 was fenced before the power cut, so the other nodes must start without it."""
+    unpack_nodes(c, archive, keys)
+    for node in c:
         if node.name != "n2":
             node.machine.boot()
     wait_for_resources(c, "the resources run without n2")
@@ -75,6 +81,12 @@ def ask_questions(c):
         node.order("wait", "vip")
     return {question: node.troupe(*question.split(), *OPTIONS.get(question, ()), "--json").json
             for since, questions in QUESTIONS.items() if since <= level for question in questions}
+
+
+def outages_of(answers):
+    """Those that are over, as far as later versions must keep them."""
+    return [[outage[key] for key in ("id", "cause", "began", "ended", "planned")]
+            for outage in answers["history --outages"] if outage["ended"]]
 
 
 def fields_of(answers):

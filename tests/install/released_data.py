@@ -6,17 +6,19 @@ import datetime
 import json
 import pathlib
 import re
+import subprocess
 import tarfile
 
 import pytest
 
 from lab import cluster, network
 from lab.events import events
-from project import RELEASES
+from project import RELEASES, TROUPE
 from release_lab import (CLONES, DATA, SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in,
-                         passphrase_option, reopen, wait_for_resources)
+                         outages_of, passphrase_option, reopen, unpack_nodes, wait_for_resources)
 
 FIRST_LEVEL_WITH_BACKUPS = 9
+FIRST_LEVEL_WITH_OUTAGES = FIRST_LEVEL_WITH_STAND_INS = 12
 STANDBY_LASTS = datetime.timedelta(hours=100)
 MIGRATE_IN_SECONDS = """
 [resource.vm]
@@ -105,6 +107,25 @@ def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
         assert set(recorded["fields"]) - fields_of(answers) == set()
         assert configuration_of(c) == recorded["config"]
         assert c.run_log.faults(CLONES) == []
+        if level >= FIRST_LEVEL_WITH_OUTAGES:
+            assert [outage for outage in recorded["outages"] if outage not in outages_of(answers)] == []
+            subprocess.run([TROUPE, "config", "--socket", c["n1"].control], check=True, capture_output=True,
+                           env={"TROUPE_API_TOKEN": recorded["api_token"]})
+            c.wait("the hook runs", (c.folder / "hook-ran").exists)
+            c.wait("the command resource runs", lambda: "worker" in (c.holders(c["n1"]) or {}))
+
+
+@pytest.mark.parametrize("release", releases_since(FIRST_LEVEL_WITH_STAND_INS))
+def test_stand_in_serves_after_a_power_cut(needs_lab, release):
+    recorded = json.loads((DATA / release / "stand-in.json").read_text())
+    with lab_in(shape="pair") as c:
+        unpack_nodes(c, DATA / release / "stand-in.tar.gz", recorded["keys"])
+        c["n2"].machine.boot()
+        c.wait("n2 serves the address without quorum", (c.folder / "hook-ran").exists)
+        c["n1"].machine.boot()
+        c.settled()
+        c.wait("the standby of n2 applies again", lambda: c.holders(c["n1"]) == {"vip": ["n1"]})
+        assert configuration_of(c) == recorded["config"]
 
 
 def test_a_healthy_resource_moves_for_another_only_after_raise_level(needs_lab):

@@ -9,11 +9,12 @@ from pathlib import PurePath
 from .step import HOUR, MINUTE, Step
 from .tree import Tree
 
-LAST_RELEASE = "c45f940"
-LAST_RELEASE_LEVEL = 11
+LAST_RELEASE = "d214545"
+LAST_RELEASE_LEVEL = 12
 # The files in tests/install that upgrade from each release.
 UPGRADES = {
     LAST_RELEASE: ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
+    "c45f940": ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
     "1ec0c2d": ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
     "43a0489": ("upgrade_operations", "upgrade_departures", "apt_upgrade"),
     "084a5d7": ("rolling_upgrade",),
