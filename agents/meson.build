@@ -35,6 +35,7 @@ agents_sources += files(
   'ocf/cluster_commands.cpp',
   'ocf/operation.cpp',
   'ocf/output.cpp',
+  'ocf/replication.cpp',
   'systemd/boot_units.cpp',
   'systemd/commands.cpp',
   'systemd/operation.cpp',

@@ -139,6 +139,7 @@ result<metadata> parse_metadata(std::string_view xml) {
   m.version = version_of(root);
   m.summary = root.attribute("shortdesc").empty() ? summary_of(root) : headline(root.attribute("shortdesc").value());
   m.description = root.child("longdesc").text().get();
+  m.extends = sentence(root.find_child_by_attribute("special", "tag", "extends").text().get());
   for (const auto& node : root.child("parameters").children("parameter")) m.parameters.push_back(read_parameter(node));
   for (const auto& node : root.child("actions").children("action")) m.actions.push_back(read_action(node));
   if (std::max(m.parameters.size(), m.actions.size()) > max_described)

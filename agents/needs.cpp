@@ -166,6 +166,15 @@ conf::finding warning_of(const need& unmet, const service& s, const config::subj
   return warning(own / "params", "needs a replication mode", R"(set rep_mode to "sync" or "async")");
 }
 
+// No instance would ever be promoted.
+conf::finding position_mismatch(const config::resource& r) {
+  const bool is_set = r.promotable->by_position;
+  return {conf::severity::error,
+          {"resource", config::written_name(r), "promotable"},
+          conf::text_of(r.agent) + (is_set ? " does not have the action position" : " is promoted by position"),
+          is_set ? "remove promotable.by-position" : "set promotable.by-position = true"};
+}
+
 // Such an agent uses notifications to follow its primary.
 bool has_roles(const metadata& described) {
   return described.can("promote") && described.can("notify");
@@ -191,6 +200,8 @@ std::vector<conf::finding> unmet_needs(const config::subject& resource, const me
                    {"resource", config::written_name(r), "promotable"},
                    s.agent + " runs as a clone without promotion, so the cluster chooses no primary",
                    "set promotable = {} and clone.notify = true, unless the instances are independent"});
+  if (own != nullptr && r.promotable && r.promotable->by_position != own->can("position"))
+    out.push_back(position_mismatch(r));
   if (described != nullptr && r.migrate > duration{} &&
       !(described->can("migrate_to") && described->can("migrate_from")))
     out.push_back({conf::severity::warning,
@@ -208,7 +219,9 @@ void meet_needs(config::resource& r, config::group* group, const metadata& descr
   const auto* own = reliable(r, &described);
   const auto needs = needs_of(s, own);
   const auto is_needed = [&](need_kind kind) { return std::ranges::count(needs, kind, &need::kind) > 0; };
-  if (is_needed(need_kind::promotable) && !r.promotable) r.promotable.emplace();
+  const bool has_positions = own != nullptr && own->can("position");
+  if ((is_needed(need_kind::promotable) || has_positions) && !r.promotable) r.promotable.emplace();
+  if (has_positions) r.promotable->by_position = true;
   if ((is_needed(need_kind::clone) || r.promotable) && !clone) clone.emplace();
   if (!clone) return;
   // Notifications do no harm to a promotable agent that offers them, and the agent in a container may need them.

@@ -13,6 +13,7 @@ void add_traits(conf::agent_traits& to, const config::agent_ref& agent, const me
     else if (p.unique && p.type != value_type::boolean)
       sets.push_back({p.name});
   }
+  if (!described.extends.empty() && described.can("reload-agent")) to.extends[agent] = described.extends;
   for (auto& [name, members] : groups) sets.push_back(std::move(members));
   if (!sets.empty()) to.unique[agent] = std::move(sets);
 }

@@ -133,6 +133,8 @@ actor_sources += files(
 )
 
 unit_tests += [['cluster', files(
+  'replication/positions.test.cpp',
+  'replication/sync_set_rules.test.cpp',
   'ledger/arrivals.test.cpp',
   'attributes/attributes.test.cpp',
   'fencing/plug_identity.test.cpp',

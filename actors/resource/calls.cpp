@@ -167,6 +167,13 @@ agent_call reload_of(const agent_place& here, const instance& what, const bluepr
   return made(here, how, op);
 }
 
+agent_call position_of(const agent_place& here, const instance& what, const blueprint& how) {
+  auto op = operation_on(here, what, how);
+  op.action = "position";
+  op.timeout = timeout_of(*how.definition, config::action::promote);
+  return made(here, how, op);
+}
+
 agent_call probe_of(const agent_place& here, const instance& what, const blueprint& how) {
   auto op = operation_on(here, what, how);
   op.action = "monitor";

@@ -37,6 +37,7 @@ agent_call call_for(const agent_place& here, const instance& what, const bluepri
 agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& source,
                         const node_name& target);
 agent_call reload_of(const agent_place& here, const instance& what, const blueprint& how);
+agent_call position_of(const agent_place& here, const instance& what, const blueprint& how);
 agent_call probe_of(const agent_place& here, const instance& what, const blueprint& how);
 agent_call notice_of(const agent_place& here, const instance& what, const blueprint& how, const notice_round& round,
                      command::notice_stage stage);

@@ -67,6 +67,10 @@ void checks::process_ended(agents::generation of, instant now) {
   pause_ = next_backoff(pause_, std::max(least_hurry_pause, definition_->monitors[first.monitor].interval));
 }
 
+void checks::run_by(instant latest) {
+  if (!rows_.empty()) rows_.front().due = std::min(rows_.front().due, latest);
+}
+
 stability checks::prove_stability(instant now) {
   if (!running() || !told_healthy_ || suspects_crash_) return stability::pending;
   if (rows_.empty()) return now >= stable_from_ ? stability::unmonitored : stability::pending;

@@ -43,6 +43,7 @@ public:
   [[nodiscard]] std::optional<std::size_t> due(instant now) const; // index of the monitor: the longest overdue one
   [[nodiscard]] std::optional<instant> next_deadline() const;
   void process_ended(agents::generation of, instant now);
+  void run_by(instant latest); // the most frequent monitor
   // An original process has ended, and no monitor has answered since.
   [[nodiscard]] bool suspects_crash() const { return suspects_crash_; }
   // Whose end would bring a monitor sooner. Of what has failed nobody's: its recovery would wait for that monitor.

@@ -32,6 +32,7 @@ void lifecycle::want(wanted now_wanted, instant now, effects& out) {
   if (!wanted_.probe || asked_again) probed_.reset(); // the next one is another, though nothing else may have changed
   if (!wanted_.reload || other_session) reloaded_.reset();
   if (!wanted_.glance || other_session) glanced_ = false;
+  replica_.want(wanted_, other_session);
   drop_what_is_not_wanted(other_session, now, out);
   watch_again(now);
   follow_check_wait(other_session, now);
@@ -106,7 +107,10 @@ void lifecycle::drop_what_is_not_wanted(bool other_session, instant now, effects
   if (c && std::holds_alternative<glance_job>(c->what) && !wanted_.glance) return drop(now, out);
   if (auto* check = c ? std::get_if<check_job>(&c->what) : nullptr)
     if (!is_unready() || wanted_.watch->check_wait != check->wait || notice_wanted()) return drop(now, out);
+  if (auto* position = c ? std::get_if<position_job>(&c->what) : nullptr)
+    if (position->question != replica_.question() || notice_wanted()) return drop(now, out);
   if (!c || !std::holds_alternative<monitor_job>(c->what)) return;
+  if (replica_.position_at() == instant{}) return drop(now, out); // the first attempt: a failover waits for it
   // watch is unset while an act is open.
   bool still_watched =
       wanted_.watch && checks_.definition() == wanted_.how->definition.get() && checks_.role() == wanted_.watch->role;
@@ -135,6 +139,7 @@ std::optional<lifecycle::job> lifecycle::choose(instant now) const {
   if (probe_wanted()) return probe_job{wanted_.held};
   if (notice_wanted()) return notice_job{*wanted_.tell};
   if (reload_wanted()) return reload_job{wanted_.reload->defined_at};
+  if (auto due = replica_.position_at(); due && *due <= now) return position_job{replica_.question()};
   if (auto monitor = checks_.due(now)) return monitor_job{*monitor};
   if (auto due = next_check(); due && *due <= now) return check_job{check_.wait};
   if (glance_wanted()) return glance_job{};
@@ -146,6 +151,8 @@ std::optional<claim> lifecycle::pending(instant now) const {
   if (!next) return {};
   if (std::holds_alternative<act_job>(*next)) return claim{urgency::act, wanted_.recovers};
   if (std::holds_alternative<notice_job>(*next)) return claim{urgency::notice};
+  if (std::holds_alternative<position_job>(*next)) return claim{urgency::notice, true};
+  if (std::holds_alternative<monitor_job>(*next) && replica_.extra_monitor_at()) return claim{urgency::notice};
   if (std::holds_alternative<probe_job>(*next)) return claim{wanted_.soon ? urgency::awaited : urgency::probe};
   if (std::holds_alternative<reload_job>(*next)) return claim{urgency::probe};
   if (std::holds_alternative<check_job>(*next) && !check_.failed_once) return claim{urgency::notice};
@@ -156,6 +163,7 @@ void lifecycle::proceed(instant now, effects& out) {
   if (!std::holds_alternative<resting>(state_)) return;
   if (lone_) return begin(lone_job{lone_->copies && lone_->copies->promoted_max > 0, lone_if_found_}, now, out);
   listen(now, out);
+  if (auto at = replica_.extra_monitor_at()) checks_.run_by(*at);
   auto next = pending(now);
   if (!next) return; // a turn that was asked for is given back when it comes
   if (asked_ && *asked_ >= *next) return;
@@ -218,8 +226,10 @@ std::optional<instant> lifecycle::next_deadline() const {
   if (auto* c = std::get_if<calling>(&state_); c && c->again) return c->again;
   // Whatever is under way wakes us by its end; whatever waits for a turn, by the turn.
   if (!std::holds_alternative<resting>(state_) || asked_) return {};
-  auto monitor = checks_.next_deadline(), check = next_check();
-  return monitor && check ? std::min(monitor, check) : monitor ? monitor : check;
+  std::optional<instant> first;
+  for (auto due : {checks_.next_deadline(), next_check(), replica_.position_at()})
+    if (due && (!first || due < first)) first = due;
+  return first;
 }
 
 bool lifecycle::at_rest() const {
@@ -243,6 +253,7 @@ agents::scope_name lifecycle::scope_of(const job& j) {
               : glance                                 ? "glance"
               : std::holds_alternative<notice_job>(j)  ? "notice"
               : std::holds_alternative<reload_job>(j)  ? "reload"
+              : std::holds_alternative<position_job>(j) ? "position"
               : std::holds_alternative<pulse_job>(j)   ? "pulse"
               : std::holds_alternative<monitor_job>(j) ? "monitor"
                                                        : "alone";
@@ -279,6 +290,9 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
     c.call = notice_of(here_, what_, *wanted_.how, *wanted_.round, n->what.stage);
   } else if (auto* m = std::get_if<monitor_job>(&j)) {
     c.call = monitor_of(here_, what_, *wanted_.how, wanted_.how->definition->monitors[m->index]);
+    replica_.monitor_begins(now);
+  } else if (std::holds_alternative<position_job>(j)) {
+    c.call = position_of(here_, what_, *wanted_.how);
   } else if (std::holds_alternative<reload_job>(j)) {
     c.call = reload_of(here_, what_, *wanted_.reload);
   } else if (std::holds_alternative<pulse_job>(j)) {
@@ -288,6 +302,7 @@ void lifecycle::begin(const job& j, instant now, effects& out) {
   } else {
     c.call = probe_of(here_, what_, *wanted_.how);
   }
+  for (auto& [name, value] : replica_.environment()) c.call.call.environment[name] = value;
   if (c.call.unit && wanted_.adopt_unit) c.call.unit->adopt();
   launch(std::move(c), now, out);
 }
@@ -415,6 +430,7 @@ lifecycle::call_kind lifecycle::kind_of_call() const {
   if (std::holds_alternative<probe_job>(call.what)) return call_kind::probe;
   if (std::holds_alternative<glance_job>(call.what)) return call_kind::glance;
   if (std::holds_alternative<reload_job>(call.what)) return call_kind::reload;
+  if (std::holds_alternative<position_job>(call.what)) return call_kind::position;
   if (std::holds_alternative<notice_job>(call.what)) return call_kind::notice;
   const bool monitors = std::holds_alternative<pulse_job>(call.what) || std::holds_alternative<monitor_job>(call.what);
   return monitors ? call_kind::monitor : call_kind::stop;
@@ -426,6 +442,7 @@ std::string lifecycle::name_of(const job& j) const {
   if (std::holds_alternative<glance_job>(j)) return "glance";
   if (std::holds_alternative<reload_job>(j)) return "reload";
   if (std::holds_alternative<check_job>(j)) return "health check";
+  if (std::holds_alternative<position_job>(j)) return "position";
   if (std::holds_alternative<notice_job>(j)) return "notice";
   if (std::holds_alternative<pulse_job>(j)) return "monitor (checking for a hang)";
   return std::holds_alternative<monitor_job>(j) ? "monitor" : "stop (no quorum)";

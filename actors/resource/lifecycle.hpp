@@ -19,7 +19,8 @@
 // - A good `migrate_to` is followed by the agent's `stop`, within the same act: agents leave to that what is to be tidied.
 // - An instance that is not ready repeats its health check (lifecycle_readiness.cpp).
 // - A program that the host cannot launch is tried again (lifecycle_launch.cpp).
-// - Notices come after acts and probes. Whatever its agent answers, the instance has been told.
+// - Notices come after acts and probes. `position` comes after them, and ends a monitor (replica_calls).
+//   Whatever its agent answers, the instance has been told.
 // - When a process ends of those that were there when it was last well, a monitor is due at once (checks). The monitor
 //   decides as always: an agent may know that the service is well without it.
 // - What hangs (checks) is killed before its agent is called for a notice or an act: each of these would wait for it until
@@ -44,6 +45,7 @@
 #include "actors/resource/calls.hpp"
 #include "actors/resource/checks.hpp"
 #include "actors/resource/pulse.hpp"
+#include "actors/resource/replica_calls.hpp"
 #include "actors/resource/turns.hpp"
 
 #include <string>
@@ -107,10 +109,11 @@ using effects = std::vector<effect>;
 class lifecycle {
 public:
   // `series`: of this object, so that no two of them ever use one scope for different things.
-  lifecycle(agent_place here, instance what, std::uint64_t series = 1)
+  lifecycle(agent_place here, instance what, std::uint64_t series = 1, bool shows_undecided_set = false)
     : here_(std::move(here))
     , what_(std::move(what))
-    , series_(series) {}
+    , series_(series)
+    , replica_(what_, here_.self, shows_undecided_set) {}
 
   void want(wanted now_wanted, instant now, effects& out);
   // Stop it without being told to, because this node is alone. The picture has no session by then. `if_found`: only if
@@ -136,7 +139,9 @@ public:
   };
   [[nodiscard]] activity doing() const;
   // Calls of one kind replace each other's output. Only while calls() is true.
-  enum class call_kind : std::uint8_t { start, stop, promote, demote, probe, glance, reload, check, notice, monitor };
+  enum class call_kind : std::uint8_t {
+    start, stop, promote, demote, probe, glance, reload, check, notice, monitor, position
+  };
   [[nodiscard]] call_kind kind_of_call() const;
   [[nodiscard]] bool calls() const { // its agent
     auto* c = std::get_if<calling>(&state_);
@@ -181,8 +186,12 @@ private:
     log_index wait;
     bool operator==(const check_job&) const = default;
   };
-  using job =
-      std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job, reload_job, check_job>;
+  struct position_job {
+    log_index question;
+    bool operator==(const position_job&) const = default;
+  };
+  using job = std::variant<probe_job, glance_job, act_job, monitor_job, lone_job, notice_job, pulse_job, reload_job,
+                           check_job, position_job>;
 
   struct resting {};
   struct health_attempt {
@@ -274,6 +283,7 @@ private:
   void judge(const calling& c, const pulse_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const reload_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const check_job& j, const agents::outcome& how, instant now, effects& out);
+  void judge(const calling& c, const position_job& j, const agents::outcome& how, instant now, effects& out);
   void emptied(const emptying& e, const agents::outcome& how, effects& out);
   void started_nothing(const act_job& j, const verdict& v, effects& out);
   void act_is_done(const act_job& j, command::act_end end, const verdict& v, effects& out);
@@ -286,6 +296,7 @@ private:
   agent_place here_;
   instance what_;
   std::uint64_t series_;
+  replica_calls replica_;
   wanted wanted_;
   state state_;
   instant since_{};

@@ -33,6 +33,11 @@ static bool refuses(const agent_call& call, const agents::outcome& how) {
   return lacks_agent(call, how) || (said && agents::ocf::reach_of(*said) == agents::ocf::reach::node);
 }
 
+static std::string_view output_of(const agents::outcome& how) {
+  auto* end = std::get_if<agents::exited>(&how);
+  return end ? std::string_view(end->output) : std::string_view();
+}
+
 // A background probe asks whether anything runs, not whether it is healthy.
 static probe_verdict of_background_probe(const agent_call& call, const agents::outcome& how) {
   return call.unit && call.unit->was_seen_alive() ? probe_verdict{finding::started, 0} : of_probe(how);
@@ -102,6 +107,8 @@ void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outc
                                           monitor.on_fail, std::move(details)},
                        told->good ? std::nullopt : served_until_});
   }
+  if (v.good && checks_.role() == config::role::promoted)
+    if (auto report = replica_.primary_monitored(output_of(how), now)) out.push_back(tell{std::move(*report)});
   hangs_ = checks_.hangs() && !c.call.unit && (hangs_ || is_late(how));
   if (is_late(how))
     pulse_.missed();
@@ -114,6 +121,11 @@ void lifecycle::judge(const calling& c, const reload_job& j, const agents::outco
   if (wanted_.reload) reloaded_ = j.definition;
   out.push_back(tell{command::reloaded{what_.resource, what_.ordinal, j.definition, v.good, v.exit_code, v.note,
                                        details_of(how, now - since_, !v.good)}});
+}
+
+void lifecycle::judge(const calling& c, const position_job&, const agents::outcome& how, instant now, effects& out) {
+  if (auto report = replica_.position_ended(of_action(how, c.call.agent, c.call.call.timeout), output_of(how), now))
+    out.push_back(tell{std::move(*report)});
 }
 
 // A unit of systemd is not killed.

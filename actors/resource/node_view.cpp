@@ -40,6 +40,7 @@ void node_view::take(const cluster::state& whole) {
   comes_from_.clear();
   present_.clear();
   rounds_.clear();
+  sync_sets_.clear();
   secret_copies_.clear();
   running_elsewhere_.clear();
   cluster::for_each_followed_row(whole, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
@@ -212,6 +213,11 @@ void node_view::row(const cluster::row_change<cluster::notices_key>& c) {
   if (ours == now.asked.end()) return;
   known.tell = telling{now.id, now.stage};
   known.asked = ours->second;
+}
+
+void node_view::row(const cluster::row_change<cluster::sync_set_key>& c) {
+  dirty_.insert({c.key.resource, 0});
+  c.now ? void(sync_sets_[c.key.resource] = c.now->value) : void(sync_sets_.erase(c.key.resource));
 }
 
 void node_view::row(const cluster::row_change<cluster::assignment_key>& c) {
@@ -485,6 +491,11 @@ wanted node_view::want(const instance& what) const {
   if (lacks_secret) out.probe = out.soon = false;
   out.adopt_unit = out.how && out.how->definition->agent.standard == "systemd" && out.how->definition->managed &&
                    !maintained(what.resource);
+  if (auto set = sync_sets_.find(what.resource); set != sync_sets_.end()) {
+    out.sync_set = set->second;
+    auto configured = blueprint_of(what, nullptr);
+    out.may_replicate = configured && configured->definition->managed && !maintained(what.resource);
+  }
   if (!h) return out;
   auto* f = std::get_if<cluster::failed>(&h->now);
   out.unseen = h->found && f && agents::ocf::reach_of(f->exit_code) == agents::ocf::reach::node;
@@ -500,6 +511,7 @@ wanted node_view::want(const instance& what) const {
   }
   auto* r = std::get_if<cluster::running>(&h->now);
   bool rests = maintained(what.resource);
+  out.asks_position = out.may_replicate && r && r->healthy && !h->open;
   if (r && r->healthy && !h->open && !not_probed && !rests) out.reload = reload_for(what, *h);
   if (out.reload) return out;
   if (r && !h->open && !not_probed && (!rests || has(level_, feature::watched_maintenance)) &&

@@ -111,6 +111,7 @@ private:
   void row(const cluster::row_change<cluster::holder_key>& c);
   void row(const cluster::row_change<cluster::directive_key>& c);
   void row(const cluster::row_change<cluster::notices_key>& c);
+  void row(const cluster::row_change<cluster::sync_set_key>& c);
   void row(const cluster::row_change<cluster::charter_key>& c);
   void row(const cluster::row_change<cluster::lease_key>& c);
   void row(const cluster::row_change<cluster::assignment_key>& c);
@@ -175,6 +176,7 @@ private:
     session_id asked;
   };
   std::map<resource_name, open_round> rounds_;
+  std::map<resource_name, replication::sync_set> sync_sets_;
   std::vector<holding> taken_from_us_;
   std::optional<std::set<resource_name>> kept_down_; // worked out while something is to be probed
   std::set<resource_name> unsought_;  // nobody looks for these here

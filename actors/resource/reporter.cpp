@@ -20,6 +20,10 @@ std::size_t size_of(const command::report_item& item) {
   if (auto* m = std::get_if<command::monitored>(&item)) size += m->note.size();
   if (auto* r = std::get_if<command::reloaded>(&item)) size += r->note.size();
   if (auto* c = std::get_if<command::checked>(&item)) size += c->note.size();
+  if (auto* r = std::get_if<replication::report>(&item)) {
+    auto* primary = std::get_if<replication::primary_report>(&r->what);
+    size += primary ? 2 * fixed * (primary->members.size() + primary->lags.size()) : replication::max_error;
+  }
   if (auto* call = details_in(item); call && *call != command::call_details{}) size += fixed + call->output.size();
   return size;
 }
@@ -33,12 +37,13 @@ void reporter::add(session_id of, command::report_item item) {
   settle_last();
 }
 
+// A newer item of the same kind replaces an older one. An instance reports nothing about its replicas while its request
+// for other members is undecided, so only an outdated request is replaced.
 void reporter::settle_last() {
-  if (!std::holds_alternative<command::monitored>(waiting_.back())) return;
-  auto what = subject_of(waiting_.back());
-  auto older = std::find_if(waiting_.begin(), waiting_.end() - 1, [&](auto& i) {
-    return std::holds_alternative<command::monitored>(i) && subject_of(i) == what;
-  });
+  const auto& last = waiting_.back();
+  if (!std::holds_alternative<command::monitored>(last) && !std::holds_alternative<replication::report>(last)) return;
+  auto older = std::find_if(waiting_.begin(), waiting_.end() - 1,
+                            [&](auto& i) { return i.index() == last.index() && subject_of(i) == subject_of(last); });
   if (older != waiting_.end() - 1) waiting_.erase(older);
 }
 

@@ -155,7 +155,8 @@ caf::behavior instance_of_resource(instance_actor* self, env::environment* env,
   self->publish(directory, "node/resource/" + slice_of(set.self.who), "resource");
   state.env = env;
   state.trace = directory->decisions(watching::area::executor);
-  state.core = std::make_unique<lifecycle>(set.here, set.self.who, set.self.life);
+  state.core = std::make_unique<lifecycle>(set.here, set.self.who, set.self.life,
+                                           env->planted(env::plant::show_undecided_sync_set));
   state.set = std::move(set);
 
   return {

@@ -81,6 +81,9 @@ struct wanted {
   bool adopt_unit = false;         // the cluster manages this systemd unit now, even if it did not start it
   std::shared_ptr<const notice_round> round; // none: no round is open
   std::optional<telling> tell;
+  std::optional<replication::sync_set> sync_set{}; // with `promotable.by-position`
+  bool may_replicate = false;                      // it is managed, so its agent may change whom it follows
+  bool asks_position = false;                      // as cluster::is_asked()
   std::uint32_t level = known_level; // of the cluster: what a report may say
 
   [[nodiscard]] bool nothing() const { return !held && !probe && !glance; }

@@ -3,7 +3,9 @@ planning_sources += files(
   'placement/adoption.cpp',
   'actions/handover_waits.cpp',
   'actions/company_waits.cpp',
+  'actions/position_waits.cpp',
   'actions/probe_waits.cpp',
+  'actions/supposed_replicas.cpp',
   'actions/replacements.cpp',
   'actions/stop_waits.cpp',
   'actions/situation.cpp',
@@ -66,6 +68,7 @@ unit_tests += [['supervisor', brute_force_sources + files(
 )]]
 
 unit_tests += [['supervisor', files(
+  'testing/positions.test.cpp',
   'node_loss/departures.test.cpp',
   'node_loss/election.test.cpp',
   'node_loss/fence_on_fail.test.cpp',

@@ -1,5 +1,7 @@
 #include "conf/cluster/reloads.hpp"
 
+#include "conf/toml/units.hpp"
+
 #include <algorithm>
 #include <iterator>
 
@@ -7,15 +9,17 @@ namespace troupe::conf {
 
 namespace reloading {
 
-// Calls visit(before, after) for the OCF resources that would restart only because of their parameters.
+// Calls visit(before, after) for the OCF resources that would restart only because of their parameters or
+// their agent.
 template <class Visit>
 void for_each_parameter_change(const config::cluster& active, const config::cluster& next, Visit visit) {
   for (const auto& after : next.resources) {
     const auto before = std::ranges::lower_bound(active.resources, after.name, {}, &config::resource::name);
     if (before == active.resources.end() || before->name != after.name) continue;
-    if (before->params == after.params || after.agent.standard != "ocf") continue;
+    if ((before->params == after.params && before->agent == after.agent) || after.agent.standard != "ocf") continue;
     auto with_new_parameters = *before;
     with_new_parameters.params = after.params;
+    with_new_parameters.agent = after.agent;
     if (config::is_same_service(with_new_parameters, after)) visit(*before, after);
   }
 }
@@ -32,12 +36,15 @@ std::vector<resource_name> reloadable_resources(const config::cluster& active, c
                                                 const agent_traits& traits) {
   std::vector<resource_name> out;
   reloading::for_each_parameter_change(active, next, [&](const auto& before, const auto& after) {
+    const auto base = traits.extends.find(after.agent);
+    if (before.agent != after.agent && (base == traits.extends.end() || base->second != text_of(before.agent))) return;
     const auto known = traits.reloadable.find(after.agent);
-    if (known == traits.reloadable.end()) return;
     config::parameters changed;
     std::ranges::set_symmetric_difference(before.params, after.params, std::inserter(changed, changed.end()));
-    if (std::ranges::all_of(changed, [&](const auto& parameter) { return known->second.contains(parameter.first); }))
-      out.push_back(after.name);
+    const auto is_reloadable = [&](const auto& parameter) {
+      return known != traits.reloadable.end() && known->second.contains(parameter.first);
+    };
+    if (std::ranges::all_of(changed, is_reloadable)) out.push_back(after.name);
   });
   return out;
 }

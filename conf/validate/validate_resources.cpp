@@ -44,7 +44,21 @@ static void check_clone(subject& s, const key_path& at, const config::clone_opti
             "remove it, or set numbered = true in the clone of a resource");
 }
 
+// The monitors keep the synchronous set up to date, and tell the replicas of a new primary.
+static void check_by_position(subject& s, const key_path& at, const config::resource& r) {
+  const auto key = at / "promotable";
+  if (r.promotable->max != 1) s.error(key / "max", "by-position chooses one primary", "remove it");
+  if (r.promotable->score) s.error(key / "score", "by-position ignores promotion scores", "remove it");
+  if (r.promotable->agent_elects)
+    s.error(key / "agent-elects", "with by-position, the cluster chooses the primary", "remove it");
+  for (const auto role : {config::role::promoted, config::role::started})
+    if (std::ranges::none_of(r.monitors, [&](const config::monitor& m) { return m.only_in.value_or(role) == role; }))
+      s.error(key / "by-position", "it needs a monitor for the role " + std::string(name_of(role)),
+              "add monitor = { interval = \"2s\" }, which applies to both roles");
+}
+
 static void check_promotable(subject& s, const key_path& at, const config::resource& r) {
+  if (r.promotable && r.promotable->by_position) check_by_position(s, at, r);
   if (r.promotable && !s.can.promotable) s.error(at / "promotable", "promotable resources", not_yet);
   if (r.promotable && r.promotable->node_max > 1 && !s.can.many_on_a_node)
     s.error(at / "promotable" / "node-max", "more than one promoted instance on a node", not_yet);

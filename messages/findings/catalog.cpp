@@ -355,6 +355,9 @@ constexpr kind_entry entries[] = {
     {dependency_stopped, "dependency-stopped", warning, scope::resource, general,
      "{resource} is stopped, and other resources depend on it", "",
      "Run {command}, or stop the dependent resources too", "troupe start {resource}"},
+    {primary_unproven, "primary-unproven", critical, scope::resource, general,
+     "{resource} has no primary: no running instance is shown to have all confirmed commits", "<Positions: {cause}>",
+     "Only if you accept the loss of confirmed commits, run {command}", "troupe promote {resource} {name} --lose-data"},
     {not_promoted, "not-promoted", critical, scope::resource, general,
      "{resource} has no promoted instance: no node is eligible for promotion", "",
      "Run {command} to see the promotion scores", run_why},
@@ -473,6 +476,10 @@ constexpr kind_entry entries[] = {
      "{resource} on {node} does not replicate from the primary"},
     {former_primary, "former-primary", warning, scope::none, general,
      "{node} may have crashed as the primary of {resource}"},
+    {primary_alone, "primary-alone", warning, scope::none, general,
+     "{resource} on {node} has no synchronous replica",
+     "New commits may be only on {node}. If it fails, no other instance is promoted",
+     "Bring a replica back, and wait until it has caught up"},
 
     // Fence devices, watchdogs and secrets
     {secret_not_set, "secret-not-set", warning, scope::device, general, "Secret {name} is not set", "", "Run {command}",

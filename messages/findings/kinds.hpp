@@ -141,6 +141,7 @@ enum class finding_kind : std::uint8_t {
   stopped_in_maintenance,
   down_unmanaged,
   dependency_stopped,
+  primary_unproven,
   not_promoted,
   no_eligible_node,
   placement_search_limit,
@@ -188,6 +189,7 @@ enum class finding_kind : std::uint8_t {
   primary_locked,
   replica_disconnected,
   former_primary,
+  primary_alone,
 
   // Fence devices, watchdogs and secrets
   secret_not_set,

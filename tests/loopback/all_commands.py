@@ -109,7 +109,8 @@ NOTHING_TO_DO = {
 # --if-needed does not hide these.
 REFUSED = ["unstandby nx", "unmove nx", "unban app nx", "maintenance off nx", "cleanup nx", "fence nx",
            "evacuation start n3", "operation cancel 99999", "ticket grant nx", "set cluster.tolerate never",
-           "apply DIR/next.toml --version 99999", "start app --role promoted", "address stand-in vip on"]
+           "apply DIR/next.toml --version 99999", "promote app n1 --lose-data",
+           "start app --role promoted", "address stand-in vip on"]
 WALKED_ALONE = {"token revoke", "recover"}
 # The changing commands that lack an option, as in docs/reference/requests.md#common-options.
 SYNCHRONOUS = {"setup", "join", "token", "keygen", "recover", "debug-start", "takeover"}
@@ -121,7 +122,7 @@ LACKING = {
     "--no-settle": SYNCHRONOUS | {"rolling", "operation"},
     "--verbose": SYNCHRONOUS | {"rolling", "operation", "init"},
     "--reason": SYNCHRONOUS | {"init", "operation", "cleanup", "attribute", "ticket", "evacuation", "secret",
-                               "raise-level"},
+                               "raise-level", "promote"},
 }
 
 

@@ -28,6 +28,7 @@ client_sources += files(
   'views/operation_text.cpp',
   'views/status/sites.cpp',
   'views/status/problem_text.cpp',
+  'views/status/replicas.cpp',
   'views/status/services_text.cpp',
   'views/status/status_json.cpp',
   'views/show.cpp',

@@ -47,6 +47,7 @@ void add_stop(CLI::App& troupe, work& chosen);
 void add_cleanup(CLI::App& troupe, work& chosen);
 void add_raise_level(CLI::App& troupe, work& chosen);
 void add_switchover(CLI::App& troupe, work& chosen);
+void add_promote(CLI::App& troupe, work& chosen);
 void add_move(CLI::App& troupe, work& chosen);
 void add_unmove(CLI::App& troupe, work& chosen);
 void add_ban(CLI::App& troupe, work& chosen);
@@ -93,7 +94,7 @@ inline std::vector<command_group> command_groups() {
       {"Manage resources",
        {{"start", add_start}, {"stop", add_stop}, {"restart", add_restart}, {"switchover", add_switchover},
         {"move", add_move}, {"unmove", add_unmove}, {"ban", add_ban}, {"unban", add_unban}, {"cleanup", add_cleanup},
-        {"maintenance", add_maintenance}, {"ticket", add_ticket}}},
+        {"maintenance", add_maintenance}, {"ticket", add_ticket}, {"promote", add_promote}}},
       {"Manage nodes",
        {{"standby", add_standby}, {"unstandby", add_unstandby}, {"rolling", add_rolling}, {"fence", add_fence},
         {"evacuation", add_evacuation}, {"leave", add_leave}, {"node", add_node}, {"shutdown", add_shutdown},

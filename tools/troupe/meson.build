@@ -21,6 +21,7 @@ command_sources += files(
   'time_options.cpp',
   'commands/check.cpp',
   'commands/cleanup.cpp',
+  'commands/promote.cpp',
   'unset_secrets.cpp',
   'commands/config.cpp',
   'commands/raise_level.cpp',

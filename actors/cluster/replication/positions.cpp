@@ -34,12 +34,6 @@ const holder* instance_on(const state& s, const resource_name& resource, const n
   return found != nullptr ? &found->value : nullptr;
 }
 
-bool is_healthy(const state& s, const sync_set& set, const node_name& node) {
-  const auto* h = instance_on(s, set.resource, node);
-  const auto* up = h != nullptr ? std::get_if<running>(&h->now) : nullptr;
-  return up != nullptr && up->healthy && acting_session(s, node);
-}
-
 std::uint32_t max_instances(const state& s, const sync_set& set) {
   const auto* configured = standing_of(s, set.resource);
   return configured != nullptr ? configured->may.max : config::max_instances;
@@ -54,7 +48,7 @@ bool has_no_lag(const sync_set& set, const node_name& node) {
 bool yields_to_replica(const state& s, const sync_set& set) {
   if (instance_on(s, set.resource, set.last_primary) != nullptr) return false;
   return std::ranges::any_of(set.members,
-                             [&](const auto& node) { return is_healthy(s, set, node) && is_candidate(s, set, node); });
+                             [&](const auto& node) { return has_healthy_instance(s, set, node) && is_candidate(s, set, node); });
 }
 
 } // namespace position_detail
@@ -96,9 +90,15 @@ bool is_complete(const state& s, const replication::sync_set& set, const node_na
   return is_complete(set, node, position_detail::max_instances(s, set));
 }
 
+bool has_healthy_instance(const state& s, const replication::sync_set& set, const node_name& node) {
+  const auto* h = position_detail::instance_on(s, set.resource, node);
+  const auto* up = h != nullptr ? std::get_if<running>(&h->now) : nullptr;
+  return up != nullptr && up->healthy && acting_session(s, node);
+}
+
 bool is_asked(const state& s, const replication::sync_set& set, const node_name& node) {
   return set.question != log_index{} && standing_of(s, set.resource) != nullptr &&
-         position_detail::is_healthy(s, set, node) && !position_detail::instance_on(s, set.resource, node)->open &&
+         has_healthy_instance(s, set, node) && !position_detail::instance_on(s, set.resource, node)->open &&
          !left_alone(s, set.resource, node, group_of(s, set.resource));
 }
 

@@ -21,6 +21,8 @@ inline bool is_new(const replication::sync_set& set) {
 bool is_complete(const replication::sync_set& set, const node_name& node, std::uint32_t max_instances);
 bool is_complete(const state& s, const replication::sync_set& set, const node_name& node);
 
+// It runs, its monitors pass, and its node is online.
+bool has_healthy_instance(const state& s, const replication::sync_set& set, const node_name& node);
 // The daemon calls `position` on this instance, until it has answered.
 bool is_asked(const state& s, const replication::sync_set& set, const node_name& node);
 // It is asked, it is a member, and its first result is still to come.

@@ -199,7 +199,10 @@ void add_resource_findings(const cluster_status& c, finding_list& out) {
   for (const auto& s : c.services) {
     if (s.too_many) add_multiple_active(c, rows, s, out);
     add_current_failure(c, rows, s, out);
-    if (s.now == service_state::not_promoted)
+    const auto is_unproven = [&](const finding& f) {
+      return f.kind == finding_kind::primary_unproven && f.resource == s.resource;
+    };
+    if (s.now == service_state::not_promoted && std::ranges::none_of(c.findings, is_unproven))
       out.push_back({.kind = finding_kind::not_promoted, .resource = s.resource});
     if (s.now == service_state::due) out.push_back({.kind = finding_kind::action_scheduled, .resource = s.resource});
   }

@@ -9,6 +9,7 @@
 #include "actors/console/inquiry/operation_view.hpp"
 #include "actors/console/inquiry/resources/service_advice.hpp"
 #include "actors/console/inquiry/resources/services.hpp"
+#include "actors/console/inquiry/resources/sync_set_findings.hpp"
 #include "actors/console/inquiry/secrets/unreadable_secrets.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/weakness.hpp"
@@ -26,6 +27,7 @@ cluster_status whole_status(const cluster::state& s, stamp now, const state_anal
   for (auto& f : booting_nodes(s, now)) add(out.findings, std::move(f));
   add_address_findings(out, s, now);
   add_service_advice(out, s, now);
+  add_sync_sets(out, s);
   add_unreadable_secrets(out, s);
   out.findings.insert(out.findings.end(), analysis.conflicts.begin(), analysis.conflicts.end());
   add_ordered_fencings(out, s, all_rows);

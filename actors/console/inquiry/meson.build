@@ -25,6 +25,7 @@ status_sources += files(
   'plan_view.cpp',
   'fencing/survival_check.cpp',
   'resources/service_advice.cpp',
+  'resources/sync_set_findings.cpp',
   'resources/services.cpp',
   'summary.cpp',
   'addresses/tracking_findings.cpp',
@@ -43,6 +44,7 @@ unit_tests += [['actors', files('inquiry.test.cpp')]]
 unit_tests += [['console', files(
   'addresses/address_findings.test.cpp',
   'causes.test.cpp',
+  'resources/sync_set_findings.test.cpp',
   'cleanup_orders.test.cpp',
   'cluster_health.test.cpp',
   'resources/conflict_findings.test.cpp',

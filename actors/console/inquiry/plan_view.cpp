@@ -30,6 +30,7 @@ change_kind kind_of(conf::change::what k) {
 
 // Nobody has said yet that it could be promoted anywhere: its agent does, once it runs.
 bool waits_for_its_agent(const cluster::state& s, const config::resource& r, const std::string& group) {
+  if (r.promotable && r.promotable->by_position) return false;
   if (!r.promotable || r.promotable->score || cluster::wanted_role(s, r, group) != config::role::promoted) return false;
   auto& nodes = s.config().value.nodes;
   return std::none_of(nodes.begin(), nodes.end(),

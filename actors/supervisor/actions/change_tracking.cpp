@@ -105,7 +105,8 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
           }
           if constexpr (is_any<Key, configuration_key, directive_key, attempt_key, storage_key>) all_of(s);
           if constexpr (is_any<Key, member_key, inventory_key>) note_one(s, row);
-          if constexpr (is_any<Key, holder_key, assignment_key, failure_key>) changed_.insert(row.key.resource);
+          if constexpr (is_any<Key, holder_key, assignment_key, failure_key, sync_set_key>)
+            changed_.insert(row.key.resource);
           if constexpr (is_any<Key, address_lease_key>) note_leases(s);
           if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
         },

@@ -15,6 +15,7 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 #include "actors/supervisor/placement/adoption.hpp"
 #include "actors/supervisor/placement/placing.hpp"
+#include "actors/supervisor/actions/supposed_replicas.hpp"
 #include "actors/supervisor/actions/undone.hpp"
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/site_loss.hpp"
@@ -56,6 +57,7 @@ public:
     fencing_succeeds_ = asked.fencing_succeeds;
     if (!asked.failing.empty() || !asked.failing_sites.empty()) faults_ = asked.faults;
     const auto leases = s_.all<cluster::address_lease_key>();
+    const auto real_end = s_.index();
     for (auto& [key, found] : s_.all<holder_key>())
       if (found.value.role == config::role::promoted && agent_elects(s_, key.resource)) may_elect_.insert(key.resource);
     out_.refused = suppose(asked);
@@ -79,7 +81,7 @@ public:
       finish_reloads();
       std::size_t waves = 0;
       while (++waves <= max_waves && !out_.cut)
-        if (!one_wave() && !hold_elections() && !wait_for_a_gate()) break;
+        if (!one_wave() && !hold_elections() && !catch_up(real_end) && !wait_for_a_gate()) break;
       out_.cut = out_.cut || waves > max_waves;
       undone();
       out_.examined = ready_.examined();
@@ -317,6 +319,7 @@ private:
     follow_machines(); // those of a host that was fenced just now
     let_in();
     look();
+    for (auto& each : supposed_positions(s_)) report(each.node, {each.what});
     starts_in_ = numbered_ + 1; // they may wait for these; what is placed or stopped does not
     place();
     place(); // once more if a guest's machine has got another place
@@ -331,6 +334,12 @@ private:
       if (cluster::may_be_active(s_, r).promoted > 0 || !elected_.insert(r).second) continue;
       for (auto& one : election_scores(s_, r)) say(command::attributes{{one}}, one.node);
     }
+    return moved_;
+  }
+
+  bool catch_up(log_index real_end) {
+    moved_ = false;
+    for (auto& each : supposed_catch_ups(s_, real_end)) report(each.node, {each.what});
     return moved_;
   }
 

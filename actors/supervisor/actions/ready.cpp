@@ -157,6 +157,7 @@ private:
       return out_.waits.push_back(*w);
     }
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = sees_.position_waits(at, action::stop); w && !stray) return out_.waits.push_back(*w);
     if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     auto to = demote || stray ? std::nullopt : sees_.bound_for(at);
     out_.waits_for_what_comes |= to.has_value();
@@ -232,6 +233,7 @@ private:
     cell at{r_, p.ordinal, p.node};
     if (!sees_.managed(r_, p.node)) return hold_on(at, hold::unmanaged);
     if (auto w = sees_.start_waits(r_, p.node)) return rises_after(*w);
+    if (auto w = sees_.last_primary_waits(at)) return out_.waits.push_back(*w);
     if (auto w = sees_.turn_waits(at, action::start)) return out_.waits.push_back(*w);
     if (auto w = sees_.serial_waits(at)) return out_.waits.push_back(*w);
     if (is_full(action::start)) return hold_on(at, hold::active_elsewhere, at.node);

@@ -261,7 +261,7 @@ bool situation::passes_soon(const wait& first) {
   while (!open.empty()) {
     auto w = std::move(open.back());
     open.pop_back();
-    if (w.why == hold::not_probed) return true;
+    if (w.why == hold::not_probed || (w.why == hold::positions && !w.other.empty())) return true;
     bool in_the_way = w.why == hold::kept_apart || w.why == hold::no_room;
     if (in_the_way && makes_way(w.resource, w.other.empty() ? w.at.node : w.other, first.at.resource)) return true;
     if (w.why == hold::active_elsewhere && makes_way(w.at.resource, w.other, first.at.resource)) return true;
@@ -321,6 +321,7 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = launch_waits(s_, at)) return w;
   if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};
   if (auto w = room_waits(at, true)) return w;
+  if (auto w = position_waits(at, action::promote)) return w;
   if (auto w = company_waits(at, action::promote)) return w;
   if (auto w = lost_start_waits(at, action::promote)) return w;
   if (const auto* hooks = context_.plants.hooks)

@@ -90,6 +90,10 @@ public:
   [[nodiscard]] std::optional<wait> replacement_waits(const command::cell& at);
   [[nodiscard]] std::optional<wait> retirement_waits(const command::cell& at, const cluster::holder& h);
 
+  // position_waits.cpp: before a stop or a promotion, and before the start of the last primary.
+  [[nodiscard]] std::optional<wait> position_waits(const command::cell& at, config::action what) const;
+  [[nodiscard]] std::optional<wait> last_primary_waits(const command::cell& at);
+
   // retry_waits.cpp
   [[nodiscard]] bool retries_stop(const cluster::holder_key& key) const;
   [[nodiscard]] std::optional<wait> lost_start_waits(const command::cell& at, config::action action) const;

@@ -121,6 +121,7 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       // and whether a clone's instance is up, to who is where it runs.
       bool condemns = h->now && std::holds_alternative<cluster::stop_failed>(h->now->value.now);
       bool at_once = condemns || (h->now && promotion_waited(s, h->key.resource)) ||
+                     s.find(cluster::sync_set_key{h->key.resource}) ||
                      nodes_[h->key.node].cannot_launch || machines_.contains(h->key.resource);
       if (at_once || (!h->now && !plain_.contains(h->key)) || followed_.contains(h->key.resource) ||
           !s.find(cluster::assignment_key{h->key.resource}) || may_change_role_by_hand(s, h->key))
@@ -143,6 +144,8 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
     } else if (auto* results = std::get_if<cluster::row_change<cluster::tracking_key>>(&one)) {
       if (running_) found_late_.insert(addresses_.begin(), addresses_.end());
       if (!addresses_.empty()) dirty(results->now ? results->now->version : changed.at);
+    } else if (auto* set = std::get_if<cluster::row_change<cluster::sync_set_key>>(&one)) {
+      dirty(set->now ? set->now->version : changed.at);
     } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
       dirty(storage->now ? storage->now->version : changed.at);
     } else if (auto* evacuation = std::get_if<cluster::row_change<cluster::evacuation_key>>(&one)) {

@@ -4,6 +4,7 @@
 #include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/replication/positions.hpp"
 #include "agents/needs.hpp"
 #include "agents/ocf/exit_codes.hpp"
 
@@ -53,10 +54,19 @@ scored_node best_primary(const cluster::state& s, const resource_name& resource,
   return best;
 }
 
+// A member that lags takes longer to apply what it has received, but loses nothing.
+takeover judge_position(const cluster::state& s, const replication::sync_set& set, const node_name& node) {
+  const bool follows = cluster::is_member(set, node) && cluster::lag_of(set, node) != nullptr;
+  const bool is_able = set.question == log_index{} ? follows || node == set.last_primary
+                                                   : cluster::is_candidate(s, set, node);
+  return is_able ? takeover::able : takeover::no_score;
+}
+
 // The key `promotable.score` allows a promotion without the agent's score, and shows no lag.
 takeover judge_score(const cluster::state& s, const resource_name& resource, const node_name& node) {
   const auto* r = configured(s, resource);
   if (r == nullptr || !r->promotable) return takeover::no_score;
+  if (const auto* set = cluster::sync_set_of(s, resource)) return judge_position(s, *set, node);
   const auto scoring = agents::scoring_of(*r);
   const auto said = cluster::promotion_score(s, resource, node);
   if (!said && scoring.elects) return takeover::agent_decides;

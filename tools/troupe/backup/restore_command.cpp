@@ -171,6 +171,9 @@ int restore_into(const options& o, const contents& saved, const console::backup_
                                    .restored = order.restored,
                                    .terms = console::change_terms{}};
   order.restored.as_of = live.of_operators.as_of;
+  order.restored.from_backup = std::ranges::any_of(order.configuration.resources, [](const config::resource& r) {
+    return r.promotable && r.promotable->by_position;
+  });
   return cli::ask_for<console::plan_answer>(o, question, [&](const console::plan_answer& plan) {
     if (!plan.refused.empty()) return refuse(o, refusal_kind::invalid_configuration, plan.refused);
     auto report = changes_json(*merged, names);

@@ -58,7 +58,7 @@ void add_service_advice(cluster_status& out, const cluster::state& s, stamp now)
     const auto set = service_advice::replicas_of(s, *r);
     if (auto awaited = slow ? agents::services::awaited_peers(set) : std::nullopt)
       add(out.findings, std::move(*awaited));
-    else if (undecided && r->promotable)
+    else if (undecided && r->promotable && !r->promotable->by_position)
       add(out.findings, agents::services::how_to_choose_primary(set));
   }
   for (const auto& r : all)

@@ -7,6 +7,7 @@
 #include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/replicas.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/sites.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -168,6 +169,7 @@ ordered_json cluster_json(const console::cluster_status& c, const node_builds& b
   const auto convert = [](const auto& line) { return json_of(line); };
   out["services"] = list_of(c.services, convert);
   out["waits"] = list_of(c.waits, wait_json);
+  out["replication"] = replication_json(c);
   out["overdue"] = list_of(c.overdue, convert);
   out["proofs_wanted"] = list_of(c.proofs, convert);
   out["left_out"] = c.left_out;

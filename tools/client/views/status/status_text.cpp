@@ -9,6 +9,7 @@
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/replicas.hpp"
 #include "tools/client/views/status/services_text.hpp"
 
 #include <fmt/format.h>
@@ -183,7 +184,8 @@ std::string status_text(const console::node_status& s, const text_options& o) {
     out += view.survives + "\n";
   if (!view.last_failover.empty()) out += view.last_failover + "\n";
   out += problems_text(view.problems, o) + nodes_text(view.nodes, o);
-  end = directives_text(c) + failures_text(c) + (c.left_out > 0 ? fmt::format("{} entries omitted\n", c.left_out) : "") +
+  end = replicas_text(c, view.services) + directives_text(c) + failures_text(c) +
+        (c.left_out > 0 ? fmt::format("{} entries omitted\n", c.left_out) : "") +
         end + (o.verbose ? details_text(s) : "");
   constexpr std::size_t around = 4, least = 5; // headings and the prompt below; rows that are shown anyway
   auto taken = lines_in(out) + lines_in(end) + around;
