@@ -68,7 +68,7 @@ def test_without_a_complete_replica_only_an_operator_promotes(db):
     n2.order("unstandby", "n3")
     n2.order("standby", "n1")
     found = db.unproven()
-    assert (found["nodes"], found["next_command"]) == (["n1"], "troupe promote db n2 --lose-data"), found
+    assert (found["nodes"], found["command"]) == (["n1"], "troupe promote db n2 --lose-data"), found
     assert n2.troupe("promote", "db", "n2").status == 2
     assert db.promotions() == ["n1"]
     (db.dir / "members").unlink()
@@ -104,6 +104,7 @@ def test_a_restore_keeps_a_running_primary_and_promotes_no_other(db):
     db.wait_for("n1", NODES)
     n2.order("stop", "db", "--settle")
     n2.order("restore", saved, "--yes")
+    n2.order("start", "db")
     assert db.unproven() and db.record()["invalid"]
     assert db.promotions() == ["n1"]
 
@@ -114,12 +115,12 @@ def test_recover_promotes_no_stale_copy(db):
     c.power.broken.add("n1")  # so it stays off, and its log ends while it is the primary
     c["n1"].machine.crash()
     c.wait("n1 is lost", lambda: c["n2"].findings("node-unclean"))
-    c["n2"].order("fence", "n1", "--confirmed-off", "--yes")
+    c["n2"].order("fence", "n1", "--confirmed-off", "--reason", "off", "--yes")
     c.wait("another node is the primary", lambda: db.record()["primary"] in ("n2", "n3"))
     for n in c:
         n.machine.crash()
     subprocess.run([c.bin / "troupe", "recover", "--config", c["n1"].folder / "node.toml", "--yes",
                     "--gone", "n2=burnt", "--gone", "n3=burnt"], check=True, timeout=60)
     c["n1"].machine.boot()
-    assert db.unproven("n1")["next_command"] == "troupe promote db n1 --lose-data"
+    assert db.unproven("n1")["command"] == "troupe promote db n1 --lose-data"
     assert db.promotions().count("n1") == 1
