@@ -107,6 +107,7 @@ unit_tests += [['base', files(
   'validate/storage.test.cpp',
   'validate/validate_addresses.test.cpp',
   'validate/validate_checks.test.cpp',
+  'validate/validate_positions.test.cpp',
   'validate/validate_hooks.test.cpp',
   'timers.test.cpp',
   'toml/tree.test.cpp',

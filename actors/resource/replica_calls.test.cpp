@@ -20,7 +20,7 @@ struct instance_on_n1 : bench {
     set().generation = log_index{generation};
     return want();
   }
-  std::string prints(int status, std::string output) { return ends(agents::exited{status, false, std::move(output)}); }
+  std::string prints(int status, std::string output) { return ends(agents::exited{status, false, std::move(output), {}}); }
   std::string monitor(std::string output) {
     after(10s);
     turn();

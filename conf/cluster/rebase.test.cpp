@@ -99,6 +99,21 @@ TEST_CASE("reloads: only a change of reloadable parameters needs no restart") {
   CHECK(reloadable_resources(active, next, traits) == std::vector{resource_name{"a"}});
 }
 
+TEST_CASE("reloads: an agent takes over only from the agent that it extends") {
+  const auto active = with(resource("a", "params = { x = '1' }"));
+  auto next = active;
+  auto& changed = next.resources.front();
+  changed.agent.provider = "troupe";
+  agent_traits traits;
+  CHECK(agents_that_may_reload(active, next) == std::set{changed.agent});
+  CHECK(reloadable_resources(active, next, traits).empty());
+  traits.extends[changed.agent] = "ocf:heartbeat:" + changed.agent.type;
+  CHECK(reloadable_resources(active, next, traits) == std::vector{resource_name{"a"}});
+  CHECK(reloadable_resources(next, active, traits).empty());
+  changed.params.clear();
+  CHECK(reloadable_resources(active, next, traits).empty());
+}
+
 TEST_CASE("active nodes: a file is completed with the nodes and the keys that it omits") {
   diagnostics found;
   auto root = parse("node = { n1 = { attributes = { rack = '1' } } }\n[cluster]\nname = 'c'\n", found).value();

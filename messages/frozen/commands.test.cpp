@@ -111,7 +111,7 @@ void pin_reports(command_pins& p, sample_round r) {
     p.pin(pinned,
           report{.node = n1, .session = session, .number = 7, .items = {item}, .host = r.maybe(a_host_status())});
   };
-  static_assert(std::variant_size_v<report_item> == 6, "Pin the new alternative.");
+  static_assert(std::variant_size_v<report_item> == 7, "Pin the new alternative.");
   pin("95fc1a56", act_done{.resource = db,
                            .ordinal = 1,
                            .act = log_index{2},
@@ -229,7 +229,8 @@ TEST_CASE("level 10: the bytes of every kind of command") {
                            pin_operations, pin_addresses})
       pin(p, r);
   constexpr std::size_t kinds_of_level_12 = 1;
-  p.check(std::variant_size_v<any_body> - kinds_of_level_12);
+  constexpr std::size_t kinds_of_level_13 = 1;
+  p.check(std::variant_size_v<any_body> - kinds_of_level_12 - kinds_of_level_13);
 }
 
 TEST_CASE("level 11: the bytes of the new members of commands") {
@@ -265,6 +266,18 @@ TEST_CASE("level 12: the bytes of the command for a time without quorum") {
   command_pins p;
   p.level = 12;
   p.pin("6079dcb4", quorum_regained{.missing = 2s, .uncounted = 1s, .is_estimated = true});
+  p.check_digests();
+}
+
+TEST_CASE("level 13: the bytes of the commands for replicas") {
+  command_pins p;
+  p.level = 13;
+  p.pin("d01eab9e", loss_accepted{db, n1});
+  const replication::report of_primary{db, 1, replication::primary_report{log_index{2}, {n1, n2}, {{n2, 3, "rows"}}}};
+  const replication::report of_replica{db, 1, replication::position_report{log_index{2}, 0, "error"}};
+  const notified failure{db, 1, log_index{2}, notice_stage::after, true};
+  p.pin("f71323cf", report{.node = n1, .session = session, .number = 7, .items = {of_primary, of_replica, failure}});
+  p.pin("9b5d6226", config_set{.configuration = level_12::a_cluster({}), .restored = {.from_backup = true}});
   p.check_digests();
 }
 

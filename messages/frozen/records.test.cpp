@@ -255,7 +255,8 @@ TEST_CASE("level 10: the bytes of every kind of record") {
                            pin_alerts_and_clocks, pin_operations, pin_addresses})
       pin(p, r);
   constexpr std::size_t kinds_of_level_12 = 5;
-  p.check(std::variant_size_v<record_view> - kinds_of_level_12);
+  constexpr std::size_t kinds_of_level_13 = 2;
+  p.check(std::variant_size_v<record_view> - kinds_of_level_12 - kinds_of_level_13);
 }
 
 TEST_CASE("level 11: the bytes of the new members of records") {
@@ -335,6 +336,17 @@ TEST_CASE("level 12: the bytes of a lease with an observed address") {
   record_pins p;
   p.pin("a0da5e04", address_lease_key{n1},
         {.id = log_index{1}, .terms = {{.voters = {n2}, .length = 2s}}, .observed = {resource_name{"vip"}}});
+  p.check_digests();
+}
+
+TEST_CASE("level 13: the bytes of the records of replicas") {
+  record_pins p;
+  p.pin("ef4059fd", sync_set_key{db},
+        {db, true, log_index{1}, n1, {n1, n2}, n2, {n2}, log_index{2}, log_index{3}, {{n1, 0, "error"}, {n2}},
+         {{n2, 4, "rows"}}});
+  p.pin("8a3a592d", replica_scores_key{db}, {db, {{n1, score{1}, true, score{2}}}});
+  p.pin("4ea2e223", untold_key{db}, {{n1}, {n2}, {n1, n2}, 3, stamp{4s}});
+  p.pin("0d246cee", notices_key{db}, {.id = log_index{1}, .of_lost_primary = true});
   p.check_digests();
 }
 

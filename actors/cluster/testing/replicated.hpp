@@ -13,6 +13,8 @@ inline config::cluster with_replicated_db() {
   auto c = three_nodes();
   c.resources.resize(1);
   c.resources[0].promotable = config::promotable_options{.by_position = true};
+  c.resources[0].clone = config::clone_options{};
+  c.resources[0].target = config::role::promoted;
   c.resources[0].monitors = {{2s, 10s, {}}};
   return c;
 }
