@@ -71,6 +71,7 @@ unit_tests += [['tools', files(
   'views/status/status_findings.test.cpp',
   'views/status/status_json.test.cpp',
   'views/status/status_text.test.cpp',
+  'views/status/replicas.test.cpp',
   'views/status/sites.test.cpp',
   'views/status/survival.test.cpp',
   'views/versions_text.test.cpp',

@@ -4,6 +4,7 @@
 #include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/replication/positions.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>
@@ -57,6 +58,13 @@ std::optional<std::int32_t> effective_score(const state& s, const resource_name&
 
 std::optional<operations::cause> score_obstacle(const state& s, const operations::switched_primary& p) {
   const auto own = effective_score(s, p.resource, p.to);
+  if (const auto* set = sync_set_of(s, p.resource)) { // these scores also depend on which instance has answered first
+    if (own) return std::nullopt;
+    return operations::cause{.kind = name_of(cause_kind::replica_behind),
+                             .node = p.to,
+                             .resource = p.resource,
+                             .detail = position_obstacle(*set, p.to)};
+  }
   if (!own) return operations::cause{.kind = name_of(cause_kind::no_score), .node = p.to, .resource = p.resource};
   operations::cause behind{.kind = name_of(cause_kind::replica_behind),
                            .node = p.to,

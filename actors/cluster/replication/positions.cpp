@@ -130,4 +130,12 @@ std::optional<score> score_by_position(const state& s, const replication::sync_s
   return has_no_lag(set, node) ? current_score : lagging_score;
 }
 
+std::string position_obstacle(const replication::sync_set& set, const node_name& node) {
+  if (set.question != log_index{}) return "it is not shown to have all confirmed commits";
+  const auto* lag = lag_of(set, node);
+  if (lag == nullptr) return "it does not replicate";
+  if (lag->behind > 0) return "its lag is " + std::to_string(lag->behind) + " " + lag->unit;
+  return "it is not in the synchronous set";
+}
+
 } // namespace troupe::cluster

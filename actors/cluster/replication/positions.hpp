@@ -32,5 +32,7 @@ bool is_candidate(const state& s, const replication::sync_set& set, const node_n
 
 // Replaces the agent's promotion score. Unset: the instance is not to be promoted.
 std::optional<score> score_by_position(const state& s, const replication::sync_set& set, const node_name& node);
+// For an instance without that score: "its lag is 17 bytes".
+std::string position_obstacle(const replication::sync_set& set, const node_name& node);
 
 } // namespace troupe::cluster

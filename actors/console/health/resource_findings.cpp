@@ -140,6 +140,13 @@ const directive_line* maintenance_against_move(const cluster_status& c, const se
 }
 
 // For a promotable resource, a move applies to the promoted instance.
+bool is_behind(const cluster_status& c, const resource_name& resource, const node_name& node) {
+  const auto set = std::ranges::find(c.sync_sets, resource, &replication::sync_set::resource);
+  if (set == c.sync_sets.end() || !std::ranges::binary_search(set->instances, node)) return false;
+  const auto lag = std::ranges::find(set->lags, node, &replication::lag::node);
+  return lag == set->lags.end() || lag->behind > 0;
+}
+
 void add_move(const cluster_status& c, const row_index& rows, const directive_line& d, finding_list& out) {
   const auto lines = rows_of(rows.services, d.subject);
   const auto elsewhere = std::ranges::find_if(lines, [&](const service_line* s) {
@@ -163,6 +170,9 @@ void add_move(const cluster_status& c, const row_index& rows, const directive_li
     f.what = fmt::format("Cannot move {} to {}: {} is in maintenance", d.subject, d.to.text,
                          held->subject.empty() ? "the cluster" : held->subject);
     f.next_command = "troupe maintenance off" + (held->subject.empty() ? "" : " " + held->subject);
+  } else if (is_behind(c, f.resource, d.to)) {
+    f.what = fmt::format("Cannot move {} to {}: the replica there has not caught up", d.subject, d.to.text);
+    f.next_command = "troupe why " + f.resource.text;
   } else if (!(*elsewhere)->managed) {
     f.what = fmt::format("Cannot move {} to {}: {} is unmanaged", d.subject, d.to.text, f.resource.text);
     return;

@@ -230,6 +230,7 @@ private:
 
   [[nodiscard]] std::optional<score> promotion_score(const config::resource& of, node_id n) const {
     auto said = cluster::promotion_score(state_, of.name, c_.nodes[n.at()].name);
+    if (of.promotable->by_position) return said.value_or(score::minus_infinity()); // no constraint outweighs a position
     return said || !of.promotable->score ? said : score{*of.promotable->score};
   }
 
@@ -240,8 +241,10 @@ private:
       for (auto& m : group->members)
         if (auto& other = c_.resources[*now_.resource(m)]; other.promotable && &other != &from)
           together.push_back(&other);
-    if (std::ranges::any_of(together, [&](auto* r) { return cluster::first_promotion_waits(state_, r->name); })) return;
+    bool waits = std::ranges::any_of(together, [&](auto* r) { return cluster::first_promotion_waits(state_, r->name); });
     for (auto n : ids_of(f_.nodes)) {
+      if (waits && from.promotable->by_position) f_.promotion_scores.push_back({n, id, -1, -score::limit});
+      if (waits) continue;
       if (!std::ranges::all_of(together, [&](auto* r) { return promotion_score(*r, n).has_value(); })) continue;
       // The engine adds the scores of the members. One member's score must not outweigh the negative one of another.
       bool is_refused = state_.has(feature::placement_repair) &&

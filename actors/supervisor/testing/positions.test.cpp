@@ -1,4 +1,5 @@
 // Placement, actions and the forecast for a resource with `promotable.by-position`.
+#include "actors/cluster/operations/switchover_rules.hpp"
 #include "actors/cluster/testing/replicated.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/actions/plan.hpp"
@@ -133,6 +134,21 @@ TEST_CASE("a move waits until its target has no lag, and returns if the target i
     c.answer("n3", 7);
     CHECK(c.go() == "promote n1");
   }
+}
+
+TEST_CASE("the target of a switchover is not given up because another replica has answered first") {
+  scene c;
+  const operations::switched_primary to_n3{.resource = c.db, .from = node_name{"n1"}, .to = node_name{"n3"}};
+  c.lags("n3", 40);
+  CHECK(cluster::score_obstacle(c.s, to_n3).value().detail == "its lag is 40 rows");
+  c.lags("n3", 0);
+  c.act(config::action::demote, "db", "n1");
+  c.done("db", "n1");
+  c.answer("n1", 8);
+  c.answer("n2", 8);
+  CHECK_FALSE(cluster::score_obstacle(c.s, to_n3));
+  c.answer("n3", 7);
+  CHECK(cluster::score_obstacle(c.s, to_n3));
 }
 
 TEST_CASE("a plan promotes a replica only if the positions would allow it") {

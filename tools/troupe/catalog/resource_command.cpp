@@ -200,7 +200,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "resource", "Add, list, show or remove a resource",
                       "  troupe resource add vip troupe:address ip=192.0.2.10/24 --group web\n"
                       "  troupe resource add site systemd:nginx --group web --set failure-threshold=3\n"
-                      "  troupe resource add cache ocf:heartbeat:redis --promotable\n"
+                      "  troupe resource add cache ocf:troupe:redis --promotable\n"
                       "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
                       "  troupe resource add worker --command '/usr/bin/worker -q mail' --user app\n"
                       "  troupe resource list\n"

@@ -52,7 +52,10 @@ std::string replicas_text(const console::cluster_status& c, const std::vector<se
   using namespace replica_rows;
   std::vector<table_row> rows{{"RESOURCE", "NODE", "SYNCHRONOUS", "LAG"}};
   for (const auto& set : c.sync_sets) {
-    if (set.primary.empty() || std::ranges::count(shown, set.resource.text, &service_row::name) == 0) continue;
+    const bool is_online = std::ranges::any_of(c.members, [&](const console::member_line& m) {
+      return m.node == set.primary && m.here == console::presence::joined;
+    });
+    if (!is_online || std::ranges::count(shown, set.resource.text, &service_row::name) == 0) continue;
     for (const auto& node : set.instances)
       if (node != set.primary)
         rows.push_back(

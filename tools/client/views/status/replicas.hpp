@@ -8,7 +8,7 @@
 
 namespace troupe::cli {
 
-// The table "Replicas", for those of `shown` that have a primary. Empty if there is no row.
+// The table "Replicas", for those of `shown` whose primary is online. Empty if there is no row.
 std::string replicas_text(const console::cluster_status& c, const std::vector<service_row>& shown);
 
 nlohmann::ordered_json replication_json(const console::cluster_status& c);
