@@ -6,6 +6,7 @@ kernel_sources += files(
   'rules/reprobe.cpp',
   'holdings.cpp',
   'reload.cpp',
+  'retired_settings.cpp',
   'replication/positions.cpp',
   'replication/rules_loss.cpp',
   'replication/sync_set_rules.cpp',

@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
+#include "actors/cluster/retired_settings.hpp"
 #include "actors/cluster/stop_order/stop_rule.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/resource/lone_stop.hpp"
@@ -417,6 +418,10 @@ std::optional<blueprint> node_view::blueprint_of(const instance& what, const clu
   TROUPE_ASSERT(found != definitions_.end(), "a definition lives as long as somebody refers to it");
   bool told = notifies(*found->second, model_.get());
   blueprint out{defined_at, found->second, copies_of(*found->second, configured), told};
+  if (h && h->retired) {
+    out.copies = h->retired->may == cluster::not_cloned ? std::nullopt : std::optional(h->retired->may);
+    out.notify = h->retired->notify;
+  }
   if (out.definition->agent.standard == "systemd") out.units = units_;
   if (out.definition->check && configuration_)
     for (const auto& n : configuration().nodes)
@@ -458,10 +463,12 @@ void node_view::find_kept_down() {
 // Its demotion was the first half of a stop, and some agents do all of it then: what a monitor finds is no failure.
 bool node_view::is_leaving(const instance& what, const cluster::holder& h) const {
   auto configured = configuration_->resources.find(what.resource);
-  if (configured == configuration_->resources.end()) return false;
-  auto& now = *definitions_.at({what.resource, configured->second.defined_at});
   auto& then = *definitions_.at({what.resource, h.definition});
-  if (configured->second.may.promoted_max == 0 || h.role == config::role::promoted || !now.managed) return false;
+  if (h.role == config::role::promoted) return false;
+  const bool was_promotable = h.retired && h.retired->may.promoted_max > 0;
+  if (configured == configuration_->resources.end()) return was_promotable && then.managed;
+  auto& now = *definitions_.at({what.resource, configured->second.defined_at});
+  if ((configured->second.may.promoted_max == 0 && !was_promotable) || !now.managed) return false;
   auto place = assigned_.find(what.resource);
   bool moves = place != assigned_.end() && !place->second;
   return moves || now.agent != then.agent || now.params != then.params;

@@ -98,6 +98,7 @@ unit_tests += [['supervisor', files(
   'node_loss/unclean_holders.test.cpp',
   'testing/colocated_orders.test.cpp',
   'actions/promotion_orders.test.cpp',
+  'actions/retired_notices.test.cpp',
   'actions/ready.test.cpp',
   'testing/random_constraints.test.cpp',
   'testing/all_orders.test.cpp',

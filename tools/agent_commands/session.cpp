@@ -14,12 +14,17 @@ static const console::cluster_status& cluster_in(const console::node_status& sta
 }
 
 // An ID that the daemon would refuse names no resource, which the whole configuration shows as well.
+static std::string as_subject(const std::string& id) {
+  return id.size() <= console::max_subject && printable(id) == id ? id : std::string{};
+}
+
 void session::focus_on(const std::string& id) {
-  if (id.size() <= console::max_subject && printable(id) == id) focus_ = id;
+  if (!as_subject(id).empty()) focus_ = id;
 }
 
 console::node_status session::ask_status(console::status_scope scope) {
-  auto told = ask<console::node_status>(console::ask_status{.scope = scope, .resource = focus_});
+  auto told = ask<console::node_status>(
+      console::ask_status{.scope = scope, .resource = focus_, .caller = as_subject(from.resource)});
   // If not all rows fit, the whole status has the important ones. Only that has services; an older daemon always sends
   // it.
   if (told.cluster && told.cluster->left_out > 0 && told.cluster->services.empty())
@@ -51,7 +56,9 @@ const console::cluster_status& session::cluster() {
 }
 
 const console::config_answer& session::configured() {
-  if (!configured_) configured_ = ask<console::config_answer>(console::ask_config{.resource = focus_});
+  if (!configured_)
+    configured_ =
+        ask<console::config_answer>(console::ask_config{.resource = focus_, .caller = as_subject(from.resource)});
   return *configured_;
 }
 

@@ -32,7 +32,7 @@ public:
   const console::cluster_status& nodes();
   const console::node_status& status(); // see console::status_scope::records
   const console::cluster_status& cluster();
-  const console::config_answer& configured();
+  const console::config_answer& configured(); // for an agent: with the settings that its instance still has
   const config::cluster& configuration() { return configured().configuration; }
   bool has_all_attributes(); // if not, attributes() fails
   const std::vector<command::attribute_item>& attributes();

@@ -147,6 +147,7 @@ refusal check(const state& s, const provenance& from, const command::notice_turn
 void effect(transaction& t, const provenance& from, const command::notice_begun& c);
 void effect(transaction& t, const provenance& from, const command::notice_turned& c);
 bool notifies(const config::cluster& c, const resource_name& resource); // as configured, or its group
+bool notifies(const state& s, const resource_name& resource);           // also if only an instance keeps `notify`
 void ask_anew(transaction& t, const node_name& node); // its new session, what the last one was to tell
 void note_untold(transaction& t, const resource_name& resource, const node_name& gone);
 

@@ -8,6 +8,7 @@
 #include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/retired_settings.hpp"
 #include "actors/cluster/rules/lasting_stops.hpp"
 #include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
@@ -169,18 +170,20 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
       record.resources[r.name].reloadable_from =
           reloadable_from(t.now(), found->second, same->value, r, reloadable.contains(r.name));
   }
+  const auto replaced_version = t.now().version_of(configuration_key{});
   t.put(configuration_key{}, std::move(record));
+  retire_settings(t, *replaced, replaced_version);
   const auto& configured = t.now().config().resources;
   for (auto& [key, waits] : std::map(t.now().all<untold_key>()))
-    if (!notifies(next, key.resource)) t.erase(key);
+    if (!notifies(t.now(), key.resource)) t.erase(key);
   for (auto& [key, waits] : std::map(t.now().all<succession_key>()))
-    if (!notifies(next, key.resource)) t.erase(key);
+    if (!notifies(t.now(), key.resource)) t.erase(key);
   for (auto& [name, was] : old) {
     forget_definition(t, name, was.defined_at);
     if (configured.contains(name)) continue;
     t.erase(assignment_key{name});
-    t.erase(notices_key{name});
     if (next.on_removal == config::removal_policy::release) release(t, name);
+    if (!keeps_notifications(t.now(), name)) t.erase(notices_key{name});
   }
   // What is new may run wherever somebody has not looked yet. Who is lost looks for everything when it joins again.
   bool suspects_too = t.now().has(feature::probes_on_suspected_nodes);
@@ -253,7 +256,9 @@ void free_holder(transaction& t, const holder_key& key) {
   auto* found = t.now().find(key);
   if (!found) return;
   auto defined_at = found->value.definition;
+  const bool kept_notifications = keeps_notifications(found->value);
   t.erase(key);
+  if (kept_notifications) end_kept_notifications(t, key.resource);
   expire_failures_of_instance(t, key, defined_at);
   forget_definition(t, key.resource, defined_at);
   forget_outdated_scores(t, key.resource);

@@ -15,6 +15,7 @@
 // demotion has announced goes back to before that one (`succession`).
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/retired_settings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/level.hpp"
@@ -27,7 +28,9 @@ namespace {
 
 std::map<node_name, session_id> to_be_told(const state& s, const resource_name& resource) {
   std::map<node_name, session_id> out;
+  const bool only_retired = s.has(feature::retired_settings) && !notifies(s.config().value, resource);
   for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
+    if (only_retired && !keeps_notifications(h)) return;
     auto session = acting_session(s, key.node);
     bool here = session && member_of(s, key.node)->boot == key.boot;
     bool found_crashed = h.found && std::holds_alternative<failed>(h.now) && s.has(feature::notification_recovery);
@@ -118,6 +121,10 @@ bool notifies(const config::cluster& c, const resource_name& resource) {
   return r != c.resources.end() && r->clone && r->clone->notify;
 }
 
+bool notifies(const state& s, const resource_name& resource) {
+  return keeps_notifications(s, resource) || notifies(s.config().value, resource);
+}
+
 void ask_anew(transaction& t, const node_name& node) {
   std::vector<notices_key> open;
   for (auto& [key, round] : t.now().all<notices_key>())
@@ -130,12 +137,13 @@ void ask_anew(transaction& t, const node_name& node) {
 static bool may_notify(const state& s, const resource_name& resource) {
   const auto* configured = standing_of(s, resource);
   const auto* defined = configured != nullptr ? definition_of(s, resource, configured->defined_at) : nullptr;
-  if (defined == nullptr || (defined->clone && defined->clone->notify)) return true;
+  if (defined == nullptr) return false;
+  if ((defined->clone && defined->clone->notify) || keeps_notifications(s, resource)) return true;
   return std::ranges::any_of(s.config().value.groups, [](const auto& g) { return g.clone && g.clone->notify; });
 }
 
 void note_untold(transaction& t, const resource_name& resource, const node_name& gone) {
-  if (!may_notify(t.now(), resource) || !notifies(t.now().config().value, resource)) return;
+  if (!may_notify(t.now(), resource) || !notifies(t.now(), resource)) return;
   auto* before = t.now().find(untold_key{resource});
   auto all = before ? before->value.gone : std::vector<node_name>{};
   auto at = std::ranges::lower_bound(all, gone);
@@ -144,7 +152,7 @@ void note_untold(transaction& t, const resource_name& resource, const node_name&
 }
 
 refusal check(const state& s, const provenance&, const command::notice_begun& c) {
-  if (!standing_of(s, c.resource)) return refusal::unknown_resource;
+  if (!standing_of(s, c.resource) && !keeps_notifications(s, c.resource)) return refusal::unknown_resource;
   if (!in_bounds(c.what)) return refusal::too_large;
   return s.find(notices_key{c.resource}) ? refusal::round_open : refusal::none;
 }

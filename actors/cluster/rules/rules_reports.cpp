@@ -208,7 +208,8 @@ void item(reading& in, const command::probed& p) {
                     (before ? before->value.doubtful : t.now().has(feature::failed_probe_tracking));
     auto kept = before ? phase_kept_by_probe(t.now(), before->value, p) : std::nullopt;
     auto after = before && !before->value.found ? command::check_after::start : command::check_after::discovery;
-    t.put(key, {kept.value_or(now), role, std::nullopt, defined_at, found, doubtful, before && before->value.debug});
+    t.put(key, {kept.value_or(now), role, std::nullopt, defined_at, found, doubtful, before && before->value.debug,
+                before ? before->value.retired : std::nullopt});
     if (kept && !std::holds_alternative<running>(*kept)) return; // the failure record stays too
     if (!kept) begin_check_wait(t, key, after);
     if (p.found == command::finding::failed) count_failed_probe(t, r.node, p);

@@ -37,6 +37,17 @@ std::set<std::string> removed_but_active(const state& s) {
   return out;
 }
 
+// Beyond the other limits too, this many are kept for the agents of instances with retired settings.
+constexpr std::size_t max_versions_for_agents = 4;
+
+std::set<log_index> versions_for_agents(const state& s) {
+  std::set<log_index> out;
+  for (const auto& [key, held] : s.all<holder_key>())
+    if (held.value.retired) out.insert(held.value.retired->version);
+  while (out.size() > max_versions_for_agents) out.erase(std::prev(out.end())); // the newest are kept anyway
+  return out;
+}
+
 // Erases the names that this configuration has in a group or an order. True if there are any.
 bool take_ordered(std::set<std::string>& names, const config::cluster& c) {
   const auto before = names.size();
@@ -53,6 +64,7 @@ bool take_ordered(std::set<std::string>& names, const config::cluster& c) {
 void forget_oldest(transaction& t) {
   std::size_t count = 0, bytes = 0, for_stops = 0;
   auto stopping = t.now().has(feature::kept_stop_orders) ? removed_but_active(t.now()) : std::set<std::string>{};
+  const auto for_agents = versions_for_agents(t.now());
   std::vector<kept_version_key> gone;
   const auto& all = t.now().all<kept_version_key>();
   for (auto at = all.rbegin(); at != all.rend(); ++at) {
@@ -61,6 +73,7 @@ void forget_oldest(transaction& t) {
     bool newest = ++count <= 2; // the one in force, and the one before it
     bool orders_stops = what && !stopping.empty() && take_ordered(stopping, *what);
     if (newest || (count <= max_kept_versions && bytes <= max_kept_bytes)) continue;
+    if (for_agents.contains(at->first.version)) continue;
     if (!orders_stops || ++for_stops > max_versions_for_stops) gone.push_back(at->first);
   }
   for (const auto& key : gone) t.erase(key);

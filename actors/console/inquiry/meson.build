@@ -9,6 +9,7 @@ status_sources += files(
   'resources/placement_findings.cpp',
   'secrets/secret_removal.cpp',
   'operation_view.cpp',
+  'agent_configuration.cpp',
   'excerpt.cpp',
   'fencing/fence_order.cpp',
   'partial_status.cpp',
@@ -43,6 +44,7 @@ unit_tests += [['actors', files('inquiry.test.cpp')]]
 
 unit_tests += [['console', files(
   'addresses/address_findings.test.cpp',
+  'agent_configuration.test.cpp',
   'causes.test.cpp',
   'resources/sync_set_findings.test.cpp',
   'cleanup_orders.test.cpp',

@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/inquiry/addresses/pair_status.hpp"
+#include "actors/console/inquiry/agent_configuration.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
 #include "messages/findings/kinds.hpp"
@@ -43,9 +44,8 @@ public:
     add_device_findings();
   }
 
-  void add_records_of(const std::string& id) {
+  void add_records_of(const std::string& id, const config::cluster& c) {
     find_corrections();
-    const auto& c = s_.config().value;
     const auto names = names_concerning(c, id);
     const auto& failures = s_.all<cluster::failure_key>();
     for (const auto& name : names) {
@@ -114,7 +114,7 @@ private:
 } // namespace partial_view
 
 cluster_status partial_status(const cluster::state& s, const own_knowledge& known, stamp now, status_scope scope,
-                              const std::string& resource) {
+                              const std::string& resource, const std::string& caller) {
   TROUPE_ASSERT(scope != status_scope::whole, "the whole status needs an inquiry");
   partial_view::reader view(s, known);
   if (scope == status_scope::nodes)
@@ -122,7 +122,7 @@ cluster_status partial_status(const cluster::state& s, const own_knowledge& know
   else if (resource.empty())
     view.add_all_records();
   else
-    view.add_records_of(resource);
+    view.add_records_of(resource, *configuration_for_agent(s, caller, known.self));
   return std::move(view).finish(std::max(now, s.now()));
 }
 

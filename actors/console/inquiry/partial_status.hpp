@@ -9,6 +9,6 @@ namespace troupe::console {
 
 // `now` is cluster time. The result has dates.
 cluster_status partial_status(const cluster::state& s, const own_knowledge& known, stamp now, status_scope scope,
-                              const std::string& resource = {});
+                              const std::string& resource = {}, const std::string& caller = {});
 
 } // namespace troupe::console

@@ -85,8 +85,9 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
 
 // A part of the status needs neither a copy nor a thread.
 void read_records(caf::event_based_actor* self, const gathering_ptr& g) {
-  auto read = [known = g->known, scope = g->where.scope, id = g->where.resource](const cluster::state& s, stamp now) {
-    return answer{node_status{.cluster = partial_status(s, known, now, scope, id)}};
+  auto read = [known = g->known, scope = g->where.scope, id = g->where.resource,
+               caller = g->where.caller](const cluster::state& s, stamp now) {
+    return answer{node_status{.cluster = partial_status(s, known, now, scope, id, caller)}};
   };
   self->request(g->ledger, part_patience, cluster::read_state{std::move(read)})
       .then(

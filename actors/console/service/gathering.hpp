@@ -35,7 +35,7 @@ struct status_place {
   std::shared_ptr<status_cache> cache{};
   query_limit queries{max_pending_queries};
   status_scope scope = status_scope::whole;
-  std::string resource{}; // see ask_status
+  std::string resource{}, caller{}; // see ask_status
   std::optional<failure_tally> tally{};
 };
 

@@ -1,6 +1,7 @@
 // Requests that only read.
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/consensus/messages.hpp"
+#include "actors/console/inquiry/agent_configuration.hpp"
 #include "actors/console/inquiry/backup_view.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
@@ -39,6 +40,7 @@ static void answer_status(caller_actor* self, const ask_status& asked) {
   where.tally = asked.tally;
   where.scope = asked.with_survival || asked.settling ? status_scope::whole : asked.scope;
   where.resource = asked.resource;
+  where.caller = asked.caller;
   gather_status(self, where, [self](answer told) { reply(self, std::move(told)); });
 }
 
@@ -188,7 +190,7 @@ void carry_out(caller_actor* self, const ask_versions&) {
   });
 }
 
-static answer read_config(const cluster::state& s, const ask_config& asked) {
+static answer read_config(const cluster::state& s, const ask_config& asked, const node_name& self) {
   const auto active = s.version_of(cluster::configuration_key{});
   if (asked.version && *asked.version != active) {
     auto kept = find_version(s, *asked.version);
@@ -196,9 +198,9 @@ static answer read_config(const cluster::state& s, const ask_config& asked) {
     return failed{cut(kept.error().text, max_shown),
                   because(refusal_kind::unknown_version, {{"version", std::to_string(asked.version->value)}})};
   }
-  const auto& c = s.config().value;
+  const auto c = configuration_for_agent(s, asked.caller, self);
   return config_answer{.version = active,
-                       .configuration = asked.resource.empty() ? c : excerpt_of(c, asked.resource),
+                       .configuration = asked.resource.empty() ? *c : excerpt_of(*c, asked.resource),
                        .origin = active_version(s)};
 }
 
@@ -218,7 +220,9 @@ static void answer_with_event(caller_actor* self, const caf::actor& keeper, conf
 
 void carry_out(caller_actor* self, const ask_config& asked) {
   with_cluster_parts(self, [self, asked](const node::node_parts& parts) {
-    auto read = [asked](const cluster::state& s, stamp) { return read_config(s, asked); };
+    auto read = [asked, node = self->state.set.self](const cluster::state& s, stamp) {
+      return read_config(s, asked, node);
+    };
     auto answered = [self, keeper = parts.history](cluster::state_read& found) {
       auto* configured = std::get_if<config_answer>(&found.what);
       if (configured == nullptr || configured->past) return reply(self, std::move(found.what));

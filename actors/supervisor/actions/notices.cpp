@@ -1,6 +1,7 @@
 #include "actors/supervisor/actions/notices.hpp"
 
 #include "actors/cluster/failures/stop_retries.hpp"
+#include "actors/cluster/retired_settings.hpp"
 #include "actors/supervisor/actions/pacing.hpp"
 
 #include <algorithm>
@@ -44,7 +45,7 @@ public:
   void make() {
     auto* open = s_.find(cluster::notices_key{r_});
     if (open) return go_on(open->value);
-    if (!sees_.known().notifies(r_) || !cluster::standing_of(s_, r_)) return;
+    if ((!sees_.known().notifies(r_) || !cluster::standing_of(s_, r_)) && !cluster::keeps_notifications(s_, r_)) return;
     if (auto* waits = s_.find(cluster::untold_key{r_})) return tell_of_the_gone(waits->value, waits->version);
     begin();
   }

@@ -543,7 +543,7 @@ TEST_CASE("a start that fails again and again does not keep the others waiting")
   CHECK(c.go() == lines{"begin demote"});
 }
 
-TEST_CASE("without notify there are no rounds; one that was open when it was taken back comes to its end") {
+TEST_CASE("when notify is taken back, the rounds go on until the instances have stopped") {
   stage c;
   c.assign({"n1", "n2"});
   c.settle();
@@ -554,8 +554,10 @@ TEST_CASE("without notify there are no rounds; one that was open when it was tak
   CHECK(c.say(command::config_set{c.s.version_of(cluster::configuration_key{}), quiet}) == refusal::none);
   c.note();
   CHECK(c.settle() == lines{"turn before", "promote n1", "turn acting", "turn after"});
+  c.assign({});
+  CHECK(c.settle().front() == "begin demote");
   c.assign({"n1", "n2"}, "n2");
-  CHECK(c.settle() == lines{"demote n1", "promote n2"});
+  CHECK(c.settle() == lines{"start n1", "start n2", "promote n2"});
 }
 
 } // namespace troupe::supervisor::notices_test

@@ -4,6 +4,7 @@
 #include "tools/agent_commands/dispatch.hpp"
 #include "tools/agent_commands/views/attributes.hpp"
 #include "tools/agent_commands/views/monitor.hpp"
+#include "tools/agent_commands/views/resource_tree.hpp"
 
 #include <fmt/format.h>
 
@@ -30,10 +31,18 @@ static void print_scores(session& s) {
     throw command_error(unimplemented, "there are too many resources for --show-scores. Run `troupe why NAME`.");
   }
   s.print("");
+  // The agent of a removed resource still sees it, but the scheduler does not.
+  const auto active = s.called_by_agent() ? s.ask<console::config_answer>(console::ask_config{}) : s.configured();
   for (const auto& r : s.configuration().resources) {
-    for (const auto& n : s.ask<console::explanation>(console::ask_why{r.name.text}).nodes)
-      s.print(fmt::format("pcmk__primitive_assign: {} allocation score on {}: {}", r.name.text, n.node.text,
-                          score_text(n.out ? score::minus_infinity() : score{n.total})));
+    const auto print = [&](const node_name& node, score total) {
+      s.print(fmt::format("pcmk__primitive_assign: {} allocation score on {}: {}", r.name.text, node.text,
+                          score_text(total)));
+    };
+    if (find_resource(active.configuration, r.name.text) == nullptr)
+      for (const auto& n : active.configuration.nodes) print(n.name, score::minus_infinity());
+    else
+      for (const auto& n : s.ask<console::explanation>(console::ask_why{r.name.text}).nodes)
+        print(n.node, n.out ? score::minus_infinity() : score{n.total});
     if (r.promotable) print_promotion_scores(s, r);
   }
 }
