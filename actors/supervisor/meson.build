@@ -2,6 +2,7 @@
 planning_sources += files(
   'placement/adoption.cpp',
   'actions/handover_waits.cpp',
+  'actions/colocation_waits.cpp',
   'actions/company_waits.cpp',
   'actions/position_waits.cpp',
   'actions/probe_waits.cpp',
@@ -97,6 +98,7 @@ unit_tests += [['supervisor', files(
   'placement/pace.test.cpp',
   'node_loss/unclean_holders.test.cpp',
   'testing/colocated_orders.test.cpp',
+  'actions/colocation_waits.test.cpp',
   'actions/promotion_orders.test.cpp',
   'actions/retired_notices.test.cpp',
   'actions/ready.test.cpp',

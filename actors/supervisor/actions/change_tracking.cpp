@@ -162,6 +162,9 @@ void readiness::note_distant_waits(const advice& given) {
     bool for_dependent = w.why == hold::ordered_stop || (w.why == hold::not_probed && !w.resource.empty());
     if (for_dependent && std::ranges::find(direct, w.resource, &edge::other) == direct.end())
       distant_waiters_[w.resource].insert(given.resource);
+    const auto& targets = known_->colocated_with(given.resource);
+    if (w.why == hold::predecessor && std::ranges::count(targets, w.resource, &edge::other) > 0)
+      distant_waiters_[w.resource].insert(given.resource);
   }
 }
 

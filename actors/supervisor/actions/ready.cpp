@@ -62,6 +62,7 @@ private:
   void rises_after(const wait& w) {
     auto& next = sees_.known().successors(r_);
     out_.waits_for_what_comes |= w.why == hold::ordered_stop && std::ranges::count(next, w.resource, &edge::other) == 0;
+    out_.waits_for_what_comes |= w.for_blocked;
     out_.waits.push_back(w);
   }
 

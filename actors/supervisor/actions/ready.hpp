@@ -5,7 +5,8 @@
 // up only what is ordered behind it. An instance
 //   stays    while it is assigned there, healthy, started with the present parameters, and what it needs stays up
 //   stops    otherwise, once all that needs it is gone; if it works and only moves, once its next node may start it
-//   starts   once it is assigned, nothing of it may be active beyond its limit [K1], and what it needs is up
+//   starts   once it is assigned, nothing of it may be active beyond its limit [K1], what it needs is up, and what it
+//            must run with is not blocked
 // The kernel checks each act again; the records it rests on go along as `if` [K5].
 //
 // A predecessor of which there are many instances and none is named (no interleave, no colocation): whoever starts

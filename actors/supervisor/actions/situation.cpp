@@ -209,6 +209,7 @@ std::optional<wait> situation::start_waits(const resource_name& r, const node_na
   auto begin = [this](const cell& at, auto ask) { return begin_starting(at, ask); };
   auto judge = [this](const cell& at) {
     auto w = order_waits(at, action::start);
+    if (!w) w = colocation_waits(at, action::start);
     return w ? w : restart_waits(at, action::start);
   };
   auto known = starts_.of({r, 0, n}, begin, judge);
@@ -223,7 +224,8 @@ std::optional<wait> situation::arrival_waits(const resource_name& r, const node_
   if (auto w = launch_waits(s_, at)) return w;
   if (auto w = company_waits(at, action::start)) return w;
   if (auto w = capacity_waits(at)) return w;
-  return order_waits(at, action::start);
+  if (auto w = order_waits(at, action::start)) return w;
+  return colocation_waits(at, action::start);
 }
 
 // Its going begins now, with its own stop or that of one that must stop before it, and does not need `to` stopped.
@@ -330,6 +332,7 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = bereft_waits(at, action::promote)) return w;
   if (auto w = later_one_waits(at)) return w;
   if (auto w = order_waits(at, action::promote)) return w;
+  if (auto w = colocation_waits(at, action::promote)) return w;
   return restart_waits(at, action::promote);
 }
 

@@ -187,6 +187,14 @@ private:
                                                       bool by_found) const;
   [[nodiscard]] bool support_is_unknown(const edge& e, const command::cell& at) const;
 
+  // colocation_waits.cpp: the target of a mandatory colocation, if this start or promotion must not go ahead of it.
+  [[nodiscard]] std::optional<wait> colocation_waits(const command::cell& at, config::action what);
+  [[nodiscard]] bool awaits_promotion(const resource_name& follower, const instance_role& target);
+  [[nodiscard]] bool is_blocked(const instance_role& asked);
+  [[nodiscard]] bool add_needs(const instance_role& at, std::vector<instance_role>& to);
+  [[nodiscard]] bool is_obstructed(const instance_role& asked);
+  [[nodiscard]] bool cannot_leave(const command::cell& asked);
+
   // handover_waits.cpp
   enum class alias : std::uint8_t { none, of_changed, of_removed };
   [[nodiscard]] alias alias_on(const resource_name& r, const node_name& n);
@@ -210,6 +218,8 @@ private:
   answers<delay> starts_;
   answers<bool> intact_;
   stop_answers stops_;
+  std::map<instance_role, bool> blocked_;                             // cache of is_blocked()
+  std::map<resource_name, std::set<resource_name>> before_promotion_; // cache of awaits_promotion()
   std::map<resource_name, turn> turns_; // by the first part of an instance
   bool asks_what_comes_ = false;        // going_waits() does, further up
 };

@@ -19,6 +19,7 @@ struct wait {
   node_name other;              // not_probed, active_elsewhere, turn; unclean, gated, not_joined: the node
   std::optional<stamp> until{}; // gated, once the attempt is closed
   bool for_unmanaged = false;   // ordered_stop: the cluster does not stop that resource
+  bool for_blocked = false;     // predecessor: it is the blocked target of a colocation
   bool operator==(const wait&) const = default;
 };
 std::string text_of(const wait& w); // "db on n2 waits: it may be active on n1"
