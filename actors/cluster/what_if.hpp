@@ -41,4 +41,9 @@ inline void suppose_no_failures(transaction& t) {
   for (const auto& key : keys) t.erase(key);
 }
 
+inline void suppose_no_lag(transaction& t) {
+  while (!t.now().all<replica_scores_key>().empty())
+    t.erase(replica_scores_key{t.now().all<replica_scores_key>().begin()->first});
+}
+
 } // namespace troupe::cluster

@@ -75,7 +75,11 @@ struct of_item {
             .exit_code = c.exit_code,
             .cause = c.note};
   }
-  event_data operator()(const command::notified& n) const { return {.kind = kind::notify_result, .request = n.round}; }
+  event_data operator()(const command::notified& n) const {
+    event_data d{.kind = kind::notify_result, .request = n.round};
+    if (n.failed) d.result = event_result::failed;
+    return d;
+  }
   event_data operator()(const replication::report& r) const { return std::visit(*this, r.what); }
   event_data operator()(const replication::primary_report& p) const {
     if (!p.members.empty()) return {.kind = kind::sync_set_requested, .nodes = p.members};

@@ -73,6 +73,7 @@ cluster::state as_if_healthy(cluster::state s, const node_name& except) {
   const auto before = s;
   cluster::transaction t(s, s.index().next(), s.now(), {});
   cluster::suppose_no_failures(t);
+  cluster::suppose_no_lag(t);
   for (const auto& [key, found] : before.all<cluster::directive_key>())
     if (key.kind == command::directive_kind::ban || key.kind == command::directive_kind::move)
       cluster::rules::drop_claims_if(t, key, [](const cluster::directive& claim) {

@@ -73,6 +73,14 @@ void add_failures(const cluster::state& s, const std::optional<node_name>& excep
   }
 }
 
+void add_lag(const cluster::state& s, loss& found) {
+  const auto node = supervisor::lagging_replica(s, found.resource);
+  if (!node) return;
+  found.is_lag = true;
+  found.nodes = {*node};
+  found.detail = supervisor::lag_text(s, found.resource, *node);
+}
+
 cluster::state with_bans(cluster::state s, const std::map<cluster::directive_key, role>& bans) {
   return cluster::what_if(std::move(s), [&](cluster::transaction& t) {
     for (const auto& [key, banned] : bans)
@@ -207,6 +215,7 @@ private:
       found.nodes = {key.node};
     });
     if (found.kind == loss_kind::no_node) add_failures(asked_.after, asked_.departing, found);
+    if (found.kind == loss_kind::no_node && found.primary) add_lag(plan.after, found);
     if (found.is_outage() && found.kind != loss_kind::failed) certain_.emplace(found.resource, found.primary);
     out_.losses.push_back(std::move(found));
   }
@@ -322,6 +331,13 @@ cause lag_cause(const cluster::state& s, const successor& lagging) {
           .node = lagging.node,
           .resource = lagging.resource,
           .detail = supervisor::lag_text(s, lagging.resource, lagging.node)};
+}
+
+cause lag_cause(const loss& of_primary) {
+  return {.kind = name_of(cause_kind::replica_behind),
+          .node = of_primary.nodes.front(),
+          .resource = of_primary.resource,
+          .detail = of_primary.detail};
 }
 
 cause gate_cause(const successor& gated) {

@@ -32,6 +32,7 @@ struct loss {
   std::string detail{}; // of the last failure
   stamp failed_at{};
   bool is_untried = false;  // failed: the agent has rejected `nodes` without a start
+  bool is_lag = false;      // no_node: the replica on `nodes` lags, as `detail` says
   bool delays_stop = false; // stranded: it is unmanaged, and the stop of a managed resource waits for it
 
   [[nodiscard]] bool is_outage() const { return remaining == 0; }
@@ -55,7 +56,7 @@ struct cost_question {
 struct cost {
   bool incomplete = false; // a plan is too long, so the losses are unknown
   std::vector<loss> losses{};
-  std::vector<successor> lagging{}; // their promotion may lose data
+  std::vector<successor> lagging{}; // their promotion may lose data; only at level 12
   std::vector<successor> gated{};   // a plan skips the time until they may act, but the resource is down meanwhile
   cluster::vote_check votes{};      // without the departing node
   std::vector<node_name> fenced{};  // only because of the request
@@ -70,6 +71,7 @@ cost cost_of(const cost_question& asked);
 // The causes for cost::lagging and cost::gated.
 cause lag_cause(const cluster::state& s, const successor& lagging);
 cause gate_cause(const successor& gated);
+cause lag_cause(const loss& of_primary); // for loss::is_lag
 
 // Stalled or silent nodes. Their instances do not count.
 std::set<node_name> unresponsive_nodes(const observations& seen);

@@ -48,6 +48,7 @@ std::vector<loss> unaccepted(const cost& found, const outage_policy& accepts) {
 // For the first of the sorted losses.
 cause cause_of(const std::vector<loss>& lost, const node_name& node) {
   const auto& first = lost.front();
+  if (first.is_lag) return lag_cause(first);
   cause why{.node = node, .resource = first.resource, .nodes = first.nodes, .detail = first.detail};
   switch (first.kind) {
   case loss_kind::failed:
@@ -111,7 +112,7 @@ hindrance hindrance_of(const context& c, const std::vector<loss>& lost, const no
   const cause not_promoted{name_of(cause_kind::not_promoted), {}, first.resource};
   if (first.kind == loss_kind::unconfirmed) return {std::move(why)};
   if (first.kind == loss_kind::failed && repeats_promotion(c.state, first)) return {not_promoted};
-  if (first.kind == loss_kind::failed || (first.kind == loss_kind::no_node && !first.primary))
+  if (first.is_lag || first.kind == loss_kind::failed || (first.kind == loss_kind::no_node && !first.primary))
     return {std::move(why), true};
   if (first.primary && is_changing(c.state, first.resource)) return {not_promoted};
   const auto detection = first.kind == loss_kind::blocked ? c.state.config().value.tolerate : duration{};

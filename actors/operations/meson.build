@@ -32,6 +32,7 @@ unit_tests += [['console', files(
   'drain.test.cpp',
   'stability.test.cpp',
   'successors.test.cpp',
+  'lagging_replicas.test.cpp',
   'lost_node_removal.test.cpp',
   'plain_pair.test.cpp',
   'record.test.cpp',

@@ -34,6 +34,8 @@ std::vector<cause> causes_of(const cluster::state& before, const cost& found) {
     same->resources.push_back(each.resource);
     if (each.kind == loss_kind::blocked && same->nodes.empty()) same->nodes = each.nodes;
   }
+  if (const auto lag = std::ranges::find_if(found.losses, &loss::is_lag); lag != found.losses.end())
+    out.push_back(lag_cause(*lag));
   if (!found.lagging.empty()) {
     auto& lag = out.emplace_back(lag_cause(before, found.lagging.front()));
     lag.kind = name_of(cause_kind::would_lose_data);

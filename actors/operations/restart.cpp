@@ -91,14 +91,14 @@ std::optional<std::pair<takeover, node_name>> best_replica(const cluster::state&
   return stops_primary ? best : std::nullopt;
 }
 
-// Without a successor, the primary has the only current data. A replica that lags would be promoted, and that is worse
-// than an outage.
+// Without a successor, the primary has the only current data. At level 12, a replica that lags would be promoted,
+// and that is worse than an outage.
 std::optional<cause> missing_successor(const cluster::state& s, const restart& what, const restart_progress& next) {
   for (const auto& each : next.awaited) {
     const auto best = best_replica(s, each.resource, next.node);
     if (!best || best->first >= takeover::agent_decides) continue;
+    if (what.allow_outage && (best->first != takeover::lags || s.has(feature::fallen_scores))) continue;
     if (best->first == takeover::lags) return lag_cause(s, {each.resource, best->second});
-    if (what.allow_outage) continue;
     if (best->first == takeover::gated) return gate_cause({each.resource, best->second});
     return cause{name_of(cause_kind::no_promotable_replica), next.node, each.resource};
   }

@@ -83,16 +83,19 @@ std::vector<situation> situations() {
   const auto failed = [](const resource_name& r, const cluster::failures& f) {
     return [=](one_successor& c) { c.note_failure(r, f); };
   };
+  const auto falls_to = [](int value) { return [=](one_successor& c) { c.set_score(n2, value); }; };
   const auto gate = [](one_successor& c) { REQUIRE(c.say(command::late_power_off{n2}) == refusal::none); };
   return {
       {"a current replica", {}, 1000, {}},
-      {"a tenth of the score", {}, 101, {}},
-      {"a lagging replica", {}, 100, {}, "replica-behind", "would-lose-data", "replica-behind"},
+      {"a low score", {}, 1, {}},
+      {"a fall to a tenth", {}, 1000, falls_to(100)},
+      {"a lagging replica", {}, 1000, falls_to(99), "replica-behind", "would-demote", "replica-behind"},
+      {"a fall below zero", {}, 1000, falls_to(-1), "not-promotable", "would-demote", "last-primary"},
       {"no score", {}, {}, {}, "not-promotable", "would-demote", "last-primary"},
       {"a negative score", {}, -1, {}, "not-promotable", "would-demote", "last-primary"},
       {"a configured score", [](config::resource& r) { r.promotable->score = 1; }, {}, {}},
       {"the agent elects", elects, {}, {}},
-      {"the agent elects, and has its own scale", elects, 1, {}},
+      {"the agent elects, and has its own scale", elects, 1000, falls_to(1)},
       {"the agent elects, but not this replica", elects, -1, {}, "not-promotable", "would-demote", "last-primary"},
       {"mariadb without the key", with_agent("mariadb"), {}, {}},
       {"mariadb with too few replicas",
@@ -148,9 +151,24 @@ TEST_CASE("successors: the forecast, the warnings and the operations agree") {
   }
 }
 
-TEST_CASE("successors: to accept an outage is not to accept the loss of data") {
+TEST_CASE("successors: an accepted outage loses no data") {
   one_successor c;
+  c.set_score(n2, 1000);
   c.set_score(n2, 5);
+  CHECK(c.dry_run(restart{"redis", n1, true}) == "");
+  CHECK(c.dry_run(rolling_update{.nodes = {n1}, .allow_outage = true}) != cause_kind::replica_behind);
+  const auto warnings = warnings_for(
+      c.s, {{.level = known_level, .at = c.clock, .by = {n1, "alice"}}, directive{.subject = "n1"}}, {n1, c.clock});
+  REQUIRE(warnings.size() == 2);
+  CHECK(warnings[1].what.kind == cause_kind::replica_behind);
+  CHECK(warnings[1].what.node == n2);
+}
+
+TEST_CASE("successors: level 12 promotes a replica with a low score, so that is no mere outage") {
+  one_successor c({}, 12);
+  c.set_score(n2, 5);
+  CHECK(c.forecast() == "replica-behind");
+  CHECK(c.warning(directive{.subject = "n1"}) == "would-lose-data");
   CHECK(c.dry_run(rolling_update{.nodes = {n1}, .allow_outage = true}) == cause_kind::replica_behind);
   CHECK(c.dry_run(restart{"redis", n1, true}) == cause_kind::replica_behind);
 }
@@ -160,7 +178,10 @@ TEST_CASE("successors: a drain ends if the replica falls behind before the demot
   c.set_score(n2, 1000);
   const auto id = c.request(leave{n1});
   c.advance(id);
-  REQUIRE(c.say(command::assigned{{{redis, {{n2, 0, config::role::promoted}}}}}) == refusal::none);
+  SUBCASE("before the next placement") {}
+  SUBCASE("after it") {
+    REQUIRE(c.say(command::assigned{{{redis, {{n2, 0, config::role::promoted}}}}}) == refusal::none);
+  }
   c.set_score(n2, 5);
   CHECK(c.advance(id).result.value().why.kind == cause_kind::replica_behind);
   CHECK_FALSE(c.in_standby(n1));

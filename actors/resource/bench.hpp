@@ -60,7 +60,8 @@ inline std::string words(const command::report_item& item) {
                        d->note.empty() ? "" : ": " + d->note);
   if (auto* p = std::get_if<command::probed>(&item)) return fmt::format("probed {} {}", word(p->found), p->exit_code);
   if (auto* n = std::get_if<command::notified>(&item))
-    return fmt::format("notified {} {}", n->round.value, n->stage == command::notice_stage::after ? "after" : "before");
+    return fmt::format("notified {} {}{}", n->round.value,
+                       n->stage == command::notice_stage::after ? "after" : "before", n->failed ? " failed" : "");
   if (auto* r = std::get_if<command::reloaded>(&item))
     return fmt::format("reloaded {} {}", r->definition.value, r->exit_code);
   if (auto* c = std::get_if<command::checked>(&item)) {
@@ -149,6 +150,7 @@ public:
       notice_round r{log_index{id}, operation, {}, {{node_name{"n1"}}, {node_name{"n2"}, 0, config::role::promoted}},
                      {node_name{"n1"}, node_name{"n2"}, node_name{"n3"}}, {node_name{"n1"}, node_name{"n2"}}};
       r.what.promoting = {{node_name{"n1"}}};
+      r.needs_result = operation == action::demote;
       w.round = std::make_shared<const notice_round>(std::move(r));
     }
     w.tell = telling{log_index{id}, stage};

@@ -20,7 +20,7 @@
 // - An instance that is not ready repeats its health check (lifecycle_readiness.cpp).
 // - A program that the host cannot launch is tried again (lifecycle_launch.cpp).
 // - Notices come after acts and probes. `position` comes after them, and ends a monitor (replica_calls).
-//   Whatever its agent answers, the instance has been told.
+//   Only the result of the notification after a demotion is reported.
 // - When a process ends of those that were there when it was last well, a monitor is due at once (checks). The monitor
 //   decides as always: an agent may know that the service is well without it.
 // - What hangs (checks) is killed before its agent is called for a notice or an act: each of these would wait for it until

@@ -527,6 +527,24 @@ TEST_CASE("a notice: its agent is told, with the lists; whatever it answers, it 
   CHECK(b.ends(timed_out()) == "notified 20 after; turn back");
 }
 
+TEST_CASE("a failure or timeout of the notification after a demotion is reported") {
+  const auto result = [](command::notice_stage stage, const agents::outcome& how) {
+    bench b;
+    b.w.how->copies = cluster::allowance{3, 1, 1, 1};
+    b.w.how->notify = true;
+    b.runs();
+    b.round(20, stage, action::demote);
+    b.turn(urgency::notice);
+    return b.ends(how);
+  };
+  using command::notice_stage;
+  CHECK(result(notice_stage::after, exit_of(0)) == "notified 20 after; turn back");
+  CHECK(result(notice_stage::after, exit_of(3)) == "notified 20 after; turn back"); // not implemented
+  CHECK(result(notice_stage::after, exit_of(1)) == "notified 20 after failed; turn back");
+  CHECK(result(notice_stage::after, timed_out()) == "notified 20 after failed; turn back");
+  CHECK(result(notice_stage::before, exit_of(1)) == "notified 20 before; turn back");
+}
+
 TEST_CASE("an act of the round is told whom it concerns; one that waits goes before a notice") {
   bench b;
   b.w.how->copies = cluster::allowance{3, 1, 1, 1};

@@ -139,8 +139,12 @@ void lifecycle::judge(const calling& c, const pulse_job&, const agents::outcome&
 void lifecycle::judge(const calling&, const notice_job& j, const agents::outcome& how, instant now, effects& out) {
   if (!is_late(how)) pulse_.felt(now);
   told_ = j.what;
-  if (wanted_.tell == j.what)
-    out.push_back(tell{command::notified{what_.resource, what_.ordinal, j.what.round, j.what.stage}});
+  if (wanted_.tell != j.what) return;
+  // An agent that does not implement notifications has nothing to prepare.
+  const auto said = answer(how);
+  const bool failed = wanted_.round && wanted_.round->needs_result && j.what.stage == command::notice_stage::after &&
+                      said != 0 && said != static_cast<std::int32_t>(agents::ocf::code::unimplemented);
+  out.push_back(tell{command::notified{what_.resource, what_.ordinal, j.what.round, j.what.stage, failed}});
 }
 
 // There are agents that do not stop what is promoted.

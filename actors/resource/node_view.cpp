@@ -207,6 +207,7 @@ void node_view::row(const cluster::row_change<cluster::notices_key>& c) {
     notice_round made{now.id, now.operation, now.what, now.active, {}, {present_.begin(), present_.end()}};
     if (configuration_)
       for (auto& n : configuration_->value.nodes) made.all_nodes.push_back(n.name);
+    made.needs_result = now.operation == config::action::demote && has(level_, feature::demotion_notices);
     known.what = std::make_shared<const notice_round>(std::move(made));
   }
   auto ours = now.asked.find(self_);

@@ -54,6 +54,7 @@ struct notice_round {
   command::planned what;
   std::vector<command::placement> active;          // where instances ran when it began
   std::vector<node_name> all_nodes, present_nodes; // of the cluster; those that had joined
+  bool needs_result = false;                       // a failure after a demotion holds up the promotion
 };
 struct telling { // this instance has yet to be told
   log_index round;

@@ -173,7 +173,9 @@ std::string without_cause(const event_data& d) {
   case kind::launch_fault: return node + " cannot launch agents";
   case kind::monitors_late: return "monitors are late on " + node;
   case kind::host_healthy: return node + " runs agents and monitors normally again";
-  case kind::notify_result: return instance_of(d) + " notified on " + node;
+  case kind::notify_result:
+    if (d.result == event_result::failed) return "notification of " + instance_of(d) + " failed on " + node;
+    return instance_of(d) + " notified on " + node;
   case kind::fence_started: return fencing_started(d);
   case kind::fence_failed: return "fencing of " + node + " failed";
   case kind::fence_call_failed: return "a call to fence " + node + " failed";

@@ -142,6 +142,8 @@ enum class finding_kind : std::uint8_t {
   down_unmanaged,
   dependency_stopped,
   primary_unproven,
+  demotion_notice_failed,
+  replicas_lag,
   not_promoted,
   no_eligible_node,
   placement_search_limit,

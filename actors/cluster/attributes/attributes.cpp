@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/replication/positions.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>
@@ -60,6 +61,7 @@ bool first_promotion_waits(const state& s, const resource_name& resource) {
 
 std::optional<score> promotion_score(const state& s, const resource_name& resource, const node_name& node) {
   if (auto* set = sync_set_of(s, resource)) return score_by_position(s, *set, node);
+  if (is_kept_score(s, resource, node)) return {};
   auto name = promotion_attribute(resource);
   for (auto lasts : {lifetime::reboot, lifetime::forever})
     if (auto* said = attribute_of(s, node, lasts, name)) return score_of(*said);

@@ -1,4 +1,5 @@
-// The rule for the lag of a replica. The kernel applies it to a switchover, so a change needs a new level.
+// The rule for the lag of a replica. The kernel applies it to switchovers and to fallen scores, so a change needs a
+// new level.
 #pragma once
 
 #include <cstdint>

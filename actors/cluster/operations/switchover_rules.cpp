@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/replication/positions.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>
@@ -76,6 +77,10 @@ std::optional<operations::cause> score_obstacle(const state& s, const operations
     return behind;
   };
   if (*own < 0) return behind;
+  if (is_lagging(s, p.resource, p.to)) {
+    behind.detail = fall_text(s, p.resource, p.to);
+    return behind;
+  }
   for (const auto& node : switchover_detail::other_replicas(s, p))
     if (const auto other = effective_score(s, p.resource, node); other > own) return compared_with(node, *other);
   if (is_far_behind(*own, p.from_score)) return compared_with(p.from, p.from_score);

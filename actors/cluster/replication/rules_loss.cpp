@@ -1,5 +1,6 @@
 // `troupe promote --lose-data`: an operator lets an instance be promoted that is not shown to be complete.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/replication/loss_by_score.hpp"
 #include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
@@ -17,11 +18,15 @@ refusal check(const state& s, const provenance& from, const command::loss_accept
   if (may_be_active(s, c.resource).promoted >= configured->may.promoted_max) return refusal::would_promote_twice;
   const auto* held = s.find(holder_key{c.resource, 0, c.node, m->boot});
   const bool runs = held != nullptr && std::holds_alternative<running>(held->value.now) && acting_session(s, c.node);
-  return runs ? refusal::none : refusal::not_held;
+  if (!runs) return refusal::not_held;
+  return sync_set_of(s, c.resource) != nullptr || is_held_back(s, c) ? refusal::none : refusal::wrong_phase;
 }
 
 void effect(transaction& t, const provenance&, const command::loss_accepted& c) {
-  if (sync_set_of(t.now(), c.resource) != nullptr) make_only_member(t, c.resource, c.node);
+  if (sync_set_of(t.now(), c.resource) != nullptr)
+    make_only_member(t, c.resource, c.node);
+  else
+    accept_loss_by_score(t, c);
 }
 
 } // namespace troupe::cluster::rules

@@ -3,6 +3,8 @@
 #include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/fencing/fence_conflicts.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/reports/former_findings.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/kept_news.hpp"
@@ -87,6 +89,8 @@ static tl::expected<applied, refusal> try_apply(state& s, log_index at, const co
     rules::note_operator_change(t, c);
     rules::advance_operations(t);
     rules::follow_operations(t, c);
+    rules::follow_announcements(t);
+    rules::follow_scores(t, c);
     note_rest(t, c);
     forget_told_news(t, c);
     rules::forget_stopped_orphans(t);

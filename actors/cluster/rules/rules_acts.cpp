@@ -3,6 +3,8 @@
 // while everything its planner relied on still holds, [K10] no instance is promoted that may lack a confirmed commit.
 #include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/requests/evacuation.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -79,6 +81,7 @@ refusal check_promote(const state& s, const command::act& c, const holder* here)
   if (!std::holds_alternative<running>(here->now) || here->role == config::role::promoted) return refusal::wrong_phase;
   if (switchover_forbids_promotion(s, c.at)) return refusal::stale_if;
   if (auto* set = sync_set_of(s, c.at.resource); set && !is_complete(s, *set, c.at.node)) return refusal::stale_if;
+  if (pending_announcement(s, c.at.resource) || is_lagging(s, c.at.resource, c.at.node)) return refusal::stale_if;
   auto& may = configured->may;
   if (may_be_active_on(s, c.at.resource, c.at.node).promoted >= may.promoted_node_max)
     return refusal::would_promote_twice;

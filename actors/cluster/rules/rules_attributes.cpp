@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/attributes/reserved_attributes.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -80,7 +81,9 @@ void forget_secrets(transaction& t, const node_name& node) {
 }
 
 void forget_transient(transaction& t, const node_name& node) {
-  forget(t, node, [](const attribute_key& key) { return key.lasts == command::lifetime::reboot; });
+  forget(t, node, [&](const attribute_key& key) {
+    return key.lasts == command::lifetime::reboot && !must_keep_score(t.now(), key);
+  });
   forget_published(t, node);
 }
 

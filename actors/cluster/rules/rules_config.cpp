@@ -1,6 +1,7 @@
 // What should run: configuration, assignments of the planner; the level; deadlines.
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/attributes/attribute_records.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/rules/apply.hpp"
@@ -174,8 +175,11 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
   t.put(configuration_key{}, std::move(record));
   retire_settings(t, *replaced, replaced_version);
   const auto& configured = t.now().config().resources;
-  for (auto& [key, waits] : std::map(t.now().all<untold_key>()))
-    if (!notifies(t.now(), key.resource)) t.erase(key);
+  for (auto& [key, waits] : std::map(t.now().all<untold_key>())) {
+    if (notifies(t.now(), key.resource)) continue;
+    end_announcement(t, key.resource);
+    t.erase(key);
+  }
   for (auto& [key, waits] : std::map(t.now().all<succession_key>()))
     if (!notifies(t.now(), key.resource)) t.erase(key);
   for (auto& [name, was] : old) {

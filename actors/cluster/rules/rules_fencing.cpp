@@ -9,6 +9,7 @@
 #include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/fencing/power_cycle.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "messages/config/storage_fencing.hpp"
@@ -104,6 +105,7 @@ static bool is_to_be_stopped(const holder& h) {
 void free_by_proof(transaction& t, const holder_key& key) {
   count_lost_start(t, key);
   end_address_lease(t, key);
+  note_lost_primary(t, key);
   free_holder(t, key);
   if (auto arrival = arrival_of(t.now(), key.resource); arrival && !t.now().find(*arrival)->value.open)
     t.update(*arrival, [](holder& h) { h.now = failed{1}; });

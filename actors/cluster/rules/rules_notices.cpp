@@ -9,12 +9,14 @@
 //
 // An instance that went with its node was never stopped by anybody, and for the others that is a stop all the same: some
 // have to forget it, or it counts for ever. So the proof of its node's death notes whom nobody has told of, and a round
-// about just these begins after the act, which is done.
+// about just these begins after the act, which is done. A primary is first announced as demoted
+// (replication/lost_primaries.hpp).
 //
 // Agents expect a demotion and the promotion that follows it to be told as one change. So the round of a promotion that a
 // demotion has announced goes back to before that one (`succession`).
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/retired_settings.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -58,7 +60,7 @@ bool in_bounds(const command::planned& p) {
 // The round tells of what a proof has ended, and of nothing else.
 bool tells_of_the_gone(const state& s, const command::notice_begun& c) {
   auto* waits = s.has(feature::loss_notifications) ? s.find(untold_key{c.resource}) : nullptr;
-  return waits && c.operation == config::action::stop &&
+  return waits && !waits->value.gone.empty() && c.operation == config::action::stop &&
          std::ranges::equal(c.what.stopping, waits->value.gone, {}, &command::placement::node);
 }
 
@@ -91,6 +93,7 @@ bool was_in_vain(const state& s, const resource_name& resource, const notices& r
     auto* m = member_of(s, p.node);
     auto* h = m ? s.find(holder_key{resource, p.ordinal, p.node, m->boot}) : nullptr;
     if (!h || h->value.open) return true; // its node was lost meanwhile
+    if (promotes && h->value.role != config::role::promoted && s.has(feature::demotion_notices)) return true;
     auto* down = std::get_if<failed>(&h->value.now);
     if (!down || promotes) return down != nullptr;
     return down->demote && (down->exit_code != exit_not_running || has_successor(s, resource, round));
@@ -145,27 +148,33 @@ static bool may_notify(const state& s, const resource_name& resource) {
 void note_untold(transaction& t, const resource_name& resource, const node_name& gone) {
   if (!may_notify(t.now(), resource) || !notifies(t.now(), resource)) return;
   auto* before = t.now().find(untold_key{resource});
-  auto all = before ? before->value.gone : std::vector<node_name>{};
+  auto record = before ? before->value : untold{};
+  auto& all = record.gone;
   auto at = std::ranges::lower_bound(all, gone);
   if (at == all.end() || *at != gone) all.insert(at, gone);
-  t.put(untold_key{resource}, {std::move(all)});
+  t.put(untold_key{resource}, std::move(record));
 }
 
 refusal check(const state& s, const provenance&, const command::notice_begun& c) {
   if (!standing_of(s, c.resource) && !keeps_notifications(s, c.resource)) return refusal::unknown_resource;
   if (!in_bounds(c.what)) return refusal::too_large;
-  return s.find(notices_key{c.resource}) ? refusal::round_open : refusal::none;
+  if (s.find(notices_key{c.resource})) return refusal::round_open;
+  return is_outdated_demotion(s, c) ? refusal::stale_if : refusal::none;
 }
 
 void effect(transaction& t, const provenance&, const command::notice_begun& c) {
   auto told = to_be_told(t.now(), c.resource);
   auto stage = told.empty() ? command::notice_stage::acting : command::notice_stage::before;
   if (tells_of_the_gone(t.now(), c)) {
-    t.erase(untold_key{c.resource});
+    if (pending_announcement(t.now(), c.resource))
+      t.update(untold_key{c.resource}, [](untold& record) { record.gone.clear(); });
+    else
+      t.erase(untold_key{c.resource});
     if (told.empty()) return; // there is nobody to tell
     stage = command::notice_stage::after;
   }
   notices round{t.at(), c.operation, c.what, active_places(t.now(), c.resource), stage, std::move(told)};
+  if (is_announcement(t.now(), c)) return begin_announcement(t, c, std::move(round));
   bool promotes = c.operation == config::action::promote;
   if (auto* before = t.now().find(succession_key{c.resource}); before && (promotes || c.operation == config::action::demote)) {
     if (promotes && before->value.what.promoting == c.what.promoting) go_back_to(before->value, round);
@@ -190,6 +199,7 @@ void effect(transaction& t, const provenance&, const command::notice_turned& c) 
     if (was_in_vain(t.now(), c.resource, round)) return t.erase(key);
     if (has_stepped_down(t.now(), c.resource, round)) t.put(succession_key{c.resource}, {std::move(round.what)});
   }
+  note_announced(t, c.resource, t.now().find(key)->value);
   if (c.from == command::notice_stage::after || told.empty()) return t.erase(key);
   t.update(key, [&](notices& n) { n.stage = command::notice_stage::after, n.asked = std::move(told); });
 }

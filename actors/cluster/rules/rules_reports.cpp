@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/rules/observed_roles.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
@@ -195,6 +196,7 @@ void item(reading& in, const command::probed& p) {
     return;
   } else if (p.found == command::finding::not_held) {
     if (before && ends_untold(t.now(), key, before->value)) note_untold(t, p.resource, r.node);
+    note_lost_primary(t, key);
     free_holder(t, key);
   } else if (before || configured) {
     auto defined_at = before ? before->value.definition : configured->defined_at;
@@ -281,6 +283,7 @@ void item(reading& in, const command::notified& n) {
   notices_key key{n.resource};
   auto* open = in.t.now().find(key);
   if (!open || open->value.id != n.round || open->value.stage != n.stage) return; // it went on without this node
+  note_notification(in.t, open->value, in.r.node, n);
   in.t.update(key, [&](notices& now) { now.asked.erase(in.r.node); });
 }
 

@@ -295,6 +295,7 @@ private:
     auto& s = t.now();
     cluster::suppose_all_online(t);
     cluster::suppose_no_failures(t);
+    cluster::suppose_no_lag(t);
     for (auto& [key, h] : std::map(s.all<cluster::holder_key>()))
       if (std::holds_alternative<cluster::stop_failed>(h.value.now))
         t.update(key, [](cluster::holder& now) { now.now = cluster::running{}; });

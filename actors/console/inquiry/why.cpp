@@ -3,6 +3,7 @@
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
@@ -156,7 +157,7 @@ public:
     auto placed = scheduler::place_cluster(s_);
     for (auto& r : g->members) {
       about(r, sees);
-      if (auto why = scheduler::explain(placed, r); why && !pair_.contains(r)) add_lines(*why);
+      if (auto why = scheduler::explain(placed, r); why && !pair_.contains(r)) add_lines(with_lags(*why));
     }
     add_conflicts(placed, g->members);
     directives({"", subject_});
@@ -402,6 +403,17 @@ private:
       if (out_.placement.size() < max_rows) out_.placement.push_back(cut(std::move(line), max_shown));
   }
 
+  // The scheduler sees a replica that lags with the score -infinity.
+  [[nodiscard]] scheduler::placement_reasons with_lags(scheduler::placement_reasons why) const {
+    for (auto& n : why.nodes) {
+      if (!cluster::is_lagging(s_, why.resource, n.node)) continue;
+      n.drawbacks.push_back("lags and is not promoted (" + cluster::fall_text(s_, why.resource, n.node) + ")");
+      n.promotable = false;
+      n.promotion.reset();
+    }
+    return why;
+  }
+
   void add_conflicts(const scheduler::placement_result& placed, const std::vector<resource_name>& resources) {
     auto add = [&](std::string line) {
       if (out_.placement.size() < max_rows) out_.placement.push_back(cut(std::move(line), max_shown));
@@ -420,7 +432,7 @@ private:
     auto placed = scheduler::place_cluster(s_);
     auto why = scheduler::explain(placed, r);
     if (!why) return;
-    add_lines(*why);
+    add_lines(with_lags(*why));
     add_conflicts(placed, {r});
     for (auto& n : why->nodes) {
       node_score score{

@@ -6,6 +6,7 @@
 #include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/requests/evacuation.hpp"
 #include "actors/scheduler/native/node_facts.hpp"
 #include "agents/ocf/exit_codes.hpp"
@@ -229,6 +230,8 @@ private:
   }
 
   [[nodiscard]] std::optional<score> promotion_score(const config::resource& of, node_id n) const {
+    // No constraint and no move outweighs this score.
+    if (cluster::is_lagging(state_, of.name, c_.nodes[n.at()].name)) return score::minus_infinity();
     auto said = cluster::promotion_score(state_, of.name, c_.nodes[n.at()].name);
     if (of.promotable->by_position) return said.value_or(score::minus_infinity()); // no constraint outweighs a position
     return said || !of.promotable->score ? said : score{*of.promotable->score};

@@ -108,7 +108,7 @@ void readiness::note(const cluster::state& s, const cluster::delta& changed) {
           if constexpr (is_any<Key, holder_key, assignment_key, failure_key, sync_set_key>)
             changed_.insert(row.key.resource);
           if constexpr (is_any<Key, address_lease_key>) note_leases(s);
-          if constexpr (is_any<Key, notices_key, untold_key>) again(row.key.resource);
+          if constexpr (is_any<Key, notices_key, untold_key, replica_scores_key>) again(row.key.resource);
         },
         one);
   // A gate that opens by time changes no record.

@@ -1,6 +1,7 @@
 #include "actors/supervisor/actions/notices.hpp"
 
 #include "actors/cluster/failures/stop_retries.hpp"
+#include "actors/cluster/replication/lost_primaries.hpp"
 #include "actors/cluster/retired_settings.hpp"
 #include "actors/supervisor/actions/pacing.hpp"
 
@@ -40,17 +41,64 @@ public:
     : sees_(sees)
     , s_(sees.state())
     , due_(due)
-    , r_(due.resource) {}
+    , r_(due.resource)
+    , pending_(cluster::pending_announcement(s_, r_)) {}
 
   void make() {
+    hold_promotions();
     auto* open = s_.find(cluster::notices_key{r_});
     if (open) return go_on(open->value);
     if ((!sees_.known().notifies(r_) || !cluster::standing_of(s_, r_)) && !cluster::keeps_notifications(s_, r_)) return;
-    if (auto* waits = s_.find(cluster::untold_key{r_})) return tell_of_the_gone(waits->value, waits->version);
+    auto* waits = s_.find(cluster::untold_key{r_});
+    if (is_announcement_due() && pending_->attempts == 0) return announce_demotion();
+    if (has_gone()) return tell_of_the_gone(waits->value, waits->version);
+    if (is_announcement_due() && !any_prompt_act()) return announce_demotion();
     begin();
   }
 
 private:
+  // --- a demotion is still to be announced ---
+
+  void hold_promotions() {
+    if (!pending_) return;
+    hold_back([](const command::act& a) { return a.action == action::promote; });
+    std::optional<stamp> until;
+    if (sees_.is_ahead(pending_->retry_at)) until = pending_->retry_at;
+    for (auto& n : pending_->failed)
+      due_.waits.insert(due_.waits.begin(), {{r_, 0, n}, hold::demotion_notice, {}, n, until});
+  }
+
+  // Not in maintenance: the replicas would leave a primary that the operator may be about to start again.
+  [[nodiscard]] bool is_announcement_due() const {
+    if (!pending_ || cluster::left_alone(s_, r_, {}, cluster::group_of(s_, r_))) return false;
+    auto can_be_asked = [&](const node_name& n) {
+      auto* h = sees_.holder(r_, n);
+      return h && std::holds_alternative<cluster::running>(h->now) && cluster::acting_session(s_, n);
+    };
+    return pending_->attempts == 0 ||
+           (!sees_.is_ahead(pending_->retry_at) && std::ranges::any_of(pending_->failed, can_be_asked));
+  }
+
+  // A notification that hangs each time must not hold up stops and starts.
+  [[nodiscard]] bool any_prompt_act() const {
+    return std::ranges::any_of(due_.steps, [&](const step& s) { return act_of(s) && !retried(*act_of(s)); });
+  }
+
+  void announce_demotion() {
+    auto all = everything_planned();
+    all.demoting.clear();
+    for (auto& n : pending_->primaries) all.demoting.push_back({n});
+    for (auto& n : pending_->gone) add(all.stopping, {r_, 0, n});
+    hold_back([](const command::act&) { return true; });
+    if (any_open() || any_unseen()) return;
+    say(command::notice_begun{r_, action::demote, std::move(all)}, {s_.version_of(cluster::untold_key{r_})});
+  }
+
+  [[nodiscard]] bool has_gone() const {
+    auto* waits = s_.find(cluster::untold_key{r_});
+    return waits && !waits->value.gone.empty();
+  }
+
   // --- no round is open ---
 
   void begin() {
@@ -130,13 +178,14 @@ private:
       placement p{a.at.node, a.at.ordinal};
       return a.action == round.operation && std::find(ours.begin(), ours.end(), p) != ours.end();
     };
-    bool at_once = false, others = false;
+    bool at_once = false, others = is_announcement_due();
     for (auto& s : due_.steps)
       if (auto* a = act_of(s)) is_ours(*a) ? void(at_once = at_once || !retried(*a)) : void(others = true);
     bool left =
         std::any_of(due_.steps.begin(), due_.steps.end(), [&](auto& s) { return act_of(s) && is_ours(*act_of(s)); });
     bool waits = !left && !others && !any_done(ours, round.operation) && any_waits(ours);
-    bool overtaken = round.operation == action::start && s_.find(cluster::untold_key{r_}); // one of them may be the gone
+    bool overtaken = (round.operation == action::start && has_gone()) || // one of them may be the gone
+                     (round.operation == action::promote && pending_);
     bool over = !any_open() && (overtaken || (!waits && (!left || (others && !at_once))));
     hold_back([&](const command::act& a) { return over || overtaken || !is_ours(a); });
     if (over) turn(round);
@@ -217,6 +266,7 @@ private:
   const cluster::state& s_;
   advice& due_;
   resource_name r_;
+  const cluster::untold* pending_;
 };
 
 } // namespace

@@ -11,8 +11,9 @@
 // nothing else is due, it stays open. The round is a record of the state (cluster::notices), so that a new leader goes
 // on where the old one was.
 //
-// Of an instance that went with its node the others hear only that it has stopped, once the node is proved dead, and
-// before anything else is done: who has joined again under the same name must not meet a member that is not forgotten.
+// An instance that ended with its node is announced as stopped once the node is fenced, and before any other action:
+// an instance that joins again under the same name must not meet its own former membership. A primary is first
+// announced as demoted (cluster/replication/lost_primaries.hpp).
 //
 // Rejected: each node telling its own instance when it sees an act in the log. Nothing could then be told before an
 // act.

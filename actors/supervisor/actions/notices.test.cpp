@@ -1,6 +1,7 @@
 // Rounds of notices, as ready() arranges them: what goes out, in which order, and who is not waited for.
 #include "actors/supervisor/actions/notices.hpp"
 
+#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/testing/script.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 
@@ -26,8 +27,8 @@ const resource_name redis{"redis"};
 // Three nodes; what is due goes into the log, and the nodes do as they are told when a test says so.
 struct stage : script {
   readiness ready;
-  explicit stage(const config::cluster& with = with_redis())
-    : script(with) {
+  explicit stage(const config::cluster& with = with_redis(), std::uint32_t level = known_level)
+    : script(with, level) {
     for (auto n : {"n1", "n2", "n3"}) {
       join(n);
       for (auto& r : with.resources) probe(n, r.name.text.c_str());
@@ -558,6 +559,199 @@ TEST_CASE("when notify is taken back, the rounds go on until the instances have 
   CHECK(c.settle().front() == "begin demote");
   c.assign({"n1", "n2"}, "n2");
   CHECK(c.settle() == lines{"start n1", "start n2", "promote n2"});
+}
+
+// --- lost primaries ---
+
+// n1 is the primary, and only it has a score.
+struct with_primary : stage {
+  const cluster::attribute_key score_of_n1{node_name{"n1"}, command::lifetime::reboot, promotion_attribute(redis)};
+
+  explicit with_primary(std::uint32_t level = known_level)
+    : stage(with_redis(), level) {
+    assign({"n1", "n2", "n3"}, "n1");
+    settle();
+    say(command::attributes{{{score_of_n1.node, score_of_n1.lasts, score_of_n1.name, "100"}}});
+  }
+  void accept(refusal answer) {
+    REQUIRE(answer == refusal::none);
+    note();
+  }
+  void fence(const char* n) {
+    accept(lose(n));
+    accept(attempt(n));
+    accept(prove(n));
+  }
+  void fails_on(const char* n) {
+    accept(report(n, {command::notified{redis, 0, open()->id, open()->stage, true}}));
+  }
+  // The primary is fenced, and the announcement fails on n3.
+  void block() {
+    fence("n1");
+    assign({"n2", "n3"}, "n2");
+    REQUIRE(go() == lines{"begin demote"});
+    told("n2");
+    fails_on("n3");
+    ready.set_time(clock);
+    REQUIRE(settle() == lines{"turn after", "begin stop", "turn after"});
+  }
+  void pass(std::chrono::milliseconds time) {
+    clock += time;
+    ready.set_time(clock);
+  }
+};
+
+const lines promotion_of_n2{"begin promote", "turn before", "promote n2", "turn acting", "turn after"};
+
+TEST_CASE("a lost primary is announced as demoted, then as stopped, and keeps its score until then") {
+  with_primary c;
+  bool keeps_score = false;
+  SUBCASE("fenced") {
+    c.fence("n1");
+  }
+  SUBCASE("rebooted") {
+    c.accept(c.join("n1", 2));
+    c.accept(c.probe("n1", "redis"));
+  }
+  SUBCASE("found missing") {
+    c.accept(c.join("n1"));
+    c.accept(c.probe("n1", "redis"));
+    keeps_score = true; // its boot goes on
+  }
+  c.assign({"n2", "n3"}, "n2");
+  CHECK(c.act(action::promote, "redis", "n2") == refusal::stale_if);
+  REQUIRE(c.go() == lines{"begin demote"});
+  CHECK(c.open()->stage == command::notice_stage::after);
+  CHECK(nodes_of(c.open()->what.demoting) == lines{"n1"});
+  CHECK(c.open()->active.back() == command::placement{node_name{"n1"}, 0, role::promoted});
+  c.told_all();
+  CHECK(c.s.find(c.score_of_n1));
+  CHECK(cluster::promotion_score(c.s, redis, node_name{"n1"}).has_value() == keeps_score);
+  CHECK(c.go() == lines{"turn after"});
+  CHECK((c.s.find(c.score_of_n1) != nullptr) == keeps_score);
+  REQUIRE(c.go() == lines{"begin stop"});
+  c.told_all();
+  c.go();
+  // pgsqlms would take a promotion that names the old primary for a switchover.
+  REQUIRE(c.go() == lines{"begin promote"});
+  CHECK(c.open()->what.demoting.empty());
+  CHECK(nodes_of(c.open()->active) == lines{"n2", "n3"});
+  CHECK_FALSE(c.s.find(cluster::untold_key{redis}));
+}
+
+TEST_CASE("no demotion is announced for a lost replica, at level 12, or beside a new primary") {
+  SUBCASE("a replica") {
+    with_primary c;
+    c.fence("n3");
+    CHECK(c.go() == lines{"begin stop"});
+  }
+  SUBCASE("level 12") {
+    with_primary c(12);
+    c.fence("n1");
+    CHECK_FALSE(c.s.find(c.score_of_n1));
+    CHECK(c.go() == lines{"begin stop"});
+  }
+  SUBCASE("the primary has started with its node") {
+    with_primary c;
+    c.accept(c.join("n1", 2));
+    CHECK(c.go().empty());
+    c.accept(c.probe("n1", "redis", command::finding::promoted));
+    CHECK_FALSE(c.s.find(c.score_of_n1));
+    CHECK(c.go() == lines{"begin stop"});
+  }
+}
+
+TEST_CASE("the announcement waits for the end of a maintenance") {
+  with_primary c;
+  command::directive maintenance{.kind = command::directive_kind::maintenance, .subject = "redis"};
+  c.accept(c.operator_says(maintenance));
+  c.accept(c.join("n1", 2));
+  c.accept(c.probe("n1", "redis"));
+  CHECK(c.settle() == lines{"begin stop", "turn after"});
+  maintenance.lifted = true;
+  c.accept(c.operator_says(maintenance));
+  for (auto n : {"n1", "n2", "n3"})
+    c.accept(c.probe(n, "redis", n[1] == '1' ? command::finding::not_held : command::finding::started));
+  CHECK(c.go() == lines{"begin demote"});
+}
+
+TEST_CASE("a failed announcement is repeated with a pause, only where it has failed, and nothing is promoted") {
+  using namespace std::chrono_literals;
+  with_primary c;
+  c.block();
+  for (auto pause : {1s, 2s, 4s, 8s, 10s, 10s}) {
+    CHECK(c.ready.waiting().at(redis).front().why == hold::demotion_notice);
+    CHECK(c.ready.next_pause_end() == c.clock + pause);
+    c.pass(pause - 1ms);
+    CHECK(c.go().empty());
+    c.pass(1ms);
+    REQUIRE(c.go() == lines{"begin demote"});
+    CHECK(c.open()->asked.size() == 1);
+    c.fails_on("n3");
+    CHECK(c.settle() == lines{"turn after"});
+  }
+  CHECK(c.s.find(c.score_of_n1));
+  c.pass(10s);
+  REQUIRE(c.go() == lines{"begin demote"});
+  c.told("n3");
+  CHECK(c.go() == lines{"turn after"});
+  CHECK(c.settle() == promotion_of_n2);
+  CHECK_FALSE(c.s.find(c.score_of_n1));
+}
+
+TEST_CASE("a failed announcement holds up no start or stop, and ends with its instance or by an operator's command") {
+  with_primary c;
+  c.block();
+  SUBCASE("it is stopped") {
+    c.assign({"n2"}, "n2");
+    c.pass(std::chrono::seconds{1});
+    CHECK(c.go() == lines{"begin stop"});
+  }
+  SUBCASE("its node is fenced") {
+    c.accept(c.lose("n3"));
+    c.assign({"n2"}, "n2");
+    c.pass(std::chrono::seconds{1});
+    CHECK(c.settle().empty());
+    c.accept(c.attempt("n3"));
+    c.accept(c.prove("n3"));
+  }
+  SUBCASE("the loss is accepted") {
+    c.accept(c.join("n1", 2));
+    c.accept(c.probe("n1", "redis"));
+    c.assign({"n1", "n2", "n3"}, "n2");
+    CHECK(c.settle() == lines{"begin start", "turn before", "start n1", "turn acting", "turn after"});
+    c.accept(c.operator_says(command::loss_accepted{redis, node_name{"n2"}}));
+  }
+  c.settle();
+  CHECK(c.held("redis", "n2")->role == role::promoted);
+  CHECK_FALSE(c.s.find(c.score_of_n1));
+  CHECK_FALSE(c.s.find(cluster::untold_key{redis}));
+}
+
+TEST_CASE("a failed notification after a real demotion also holds up the promotion, unless it is the old primary's") {
+  for (std::string failing : {"n1", "n3"}) {
+    with_primary c;
+    c.ready.set_time(c.clock);
+    c.assign({"n1", "n2", "n3"}, "n2");
+    REQUIRE(c.go() == lines{"begin demote"});
+    c.told_all();
+    c.go();
+    REQUIRE(c.go() == lines{"demote n1"});
+    c.end("n1");
+    c.go();
+    c.fails_on(failing.c_str());
+    c.told_all();
+    CHECK(c.go() == lines{"turn after"});
+    if (failing == "n3") {
+      CHECK(c.go().empty());
+      c.pass(std::chrono::seconds{1});
+      REQUIRE(c.go() == lines{"begin demote"});
+      c.told("n3");
+      c.go();
+    }
+    REQUIRE(c.go() == lines{"begin promote"});
+    CHECK(nodes_of(c.open()->what.demoting) == lines{"n1"}); // still a switchover
+  }
 }
 
 } // namespace troupe::supervisor::notices_test

@@ -35,7 +35,8 @@ void readiness::set_time(stamp now) {
 
 void readiness::note_pauses(const advice& given) {
   for (const auto& w : given.waits)
-    if (w.why == hold::serial && w.until) pause_ends_ = std::min(pause_ends_.value_or(*w.until), *w.until);
+    if ((w.why == hold::serial || w.why == hold::demotion_notice) && w.until)
+      pause_ends_ = std::min(pause_ends_.value_or(*w.until), *w.until);
 }
 
 } // namespace troupe::supervisor

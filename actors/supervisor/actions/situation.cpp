@@ -5,6 +5,7 @@
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/env/plant_hooks.hpp"
@@ -322,6 +323,7 @@ std::optional<wait> situation::promote_waits(const resource_name& r, const node_
   if (auto w = storage_waits(s_, at)) return w;
   if (auto w = launch_waits(s_, at)) return w;
   if (auto* h = holder(r, n); h && cluster::unconfirmed_action(*h)) return wait{at, hold::health_check, {}, {}};
+  if (cluster::is_lagging(s_, r, n)) return wait{at, hold::lagging, {}, {}}; // until it is placed again
   if (auto w = room_waits(at, true)) return w;
   if (auto w = position_waits(at, action::promote)) return w;
   if (auto w = company_waits(at, action::promote)) return w;

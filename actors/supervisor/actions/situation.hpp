@@ -96,6 +96,7 @@ public:
 
   // retry_waits.cpp
   [[nodiscard]] bool retries_stop(const cluster::holder_key& key) const;
+  [[nodiscard]] bool is_ahead(stamp time) const { return context_.now && *context_.now < time; } // a plan skips pauses
   [[nodiscard]] std::optional<wait> lost_start_waits(const command::cell& at, config::action action) const;
 
   // For a caller that carries answers over to the next state.

@@ -146,6 +146,8 @@ void placing::note(const cluster::state& s, const cluster::delta& changed) {
       if (!addresses_.empty()) dirty(results->now ? results->now->version : changed.at);
     } else if (auto* set = std::get_if<cluster::row_change<cluster::sync_set_key>>(&one)) {
       dirty(set->now ? set->now->version : changed.at);
+    } else if (auto* scores = std::get_if<cluster::row_change<cluster::replica_scores_key>>(&one)) {
+      dirty(scores->now ? scores->now->version : changed.at);
     } else if (auto* storage = std::get_if<cluster::row_change<cluster::storage_key>>(&one)) {
       dirty(storage->now ? storage->now->version : changed.at);
     } else if (auto* evacuation = std::get_if<cluster::row_change<cluster::evacuation_key>>(&one)) {

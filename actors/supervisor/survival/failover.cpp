@@ -128,8 +128,11 @@ public:
       if (cluster::is_unfit(after_, r.name, place.node))
         return failover_obstacle{obstacle_kind::unfit_node, place.node};
     if (role != config::role::stopped &&
-        std::ranges::count(assigned->value.places, config::role::promoted, &command::placement::role) == 0)
-      return failover_obstacle{obstacle_kind::not_promotable};
+        std::ranges::count(assigned->value.places, config::role::promoted, &command::placement::role) == 0) {
+      const auto lagging = lagging_replica(after_, r.name);
+      return lagging ? failover_obstacle{obstacle_kind::replica_behind, *lagging}
+                     : failover_obstacle{obstacle_kind::not_promotable};
+    }
     for (const auto& w : made_.waits)
       if (auto found = w.why == hold::unmanaged ? not_managed(w.at.resource, w.at.node) : std::nullopt) return found;
     return failover_obstacle{obstacle_kind::blocked};

@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/replication/positions.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "agents/needs.hpp"
 #include "agents/ocf/exit_codes.hpp"
 
@@ -69,9 +70,11 @@ takeover judge_score(const cluster::state& s, const resource_name& resource, con
   if (const auto* set = cluster::sync_set_of(s, resource)) return judge_position(s, *set, node);
   const auto scoring = agents::scoring_of(*r);
   const auto said = cluster::promotion_score(s, resource, node);
+  if (cluster::is_lagging(s, resource, node) && said.value_or(score{}) >= score{}) return takeover::lags;
   if (!said && scoring.elects) return takeover::agent_decides;
   if (!said) return r->promotable->score ? takeover::able : takeover::no_score;
   if (said->value() < 0) return takeover::no_score;
+  if (s.has(feature::fallen_scores)) return takeover::able;
   // Below this level, an agent with another scale could not be declared by `promotable.agent-elects`.
   if (!scoring.shows_lag || !s.has(feature::successors)) return takeover::able;
   return cluster::is_far_behind(said->value(), best_primary(s, resource, node).score) ? takeover::lags : takeover::able;
@@ -97,9 +100,20 @@ takeover judge_successor(const cluster::state& s, const resource_name& resource,
 }
 
 std::string lag_text(const cluster::state& s, const resource_name& resource, const node_name& node) {
+  if (cluster::is_lagging(s, resource, node)) return cluster::fall_text(s, resource, node);
   const auto own = cluster::promotion_score(s, resource, node).value_or(score{});
   const auto primary = successor_detail::best_primary(s, resource, node);
   return fmt::format("its promotion score is {}, and {} has {}", own.value(), primary.node.text, primary.score);
+}
+
+std::optional<node_name> lagging_replica(const cluster::state& s, const resource_name& resource) {
+  std::optional<node_name> found;
+  cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    if (!found && cluster::is_lagging(s, resource, key.node) && successor_detail::is_working(s, key, h) &&
+        judge_successor(s, resource, key.node, config::role::promoted) == takeover::lags)
+      found = key.node;
+  });
+  return found;
 }
 
 bool agent_elects(const cluster::state& s, const resource_name& resource) {

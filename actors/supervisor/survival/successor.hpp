@@ -1,8 +1,8 @@
 // Can this node take over a resource? The one answer for the failover forecast, the warnings of requests, and all
 // operations. Pure.
 //
-// The scheduler decides where a resource may run. If it has no better node, it also chooses one that has failed or
-// lags, and a plan assumes that every action succeeds there. So each node that a plan relies on is judged here.
+// The scheduler decides where a resource may run. If it has no better node, it also chooses one that has failed,
+// and a plan assumes that every action succeeds there. So each node that a plan relies on is judged here.
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -15,7 +15,7 @@ enum class takeover : std::uint8_t {
   start_failed,   // the last start there has failed
   promote_failed, // the last promotion there has failed
   no_score,       // its promotion score is missing or negative
-  lags,           // its promotion score is far below the primary's
+  lags,           // its promotion score has fallen (cluster::is_lagging); at level 12, it is far below the primary's
   gated,          // the node runs no action while an earlier fence action may still take effect
   agent_decides,  // nothing speaks against it, but its agent chooses the primary only at the failover
   able,
@@ -29,8 +29,11 @@ constexpr bool cannot_start(takeover verdict) {
   return verdict <= takeover::start_failed;
 }
 
-// For takeover::lags: "its promotion score is 5, and n1 has 1001".
+// For takeover::lags: "its promotion score has fallen from 1000 to 5".
 std::string lag_text(const cluster::state& s, const resource_name& resource, const node_name& node);
+
+// A working replica that placement passes over only because it lags.
+std::optional<node_name> lagging_replica(const cluster::state& s, const resource_name& resource);
 
 // --- Agents that elect ---
 

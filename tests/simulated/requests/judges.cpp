@@ -20,7 +20,7 @@ bool ends_quorum(const operations::cause& warning) {
 
 // A warning of another kind may name a resource without saying that it stops.
 bool announces_loss(const operations::cause& warning, const std::string& service, bool is_forced) {
-  static const std::set<std::string> of_primaries{"would-demote", "last-primary", "promote-failed"};
+  static const std::set<std::string> of_primaries{"would-demote", "last-primary", "promote-failed", "replica-behind"};
   static const std::set<std::string> of_resources{
       "would-stop", "start-unconfirmed", "stops-with-node", "dependent-stops",
       "outage",     "last-copy",         "start-failed",    "cannot-run"};
@@ -67,12 +67,8 @@ violations unannounced_costs(const test_request& request, const reply& answer, c
     if (!request.fences.contains(node_name{node}) &&
         std::ranges::none_of(answer.warnings, [&](const auto& w) { return announces_fencing(w, node_name{node}); }))
       report(node + " was powered off");
-  const auto announces_lag = [&](const operations::cause& w) {
-    return w.kind == "would-lose-data" || (is_forced && w.kind == "replica-behind");
-  };
-  for (const auto& node : only_in(observed, control, topic::lost_data))
-    if (std::ranges::none_of(answer.warnings, announces_lag))
-      report("the lagging replica on " + node + " was promoted");
+  for (const auto& node : texts_of(observed, topic::lost_data))
+    report("the lagging replica on " + node + " was promoted");
   const auto* test = std::get_if<console::fence>(&request.what);
   if (test == nullptr || test->vouched || observed.contains({topic::fenced, test->target.text})) return found;
   auto stopped = only_in(observed, control, topic::interrupted);

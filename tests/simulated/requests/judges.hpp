@@ -10,7 +10,7 @@ namespace troupe::sim::request_matrix {
 using violations = std::vector<std::string>;
 
 // An accepted request stops no service permanently and powers off no node, unless it or a warning names them. A fence
-// request that does not power its node off stops nothing there. A lagging replica is promoted only after a warning.
+// request that does not power its node off stops nothing there. A lagging replica is never promoted.
 [[nodiscard]] violations unannounced_costs(const test_request& request, const reply& answer, const facts& control,
                                            const facts& observed);
 

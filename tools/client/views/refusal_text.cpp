@@ -72,6 +72,9 @@ std::string text_of(const command::loss_accepted& c, refusal why) {
   case refusal::unknown_resource: return no_resource(name);
   case refusal::not_promotable: return name + " is not promotable: `promotable` is not set in its configuration";
   case refusal::not_held: return name + " does not run on " + c.node.text + ". Choose a node with a healthy replica.";
+  case refusal::wrong_phase:
+    return "The replica of " + name + " on " + c.node.text + " is not known to lag, and no notification has failed. " +
+           "See `troupe why " + name + "`.";
   case refusal::would_promote_twice:
     return name + " has a primary, or may still have one on a node that is not yet fenced or probed. See `troupe why " +
            name + "`. To change a running primary, use `troupe switchover`.";

@@ -2,6 +2,7 @@
 // clones that are tied to no place, of which one instance may be promoted, while all of them run and are well.
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "tools/sim/judges/excuses.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
@@ -75,6 +76,7 @@ class rank_observer final : public weather_observer {
         return {};                                                  // nor while it is fenced
       if (cluster::not_inventoried(s, r.name, key.node)) return {}; // its node has joined, and has not looked yet
       if (!may_host(s, r.name.text, key.node)) return {};
+      if (cluster::is_lagging(s, r.name, key.node)) continue;
       auto own = cluster::promotion_score(s, r.name, key.node);
       if (!own && r.promotable->score) own = score{*r.promotable->score};
       if (!own) return {};

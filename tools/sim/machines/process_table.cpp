@@ -114,7 +114,7 @@ void process_table::note_score(std::uint64_t number, operation& op) {
   if (action == "monitor" && running == services_.end()) return;
   bool promoted = action == "promote" || (running != services_.end() && running->second.promoted);
   op.notes = true;
-  const auto* as_replica = lagging_.contains(slice) ? "1" : "10";
+  const auto* as_replica = lagging_.contains(slice) ? "0" : "10";
   note_(promotion_attribute(resource_name{slice}), promoted ? "100" : as_replica, [this, number] { noted(number); });
 }
 

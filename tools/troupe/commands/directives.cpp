@@ -321,7 +321,8 @@ void add_move(CLI::App& troupe, work& chosen) {
                       "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
                       "moves by live migration. For a permanent node affinity, configure a\n"
                       "[[location]]. Add --settle to wait until the resource has moved.\n\n"
-                      "The command only warns if n2 fails a check or has a lagging replica. For a\n"
+                      "The command only warns if n2 fails a check or its replica has a low score. A\n"
+                      "replica that is known to lag is promoted only after it has caught up. For a\n"
                       "planned move that refuses in these cases, use `troupe switchover`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;

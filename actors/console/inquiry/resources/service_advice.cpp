@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
+#include "actors/console/inquiry/resources/promotion_findings.hpp"
 #include "agents/services/advice.hpp"
 
 #include <algorithm>
@@ -50,6 +51,10 @@ bool first_start_is_slow(const cluster::state& s, const resource_name& r, stamp 
 void add_service_advice(cluster_status& out, const cluster::state& s, stamp now) {
   const auto& all = s.config().value.resources;
   for (const auto& line : out.services) {
+    if (auto withheld = withheld_promotion(s, line)) {
+      add(out.findings, std::move(*withheld));
+      continue;
+    }
     const bool undecided = line.now == service_state::not_promoted && line.needs_resource.empty();
     const bool slow = line.cloned && service_advice::first_start_is_slow(s, line.resource, now);
     if (!undecided && !slow) continue;

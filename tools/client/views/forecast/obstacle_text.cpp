@@ -66,7 +66,7 @@ obstacle_words words_of(const console::failover_obstacle& o) {
             fmt::format("Fix the service or the link on {}.", node)};
   case kind::not_promotable: return {"no other instance of " + first + " can be promoted", see_why};
   case kind::replica_behind:
-    return {fmt::format("the replica of {} on {} lags, and would be promoted", first, node), "Check the replication."};
+    return {fmt::format("the replica of {} on {} lags", first, node), "Check the replication."};
   case kind::late_fencing:
     return {fmt::format("{} runs no action while an earlier fence action may still take effect", node),
             "Wait until that time has passed."};
@@ -88,8 +88,9 @@ std::string obstacle_text(const console::failover_obstacle& o, const obstacle_wo
     for (auto& name : lost) name.insert(0, "site ");
   // A link that fails its checks in one protocol or direction can still carry an election.
   const char* quorum = o.kind == console::obstacle_kind::cut_link ? "quorum may be lost" : "quorum is lost";
-  const auto effect = o.kind == console::obstacle_kind::replica_behind ? resources_with(o, "may", "may") + " lose data"
-                                                                       : resources_with(o, "stays", "stay") + " down";
+  const auto effect = o.kind == console::obstacle_kind::replica_behind
+                          ? resources_with(o, "has", "have") + " no up-to-date primary"
+                          : resources_with(o, "stays", "stay") + " down";
   return fmt::format("If {} {}, {}: {}. {}", fmt::join(lost, " and "), lost.size() == 1 ? "fails" : "fail",
                      o.resources.empty() ? quorum : effect, words.cause, words.remedy);
 }

@@ -131,10 +131,14 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
       }
   }
   for (const auto& service : planned.unserved) after.erase(service);
-  if (planned.obstacle && planned.obstacle->kind == console::obstacle_kind::replica_behind)
-    out.why = "a replica that lags is promoted, which may lose data";
-  else if (planned.obstacle)
+  if (planned.obstacle && planned.obstacle->kind == console::obstacle_kind::replica_behind) {
+    const auto is_promoted = [&](const resource_name& service) { return !after[service].promoted.empty(); };
+    out.why = std::ranges::any_of(planned.obstacle->resources, is_promoted)
+                  ? "a replica that lags is promoted, which may lose data"
+                  : "the replica on " + planned.obstacle->node.text + " lags, and is not promoted";
+  } else if (planned.obstacle) {
     for (const auto& service : planned.obstacle->resources) after.erase(service);
+  }
   for (const auto& [service, places] : services_in(calm))
     if (std::ranges::count(planned.served_alone, service) > 0 || (cut_off && std::ranges::count(paired, service) > 0))
       after[service] = places;

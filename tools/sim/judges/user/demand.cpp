@@ -64,6 +64,9 @@ bool can_be_promoted(const situation& w, const config::resource& r, const node_n
   };
   const auto* f = w.log().find(cluster::failure_key{r.name, node});
   const auto* there = w.find(r.name.text, node);
+  if (const auto* scores = w.log().find(cluster::replica_scores_key{r.name}))
+    for (const auto& each : scores->replicas)
+      if (each.node == node && each.has_fallen) return false;
   return r.promotable && there != nullptr && directive_for(w, directive_kind::ban, r.name.text, node) == nullptr &&
          (there->promoted || can_start_on(w, r.name.text, node)) &&
          (r.promotable->score || has_score(command::lifetime::reboot) || has_score(command::lifetime::forever)) &&
