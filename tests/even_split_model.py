@@ -1,4 +1,4 @@
-"""The Promela model of an even split: the rules hold, and spin finds each planted bug."""
+"""The Promela models: the rules hold, and spin finds each planted bug."""
 import shutil
 
 import pytest

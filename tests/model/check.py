@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Checks even_split.pml and fence_turns.pml with spin: the rules hold, and each planted mistake is found.
+"""Checks the models in this directory with spin: the rules hold, and each planted mistake is found.
 
   check.py          in small sizes; what the tests run
-  check.py --full   two voters in larger sizes; the largest searches compare hashes of states
+  check.py --full   two voters and the synchronous set in larger sizes; the largest searches compare hashes of states
+  check.py --only sync_set   only the searches of one model
   check.py --four   four voters, searched at random for --minutes; no proof, a search
 Closes with `N passed, N failed`. A mistake that is found is shown as its schedule with --tell."""
 from __future__ import annotations
@@ -48,6 +49,14 @@ OF_TWO = ("no_standing", "old_proof", "proof_before_answer", "forget_accepted", 
 OF_WITNESS = ("nothing", "takeover_is_wrong", "no_standing", "forget_accepted")
 OF_TURNS = ("nothing", "restart_forgets", "deaf_counts_late", "no_wait_out", "same_wait_out", "swaps_turns")
 OF_FOUR = ("less_than_half", "proof_for_some", "one_accepts", "old_proof")
+OF_SYNC_SET = ("keeps_set", "too_few_answers", "not_the_highest", "no_compare_and_set", "shows_undecided_set",
+               "start_adds_nobody", "answers_after_restart", "asks_too_early", "keeps_answers", "ignores_primary_ahead")
+
+
+def sync_set(name: str, sizes: dict[str, int], plant: str = "nothing") -> Search:
+    return Search(f"synchronous set of {name}", sizes, plant, depth=1000000, model="sync_set.pml")
+
+
 SMALL = [Search("two voters", TWO),
          *(Search("two voters", TWO, plant) for plant in OF_TWO),
          Search("two voters, three boots each", {**TWO, "BOOTS": 3}, "confirmation_outlives"),
@@ -57,9 +66,12 @@ SMALL = [Search("two voters", TWO),
          *(Search("turns to fence", {}, plant, model="fence_turns.pml") for plant in OF_TURNS),
          *(Search("turns to fence, two levels", {"FALLBACK": 2}, plant, model="fence_turns.pml")
            for plant in ("nothing", "ignores_fallback")),
-         *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR)]
+         *(Search("four voters", FOUR, plant, seed=3, depth=24, bits=30) for plant in OF_FOUR),
+         sync_set("a pair", {"N": 2, "REQUESTS": 2}),
+         *(sync_set("three nodes, one commit", {"COMMITS": 1}, plant) for plant in ("nothing", *OF_SYNC_SET))]
 # The states of the last two do not fit into MEMORY_MIB.
-FULL = [Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 3}),
+FULL = [*(sync_set("three nodes, two commits", {}, plant) for plant in ("nothing", "diverged_answers")),
+        Search("two voters, long log", {"N": 2, "SLOTS": 5, "ERAS": 3}),
         Search("two voters, three boots each", {"N": 2, "SLOTS": 4, "ERAS": 4, "BOOTS": 3}, bits=26, hashed=True),
         Search("two voters, late marks", {"N": 2, "SLOTS": 3, "ERAS": 3, "LATE_MARKS": 1}, bits=26, hashed=True)]
 
@@ -111,7 +123,8 @@ def judge(search: Search, tell: bool) -> bool:
 def arguments() -> argparse.Namespace:
     p = argparse.ArgumentParser(prog="check.py", description=__doc__,
                                 formatter_class=argparse.RawDescriptionHelpFormatter)
-    p.add_argument("--full", action="store_true", help="two voters in larger sizes")
+    p.add_argument("--full", action="store_true", help="larger sizes")
+    p.add_argument("--only", choices=sorted(path.stem for path in MODELS.glob("*.pml")), help="one model")
     p.add_argument("--four", action="store_true", help="four voters, at random")
     p.add_argument("--minutes", type=float, default=10, help="for --four (10)")
     p.add_argument("--seed", type=int, default=1, help="for --four (1)")
@@ -122,13 +135,15 @@ def arguments() -> argparse.Namespace:
 def main() -> int:
     asked = arguments()
     if shutil.which("spin") is None:
-        print("skipped: the model of even splits: spin is not installed (apt-get install spin)")
+        print("skipped: the models: spin is not installed (apt-get install spin)")
         print("0 passed, 0 failed, 1 skipped")
         return 77
     searches = FULL if asked.full else SMALL
     if asked.four:  # short schedules and long ones
         searches = [Search("four voters", FOUR, seed=asked.seed + i, depth=depth, minutes=asked.minutes / 2, bits=33)
                     for i, depth in enumerate((24, 32, 48, 80))]
+    if asked.only:
+        searches = [search for search in searches if search.model == f"{asked.only}.pml"]
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         results = list(pool.map(lambda s: judge(s, asked.tell), searches))
     print(f"{sum(results)} passed, {len(results) - sum(results)} failed")
