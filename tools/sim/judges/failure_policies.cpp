@@ -62,6 +62,7 @@ bool follows(config::twice_policy policy, const cluster::state& s, const resourc
 class policy_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     end_blocks(what.what, after);
+    if (const auto* cleanup = std::get_if<command::cleanup>(&what.what)) forget_earlier_retries(*cleanup, after);
     if (const auto* act = std::get_if<command::act>(&what.what)) judge_action(at, *act, after);
     const auto* r = std::get_if<command::report>(&what.what);
     if (r == nullptr) return;
@@ -159,6 +160,17 @@ class policy_observer final : public log_observer {
       return cleanup != nullptr && (cleanup->resource.empty() || cleanup->resource == key.resource) &&
              (cleanup->node.empty() || cleanup->node == key.node);
     });
+  }
+
+  // A retry of a failed stop that began before a cleanup does not count as the stop after it
+  // (docs/internals/safety-fencing.md).
+  void forget_earlier_retries(const command::cleanup& cleanup, const cluster::state& after) {
+    if (!after.has(feature::outages)) return;
+    for (const auto& [key, h] : after.all<cluster::holder_key>())
+      if (h.value.open && std::holds_alternative<cluster::stop_failed>(h.value.now) &&
+          (cleanup.resource.empty() || cleanup.resource == key.resource) &&
+          (cleanup.node.empty() || cleanup.node == key.node))
+        actions_.erase(h.value.open->id);
   }
 
   void judge_action(instant at, const command::act& act, const cluster::state& s) {
