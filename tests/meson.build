@@ -24,6 +24,7 @@ unit_tests += [['sim', files(
   'simulated/site_rules.test.cpp',
   'simulated/restricted_witness.test.cpp',
   'simulated/late_orders.test.cpp',
+  'simulated/by_position.test.cpp',
 )]]
 
 unit_tests += [['requests', files(

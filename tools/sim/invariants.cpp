@@ -45,7 +45,7 @@ std::unique_ptr<observer> agreement() {
 
 void invariant_registry::add(std::string invariant, std::string says, factory make) {
   static const std::set<std::string> known{"I1", "I2",  "I3",  "I4",  "I5",  "I6",  "I7", "I8",
-                                           "I9", "I10", "I11", "I13", "I14", "I15", "I16", "I17"};
+                                           "I9", "I10", "I11", "I13", "I14", "I15", "I16", "I17", "I18"};
   TROUPE_ASSERT(known.contains(invariant), "an observer serves an invariant of the design");
   rows_.push_back({std::move(invariant), std::move(says), std::move(make)});
 }
@@ -166,6 +166,7 @@ invariant_registry standard_invariants() {
   all.add("I8", "either node of a plain pair takes an address over in time", pair_takes_over);
   all.add("I9", "a node of a plain pair serves an address as long as it is allowed and fit", pair_keeps_serving);
   all.add("I16", "the log names the node of a plain pair that serves an address", log_follows_pair);
+  all.add("I18", "no confirmed commit is lost", commits_survive);
   return all;
 }
 

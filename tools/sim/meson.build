@@ -30,6 +30,8 @@ sim_core_sources += files(
   'scenarios/site_draws.cpp',
   'scenarios/incidents.cpp',
   'scenarios/lasting_faults.cpp',
+  'machines/replicated_database.cpp',
+  'machines/replicating_agent.cpp',
 )
 sim_sources += files(
   'scenarios/restores.cpp',
@@ -142,6 +144,7 @@ sim_sources += files(
   'scenarios/aimed/departures.cpp',
   'scenarios/aimed/failing_calls.cpp',
   'scenarios/aimed/fence_tests.cpp',
+  'scenarios/database_draws.cpp',
 )
 sim_command_sources += files(
   'judges/user/operation_ends.cpp',
@@ -152,6 +155,7 @@ sim_command_sources += files(
   'plants/hooks.cpp',
   'plants/kernel_plants.cpp',
   'plants/operation_plants.cpp',
+  'plants/sync_set_plants.cpp',
 )
 sim_judges_sources += files(
   'judges/addresses/address_failover.cpp',
@@ -191,6 +195,8 @@ sim_judges_sources += files(
   'judges/user/ticket_fencing.cpp',
   'judges/user/survivor.cpp',
   'judges/user/votes_return.cpp',
+  'judges/user/promotion_rule.cpp',
+  'judges/safety/confirmed_commits.cpp',
 )
 sim_main_sources += files('main.cpp')
 

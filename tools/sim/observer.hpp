@@ -1,9 +1,10 @@
 // Observers judge. They see the truth of the world and what each node says it has made its own, never a node's inside,
-// and report what must not be. An invariant has a name (I1 to I17, of the design); several observers may serve one.
+// and report what must not be. An invariant has a name (I1 to I18, of the design); several observers may serve one.
 #pragma once
 
 #include "actors/node/node_main.hpp"
 #include "tools/sim/feed.hpp"
+#include "tools/sim/machines/replicated_database.hpp"
 #include "tools/sim/scenarios/scenario.hpp"
 #include "tools/sim/truth.hpp"
 
@@ -51,6 +52,7 @@ class observer {
 public:
   virtual ~observer() = default;
   virtual void begins(const scenario&) {}
+  virtual void reads_data_from(const database_map&) {} // before the run; it outlives every other call
   virtual void see(const truth_event&) {}
   virtual void struck(instant, const fault&) {} // it begins, and ends after its `lasts` or with heal
   virtual void starts_from(instant, machine_index, const disk_image&) {} // a daemon begins, and finds this
@@ -92,7 +94,7 @@ public:
     std::string says;      // in words
     factory make;
   };
-  void add(std::string invariant, std::string says, factory make); // I1 to I17, or an assertion
+  void add(std::string invariant, std::string says, factory make); // I1 to I18, or an assertion
   void add(std::string invariant, std::string says, std::function<std::unique_ptr<observer>()> make);
   [[nodiscard]] const std::vector<row>& rows() const { return rows_; }
   // The situation that the judges share, followed by one judge for each row.

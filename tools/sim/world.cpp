@@ -137,6 +137,9 @@ world::world(world_options options)
     sizes.least_operations = 4 + random.below(3);
     if (one_in(random, 4)) limits_.status_rows = 4 + random.below(12);
   }
+  kernel_.truth().subscribe([this](const truth_event& event) {
+    if (auto* found = database(event.slice)) found->see(event);
+  });
   auto is_light = [this](std::uint32_t i) { return options_.given && config::is_light(*options_.given, identities_[i].name); };
   for (std::uint32_t i = 0; i < count; ++i) {
     machine_index m{i};
@@ -167,6 +170,7 @@ world::world(world_options options)
     machines_.push_back(
         std::make_unique<machine>(machine{{}, process_table{kernel_, m, grid_}, nullptr, how, {}, init_waits, {}, {}}));
     machines_.back()->processes.requires_variables(how.resource_agents.variables);
+    machines_.back()->processes.keeps_data_in(databases_);
     if (options_.given ? needs_watchdogs(*options_.given) || adds_guarded_resource(options_.drawn)
                        : options_.with_operators && (has_watchdogs(kernel_, options_.drawn) || adds_guarded_resource(options_.drawn)))
       machines_.back()->watchdog = std::make_unique<sim_watchdog>(kernel_, m, watchdog_driver_of(options_.drawn, m), [this, m] {
@@ -219,6 +223,11 @@ void world::learn_addresses(const cluster::state& s) {
 const address_table& world::addresses(machine_index m) const {
   TROUPE_ASSERT(machines_[m.value]->addresses != nullptr, "only a run with addresses asks for them");
   return *machines_[m.value]->addresses;
+}
+
+replicated_database* world::database(const std::string& resource) {
+  const auto found = databases_.find(resource);
+  return found == databases_.end() ? nullptr : &found->second;
 }
 
 void world::attach_sbd_disk() {
@@ -316,6 +325,7 @@ world::~world() {
 void world::watch(observer& o) {
   observers_.push_back(&o);
   o.begins(options_.plan);
+  o.reads_data_from(databases_);
   kernel_.operations().subscribe([&o](const operation_event& event) { o.operation(event); });
   kernel_.logs().subscribe([&o](const log_line& line) { o.logged(line); });
   kernel_.truth().subscribe([&o](const truth_event& event) { o.see(event); });

@@ -74,6 +74,7 @@ public:
   fabric& network() { return fabric_; }
   disk_image& disk(machine_index m) { return machines_[m.value]->disk; }
   process_table& processes(machine_index m) { return machines_[m.value]->processes; }
+  replicated_database* database(const std::string& resource); // null before the first call of its agent
   [[nodiscard]] const address_table& addresses(machine_index m) const; // needs a cluster with addresses
   [[nodiscard]] const daemon* daemon_of(machine_index m) const { return machines_[m.value]->running.get(); }
   [[nodiscard]] std::uint64_t resumes() const { return resumes_; }
@@ -147,6 +148,7 @@ private:
   random_source random_; // of the world's own choices
   calendars calendars_;
   address_book address_book_;
+  database_map databases_;
   std::optional<log_index> addresses_learned_; // the newest version of the configuration
   std::vector<std::unique_ptr<machine>> machines_;
   std::vector<daemon*> ready_;

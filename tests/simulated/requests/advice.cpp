@@ -86,6 +86,8 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
   if (verb == "fence") return console::fence{node_name{first}};
   if (verb == "cleanup" && has("--node")) return order(command::cleanup{{}, node_name{first}});
   if (verb == "cleanup") return order(command::cleanup{resource_name{first}});
+  if (verb == "promote" && has("--lose-data"))
+    return order(command::loss_accepted{resource_name{first}, node_name{second}});
   if (verb == "standby") return order(command::directive{directive_kind::standby, first});
   if (verb == "unstandby") return lift(directive_kind::standby, first);
   if (verb == "unmove") return lift(directive_kind::move, first);

@@ -5,6 +5,8 @@
 //   cache    a clone
 //   tape     only n2 may run it
 //   billing  on n1; it needs a ticket, whose revocation fences its node
+//
+// One state adds sql, which is promoted by position.
 #pragma once
 
 #include "tools/sim/scenarios/drawn_cluster.hpp"

@@ -172,7 +172,8 @@ TEST_CASE("request matrix: all combinations of three nodes, which accept each re
   for (const auto& r : requests_of_three_nodes())
     if (!found.contains({topic::accepted, r.name})) never_accepted.insert(r.name);
   // The cluster exists and is at the highest level, and a location names the node with tape.
-  CHECK(fmt::format("{}", fmt::join(never_accepted, ", ")) == "init, node remove of the node with tape, raise-level");
+  CHECK(fmt::format("{}", fmt::join(never_accepted, ", ")) ==
+        "init, node remove of the node with tape, promote --lose-data beside a primary, raise-level");
 }
 
 } // namespace troupe::sim::request_matrix

@@ -13,7 +13,8 @@ using config::role;
 using list = std::vector<test_request>;
 
 const std::set<std::string> web{"fs", "app"};
-const std::set<std::string> everything{"fs", "app", "db", primary_of("db"), "vip", "cache", "tape", "billing"};
+const std::set<std::string> everything{"fs",    "app",  "db",      primary_of("db"), "vip",
+                                       "cache", "tape", "billing", "sql"};
 
 console::request order(command::body what) {
   return console::order{std::move(what)};
@@ -158,6 +159,8 @@ void add_others(list& all, test_cluster& c) {
                                                        command::evacuation_state::abandoned})},
       {"removal of a fork's record", order(command::fork_report{last})},
       {"init", console::init{c.log().config()}},
+      {"promote --lose-data", order(command::loss_accepted{resource_name{"sql"}, tape_node})},
+      {"promote --lose-data beside a primary", order(command::loss_accepted{resource_name{"db"}, tape_node})},
   };
   all.insert(all.end(), more.begin(), more.end());
 }

@@ -1,6 +1,7 @@
 #include "tests/simulated/requests/states.hpp"
 
 #include "tools/sim/alternatives.hpp"
+#include "tools/sim/machines/replicating_agent.hpp"
 
 namespace troupe::sim::request_matrix {
 
@@ -113,6 +114,29 @@ void let_replicas_lag(test_cluster& c) {
   c.pass(15s); // their monitors
 }
 
+// The replicas of sql have restarted, and its last primary may not be promoted again.
+void leave_no_complete_replica(test_cluster& c) {
+  auto next = c.log().config();
+  auto sql = *c.log().resource("db");
+  sql.name = resource_name{"sql"};
+  sql.agent.type = replicating_agent;
+  sql.params.clear();
+  sql.promotable->by_position = true;
+  next.resources.push_back(sql);
+  std::ranges::sort(next.resources, {}, &config::resource::name);
+  c.require(console::order{command::config_set{c.log().config_version(), next}});
+  const auto set = [&] { return c.log().find(cluster::sync_set_key{sql.name}); };
+  c.await("the replicas of sql", [&] { return set() != nullptr && set()->lags.size() + 1 == c.shape().full_nodes; });
+  const auto primary = set()->primary;
+  for (const auto& node : machine_names(c.shape().full_nodes)) {
+    c.server("sql", node).receives_from = c.now() + 1min;
+    if (node != primary) c.strike(faults::service_dies{node, "sql"});
+  }
+  c.settle();
+  direct(c, {.kind = directive_kind::ban, .subject = "sql", .role = config::role::promoted, .node = primary});
+  c.settle();
+}
+
 // The end of a maintenance causes probes.
 void remove_software(test_cluster& c) {
   c.strike(faults::agent_missing{spare_nodes(c), "app"});
@@ -191,6 +215,7 @@ std::vector<cluster_state> cluster_states() {
     };
     all.push_back({std::string(operations::kind_of(kind)) + " is open", enter, true});
   }
+  all.push_back({"no replica is complete", leave_no_complete_replica});
   return all;
 }
 

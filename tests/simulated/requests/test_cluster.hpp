@@ -35,6 +35,9 @@ public:
   void strike(fault_kind what, duration lasts = {}) {
     world_.begin({now().time_since_epoch(), lasts, std::move(what)});
   }
+  database_server& server(const std::string& resource, const node_name& node) {
+    return world_.database(resource)->on(machine(node));
+  }
   void let_db_lag(const node_name& node);
   void let_app_die_after_start(const node_name& node) { app_dies_on_.insert(node); }
   void pass(duration time) { world_.run_until(now() + time); }

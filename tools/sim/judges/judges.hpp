@@ -106,5 +106,6 @@ std::unique_ptr<observer> requests_announce_costs(const situation& w);
 std::unique_ptr<observer> fence_tests_stop_nothing(const situation& w);
 std::unique_ptr<observer> operations_end(const situation& w);
 std::unique_ptr<observer> tickets_fence_only_holders(const situation& w);
+std::unique_ptr<observer> commits_survive(const situation& w);
 
 } // namespace troupe::sim

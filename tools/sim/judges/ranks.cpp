@@ -62,7 +62,7 @@ class rank_observer final : public weather_observer {
 
   // "" if there is none.
   [[nodiscard]] std::string better_than_promoted(const config::resource& r, const cluster::state& s) const {
-    if (!r.promotable || r.promotable->max != 1 || is_named(r.name.text)) return {};
+    if (!r.promotable || r.promotable->max != 1 || r.promotable->by_position || is_named(r.name.text)) return {};
     if (s.find(cluster::notices_key{r.name})) return {}; // a change is under way, and agents may be slow to hear of it
     if (waits_in_order(r.name.text, s)) return {};
     std::map<node_name, score> said;

@@ -2,6 +2,7 @@
 #include "tools/sim/machines/process_table.hpp"
 
 #include "messages/types/assert.hpp"
+#include "tools/sim/machines/replicating_agent.hpp"
 #include "tools/sim/machines/sbd_disk.hpp"
 
 #include <fmt/format.h>
@@ -41,7 +42,8 @@ struct usual {
 constexpr std::array usual_times{usual{"start", 50, 200, 100},     usual{"stop", 40, 120, 50},
                                  usual{"promote", 40, 100, 30},    usual{"demote", 40, 100, 30},
                                  usual{"migrate_to", 40, 400, 50}, usual{"migrate_from", 40, 100, 30},
-                                 usual{"notify", 20, 300, 10},     usual{"monitor", 10, 20, 2}};
+                                 usual{"notify", 20, 300, 10},     usual{"monitor", 10, 20, 2},
+                                 usual{"position", 20, 100, 10}};
 
 duration longer(const command& call, std::int64_t share) {
   auto found = call.environment.find("OCF_RESKEY_takes");
@@ -91,7 +93,11 @@ program_run process_table::plan(const scope_name& scope, const command& call) {
     return {.status = -1};
   }
   auto run = plan_service(scope.slice, call);
+  const bool replicates = databases_ != nullptr && calls_replicating_agent(call);
+  if (replicates) add_replication(run, kernel_, *databases_, machine_, scope.slice, call);
   trouble(run, scope.slice, action);
+  // No rule keeps the data of an agent that reports a wrong role.
+  if (replicates && action == "monitor" && !run.answer) run.status = 1;
   return run;
 }
 

@@ -29,6 +29,7 @@ struct program_run { // what a simulated program will do
   std::function<void()> works{}; // its effect on the world, half way through; may be empty
   std::function<int()> answer{}; // the exit code, found at the end; empty: `status`
   int launch_error = 0;          // errno, if the program exists and cannot be started
+  std::function<std::string()> prints{}; // more output, known after `answer`
 };
 
 class power_grid {

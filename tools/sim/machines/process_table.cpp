@@ -131,7 +131,7 @@ void process_table::ended(std::uint64_t number) {
   op->over = true;
   if (op->notes) return;
   int status = op->plan.answer ? op->plan.answer() : op->plan.status;
-  finish(number, exited{status, false, op->plan.output, {}});
+  finish(number, exited{status, false, op->plan.output + (op->plan.prints ? op->plan.prints() : ""), {}});
 }
 
 void process_table::timed_out(std::uint64_t number, int signal) {

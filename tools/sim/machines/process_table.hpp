@@ -17,6 +17,7 @@
 #include "messages/config/config.hpp"
 #include "tools/sim/kernel.hpp"
 #include "tools/sim/machines/power_grid.hpp"
+#include "tools/sim/machines/replicated_database.hpp"
 
 #include <map>
 #include <optional>
@@ -67,6 +68,7 @@ public:
   // [environment] of this machine. Every agent, check command and alert program must get it.
   void requires_variables(agents::variable_map variables) { variables_ = std::move(variables); }
   void fences_by(sbd_disk& disk) { sbd_ = &disk; }
+  void keeps_data_in(database_map& databases) { databases_ = &databases; } // for replicating_agent.hpp
   // From now on migrate_to itself starts the service on its target, as libvirt does, over a network of its own. A call
   // that fails or is killed afterwards leaves the service there.
   void migrates_to(std::function<process_table&(machine_index)> table_of) { table_of_ = std::move(table_of); }
@@ -141,6 +143,7 @@ private:
   agents::variable_map variables_;
   std::function<bool(const std::string&)> runs_anywhere_;
   sbd_disk* sbd_ = nullptr;
+  database_map* databases_ = nullptr;
   std::function<process_table&(machine_index)> table_of_;
   std::map<std::string, service> services_;
   std::set<std::string> unseen_; // run, and are not among services_ before a monitor has seen them

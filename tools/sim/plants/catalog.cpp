@@ -227,11 +227,13 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
 
     // Promotion by position
     {plant::show_undecided_sync_set, "show-undecided-sync-set", "I18",
-     "an agent sees the old synchronous set while its request is undecided", 3},
-    {plant::promote_without_positions, "promote-without-positions", "I18", "any replica may be promoted", 3},
-    {plant::keep_sync_set, "keep-sync-set", "I18", "a promotion keeps the old synchronous set", 3},
+     "an agent sees the old synchronous set while its request is undecided", 3, {}, "by-position"},
+    {plant::promote_without_positions, "promote-without-positions", "I18", "any replica may be promoted", 3,
+     {}, "by-position"},
+    {plant::keep_sync_set, "keep-sync-set", "I18", "a promotion keeps the old synchronous set", 3, {},
+     "by-position"},
     {plant::stale_sync_set_request, "stale-sync-set-request", "I18", "an outdated request changes the synchronous set",
-     3},
+     3, {}, "by-position"},
 
     // Watchdogs and live migration
     {plant::ignore_watchdog_close, "ignore-watchdog-close", "I3",

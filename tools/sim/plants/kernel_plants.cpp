@@ -199,6 +199,7 @@ void spoil_state(state& s, const command::command& c, applied& done, const plant
     t.update(notices_key{round->resource},
              [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
   if (good) spoil_operations(t, planted);
+  if (good) spoil_sync_sets(t, c.what, planted);
   auto touched = t.commit();
   done.touched.insert(done.touched.end(), touched.begin(), touched.end());
 }

@@ -12,5 +12,6 @@ using sim::plant, sim::plant_set;
 
 void spoil_state(state& s, const command::command& c, applied& done, const plant_set& planted);
 void spoil_operations(transaction& t, const plant_set& planted); // operation_plants.cpp
+void spoil_sync_sets(transaction& t, const command::body& what, const plant_set& planted); // sync_set_plants.cpp
 
 } // namespace troupe::cluster::kernel_plants

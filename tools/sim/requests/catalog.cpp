@@ -79,7 +79,10 @@ public:
   template <daemon_command T>
   void operator()(T&) {}
   void operator()(command::cleanup& r) { r = {resource(), coin() ? node() : node_name{}}; }
-  void operator()(command::loss_accepted& r) { r = {resource(), node()}; }
+  void operator()(command::loss_accepted& r) {
+    const auto& sets = log_.all<cluster::sync_set_key>();
+    r = {sets.empty() || one_in(random_, 4) ? resource() : pick(random_, sets).first.resource, node()};
+  }
   void operator()(command::level_set& r) { r.level = known_level; }
   void operator()(command::fork_report& r) { r.node = node(); }
   void operator()(command::node_removal& r) { r.node = node(); } // console_users adds the other steps

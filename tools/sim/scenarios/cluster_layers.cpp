@@ -4,6 +4,7 @@
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "tools/sim/machines/process_table.hpp"
+#include "tools/sim/scenarios/database_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/drawn_cluster.hpp"
 #include "tools/sim/scenarios/drawn_keys.hpp"
@@ -142,6 +143,7 @@ void add_cluster_layers(config::cluster& c, const draws& drawn, random_source ra
   if (drawn.has("storage-outage")) add_mounts(c, random);
   if (drawn.has("fencing-off")) turn_fencing_off(c);
   if (drawn.has("raise-level")) return; // the rest needs the newest level
+  if (drawn.has(by_position_draw)) add_database(c, random);
   if (drawn.has("checks")) add_checks(c, random);
   if (drawn.has("constraints")) add_constraints(c, random);
   if (drawn.has("hard-placement") && c.nodes.size() > 1) add_hard_placement(c, random);

@@ -75,13 +75,14 @@ const std::vector<leaf>& all_leaves() {
 }
 
 // Without the keys that draw_sharing() and draw_drill_tests() set, and those of addresses, which address_draws.cpp
-// sets. `monitored` cannot be set, because every drawn resource has a monitor.
+// sets. `monitored` cannot be set, because every drawn resource has a monitor. `by-position` needs the agent that
+// database_draws.cpp uses.
 const std::vector<leaf>& leaves() {
   static const auto drawn = [] {
     auto found = all_leaves();
     std::erase_if(found, [](const leaf& l) {
       return l.key->name == "shared" || l.key->name == "shared-plugs" || l.key->name == "monitored" ||
-             l.key->name == "pair-failover" || l.key->name == "ignore-arp" ||
+             l.key->name == "pair-failover" || l.key->name == "ignore-arp" || l.key->name == "by-position" ||
              (l.table != nullptr && (l.table->name == "track" || l.table->name == "hook" || l.table->name == "drill"));
     });
     return found;

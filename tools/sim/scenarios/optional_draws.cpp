@@ -4,6 +4,7 @@
 #include "tools/sim/machines/sbd_disk.hpp"
 #include "tools/sim/scenarios/address_draws.hpp"
 #include "tools/sim/scenarios/aimed/aimed_draws.hpp"
+#include "tools/sim/scenarios/database_draws.hpp"
 #include "tools/sim/scenarios/dice.hpp"
 #include "tools/sim/scenarios/incidents.hpp"
 #include "tools/sim/scenarios/restore_plans.hpp"
@@ -130,6 +131,7 @@ const std::vector<row>& rows() {
       aimed("leader-changes", 16, aim_at_leaders, 3),
       aimed("leader-links", 16, aim_at_leader_links, 3),
       aimed(addresses_draw, 2, aim_at_addresses),
+      aimed(by_position_draw, 8, aim_at_database),
       aimed("crashing-start", 12, crash_at_start),
       aimed("stalled-node", 0, aim_stall),
       aimed("late-confirmation", 0, confirm_late, 3),
@@ -274,6 +276,7 @@ draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& reque
     if (d.of == family::none || std::ranges::none_of(rows(), excludes)) names.emplace(d.name);
   }
   if (names.contains("raise-level")) names.erase(std::string(addresses_draw)); // they need the newest level
+  if (names.contains("raise-level")) names.erase(std::string(by_position_draw));
   if (names.contains("promises")) names.erase("keys");                         // many keys rule out any promise
   auto all = draws(names).of(seed).also();
   if ((opens || names.contains("bad-disk")) && !names.contains("witness")) all.erase("witness");

@@ -2,6 +2,7 @@
 
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/virtual_ip.hpp"
+#include "tools/sim/machines/replicating_agent.hpp"
 
 #include <algorithm>
 
@@ -25,7 +26,10 @@ config::cluster stand_in(config::cluster real, const measured_times& times) {
     r.check.reset();
     r.params = taking(start == times.starts.end() ? duration{} : start->second,
                       std::min({r.start_timeout, 2 * r.stop_timeout, 3 * r.promote_timeout, 3 * r.demote_timeout}));
-    if (r.promotable && !r.promotable->score) r.params["notes"] = "scores"; // as the real agent must
+    if (r.promotable && r.promotable->by_position)
+      r.agent.type = sim::replicating_agent;
+    else if (r.promotable && !r.promotable->score)
+      r.params["notes"] = "scores"; // as the real agent must
     if (config::guest_in(real, r.name) != nullptr) r.migrate = {};          // no simulated machine lives through that
   }
   for (auto& d : real.devices) {

@@ -111,6 +111,14 @@ TEST_CASE("what is promotable is away while no instance is promoted") {
   CHECK(db().twice);
 }
 
+TEST_CASE("a resource that is promoted by position gets an agent that answers") {
+  const auto* db = "[resource.db]\nagent = \"ocf:troupe:mariadb\"\nmonitor = { interval = \"5s\" }\n"
+                   "promotable = { by-position = true }\n";
+  auto storm = storm_of<sim::faults::power_loss>(trees(power + db));
+  CHECK(weathered({storm}));
+  CHECK(of(storm, "db").ran);
+}
+
 TEST_CASE("the verdict begins with the worst") {
   resource_name db{"db"}, mail{"mail"}, web{"site"};
   node_name n1{"n1"}, n2{"n2"}, n3{"n3"};

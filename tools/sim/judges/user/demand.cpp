@@ -5,6 +5,7 @@
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
 #include "tools/sim/judges/user/feasibility.hpp"
+#include "tools/sim/judges/user/promotion_rule.hpp"
 #include "tools/sim/machines/process_table.hpp"
 #include "tools/sim/requests/catalog.hpp"
 
@@ -69,7 +70,9 @@ bool can_be_promoted(const situation& w, const config::resource& r, const node_n
       if (each.node == node && each.has_fallen) return false;
   return r.promotable && there != nullptr && directive_for(w, directive_kind::ban, r.name.text, node) == nullptr &&
          (there->promoted || can_start_on(w, r.name.text, node)) &&
-         (r.promotable->score || has_score(command::lifetime::reboot) || has_score(command::lifetime::forever)) &&
+         (r.promotable->by_position
+              ? there->promoted || can_be_shown_complete(w, r, node)
+              : r.promotable->score || has_score(command::lifetime::reboot) || has_score(command::lifetime::forever)) &&
          (f == nullptr || r.promotable->failure_threshold == 0 || f->count < r.promotable->failure_threshold);
 }
 

@@ -55,7 +55,7 @@ struct record_check {
   }
   bool operator()(const command::loss_accepted& c) const {
     const auto* found = s.find(cluster::sync_set_key{c.resource});
-    return found == nullptr || found->value.members == std::vector{c.node};
+    return found == nullptr || (found->value.last_primary == c.node && found->value.members == std::vector{c.node});
   }
   bool operator()(const command::evacuation& c) const {
     const auto* found = s.find(cluster::evacuation_key{c.node});

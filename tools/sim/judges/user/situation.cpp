@@ -223,6 +223,10 @@ const situation::instance* situation::find(const std::string& resource, const no
   return all.contains(node) ? &all.at(node) : nullptr;
 }
 
+const replicated_database* situation::database(const std::string& resource) const {
+  return databases_ != nullptr && databases_->contains(resource) ? &databases_->at(resource) : nullptr;
+}
+
 std::vector<const situation::call*> situation::calls(instant since) const {
   std::vector<const call*> found;
   for (const auto& [key, c] : open_calls_) found.push_back(&c);

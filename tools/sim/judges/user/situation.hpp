@@ -33,6 +33,7 @@ public:
   };
 
   void begins(const scenario& s) override { health_.begins(s); }
+  void reads_data_from(const database_map& databases) override { databases_ = &databases; }
   void see(const truth_event& event) override;
   void struck(instant at, const fault& f) override;
   void operation(const operation_event& op) override;
@@ -48,6 +49,7 @@ public:
   [[nodiscard]] const dependencies& relations(const std::string& resource) const { return dependencies_.at(resource); }
   [[nodiscard]] const std::map<node_name, instance>& instances(const std::string& resource) const;
   [[nodiscard]] const instance* find(const std::string& resource, const node_name& node) const;
+  [[nodiscard]] const replicated_database* database(const std::string& resource) const; // null: it has no data
 
   // The calls that are open or have ended after `since`. Passed checks and quick monitors are not kept.
   [[nodiscard]] std::vector<const call*> calls(instant since) const;
@@ -81,6 +83,7 @@ private:
   instant now_{}, member_disturbed_at_{}, detected_by_{}, daemon_stopped_at_{};
   duration longest_lease_{};
   log_view log_;
+  const database_map* databases_ = nullptr;
   world_health health_;
   lost_majority journals_;
   healthy_quorum quorum_;

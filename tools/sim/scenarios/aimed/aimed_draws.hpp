@@ -58,6 +58,9 @@ void make_typing_mistakes(stage& s); // some of them are declared as intended
 // address_faults.cpp
 void aim_at_addresses(stage& s); // at their holders, their voters and their tracks
 
+// scenarios/database_draws.cpp
+void aim_at_database(stage& s); // its primary fails while a replica lags, restarts or cannot answer
+
 // pair_faults.cpp
 void aim_at_pair(stage& s); // at either node, and at each of its two networks in each direction
 
