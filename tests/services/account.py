@@ -47,7 +47,7 @@ class Witness:
     def gaps(self) -> list[downtime.Gap]:
         to_date = time.time() - time.monotonic()
         limits = [cause.at for cause in self.t.causes[1:]] + [time.monotonic()]
-        spans = (self.t.client.longest_pause(cause.at, until) for cause, until in zip(self.t.causes, limits))
+        spans = (self.t.gap(cause, until) for cause, until in zip(self.t.causes, limits))
         return [downtime.Gap(cause.kinds, downtime.Span(began + to_date, ended + to_date))
                 for cause, (began, ended) in zip(self.t.causes, spans)]
 

@@ -4,15 +4,14 @@ A fault ends when the client writes again, and answers the moment from which the
 the address.
 """
 import contextlib
-import os
 import signal
 import time
-from typing import Any, Callable, NamedTuple
+from typing import Any, Callable, Iterator, NamedTuple
 
 from . import advice, downtime, machines
 from .account import Account, Witness
 from .manager import Troupe
-from .trial import Trial, wait
+from .trial import ENOUGH, Trial, wait
 
 LATE = 20  # seconds by which the last node's boot follows the others after an outage
 LOOKS = 5  # for a write that a replica has not got yet, with further writes between them
@@ -26,15 +25,55 @@ def power(t: Trial, node: Any) -> float:
     return since
 
 
+@contextlib.contextmanager
+def successor_behind(t: Trial, node: Any) -> Iterator[Any]:
+    """The replica that the cluster would promote lacks acknowledged writes. Yields the other replica."""
+    stale = t.successor(node)
+    other, = (n for n in t.c if n not in (node, stale))
+    with t.service.slow_to_apply(other, node), t.service.lagging(stale, node):
+        since = time.monotonic()
+        t.writes()
+        wait(f"{stale.name} lacks acknowledged writes",
+             lambda: t.service.backlog(stale, node, t.client.acknowledged(since)) >= ENOUGH)
+        assert t.serving() is node, f"{node.name} has lost the address before its power"
+        yield other
+
+
+def lagging(t: Trial, node: Any) -> float:
+    """a replica lags, power"""
+    with successor_behind(t, node):
+        since = t.begin_outage(downtime.NODE_LOST)
+        node.machine.crash()
+    t.writes()
+    return since
+
+
+def restarted(t: Trial, node: Any) -> float:
+    """replica restart, power"""
+    with successor_behind(t, node) as other, t.service.disconnected(other, node):
+        killed = machines.signal_all(other, t.service.program)
+        wait("its server has ended", lambda: not killed & set(machines.processes(other, t.service.program)))
+        wait(f"the server on {other.name} has restarted", lambda: t.service.is_running(other))
+        since = t.begin_outage(downtime.NODE_LOST, stalled=True)
+        node.machine.crash()
+
+    def operate() -> str | None:
+        if node.machine.on():
+            return t.mend()
+        if not t.service.waits_for(t.status(), node):
+            return None
+        node.machine.boot()
+        return "switch the old primary on"
+
+    t.writes(operate)
+    return since
+
+
 def signalled(t: Trial, node: Any, number: int) -> float:
     since = t.begin_outage(downtime.FAILURE)
-    pids = machines.processes(node, t.service.program)
-    assert pids, f"no {t.service.program} on {node.name}"
-    for pid in pids:
-        with contextlib.suppress(ProcessLookupError):  # it served one connection
-            os.kill(pid, number)
+    pids = machines.signal_all(node, t.service.program, number)
     t.writes()
-    wait("what was hit is gone", lambda: not set(pids) & set(machines.processes(node, t.service.program)))
+    wait("what was hit is gone", lambda: not pids & set(machines.processes(node, t.service.program)))
     return since
 
 
@@ -162,19 +201,21 @@ def rested(t: Trial, node: Any) -> float:
 
 
 ALL: dict[str, Callable[[Trial, Any], float]] = {
-    f.__name__: f for f in (power, kill, hang, broken, standby, link, outage, behind, deposed, missing, rested)}
+    f.__name__: f for f in (power, lagging, restarted, kill, hang, broken, standby, link,
+                            outage, behind, deposed, missing, rested)}
 
 
 class Verdict(NamedTuple):
     gap: float          # the longest between two acknowledged writes
     whole: float        # until all was as before
     lost: int           # acknowledged writes
+    difference: str     # between the copies at the end
     twice: list[str]    # what was on two machines
     by_hand: list[str]  # what an operator had to do
     account: Account | None  # what Troupe has recorded and sent
 
     def is_good(self) -> bool:
-        return not self.lost and not self.twice and not (self.account and self.account.problems)
+        return not (self.lost or self.difference or self.twice or (self.account and self.account.problems))
 
 
 def try_one(t: Trial, fault: str) -> Verdict:
@@ -182,13 +223,16 @@ def try_one(t: Trial, fault: str) -> Verdict:
     witness = Witness(t, t.manager) if isinstance(t.manager, Troupe) else None
     since = ALL[fault](t, hit := t.serving())
     t.become_whole()
-    whole, gap = time.monotonic() - since, t.client.longest_gap(since)
+    whole = time.monotonic() - since
+    began, ended = t.gap(next(cause for cause in t.causes if cause.at == since))
     lost = t.client.acknowledged()
+    newest = max(lost)
     for _ in range(LOOKS):
-        if lost := t.service.lost(list(t.c), lost):
-            t.writes()
-        else:
+        lost = lost and t.service.lost(list(t.c), lost)
+        difference = t.service.difference(list(t.c), newest)
+        if not lost and not difference:
             break
+        t.writes()
     account = witness.judge(fault, hit.name) if witness else None
     twice = [what for what, watch in (("address", t.address), ("primary", t.primary)) if watch.twice]
-    return Verdict(gap, whole, len(lost), twice, t.by_hand, account)
+    return Verdict(ended - began, whole, len(lost), difference, twice, t.by_hand, account)

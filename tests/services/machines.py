@@ -1,10 +1,12 @@
 """What is done on, and seen of, a lab's machine from outside."""
+import contextlib
 import os
 import pathlib
 import re
 import shutil
+import signal
 import subprocess
-from typing import Any
+from typing import Any, Iterator
 
 OWN_DISK = str(pathlib.Path(__file__).with_name("own-disk"))
 
@@ -56,6 +58,29 @@ def processes(node: Any, program: str) -> list[int]:
             if read(f"/proc/{pid}/comm").strip() == program:
                 found.append(int(pid))
     return found
+
+
+def signal_all(node: Any, program: str, number: int = signal.SIGKILL) -> set[int]:
+    """Returns the processes that got the signal."""
+    pids = processes(node, program)
+    assert pids, f"no {program} on {node.name}"
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):  # it served one connection
+            os.kill(pid, number)
+    return set(pids)
+
+
+@contextlib.contextmanager
+def dropping(node: Any, packets: str) -> Iterator[None]:
+    """The machine drops the incoming packets that match this nftables expression."""
+    nft = ["nsenter", "-t", str(node.machine.first), "--net", "nft"]
+    say(*nft, f"add table ip lag; add chain ip lag in {{ type filter hook input priority 0; }}; "
+              f"add rule ip lag in {packets} drop")
+    try:
+        yield
+    finally:
+        if node.machine.on():
+            say(*nft, "delete table ip lag")
 
 
 def beside(pid: int) -> list[str]:

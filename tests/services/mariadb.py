@@ -13,6 +13,7 @@ POSITION = "INSERT INTO mysql.gtid_slave_pos VALUES (0, 1, {}, {});\n"
 
 class Mariadb(Mysql):
     page, resource = "mariadb", "mariadb"
+    replication_port = 3306
     refused_start = "a former primary with an unreplicated write does not start until its data is copied again"
 
     def prepare(self, c: Any) -> None:

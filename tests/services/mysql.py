@@ -49,6 +49,6 @@ class Mysql(Service):
         socket = node.machine.path(SOCKET)
         return machines.answer(*CLIENT, f"--socket={socket}", "--user=root", f"--execute={question}", patience=patience)
 
-    def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
-        stored = (set(map(int, self.ask(n, "SELECT number FROM app.written") or [])) for n in nodes)
-        return {number for its in stored for number in acknowledged - its}
+    def stored(self, node: Any) -> set[int] | None:
+        rows = self.ask(node, "SELECT number FROM app.written")
+        return None if rows is None else set(map(int, rows))

@@ -19,6 +19,7 @@ class Postgres(Service):
     program = "postgres"
     needs = [f"{BIN}/postgres"]
     folders = {HOME: "postgres"}
+    replication_port = 5432
     refused_start = "a former primary does not start until its data is copied again"
 
     def __init__(self) -> None:
@@ -77,6 +78,6 @@ class Postgres(Service):
         waited_for = {name for name, how in rows if how in ("sync", "quorum")}
         return len(rows) == len(nodes) - 1 and bool(waited_for) and waited_for <= ready
 
-    def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
-        stored = (set(map(int, self.ask(n, "SELECT number FROM written") or [])) for n in nodes)
-        return {number for its in stored for number in acknowledged - its}
+    def stored(self, node: Any) -> set[int] | None:
+        rows = self.ask(node, "SELECT number FROM written")
+        return None if rows is None else set(map(int, rows))

@@ -10,6 +10,7 @@ class Redis(Service):
     page, resource, program = "redis", "redis", "redis-server"
     needs = ["/usr/bin/redis-server"]
     folders = {"/var/lib/redis": "redis", "/etc/redis": "redis"}
+    replication_port = 6379
 
     def prepare(self, c: Any) -> None:
         for n in c:
@@ -36,9 +37,10 @@ class Redis(Service):
         return (sum({"role:master", f"connected_slaves:{len(nodes) - 1}"} <= each for each in told) == 1
                 and sum("master_link_status:up" in each for each in told) == len(nodes) - 1)
 
-    def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
-        stored = ({int(word) for word in self.ask(n, "SMEMBERS", "written") if word.isdigit()} for n in nodes)
-        return {number for its in stored for number in acknowledged - its}
+    def stored(self, node: Any) -> set[int] | None:
+        words = self.ask(node, "SMEMBERS", "written")
+        is_answer = words and all(word.isdigit() for word in words if word)  # an empty set is one empty line
+        return {int(word) for word in words if word} if is_answer else None
 
     def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""

@@ -5,7 +5,7 @@ from typing import Any
 
 from lab import network
 
-from . import advice, manual
+from . import advice, machines, manual
 from .manager import Manager
 
 ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
@@ -20,6 +20,7 @@ class Service(abc.ABC):
     left_out = {"broken": "the test cannot make its start fail"}  # faults that are not tried, and why
     refused_start = ""                 # why the start of a former primary may fail, which sends further alerts
     own_timeout = 0.0                  # seconds for which its members may take no write after they lose a peer
+    replication_port = 0               # of the primary, to which its replicas connect; 0: they do not
     manager: Manager                   # once its machines are there
 
     def __init__(self) -> None:
@@ -51,13 +52,52 @@ class Service(abc.ABC):
     def is_whole(self, nodes: list[Any]) -> bool:
         """These work together, by the service's own word, and are ready for the next fault."""
 
-    @abc.abstractmethod
+    def stored(self, node: Any) -> set[int] | None:
+        """The numbers in this node's copy. None: its server does not answer."""
+        raise NotImplementedError
+
     def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
         """What one of these, which are whole, does not have."""
+        return {number for n in nodes for number in acknowledged - (self.stored(n) or set())}
+
+    def difference(self, nodes: list[Any], newest: int) -> str:
+        """How the copies differ in the writes up to this number, acknowledged or not. Empty if they are equal."""
+        copies = {n.name: {number for number in self.stored(n) or () if number <= newest} for n in nodes}
+        every = set[int]().union(*copies.values())
+        return ", ".join(f"{name} lacks {sorted(every - its)[:10]}" for name, its in copies.items() if its != every)
 
     def is_only_primary(self, node: Any) -> bool:
         """It takes writes, and no other may."""
         return False
+
+    # For the faults `lagging` and `restarted`. Each context ends just after the primary has lost power.
+
+    def disconnected(self, node: Any, primary: Any) -> contextlib.AbstractContextManager[None]:
+        """The replica receives nothing from the primary."""
+        if not self.replication_port:
+            return contextlib.nullcontext()
+        return machines.dropping(node, f"tcp sport {self.replication_port}")
+
+    def lagging(self, node: Any, primary: Any) -> contextlib.AbstractContextManager[None]:
+        """The replica falls behind, while the other replica confirms the writes."""
+        return self.disconnected(node, primary)
+
+    def slow_to_apply(self, node: Any, primary: Any) -> contextlib.AbstractContextManager[None]:
+        """The other replica confirms writes without applying them, if the service can do that."""
+        return contextlib.nullcontext()
+
+    def backlog(self, node: Any, primary: Any, acknowledged: set[int]) -> int:
+        """How many of these writes the lagging replica lacks, by its own answer."""
+        stored = self.stored(node)
+        return 0 if stored is None else len(acknowledged - stored)
+
+    def is_running(self, node: Any) -> bool:
+        """After a crash of its server: the restart has come so far that the primary shall lose power."""
+        return self.stored(node) is not None
+
+    def waits_for(self, status: advice.Status, node: Any) -> bool:
+        """The operator is told that the service needs this former primary."""
+        return advice.asks_back(status, node)
 
     # What an operator must do for the service. Each answers what that was, or None where there was nothing to do.
 

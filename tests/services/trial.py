@@ -1,6 +1,7 @@
 """A service on its machines, its client, and an operator who does only what cannot be avoided."""
 import contextlib
 import ctypes
+import math
 import pathlib
 import time
 from typing import Any, BinaryIO, Callable, Iterator, NamedTuple
@@ -31,6 +32,7 @@ class Cause(NamedTuple):
     """Something that was done to the service, and that must become one outage."""
     at: float               # monotonic
     kinds: tuple[str, ...]  # what the record may call it
+    stalled: bool = False   # the test has blocked the writes before, which is no part of this outage
 
 
 class Trial:
@@ -42,9 +44,21 @@ class Trial:
         self.by_hand: list[str] = []
         self.causes: list[Cause] = []
 
-    def begin_outage(self, kinds: tuple[str, ...]) -> float:
-        self.causes.append(Cause(time.monotonic(), kinds))
+    def begin_outage(self, kinds: tuple[str, ...], stalled: bool = False) -> float:
+        self.causes.append(Cause(time.monotonic(), kinds, stalled))
         return self.causes[-1].at
+
+    def gap(self, cause: Cause, until: float = math.inf) -> tuple[float, float]:
+        """The begin and the end of the client's longest pause after a cause."""
+        began, ended = self.client.longest_pause(cause.at, until)
+        return max(began, cause.at) if cause.stalled else began, ended
+
+    def successor(self, primary: Any) -> Any:
+        """The node that the cluster would promote now, or else give the address. Without a plan, the first by name."""
+        steps = primary.order("plan", "--fail", primary.name, "--json").json["steps"]
+        names = [s["node"] for wanted in ((self.service.resource, "promote"), ("address", "start"))
+                 for s in steps if (s.get("resource"), s.get("action")) == wanted]
+        return self.c[names[0]] if names else next(n for n in self.c if n is not primary)
 
     def status(self) -> advice.Status:
         return self.manager.status(self.c.up()[0]) if self.c.up() else advice.Status()

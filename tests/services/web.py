@@ -15,7 +15,8 @@ class Web(Service):
     page, resource, program = "haproxy", "proxy", "haproxy"
     needs = ["/usr/sbin/haproxy", "/usr/sbin/apache2", "/usr/bin/curl", systemd_machine.SYSTEMD]
     folders = {"/etc/haproxy": "root", "/srv": "root"}
-    left_out = Service.left_out | dict.fromkeys(("behind", "deposed", "missing", "rested"), NOTHING_STORED)
+    left_out = Service.left_out | dict.fromkeys(
+        ("lagging", "restarted", "behind", "deposed", "missing", "rested"), NOTHING_STORED)
 
     def prepare(self, c: Any) -> None:
         proxy, stop, site = self.files
@@ -39,6 +40,9 @@ class Web(Service):
     def is_whole(self, nodes: list[Any]) -> bool:
         return all(machines.answer("curl", "--fail", "--noproxy", "*", f"http://{n.cable.host}:{port}/index.html")
                    for n in nodes for port in (80, 8080))
+
+    def stored(self, node: Any) -> set[int] | None:
+        return set()
 
     def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
         return set()

@@ -51,8 +51,8 @@ class Writer:
         began, ended = self.longest_pause(since)
         return ended - began
 
-    def acknowledged(self) -> set[int]:
-        return {w.number for w in list(self.written)}
+    def acknowledged(self, since: float = -math.inf) -> set[int]:
+        return {w.number for w in list(self.written) if w.begun > since}
 
     def end(self) -> None:
         self.ends.set()
