@@ -5,6 +5,7 @@ import json
 import pathlib
 import re
 import signal
+import subprocess
 import time
 from collections.abc import Callable
 
@@ -19,6 +20,7 @@ PAGE = SOURCE / "docs/recipes/drbd.md"
 PACKAGES, DISABLE, RESOURCE, NFS_CONF, CREATE = manual.page_blocks(PAGE, "Prepare both nodes")
 FORMAT, = manual.page_blocks(PAGE, "Create the filesystem")
 SETUP, JOIN, APPLY, MOUNT = manual.page_blocks(PAGE, "Form the cluster")
+PORT = 7788  # of the mirror
 LATE = 20  # seconds by which the second node follows the first after a power cut
 # One open file for the whole test, so a failover that loses the client's state ends the writer.
 WRITER = """import itertools, os, time
@@ -109,6 +111,23 @@ class Pair:
         stored = self.primary().run("cat /srv/data/export/numbers").split()
         assert stored[:last + 1] == [str(n) for n in range(last + 1)], f"acknowledged 0 to {last}, stored {stored}"
 
+    def check_copies(self) -> None:
+        """DRBD's online verification compares all blocks."""
+        primary = self.primary()
+        start = len(primary.console)
+
+        def said(words: str) -> list[str]:
+            return [line for _, line in primary.console[start:] if line and words in line]
+
+        for node in self.nodes:
+            node.run("drbdadm net-options --verify-alg=crc32c data")
+        primary.run("drbdadm verify data")
+        self.wait("the copies are compared", lambda: said("Online verify done"))
+        assert not said("Out of sync"), said("Out of sync")
+
+    def filter(self, rules: str) -> None:
+        subprocess.run(["nsenter", "-t", str(self.switch.holder.pid), "--net", "nft", rules], check=True)
+
     def fenced(self) -> set[str]:
         return {name for _, action, name in self.strip.acts if action == "off"}
 
@@ -119,6 +138,23 @@ def power_loss(pair: Pair) -> None:
     pair.wait_for_writes()
     assert pair.fenced() <= {victim.name}
     victim.boot()
+
+
+def outdated_secondary(pair: Pair) -> None:
+    """The secondary misses writes and reboots. Then the primary loses power, and only the primary may serve again."""
+    primary = pair.primary()
+    secondary, = set(pair.nodes) - {primary}
+    pair.filter("add table bridge lag; add chain bridge lag on { type filter hook forward priority 0; }; "
+                f"add rule bridge lag on tcp dport {PORT} drop")
+    pair.wait_for_writes()
+    secondary.crash()
+    pair.wait("the secondary runs again", lambda: secondary.on() and "ro:Secondary" in secondary.ask("cat /proc/drbd"))
+    pair.wait_for_writes()
+    assert re.search(r"oos:[1-9]", primary.run("cat /proc/drbd")), "the secondary has missed nothing"
+    primary.crash()
+    pair.filter("delete table bridge lag")
+    pair.wait_for_writes()
+    assert pair.primary() is primary
 
 
 def cut_link(pair: Pair) -> None:
@@ -148,6 +184,9 @@ def power_cut(pair: Pair) -> None:
     assert not pair.fenced()
 
 
+FAULTS = (power_loss, outdated_secondary, cut_link, paused_guest, power_cut)
+
+
 def run(build: pathlib.Path, root: pathlib.Path, kernel: pathlib.Path, folder: pathlib.Path) -> None:
     prepare_root(root)
     debian_root.install_troupe(build, root)
@@ -158,7 +197,7 @@ def run(build: pathlib.Path, root: pathlib.Path, kernel: pathlib.Path, folder: p
     with vm.private_network() as switch, contextlib.ExitStack() as cleanup:
         pair = Pair(vm.Image(root, kernel, folder), switch, cleanup)
         pair.set_up()
-        for fault in (power_loss, cut_link, paused_guest, power_cut):
+        for fault in FAULTS:
             print(f"{fault.__name__}:", flush=True)
             first = len(pair.acknowledged()) - 1
             pair.strip.acts.clear()
@@ -169,3 +208,4 @@ def run(build: pathlib.Path, root: pathlib.Path, kernel: pathlib.Path, folder: p
             times = [at for at, _ in pair.acknowledged()[first:]]
             print(f"longest gap {max(b - a for a, b in zip(times, times[1:])):.1f} s; "
                   f"{len(pair.acknowledged())} writes acknowledged, none lost", flush=True)
+        pair.check_copies()
