@@ -30,12 +30,12 @@ class Paf(Postgres):
         return [str(folder / "files/usr/lib/ocf/resource.d")]
 
     def prepare(self, c: Any) -> None:
-        self.install(c)
+        self.install(c, postgres=self.files[2])
         for n in c:
             machines.disk(n, f"{HOME}/node.conf").write_text(self.files[1].replace("name=n1", f"name={n.name}"))
 
     def begin(self, c: Any) -> None:
-        node, name, value = self.files[2].removeprefix("troupe attribute set ").split()
+        node, name, value = self.files[3].removeprefix("troupe attribute set ").split()
         self.manager.set_attribute(c[node], name, value)
 
     @contextlib.contextmanager
@@ -49,6 +49,10 @@ class Paf(Postgres):
         machines.say(*inside, *AS_OWNER, f"{BIN}/pg_ctl", "stop", "--mode=fast", "--no-wait", f"--pgdata={HOME}/data")
         yield
         settings.write_text(working)
+
+    def lagging(self, node: Any, primary: Any) -> contextlib.AbstractContextManager[None]:
+        """It keeps its promotion score."""
+        return self.connected_without_wal(node, primary)
 
     def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
         """The agent notes no position: the servers are asked."""

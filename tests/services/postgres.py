@@ -1,10 +1,12 @@
 """What both agents of PostgreSQL have in common: the server, its table, its client, and a new copy of the data."""
+import contextlib
 import glob
 import shutil
-from typing import Any
+from typing import Any, Iterator
 
 from . import machines, manual, writer
 from .service import ADDRESS, Service
+from .trial import wait
 
 BIN = max(glob.glob("/usr/lib/postgresql/*/bin"), default="/usr/lib/postgresql/15/bin")
 HOME = "/var/lib/postgresql"
@@ -12,6 +14,7 @@ AS_OWNER = ["setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"]
 PSQL = [f"{BIN}/psql", "--no-psqlrc", "--tuples-only", "--no-align"]
 TIMELINE = "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int"
 FOLLOWED = "SELECT received_tli FROM pg_stat_wal_receiver WHERE status = 'streaming'"
+TABLE = "CREATE USER client; CREATE TABLE written (number bigint PRIMARY KEY); GRANT INSERT ON written TO client;"
 SMALL = "shared_buffers = 16MB\nlogging_collector = on\n"
 
 
@@ -26,13 +29,13 @@ class Postgres(Service):
         super().__init__()
         self.resources = self.resources.replace("/usr/lib/postgresql/15/bin", BIN)
 
-    def install(self, c: Any) -> None:
-        """Copies of one database."""
+    def install(self, c: Any, **scripts: str) -> None:
+        """Copies of one database cluster. `scripts`: SQL for each database."""
         first, *others = (machines.disk(n, f"{HOME}/data") for n in c)
         machines.say(*AS_OWNER, f"{BIN}/initdb", "--no-sync", "--locale=C", "--wal-segsize=1", str(first))
-        machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-D", str(first), "postgres",
-                     text="CREATE USER client;\nCREATE TABLE written (number bigint PRIMARY KEY);\n"
-                          "GRANT INSERT ON written TO client;\n")
+        for database, sql in [("postgres", TABLE), *scripts.items()]:
+            machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-j", "-c", "exit_on_error=on", "-D", str(first),
+                         database, text=sql)
         (first / "pg_hba.conf").write_text(manual.blocks("postgresql")[2])
         (first / "postgresql.conf").write_text(self.files[0] + SMALL)
         for other in others:
@@ -59,6 +62,37 @@ class Postgres(Service):
     def ask(self, node: Any, question: str, patience: float = 10.0) -> list[str] | None:
         where = f"host={node.machine.path('/run/postgresql')} user=postgres"
         return machines.answer(*PSQL, where, f"--command={question}", patience=patience)
+
+    @contextlib.contextmanager
+    def setting(self, node: Any, name: str, value: str) -> Iterator[None]:
+        """The server may be down at the end."""
+        changes = machines.disk(node, f"{HOME}/data/postgresql.auto.conf")
+        before = changes.read_text()
+        changes.write_text(f"{before}{name} = '{value}'\n")
+        assert self.ask(node, "SELECT pg_reload_conf()")
+        wait(f"{name} is {value}", lambda: self.ask(node, f"SHOW {name}") == [value])
+        yield
+        changes.write_text(before)
+        self.ask(node, "SELECT pg_reload_conf()")
+
+    @contextlib.contextmanager
+    def connected_without_wal(self, node: Any, primary: Any) -> Iterator[None]:
+        """Like a very slow replica, it stays in `pg_stat_replication`. Only packets without data reach it."""
+        with (self.setting(primary, "wal_sender_timeout", "1h"), self.setting(node, "wal_receiver_timeout", "1h"),
+              machines.dropping(node, f"tcp sport {self.replication_port} ip length > 60")):
+            yield
+
+    def slow_to_apply(self, node: Any, primary: Any) -> contextlib.AbstractContextManager[None]:
+        return self.setting(node, "recovery_min_apply_delay", "1h")
+
+    def is_running(self, node: Any) -> bool:
+        """PAF also starts a crashed server in order to stop it."""
+        return super().is_running(node) and node.name in self.manager.holders(node).get(self.resource, [])
+
+    def cannot_follow(self, node: Any) -> int:
+        """How often the server has logged that it has diverged from the primary."""
+        logs = machines.disk(node, f"{HOME}/data/log").glob("*.log")
+        return sum(machines.read(str(log)).count("forked off current database system timeline") for log in logs)
 
     def is_only_primary(self, node: Any) -> bool:
         return self.ask(node, "SELECT pg_is_in_recovery()", patience=1.0) == ["f"]

@@ -1,5 +1,6 @@
 """PostgreSQL under ocf:heartbeat:pgsql: one primary, one replica that it waits for, and one more."""
-from typing import Any
+import contextlib
+from typing import Any, Iterator
 
 from . import advice, machines
 from .postgres import HOME, Postgres
@@ -11,7 +12,7 @@ class Postgresql(Postgres):
     page, resource = "postgresql", "pgsql"
 
     def prepare(self, c: Any) -> None:
-        self.install(c)
+        self.install(c, postgres="CREATE DATABASE agent", agent=self.files[2])
         for n in c:
             machines.say("install", "--directory", "--owner=postgres", str(machines.disk(n, f"{HOME}/tmp")))
 
@@ -30,12 +31,19 @@ class Postgresql(Postgres):
                 self.manager.cleanup(c[name], self.resource)
                 return "copy the old primary again"
         alone = [c[f["node"]] for f in status.of_kind("replica-disconnected")]
-        return next((self.take_back(n) for n in alone if self.is_ahead(n)), None)
+        return next((self.take_back(n) for n in alone if self.cannot_follow(n)), None)
 
-    def is_ahead(self, node: Any) -> bool:
-        """The replica that is not waited for may have got more than the one that took over. Its log says so."""
-        logs = machines.disk(node, f"{HOME}/data/log").glob("*.log")
-        return any("forked off current database system timeline" in machines.read(str(log)) for log in logs)
+    @contextlib.contextmanager
+    def lagging(self, node: Any, primary: Any) -> Iterator[None]:
+        """Commits wait for the synchronous replica, so it lags only after the agent has replaced it."""
+        other, = (n.name for n in self.manager.c if n not in (node, primary))
+        with self.disconnected(node, primary):
+            wait(f"{other} is the synchronous replica",
+                 lambda: self.manager.attribute(primary, f"master-{self.resource}").get(other) == "100")
+            yield
+
+    def waits_for(self, status: advice.Status, node: Any) -> bool:
+        return bool(status.of_kind("replicas-lag")) or super().waits_for(status, node)
 
     def take_back(self, node: Any) -> str:
         self.manager.standby(node, True)
