@@ -50,7 +50,9 @@ def lagging(t: Trial, node: Any) -> float:
 
 def restarted(t: Trial, node: Any) -> float:
     """replica restart, power"""
-    with successor_behind(t, node) as other, t.service.disconnected(other, node):
+    can_lag = "lagging" not in t.service.left_out
+    with (successor_behind(t, node) if can_lag else contextlib.nullcontext(t.successor(node)) as other,
+          t.service.disconnected(other, node)):
         killed = machines.signal_all(other, t.service.program)
         wait("its server has ended", lambda: not killed & set(machines.processes(other, t.service.program)))
         wait(f"the server on {other.name} has restarted", lambda: t.service.is_running(other))
@@ -58,6 +60,8 @@ def restarted(t: Trial, node: Any) -> float:
         node.machine.crash()
 
     def operate() -> str | None:
+        if t.causes[-1].at == since and t.service.has_lost_majority(t.c.up()):
+            t.begin_outage(downtime.FAILURE, stalled=True)
         if node.machine.on():
             return t.mend()
         if not t.service.waits_for(t.status(), node):

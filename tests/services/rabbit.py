@@ -49,6 +49,9 @@ class Rabbit(Service):
             return []
         return machines.answer(*machines.beside(min(pids)), f"/usr/sbin/{tool}", "--silent", *words, patience=60) or []
 
+    def evaluate(self, node: Any, erlang: str) -> str:
+        return "".join(self.ask(node, "rabbitmqctl", "eval", erlang))
+
     def lost(self, nodes: list[Any], acknowledged: set[int]) -> set[int]:
         """All are read, up to a mark that is put behind them. The broker is not told so, and keeps them."""
         mark, found = next(self.marks), set[int]()

@@ -95,6 +95,10 @@ class Service(abc.ABC):
         """After a crash of its server: the restart has come so far that the primary shall lose power."""
         return self.stored(node) is not None
 
+    def has_lost_majority(self, nodes: list[Any]) -> bool:
+        """The remaining servers fail their monitors, which is a second outage."""
+        return False
+
     def waits_for(self, status: advice.Status, node: Any) -> bool:
         """The operator is told that the service needs this former primary."""
         return advice.asks_back(status, node)
