@@ -74,7 +74,7 @@ def test_a_lagging_replica_is_not_promoted_while_the_other_is_stopped(t):
             until_fixed.enter_context(t.service.broken(complete))
             trial.wait("its start has failed", lambda: t.status().failed_with(t.service.resource, "failed to start"))
             old.machine.crash()
-        assert_no_promotion(t, old, "resource-waiting")
+        assert_no_promotion(t, old, "resources-blocked")
     t.manager.cleanup(complete, t.service.resource)
     t.writes()
     assert t.service.lost([t.serving()], t.client.acknowledged()) == set()
