@@ -78,6 +78,7 @@ def test_a_replica_that_lags_is_promoted_only_on_request(c):
     c[replica].order("start", "db")  # the agent gives it the score 1000 again
     found = c.wait("status names the cause", lambda: c[replica].findings("replicas-lag"))
     assert found[0]["command"] == f"troupe promote db {replica} --lose-data"
+    assert found[0]["way_out"].startswith("Bring the last primary back on n")
     assert primaries(c, replica) == []
     c[replica].order("promote", "db", replica, "--lose-data", "--yes")
     c.wait("the replica is promoted", lambda: primaries(c, replica) == [replica])

@@ -4,6 +4,7 @@
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/replication/fallen_scores.hpp"
+#include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
@@ -405,9 +406,15 @@ private:
 
   // The scheduler sees a replica that lags with the score -infinity.
   [[nodiscard]] scheduler::placement_reasons with_lags(scheduler::placement_reasons why) const {
+    const auto* set = cluster::sync_set_of(s_, why.resource);
     for (auto& n : why.nodes) {
-      if (!cluster::is_lagging(s_, why.resource, n.node)) continue;
-      n.drawbacks.push_back("lags and is not promoted (" + cluster::fall_text(s_, why.resource, n.node) + ")");
+      if (set != nullptr ? cluster::score_by_position(s_, *set, n.node).has_value()
+                         : !cluster::is_lagging(s_, why.resource, n.node))
+        continue;
+      if (set == nullptr)
+        n.drawbacks.push_back("lags and is not promoted (" + cluster::fall_text(s_, why.resource, n.node) + ")");
+      else if (n.chosen)
+        n.drawbacks.push_back("not promoted (" + cluster::position_obstacle(*set, n.node) + ")");
       n.promotable = false;
       n.promotion.reset();
     }

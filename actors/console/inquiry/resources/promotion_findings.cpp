@@ -5,10 +5,19 @@
 #include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/replication/lost_primaries.hpp"
 #include "messages/findings/kinds.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 
 namespace troupe::console {
+
+// The nodes that have not been replicas since they were the primary: "n1", or "n1 and n2".
+static std::string former_primaries(const cluster::state& s, const resource_name& resource) {
+  std::vector<node_name> nodes;
+  for (const auto& each : s.find(cluster::replica_scores_key{resource})->value.replicas)
+    if (each.as_primary > score{} && !each.has_fallen) nodes.push_back(each.node);
+  return join_names(nodes, " and ");
+}
 
 std::optional<finding> withheld_promotion(const cluster::state& s, const service_line& line) {
   const auto& resource = line.resource;
@@ -29,13 +38,15 @@ std::optional<finding> withheld_promotion(const cluster::state& s, const service
       lagging.push_back(key.node);
   });
   if (has_other || lagging.empty()) return std::nullopt;
-  const auto best = *std::ranges::max_element(
-      lagging, {}, [&](const node_name& node) { return cluster::promotion_score(s, resource, node); });
-  return finding{.kind = finding_kind::replicas_lag,
-                 .node = best,
-                 .resource = resource,
-                 .nodes = lagging,
-                 .cause = cluster::fall_text(s, resource, best)};
+  // Scores that have fallen do not tell which replica has more.
+  auto f = describe({.kind = finding_kind::replicas_lag,
+                     .resource = resource,
+                     .name = lagging.size() == 1 ? lagging.front().text : "NODE",
+                     .nodes = lagging,
+                     .cause = lagging.size() == 1 ? cluster::fall_text(s, resource, lagging.front()) : ""});
+  const auto former = former_primaries(s, resource);
+  f.way_out = "Bring the last primary back" + (former.empty() ? "" : " on " + former) + ". " + f.way_out;
+  return f;
 }
 
 } // namespace troupe::console

@@ -55,7 +55,7 @@ TEST_CASE("the loss of data is offered only if all replicas lag, and for the bes
     CHECK_FALSE(c.found());
     c.fence_primary();
     CHECK(c.found().value().kind == finding_kind::replicas_lag);
-    CHECK(c.found().value().next_command == "troupe promote redis n3 --lose-data");
+    CHECK(c.found().value().next_command == "troupe promote redis NODE --lose-data");
   }
 }
 
