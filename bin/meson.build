@@ -65,12 +65,14 @@ endforeach
 install_data('../agents/resource.d/troupe/container', '../agents/resource.d/troupe/.container-command',
   '../agents/resource.d/troupe/dlm', '../agents/resource.d/troupe/galera-evict',
   '../agents/resource.d/troupe/command', '../agents/resource.d/troupe/nova-evacuate',
+  '../agents/resource.d/troupe/mariadb', '../agents/resource.d/troupe/redis',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe',
   install_mode: 'rwxr-xr-x')
 install_data('../agents/resource.d/troupe/.dlm/dlm_stonith',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe/.dlm', install_mode: 'rwxr-xr-x')
 install_subdir('../agents/resource.d/troupe/.nova-evacuate',
   install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe', exclude_directories: ['__pycache__'])
+install_subdir('../agents/resource.d/troupe/.replication', install_dir: get_option('prefix') / 'lib/ocf/resource.d/troupe')
 install_data('../agents/fence/fence_aws_tag', install_dir: get_option('sbindir'), install_mode: 'rwxr-xr-x')
 if unit_place != 'no'
   install_data('../conf/systemd/sysusers.conf', rename: 'troupe.conf', install_dir: get_option('prefix') / 'lib/sysusers.d')
