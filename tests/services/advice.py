@@ -40,4 +40,5 @@ def follow_positions(status: Status, positions: dict[str, str], newest: Any, beh
 
 def asks_back(status: Status, node: Any) -> bool:
     """Whether the operator is told that the service needs this node, which may have newer data."""
-    return any(node.name in f["nodes"] for f in status.of_kind("primary-undecided", "peers-awaited"))
+    findings = status.of_kind("primary-undecided", "primary-unproven", "peers-awaited")
+    return any(node.name in f["nodes"] for f in findings)

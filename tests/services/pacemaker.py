@@ -46,6 +46,8 @@ def why_not(resources: str) -> str:
     """Why it cannot run these; empty: it can."""
     if any("check" in each for each in tomllib.loads(resources)["resource"].values()):
         return "Pacemaker has no equivalent of `check`"
+    if "by-position" in resources:
+        return "Pacemaker does not promote by position"
     if '"ocf:heartbeat:pgsql"' in resources and " 2.1.5" in machines.say(NEEDS[0], "--version"):
         return "the agent's start never ends, because crm_attribute 2.1.5 takes `-v -INFINITY` for options"
     return ""

@@ -3,10 +3,11 @@ import socket
 from typing import Any
 
 from . import advice, machines, writer
-from .service import ADDRESS, Service
+from .by_position import ByPosition
+from .service import ADDRESS
 
 
-class Redis(Service):
+class Redis(ByPosition):
     page, resource, program = "redis", "redis", "redis-server"
     needs = ["/usr/bin/redis-server"]
     folders = {"/var/lib/redis": "redis", "/etc/redis": "redis"}
@@ -32,7 +33,7 @@ class Redis(Service):
     def is_only_primary(self, node: Any) -> bool:
         return self.ask(node, "ROLE", patience=1.0)[:1] == ["master"]
 
-    def is_whole(self, nodes: list[Any]) -> bool:
+    def replicates(self, nodes: list[Any]) -> bool:
         told = [set(self.ask(n, "INFO", "replication")) for n in nodes]
         return (sum({"role:master", f"connected_slaves:{len(nodes) - 1}"} <= each for each in told) == 1
                 and sum("master_link_status:up" in each for each in told) == len(nodes) - 1)
@@ -43,9 +44,9 @@ class Redis(Service):
         return {int(word) for word in words if word} if is_answer else None
 
     def go_on_without(self, c: Any, status: advice.Status, newest: Any, behind: Any) -> str | None:
-        """The agent notes no position: the servers are asked."""
-        counts = [self.ask(n, "SCARD", "written") for n in (newest, behind)]
-        if not status.of_kind("primary-undecided") or not all(count and count[0].isdigit() for count in counts):
+        """A restarted server knows no position, so the operator compares the data."""
+        copies = self.stored(newest), self.stored(behind)
+        if copies[0] is None or copies[1] is None or not status.of_kind("primary-unproven"):
             return None
-        assert int(counts[0][0]) > int(counts[1][0]), counts
-        return advice.follow(status, newest)
+        assert copies[0] > copies[1], copies
+        return self.accept_loss(newest)

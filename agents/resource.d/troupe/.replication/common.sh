@@ -162,7 +162,8 @@ record_role() {
 
 # The record of the cluster
 
-is_recorded_primary() { [ "${TROUPE_PROMOTION:-0}" != 0 ] && [ "$TROUPE_PRIMARY" = "$node" ]; }
+# TROUPE_PRIMARY would not do: it is empty in maintenance.
+is_recorded_primary() { [ "$TROUPE_LAST_PRIMARY" = "$node" ]; }
 
 has_primary_to_follow() {
   [ "${TROUPE_PROMOTION:-0}" != 0 ] && [ -n "$TROUPE_PRIMARY" ] && [ "$TROUPE_PRIMARY" != "$node" ]
