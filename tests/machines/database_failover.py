@@ -38,8 +38,9 @@ def await_members(t, *nodes):
     wait(f"the synchronous set is {names}", lambda: t.service.members(t.c.up()[0]) == names)
 
 
-def await_primary(t, node):
-    wait(f"{node.name} is the primary", lambda: t.service.record(node)["primary"] == node.name)
+def await_primary(t, *nodes):
+    names = [n.name for n in nodes]
+    wait(f"the primary is one of {names}", lambda: t.service.record(nodes[0])["primary"] in names)
 
 
 def await_backlog(t, stale, primary):
@@ -98,7 +99,7 @@ def test_either_replica_lags(kind, lag, event):
             with getattr(t.service, lag)(stale, primary):
                 await_backlog(t, stale, primary)
                 undo = event(t, primary, current)
-                wait("a replica is promoted", lambda: t.service.record(current)["primary"] in (n.name for n in replicas))
+                await_primary(t, *replicas)
             t.writes()
             if undo:
                 current.order(*undo)
@@ -183,7 +184,7 @@ def test_a_commit_that_waits_does_not_hold_up_a_standby():
         with t.service.disconnected(replicas[0], primary), t.service.disconnected(replicas[1], primary):
             t.service.write_alone(primary)
             t.manager.standby(primary, True)
-            wait("a replica is promoted", lambda: t.service.record(primary)["primary"] in (n.name for n in replicas))
+            await_primary(t, *replicas)
         t.writes()
         assert primary.machine.on()
         t.manager.standby(primary, False)
@@ -219,8 +220,9 @@ class DebianMariadb(DebianAgent, Mariadb):
         """
 
     def prepare(self, c):
-        self.files[0] += ("log_slave_updates = ON\nrpl_semi_sync_master_enabled = ON\nrpl_semi_sync_slave_enabled = ON\n"
-                          "rpl_semi_sync_slave_kill_conn_timeout = 1\nrpl_semi_sync_master_timeout = 3600000\n")
+        self.files[0] += ("log_slave_updates = ON\nrpl_semi_sync_master_enabled = ON\n"
+                          "rpl_semi_sync_slave_enabled = ON\nrpl_semi_sync_slave_kill_conn_timeout = 1\n"
+                          "rpl_semi_sync_master_timeout = 3600000\n")
         self.install(c, """
             CREATE USER replica@'%' IDENTIFIED BY 'CHANGE-ME', replica@localhost IDENTIFIED BY 'CHANGE-ME';
             GRANT REPLICATION SLAVE ON *.* TO replica@'%';
