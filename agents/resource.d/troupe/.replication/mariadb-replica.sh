@@ -25,11 +25,13 @@ has_kept_relay_log() {
 
 has_local_changes() { ! gtid_covers "$f_applied,$f_Gtid_IO_Pos" "$f_logged"; }
 
-# The ending thread tries to reach the primary, which takes seconds if that is dead. A further KILL interrupts this.
+# The ending thread tries to reach the primary, until a timeout if that is dead. So KILL begins the stop, and the signal
+# of STOP SLAVE interrupts that attempt.
 stop_receiving() {
   [ -z "$f_receiver" ] || sql "BEGIN NOT ATOMIC
     DECLARE EXIT HANDLER FOR 1094 BEGIN END;
-    FOR attempt IN 1..250 DO KILL $f_receiver; DO SLEEP(0.02); END FOR;
+    KILL $f_receiver;
+    DO SLEEP(0.05);
   END; STOP SLAVE IO_THREAD"
 }
 
@@ -54,8 +56,8 @@ follow() {
   gtid_contains "$f_remote_history,$f_remote_applied" "$position" ||
     diverged "it is at GTID $position, which $TROUPE_PRIMARY does not have"
   record_role replica || fail "$OCF_ERR_GENERIC" "cannot write to $data_directory"
-  must "follow $TROUPE_PRIMARY" "SET sql_mode = '';
-    SET GLOBAL $durable_settings, rpl_semi_sync_master_enabled = OFF, rpl_semi_sync_slave_enabled = ON;
+  must "follow $TROUPE_PRIMARY" "SET GLOBAL $durable_settings, rpl_semi_sync_master_enabled = OFF,
+      rpl_semi_sync_slave_enabled = ON, rpl_semi_sync_slave_kill_conn_timeout = 1;
     SET GLOBAL gtid_slave_pos = '$position';
     CHANGE MASTER TO master_host = '$TROUPE_PRIMARY', master_port = $OCF_RESKEY_replication_port,
       master_user = $(quoted "$OCF_RESKEY_replication_user"),

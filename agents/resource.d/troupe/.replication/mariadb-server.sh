@@ -8,7 +8,7 @@ endless_wait=315360000000 min_wait=4294967295
 # run_client SECONDS USER PASSWORD STATEMENTS OPTION...
 # Each statement returns at most one row. Sets f_COLUMN for each column, or else `error`.
 run_client() {
-  limit=$1 account=$2 password=$3 statements=$4
+  limit=$1 account=$2 password=$3 statements="SET sql_mode = '', autocommit = 1, max_statement_time = 0; $4"
   shift 4
   if ! answer=$(printf 'DELIMITER //\n%s//\n' "$statements" | MYSQL_PWD=$password timeout --foreground "$limit" \
     "$OCF_RESKEY_client_binary" --no-defaults --batch --user="$account" "$@" 2>&1); then
