@@ -55,7 +55,9 @@ class Trial:
 
     def successor(self, primary: Any) -> Any:
         """The node that the cluster would promote now, or else give the address. Without a plan, the first by name."""
-        steps = primary.order("plan", "--fail", primary.name, "--json").json["steps"]
+        plan = ("plan", "--fail", primary.name, "--json")
+        wait("the mass-loss brake has forgotten the earlier faults", lambda: primary.troupe(*plan).status == 0)
+        steps = primary.order(*plan).json["steps"]
         names = [s["node"] for wanted in ((self.service.resource, "promote"), ("address", "start"))
                  for s in steps if (s.get("resource"), s.get("action")) == wanted]
         return self.c[names[0]] if names else next(n for n in self.c if n is not primary)
