@@ -142,12 +142,11 @@ TEST_CASE("two-nodes.toml: the witness makes the third vote, and nobody fences i
   CHECK_FALSE(config::can_be_proved_dead(c, node_name("w")));
 }
 
-TEST_CASE("redis.toml: one of three is promoted, all are told, the address is where it is") {
+TEST_CASE("redis.toml: one of three is promoted by position, and the address is where it is") {
   diagnostics d;
   auto c = parse_cluster_file(text_of_example("redis.toml"), d).value();
   auto& redis = c.resources.at(0);
-  CHECK(redis.promotable == config::promotable_options{1, 1, std::nullopt});
-  CHECK(redis.clone->notify);
+  CHECK(redis.promotable == config::promotable_options{.by_position = true});
   CHECK(redis.target == config::role::promoted);
   CHECK(c.colocations.at(0).with_role == config::role::promoted);
   CHECK(c.orders.at(0).first_action == config::action::promote);

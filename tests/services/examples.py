@@ -10,7 +10,7 @@ import tomllib
 import traceback
 from typing import Any, Callable, NamedTuple
 
-from lab import network
+from lab import cluster, network
 
 from . import machines, manager, postgres, redis, trial
 
@@ -68,7 +68,8 @@ def listen(resources: dict[str, Any], folder: pathlib.Path) -> set[tuple[str, st
     for name, r in resources.items():
         path = r["agent"].removeprefix("ocf:").replace(":", "/")
         (folder / path).parent.mkdir(exist_ok=True)
-        (folder / path).write_text(LISTENER.format(agent=f"/usr/lib/ocf/resource.d/{path}", log=folder / "log"))
+        installed = cluster.AGENTS if path.startswith("troupe/") else "/usr/lib/ocf/resource.d"
+        (folder / path).write_text(LISTENER.format(agent=f"{installed}/{path}", log=folder / "log"))
         (folder / path).chmod(0o755)
         for m in r["monitor"] if isinstance(r["monitor"], list) else [r["monitor"]]:
             monitors.add((name, m["interval"].removesuffix("ms")))
