@@ -256,7 +256,8 @@ def test_debians_agent_fails_over_and_is_replaced_without_a_restart(kind):
         servers = [machines.processes(n, t.service.program) for n in t.c]
         name = t.service.resource
         primary.order("set", f"resource.{name}.agent=ocf:troupe:{name}",
-                      f"resource.{name}.promotable={{ by-position = true }}", "--yes", "--settle")
+                      f"resource.{name}.promotable={{ by-position = true }}", f"resource.{name}.promote.timeout=2m",
+                      f"resource.{name}.clone.notify=false", "--yes", "--settle")
         t.service.has_switched = True
         assert_recovers(t)
         assert t.serving() is primary

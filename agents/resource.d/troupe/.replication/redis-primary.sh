@@ -1,7 +1,8 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # A Redis primary. It never waits for a replica itself: a write is confirmed when the client's WAIT says so.
 
-max_silence=5 # seconds after which a replica no longer counts as connected; each reports its offset once a second
+max_silence=5   # seconds after which a replica no longer counts as connected; each reports its offset once a second
+request_size=37 # bytes of the request for a replica's offset, which its answer does not include
 
 promote() {
   [ "$f_role" != master ] || return 0
@@ -33,7 +34,6 @@ one_has_reached() { case $(count_replicas "$1") in "0 "*) return 1 ;; esac }
 refresh_offsets() {
   redis "PUBLISH troupe:lag ''
 WAIT $(connected_replicas | wc -l) 200"
-  must_read_server
 }
 
 monitor_primary() {
@@ -45,7 +45,7 @@ monitor_primary() {
   fi
   present=$f_master_repl_offset
   place_mark "$present"
-  all_have_reached "$present" || refresh_offsets
+  all_have_reached "$present" || { refresh_offsets; must_read_server; }
   connected_replicas | while read -r replica offset; do
     [ -z "$offset" ] || echo "troupe-lag: $replica $((offset >= ${f_previous:-$present} ? 0 : present - offset)) bytes"
   done
@@ -59,10 +59,13 @@ monitor_primary() {
 make_read_only() {
   read_server || return 1
   [ "$f_role" = master ] || return 0
+  refresh_offsets # during the pause, the offsets come only once a second
   redis "CLIENT PAUSE 10000 WRITE" || return 1
   read_clock
   paused=$now
-  while read_server && ! all_have_reached "$f_master_repl_offset" && is_within 2 "$paused"; do sleep 0.05; done
+  while read_server && ! all_have_reached $((f_master_repl_offset - request_size)) && is_within 2 "$paused"; do
+    sleep 0.05
+  done
   redis "REPLICAOF $nowhere
 CLIENT UNPAUSE"
 }
