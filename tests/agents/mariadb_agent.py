@@ -293,3 +293,12 @@ def test_start_refuses_what_cannot_work(c):
     refused = c.call(N1, "start", OCF_RESKEY_additional_parameters="--skip-log-bin")
     assert refused.status == 6 and "log_bin" in refused.reason
     assert [c.call(N1, action).status for action in ("stop", "monitor", "stop", "demote")] == [0, 7, 0, 0]
+
+
+@slow
+def test_the_last_primary_does_not_start_on_another_directory(c, template):
+    c.form(N1)
+    c.stop(N1)
+    shutil.rmtree(c.folder / N1 / "data")
+    subprocess.run(["cp", "-a", template, c.folder / N1 / "data"], check=True)
+    assert "was the last primary" in c.must(N1, "start", status=1).reason

@@ -185,3 +185,21 @@ def test_settings_are_enforced_or_refused(c):
             config.write(f"{line}\n")
         assert reason in c.must(node, "start", status).reason
         c.must(node, "stop")
+
+
+def test_the_last_primary_does_not_start_on_another_directory(c):
+    c.form(N1, N2)
+    c.write(1)
+    c.crash(N1)
+    data = c.folder / N1 / "data"
+    data.rename(data.with_name("unmounted"))
+    data.mkdir()
+    shutil.chown(data, "redis")
+    assert "was the last primary" in c.must(N1, "start", status=1).reason
+    c.must(N1, "monitor", status=1)
+    c.stop(N1)
+    c.position(N2)
+    c.promote(N2)
+    c.start(N1)
+    c.settle()
+    c.await_rows([1])

@@ -147,7 +147,7 @@ $name:\$f_$name\""; done
   saved_state=$state
 }
 
-# The role in which the data was last written, `primary` or `replica`. It outlives a power loss.
+# The role in which the data was last written, `primary`, `replica` or `none`. It outlives a power loss.
 
 last_role_is() {
   { read -r last_role <"$data_directory/troupe-role"; } 2>/dev/null && [ "$last_role" = "$1" ]
@@ -156,14 +156,24 @@ last_role_is() {
 record_role() {
   last_role_is "$1" && return 0
   # The server's user owns the directory, so the name may be a link. noclobber creates a new file or fails.
-  rm -f "$data_directory/troupe-role"
-  (set -C && echo "$1" >"$data_directory/troupe-role") && sync "$data_directory/troupe-role" "$data_directory"
+  role_file=$data_directory/troupe-role
+  rm -f "$role_file.new"
+  (set -C && echo "$1" >"$role_file.new") && sync "$role_file.new" && mv -T "$role_file.new" "$role_file" &&
+    sync "$data_directory"
 }
 
 # The record of the cluster
 
 # TROUPE_PRIMARY would not do: it is empty in maintenance.
 is_recorded_primary() { [ "$TROUPE_LAST_PRIMARY" = "$node" ]; }
+
+# The cluster promotes the last primary without a comparison, and its replicas would then copy an empty database.
+require_own_data() {
+  [ ! -e "$data_directory/troupe-role" ] || return 0
+  ! is_recorded_primary || fail $OCF_ERR_GENERIC "$node was the last primary, but $data_directory is not the directory \
+that it used (troupe-role is missing). Mount or restore that directory, or promote another node"
+  record_role none || fail $OCF_ERR_GENERIC "cannot write to $data_directory"
+}
 
 has_primary_to_follow() {
   [ "${TROUPE_PROMOTION:-0}" != 0 ] && [ -n "$TROUPE_PRIMARY" ] && [ "$TROUPE_PRIMARY" != "$node" ]

@@ -38,6 +38,7 @@ REPLICAOF $1"
 }
 
 monitor_replica() {
+  require_own_data
   ! is_loading || return 0
   enforce_settings
   has_primary_to_follow || return 0
