@@ -41,4 +41,5 @@ def follow_positions(status: Status, positions: dict[str, str], newest: Any, beh
 def asks_back(status: Status, node: Any) -> bool:
     """Whether the operator is told that the service needs this node, which may have newer data."""
     findings = status.of_kind("primary-undecided", "primary-unproven", "peers-awaited")
-    return any(node.name in f["nodes"] for f in findings)
+    return (any(node.name in f["nodes"] for f in findings)
+            or any(node.name in f["way_out"].split(".")[0] for f in status.of_kind("replicas-lag")))

@@ -64,7 +64,7 @@ def restarted(t: Trial, node: Any) -> float:
             t.begin_outage(downtime.FAILURE, stalled=True)
         if node.machine.on():
             return t.mend()
-        if not t.service.waits_for(t.status(), node):
+        if not advice.asks_back(t.status(), node):
             return None
         node.machine.boot()
         return "switch the old primary on"

@@ -42,9 +42,6 @@ class Postgresql(Postgres):
                  lambda: self.manager.attribute(primary, f"master-{self.resource}").get(other) == "100")
             yield
 
-    def waits_for(self, status: advice.Status, node: Any) -> bool:
-        return bool(status.of_kind("replicas-lag")) or super().waits_for(status, node)
-
     def take_back(self, node: Any) -> str:
         self.manager.standby(node, True)
         wait("its server has ended", lambda: not machines.processes(node, self.program))

@@ -99,10 +99,6 @@ class Service(abc.ABC):
         """The remaining servers fail their monitors, which is a second outage."""
         return False
 
-    def waits_for(self, status: advice.Status, node: Any) -> bool:
-        """The operator is told that the service needs this former primary."""
-        return advice.asks_back(status, node)
-
     # What an operator must do for the service. Each answers what that was, or None where there was nothing to do.
 
     def before_boot(self, c: Any, node: Any) -> str | None:
