@@ -1,7 +1,8 @@
 // The options that a resource must have for its agent to work: a clone, promotion, notifications and so on. Pure.
 //
 // Metadata tells only that an agent has roles or takes notifications. The rest is a table of the agents in the recipes.
-// Unmet needs are warnings, so that a running configuration can still be changed. Only a wrong `by-position` is an error.
+// Unmet needs are warnings, so that a running configuration can still be changed. Only a wrong `by-position` is an
+// error.
 #pragma once
 
 #include "agents/metadata.hpp"

@@ -179,7 +179,6 @@ enum class feature : std::uint32_t {
   demotion_notices = 13, // a primary that ended without a demotion is announced as demoted
   fallen_scores = 13, // a replica whose promotion score has fallen is not promoted
   retired_settings = 13, // an agent keeps the settings of its start until its last stop
-  colocated_starts = 13, // a resource does not start where the one that it must run with is blocked
   extended_agents = 13, // an agent takes over the running instances of the agent that it extends
 };
 

@@ -1,6 +1,7 @@
 #include "actors/resource/replica_calls.hpp"
 
 #include "agents/ocf/replication.hpp"
+#include "agents/text.hpp"
 #include "messages/types/backoff.hpp"
 
 #include <algorithm>

@@ -9,8 +9,11 @@ using namespace test;
 struct instance_on_n1 : bench {
   explicit instance_on_n1(const char* primary) {
     const std::vector all{node_name{"n1"}, node_name{"n2"}};
-    w.sync_set = {.promotion = log_index{20}, .last_primary = node_name{primary}, .members = {node_name{primary}},
-                  .instances = all, .generation = log_index{20}};
+    w.sync_set = {.promotion = log_index{20},
+                  .last_primary = node_name{primary},
+                  .members = {node_name{primary}},
+                  .instances = all,
+                  .generation = log_index{20}};
     w.may_replicate = true;
     runs(std::string_view(primary) == "n1" ? config::role::promoted : config::role::started);
   }
@@ -20,7 +23,9 @@ struct instance_on_n1 : bench {
     set().generation = log_index{generation};
     return want();
   }
-  std::string prints(int status, std::string output) { return ends(agents::exited{status, false, std::move(output), {}}); }
+  std::string prints(int status, std::string output) {
+    return ends(agents::exited{status, false, std::move(output), {}});
+  }
   std::string monitor(std::string output) {
     after(10s);
     turn();

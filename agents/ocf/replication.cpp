@@ -19,9 +19,8 @@ std::optional<std::uint64_t> number_in(std::string_view word) {
 }
 
 bool is_unit(const std::string& word) {
-  return word.size() <= replication::max_unit && std::ranges::all_of(word, [](char c) {
-           return lower_case(c) >= 'a' && lower_case(c) <= 'z';
-         });
+  return word.size() <= replication::max_unit &&
+         std::ranges::all_of(word, [](char c) { return lower_case(c) >= 'a' && lower_case(c) <= 'z'; });
 }
 
 } // namespace replication_detail

@@ -485,8 +485,7 @@ constexpr kind_entry entries[] = {
      "{resource} on {node} does not replicate from the primary"},
     {former_primary, "former-primary", warning, scope::none, general,
      "{node} may have crashed as the primary of {resource}"},
-    {primary_alone, "primary-alone", warning, scope::none, general,
-     "{resource} on {node} has no synchronous replica",
+    {primary_alone, "primary-alone", warning, scope::none, general, "{resource} on {node} has no synchronous replica",
      "New commits may be only on {node}. If it fails, no other instance is promoted",
      "Bring a replica back, and wait until it has caught up"},
 

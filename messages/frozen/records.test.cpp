@@ -342,7 +342,16 @@ TEST_CASE("level 12: the bytes of a lease with an observed address") {
 TEST_CASE("level 13: the bytes of the records of replicas") {
   record_pins p;
   p.pin("ef4059fd", sync_set_key{db},
-        {db, true, log_index{1}, n1, {n1, n2}, n2, {n2}, log_index{2}, log_index{3}, {{n1, 0, "error"}, {n2}},
+        {db,
+         true,
+         log_index{1},
+         n1,
+         {n1, n2},
+         n2,
+         {n2},
+         log_index{2},
+         log_index{3},
+         {{n1, 0, "error"}, {n2}},
          {{n2, 4, "rows"}}});
   p.pin("8a3a592d", replica_scores_key{db}, {db, {{n1, score{1}, true, score{2}}}});
   p.pin("4ea2e223", untold_key{db}, {{n1}, {n2}, {n1, n2}, 3, stamp{4s}});

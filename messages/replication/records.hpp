@@ -43,8 +43,8 @@ struct sync_set {
   std::vector<node_name> members{}; // the synchronous set, including the last primary
   node_name primary{};              // the last primary while it runs in that role
   std::vector<node_name> instances{};
-  log_index generation{}; // the latest change of the fields above; a request for other members must name it
-  log_index question{};   // since when no instance may be promoted; 0: one may be
+  log_index generation{};            // the latest change of the fields above; a request for other members must name it
+  log_index question{};              // since when no instance may be promoted; 0: one may be
   std::vector<position> positions{}; // the results for this question
   std::vector<lag> lags{};           // of the replicas that follow the primary
   bool operator==(const sync_set&) const = default;

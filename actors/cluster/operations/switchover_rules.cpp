@@ -4,8 +4,8 @@
 #include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/replication/fallen_scores.hpp"
+#include "actors/cluster/replication/positions.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>

@@ -47,8 +47,8 @@ bool has_no_lag(const sync_set& set, const node_name& node) {
 // A replica that runs takes over sooner than a crashed primary recovers.
 bool yields_to_replica(const state& s, const sync_set& set) {
   if (instance_on(s, set.resource, set.last_primary) != nullptr) return false;
-  return std::ranges::any_of(set.members,
-                             [&](const auto& node) { return has_healthy_instance(s, set, node) && is_candidate(s, set, node); });
+  return std::ranges::any_of(
+      set.members, [&](const auto& node) { return has_healthy_instance(s, set, node) && is_candidate(s, set, node); });
 }
 
 } // namespace position_detail
@@ -97,8 +97,8 @@ bool has_healthy_instance(const state& s, const replication::sync_set& set, cons
 }
 
 bool is_asked(const state& s, const replication::sync_set& set, const node_name& node) {
-  return set.question != log_index{} && standing_of(s, set.resource) != nullptr &&
-         has_healthy_instance(s, set, node) && !position_detail::instance_on(s, set.resource, node)->open &&
+  return set.question != log_index{} && standing_of(s, set.resource) != nullptr && has_healthy_instance(s, set, node) &&
+         !position_detail::instance_on(s, set.resource, node)->open &&
          !left_alone(s, set.resource, node, group_of(s, set.resource));
 }
 

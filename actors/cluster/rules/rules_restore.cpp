@@ -1,6 +1,6 @@
 // The directives and attributes that come with a restored configuration. Either all of them apply, or nothing does.
-#include "actors/cluster/rules/restore_conflicts.hpp"
 #include "actors/cluster/replication/sync_set_rules.hpp"
+#include "actors/cluster/rules/restore_conflicts.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_directives.hpp"
 

@@ -41,8 +41,8 @@ bool is_fence_test(const node_status& s, const node_name& node) {
 }
 
 bool needs_quorum(std::string_view command) {
-  constexpr std::array changing{"cleanup",     "edit",    "maintenance", "move",  "operation cancel",
-                                "raise-level", "restart", "standby",     "start", "ticket",
+  constexpr std::array changing{"cleanup",     "edit",    "maintenance", "move",   "operation cancel",
+                                "raise-level", "restart", "standby",     "start",  "ticket",
                                 "unban",       "unmove",  "unstandby",   "promote"};
   return command.ends_with(" --take-back") || std::ranges::any_of(changing, [&](const char* verb) {
            return command.starts_with(std::string("troupe ") + verb);

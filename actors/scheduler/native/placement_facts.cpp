@@ -244,7 +244,8 @@ private:
       for (auto& m : group->members)
         if (auto& other = c_.resources[*now_.resource(m)]; other.promotable && &other != &from)
           together.push_back(&other);
-    bool waits = std::ranges::any_of(together, [&](auto* r) { return cluster::first_promotion_waits(state_, r->name); });
+    bool waits =
+        std::ranges::any_of(together, [&](auto* r) { return cluster::first_promotion_waits(state_, r->name); });
     for (auto n : ids_of(f_.nodes)) {
       if (waits && from.promotable->by_position) f_.promotion_scores.push_back({n, id, -1, -score::limit});
       if (waits) continue;

@@ -4,8 +4,8 @@
 #include "actors/cluster/attributes/replica_lag.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/replication/fallen_scores.hpp"
+#include "actors/cluster/replication/positions.hpp"
 #include "agents/needs.hpp"
 #include "agents/ocf/exit_codes.hpp"
 
@@ -58,8 +58,8 @@ scored_node best_primary(const cluster::state& s, const resource_name& resource,
 // A member that lags takes longer to apply what it has received, but loses nothing.
 takeover judge_position(const cluster::state& s, const replication::sync_set& set, const node_name& node) {
   const bool follows = cluster::is_member(set, node) && cluster::lag_of(set, node) != nullptr;
-  const bool is_able = set.question == log_index{} ? follows || node == set.last_primary
-                                                   : cluster::is_candidate(s, set, node);
+  const bool is_able =
+      set.question == log_index{} ? follows || node == set.last_primary : cluster::is_candidate(s, set, node);
   return is_able ? takeover::able : takeover::no_score;
 }
 

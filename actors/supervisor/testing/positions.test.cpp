@@ -153,7 +153,8 @@ TEST_CASE("the target of a switchover is not given up because another replica ha
 
 TEST_CASE("a plan promotes a replica only if the positions would allow it") {
   auto config = cluster::test::with_replicated_db();
-  config.devices = {{device_name{"bmc"}, "fence_test", {}, {}, {}, true, 1, 2, std::chrono::seconds{20}, std::chrono::seconds{60}}};
+  config.devices = {
+      {device_name{"bmc"}, "fence_test", {}, {}, {}, true, 1, 2, std::chrono::seconds{20}, std::chrono::seconds{60}}};
   for (const auto& n : config.nodes) config.devices[0].targets.push_back(n.name);
   scene c(config);
   const plan_question loss{.failing = {node_name{"n1"}}};
@@ -168,7 +169,8 @@ TEST_CASE("a plan promotes a replica only if the positions would allow it") {
     CHECK(c.planned_primary({.standby = {node_name{"n1"}}}).empty());
   }
   SUBCASE("a member does not replicate") {
-    c.report("n1", {replication::report{c.db, 0, replication::primary_report{c.set().generation, {}, {c.set().lags[0]}}}});
+    c.report("n1",
+             {replication::report{c.db, 0, replication::primary_report{c.set().generation, {}, {c.set().lags[0]}}}});
     CHECK(c.planned_primary(loss).empty());
     CHECK(c.planned_primary({.standby = {node_name{"n1"}}}) == "n2");
   }

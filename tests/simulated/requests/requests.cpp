@@ -13,8 +13,7 @@ using config::role;
 using list = std::vector<test_request>;
 
 const std::set<std::string> web{"fs", "app"};
-const std::set<std::string> everything{"fs",    "app",  "db",      primary_of("db"), "vip",
-                                       "cache", "tape", "billing", "sql"};
+const std::set<std::string> everything{"fs", "app", "db", primary_of("db"), "vip", "cache", "tape", "billing", "sql"};
 
 console::request order(command::body what) {
   return console::order{std::move(what)};

@@ -24,8 +24,8 @@ const Command* ordered_in(const console::request& r) {
 }
 
 std::uint64_t draw_weight(const console::request& kind, random_source& random) {
-  if (needs_operations(kind)) return 0;                             // see operation_users
-  if (ordered_in<command::node_removal>(kind) != nullptr) return 0; // only as an assurance
+  if (needs_operations(kind)) return 0;                              // see operation_users
+  if (ordered_in<command::node_removal>(kind) != nullptr) return 0;  // only as an assurance
   if (ordered_in<command::loss_accepted>(kind) != nullptr) return 0; // only in the draw `by-position`
   const auto* directive = ordered_in<command::directive>(kind);
   const bool stops_nodes = std::holds_alternative<console::leave>(kind) ||

@@ -277,7 +277,7 @@ draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& reque
   }
   if (names.contains("raise-level")) names.erase(std::string(addresses_draw)); // they need the newest level
   if (names.contains("raise-level")) names.erase(std::string(by_position_draw));
-  if (names.contains("promises")) names.erase("keys");                         // many keys rule out any promise
+  if (names.contains("promises")) names.erase("keys"); // many keys rule out any promise
   auto all = draws(names).of(seed).also();
   if ((opens || names.contains("bad-disk")) && !names.contains("witness")) all.erase("witness");
   return draws(std::move(all));

@@ -29,8 +29,8 @@ config::cluster stand_in(config::cluster real, const measured_times& times) {
     if (r.promotable && r.promotable->by_position)
       r.agent.type = sim::replicating_agent;
     else if (r.promotable && !r.promotable->score)
-      r.params["notes"] = "scores"; // as the real agent must
-    if (config::guest_in(real, r.name) != nullptr) r.migrate = {};          // no simulated machine lives through that
+      r.params["notes"] = "scores";                                // as the real agent must
+    if (config::guest_in(real, r.name) != nullptr) r.migrate = {}; // no simulated machine lives through that
   }
   for (auto& d : real.devices) {
     d.agent = "fence_sim";

@@ -24,8 +24,8 @@ int run(const options& o) {
                             o.resource, o.node),
                 usage);
   const command::loss_accepted request{resource_name{o.resource}, node_name{o.node}};
-  const auto question = fmt::format("Commits that {} lacks on {} will be lost. Type yes to promote it: ", o.resource,
-                                    o.node);
+  const auto question =
+      fmt::format("Commits that {} lacks on {} will be lost. Type yes to promote it: ", o.resource, o.node);
   if (!confirmed(o, question)) return fail_unconfirmed(o);
   const auto done = fmt::format("Promotion of {} on {} requested", o.resource, o.node);
   return with_settle(o, {.names = {o.resource}}, [&] { return give_order(o, request, done); });

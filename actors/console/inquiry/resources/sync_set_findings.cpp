@@ -33,7 +33,8 @@ std::string position_text(const cluster::state& s, const sync_set& set, const no
   if (result == nullptr) return name + ": no position";
   if (result->is_answer()) return fmt::format("{}: {}", name, result->value.value());
   return fmt::format("{}: {} ({})", name,
-                     result->value ? fmt::format("{}, not valid", result->value.value()) : "no position", result->error);
+                     result->value ? fmt::format("{}, not valid", result->value.value()) : "no position",
+                     result->error);
 }
 
 // The running instance that loses the least, as far as is known.
@@ -64,8 +65,8 @@ finding unproven(const cluster::state& s, const sync_set& set) {
   f.cause = join_names(positions, "; ");
   f = describe(std::move(f));
   if (set.is_invalid)
-    f.impact = "The cluster does not know the last primary, after a recovery, a restore or a promotion by hand. " +
-               f.impact;
+    f.impact =
+        "The cluster does not know the last primary, after a recovery, a restore or a promotion by hand. " + f.impact;
   if (!complete.empty())
     f.way_out = fmt::format("Bring {} back on {}. {}", set.resource.text, join_names(complete, " or "), f.way_out);
   else if (!f.nodes.empty())

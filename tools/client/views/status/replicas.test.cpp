@@ -1,4 +1,5 @@
 #include "tools/client/views/status/replicas.hpp"
+
 #include "tools/client/views/status/testing.hpp"
 
 #include <doctest/doctest.h>
