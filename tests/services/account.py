@@ -69,7 +69,8 @@ class Witness:
     def judge(self, fault: str, hit: str) -> Account:
         """Call it when the service is whole again. `hit`: the name of the node that had the address."""
         service, gaps, records = self.t.service, self.gaps(), self.records()
-        comparisons, problems = downtime.judge(gaps, self.records_before, records, monitor_interval(service) + 1,
+        served = [o for o in records if [r["name"] for r in o["resources"]] != [service.guard]]
+        comparisons, problems = downtime.judge(gaps, self.records_before, served, monitor_interval(service) + 1,
                                                service.own_timeout)
         notes = [c.explained for c in comparisons if c.explained]
         messages, unended, lasting = self.await_ends(records)

@@ -13,6 +13,7 @@ INSTALLED = pathlib.Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")
 
 class Paf(Postgres):
     page, resource = "postgresql-paf", "pgsqlms"
+    guard = "two-servers"
     left_out: dict[str, str] = {}
 
     def __init__(self) -> None:
