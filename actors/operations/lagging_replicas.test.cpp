@@ -175,10 +175,12 @@ TEST_CASE("lagging replicas: the ways out") {
     c.reboot("n1");
     c.settle();
     CHECK(c.operator_says(command::loss_accepted{redis, n1}) == refusal::wrong_phase);
+    c.set_score(n2, 1000); // without a primary
     c.set_score(n1, 1001);
     c.settle();
     CHECK(c.primary() == "n1");
     CHECK(c.lags(n2));
+    CHECK_FALSE(cluster::promotion_score(c.s, redis, n2));
     c.set_score(n2, 1000);
     CHECK_FALSE(c.lags(n2));
   }

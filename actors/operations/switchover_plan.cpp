@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/switchover_rules.hpp"
+#include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
@@ -63,6 +64,7 @@ public:
     warn_of_demotions();
     object(endpoint_obstacle(route_.from));
     object(busy_instance());
+    if (!arrives) object(lag_obstacle());
     if (!arrives)
       return void(object(cause{.kind = name_of(cause_kind::not_allowed), .node = route_.to, .name = route_.subject}));
     if (!goes_to(supposing(c_, outward_claims(c_.state, route_)), route_, route_.to)) // the plan has waited for it
@@ -143,6 +145,17 @@ private:
     if (ready_nodes(c_.state, primary.resource, false).contains(primary.to))
       return cluster::score_obstacle(c_.state, primary);
     return cause{.kind = name_of(cause_kind::no_replica), .node = primary.to, .resource = primary.resource};
+  }
+
+  // Placement promotes no replica that lags, and so also holds back what must run with its primary.
+  [[nodiscard]] std::optional<cause> lag_obstacle() const {
+    for (const auto& [key, found] : c_.state.all<cluster::replica_scores_key>()) {
+      if (!cluster::is_lagging(c_.state, key.resource, route_.to)) continue;
+      const auto caught_up = cluster::what_if(supposing(c_, outward_claims(c_.state, route_)),
+                                              [&, &lagging = key](cluster::transaction& t) { t.erase(lagging); });
+      if (goes_to(caught_up, route_, route_.to)) return lag_cause(c_.state, {key.resource, route_.to});
+    }
+    return std::nullopt;
   }
 
   void warn_of_demotions() {

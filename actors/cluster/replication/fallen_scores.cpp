@@ -38,11 +38,23 @@ bool is_running_primary(const state& s, const holder_key& key, const holder& h) 
          is_trusted(*m) && m->boot == key.boot;
 }
 
-// A score that an instance had as the primary, or got in an election, is not on the scale of replicas. It is kept in
+// A score that an instance had as the primary, or got while there was none, says nothing about its lag. It is kept in
 // `as_primary`, and ignored until it changes.
 void note_without_primary(replica_score& known, score said) {
-  const bool is_raised = known.as_primary > score{} || (known.best > score{} && said > known.best && !known.has_fallen);
-  if (is_raised) known.as_primary = std::max(known.as_primary, said);
+  if (known.has_fallen)
+    known.as_primary = is_far_behind(said.value(), known.best.value()) ? score{} : said;
+  else if (known.as_primary > score{} || (known.best > score{} && said > known.best))
+    known.as_primary = std::max(known.as_primary, said);
+}
+
+// A replica that lags has got its usual score while there was no primary, for example at its start. Without that score,
+// the agent has to judge the replica again, and its next score counts even if it is the same.
+void drop_untested_score(transaction& t, const resource_name& resource, replica_score& known) {
+  if (!known.has_fallen || known.as_primary == score{}) return;
+  if (promotion_score(t.now(), resource, known.node) == known.as_primary)
+    for (const auto lasts : {command::lifetime::reboot, command::lifetime::forever})
+      t.erase(attribute_key{known.node, lasts, promotion_attribute(resource)});
+  known.as_primary = {};
 }
 
 void note_under_primary(replica_score& known, score said) {
@@ -72,6 +84,7 @@ void follow(transaction& t, const resource_name& resource) {
   replication::replica_scores next{resource};
   for (auto& [node, known] : by_node) {
     if (const auto* m = member_of(s, node); m == nullptr || !m->configured) continue;
+    if (has_primary && !promoted.contains(node)) drop_untested_score(t, resource, known);
     const auto said = promotion_score(s, resource, node);
     if (primaries.contains(node))
       known = {.node = node, .as_primary = std::max(said.value_or(score{}), score{})};

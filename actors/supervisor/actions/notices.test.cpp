@@ -304,9 +304,7 @@ TEST_CASE("a round stays open while what all were told of has to wait again, but
     c.report("n1", {command::monitored{redis, 0, false, 7, "gone"}});
     c.note();
     CHECK(c.go() == lines{"turn acting"});
-    c.told_all();
-    CHECK(c.go() == lines{"turn after"});
-    CHECK(c.go() == lines{"begin stop"});
+    CHECK(c.go() == lines{"begin stop"}); // no promotion has happened, so none is announced
   }
 }
 
@@ -715,11 +713,14 @@ TEST_CASE("a failed announcement holds up no start or stop, and ends with its in
     c.accept(c.attempt("n3"));
     c.accept(c.prove("n3"));
   }
-  SUBCASE("the loss is accepted") {
+  SUBCASE("the old primary starts again") {
+    c.pass(std::chrono::minutes{1});
     c.accept(c.join("n1", 2));
     c.accept(c.probe("n1", "redis"));
     c.assign({"n1", "n2", "n3"}, "n2");
-    CHECK(c.settle() == lines{"begin start", "turn before", "start n1", "turn acting", "turn after"});
+    CHECK(c.go() == lines{"begin start"});
+  }
+  SUBCASE("the loss is accepted") {
     c.accept(c.operator_says(command::loss_accepted{redis, node_name{"n2"}}));
   }
   c.settle();

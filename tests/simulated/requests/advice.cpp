@@ -99,6 +99,8 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
   if (verb == "restart" && has("--cancel")) return lift(directive_kind::restart, first);
   if (verb == "rolling" && has("--cancel")) return rolling_cancellation(c, has("--force"));
   if (verb == "rolling" && has("--resume")) return rolling_resumption(c);
+  if (verb == "promote")
+    return order(command::loss_accepted{resource_name{first}, second == "NODE" ? c.console_node() : node_name{second}});
   if (verb == "attribute" && first == "set") return attribute_change(c, line);
   if (verb == "operation" && first == "cancel") return cancellation(c, log_index{std::stoull(second)});
   if (verb == "ticket" && first == "grant") return order(command::ticket_set{second, command::ticket_state::granted});
