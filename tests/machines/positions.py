@@ -76,6 +76,22 @@ def test_without_a_complete_replica_only_an_operator_promotes(db):
     db.wait_for("n2", ["n2", "n3"])
 
 
+def test_a_replica_that_has_lost_its_data_since_its_answer_is_not_promoted(db):
+    n2 = db.c["n2"]
+    db.has(n1=20, n2=20, n3=10)
+    n2.order("ban", "db", "n2", "--promoted", "--yes")
+    db.c["n1"].machine.crash()
+    db.c.wait("n2 has answered", lambda: db.record()["instances"][1]["position"] == 20)
+    n2.order("standby", "n2", "--yes")
+    db.c.wait("n2 has stopped", lambda: "n2 (in standby)" in db.unproven()["cause"])
+    db.has(n2=0)
+    (db.dir / "n2.restarted").touch()
+    n2.order("unban", "db", "n2")
+    n2.order("unstandby", "n2")
+    db.c.wait("n2 is asked again", lambda: "it has restarted" in db.unproven()["cause"])
+    assert db.promotions() == ["n1"]
+
+
 @pytest.mark.slow
 def test_a_switchover_goes_only_to_a_replica_without_lag(db):
     db.has(n1=20, n2=20, n3=3)

@@ -147,6 +147,7 @@ inline cluster_step(i) {
   :: !HAS(instances, i) ->
     printf("n%d starts\n", i);
     instances = instances | BIT(i);
+    answer[i] = (PLANT == keeps_answers -> answer[i] : 0);
     if
     :: COUNT(members) > 1 && PLANT != start_adds_nobody -> members = members | BIT(i)
     :: COUNT(members) == 1 || PLANT == start_adds_nobody

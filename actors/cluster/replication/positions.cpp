@@ -131,6 +131,7 @@ std::optional<score> score_by_position(const state& s, const replication::sync_s
 }
 
 std::string position_obstacle(const replication::sync_set& set, const node_name& node) {
+  if (node == set.last_primary) return "a running replica takes over sooner";
   if (set.question != log_index{}) return "it is not shown to have all confirmed commits";
   const auto* lag = lag_of(set, node);
   if (lag == nullptr) return "it does not replicate";

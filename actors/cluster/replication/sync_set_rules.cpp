@@ -90,6 +90,10 @@ void follow_instances(const transaction& t, sync_set& set) {
     std::ranges::set_difference(instances, set.instances, std::inserter(members, members.end()));
     set.members.assign(members.begin(), members.end());
   }
+  // The data may have changed while the node had no instance, so a new one must answer for itself.
+  std::erase_if(set.positions, [&](const auto& each) {
+    return instances.contains(each.node) && !std::ranges::binary_search(set.instances, each.node);
+  });
   set.primary = primary;
   set.instances.assign(instances.begin(), instances.end());
   set.generation = t.at();

@@ -65,6 +65,21 @@ TEST_CASE("after the primary is fenced, only the higher replica is promoted, and
   CHECK(c.promote("n3") == refusal::none);
 }
 
+TEST_CASE("an answer outlives its instance, but does not count for the next one") {
+  replicated c;
+  c.replicate();
+  c.fence("n1");
+  c.answer("n2", 12);
+  c.answer("n3", 12);
+  c.act(action::stop, "db", "n2");
+  c.done("db", "n2");
+  CHECK(is_complete(c.s, c.set(), node_name{"n3"}));
+  c.run("db", "n2");
+  CHECK(c.promote("n2") == refusal::stale_if);
+  c.answer("n2", 12);
+  CHECK(c.promote("n2") == refusal::none);
+}
+
 TEST_CASE("an answer to an earlier question counts for nothing") {
   replicated c;
   c.replicate();
