@@ -284,6 +284,21 @@ def test_diverged_server_keeps_its_data_and_acknowledges_nothing(c):
     assert c.sql(N2, "SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'")[1] == "0"
 
 
+def test_used_data_does_not_answer_for_a_new_resource(c):
+    c.form(*NODES)
+    c.write(1)
+    c.await_rows([1])
+    c.sql(N3, "SET gtid_domain_id = 7; INSERT INTO app.t VALUES (8); INSERT INTO app.t VALUES (9)")
+    for node in NODES:
+        c.stop(node)
+    c.promotion, c.last_primary = 0, ""
+    c.start(*NODES)
+    assert "was last a primary" in c.must(N1, "position", status=1).reason
+    assert "was last a replica" in c.must(N2, "position", status=1).reason
+    refused = c.must(N3, "position", status=1)
+    assert "has diverged" in refused.reason and not refused.lines("position")
+
+
 def test_start_refuses_what_cannot_work(c):
     assert c.call(N1, "monitor", TROUPE_PROMOTION=None).status == 7
     refused = c.call(N1, "start", TROUPE_PROMOTION=None)

@@ -175,6 +175,12 @@ that it used (troupe-role is missing). Mount or restore that directory, or promo
   record_role none || fail $OCF_ERR_GENERIC "cannot write to $data_directory"
 }
 
+# The cluster has no record, for example after a rename. Copies with an unknown history may have diverged.
+require_unused_data() {
+  last_role_is primary || last_role_is replica || return 0
+  fail $OCF_ERR_GENERIC "the server was last a $last_role, in a history that the cluster has no record of"
+}
+
 has_primary_to_follow() {
   [ "${TROUPE_PROMOTION:-0}" != 0 ] && [ -n "$TROUPE_PRIMARY" ] && [ "$TROUPE_PRIMARY" != "$node" ]
 }

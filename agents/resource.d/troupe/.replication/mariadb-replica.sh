@@ -149,11 +149,16 @@ report_position() {
   all_applied=$?
   # InnoDB leaves its last commits to the recovery from the binary log, which may also remove them.
   must "flush the logs" "FLUSH LOCAL ENGINE LOGS"
+  if last_role_is replica && ! gtid_covers "$f_applied,$received" "$f_logged"; then
+    diverged "it has local changes up to GTID $f_logged"
+  fi
   echo "troupe-position: $(gtid_sum "$position")"
   [ "$TROUPE_LAST_PRIMARY" != "$node" ] || return 0
   [ $all_applied = 0 ] || diverged "it cannot apply its relay log (error $f_Last_SQL_Errno in $OCF_RESKEY_log)"
-  [ "$TROUPE_PROMOTION" != 0 ] || return 0
+  if [ "$TROUPE_PROMOTION" = 0 ]; then
+    require_unused_data
+    return 0
+  fi
   { is_following && [ -n "$f_sealed" ]; } || fail "$OCF_ERR_GENERIC" "$not_synchronized"
   gtid_covers "$position" "$f_needed" || fail "$OCF_ERR_GENERIC" "$not_synchronized"
-  gtid_covers "$f_applied,$received" "$f_logged" || diverged "it has local changes up to GTID $f_logged"
 }

@@ -92,7 +92,10 @@ report_position() {
     return
   fi
   ! knows_offset || echo "troupe-position: $f_master_repl_offset"
-  [ "$TROUPE_PROMOTION" != 0 ] || fail "$OCF_ERR_GENERIC" "the server's data cannot be compared with that of others"
+  if [ "$TROUPE_PROMOTION" = 0 ]; then
+    require_unused_data
+    fail "$OCF_ERR_GENERIC" "the server's data cannot be compared with that of others"
+  fi
   { [ "$f_following" = "$TROUPE_PROMOTION" ] && [ "$f_master_replid" != "$f_foreign" ] && knows_offset; } ||
     fail "$OCF_ERR_GENERIC" "$not_synchronized"
 }
