@@ -22,12 +22,26 @@ std::string absence_of(const cluster::state& s, const node_name& node) {
   return is_standby ? "in standby" : "not running";
 }
 
+bool is_left_alone(const cluster::state& s, const sync_set& set, const node_name& node) {
+  return cluster::left_alone(s, set.resource, node, cluster::group_of(s, set.resource));
+}
+
+// A promotion may have confirmed commits before it failed, so no other instance can be shown to be complete.
+bool waits_for_failed_promotion(const cluster::state& s, const sync_set& set) {
+  const auto* past = s.find(cluster::failure_key{set.resource, set.last_primary});
+  return past != nullptr && past->value.failed_promotes > 0 && set.members.size() == 1 &&
+         std::ranges::any_of(set.instances, [&](const node_name& node) { return node != set.last_primary; });
+}
+
 // "n1 (last primary, offline): no position", "n3: 90, not valid (the server has restarted)"
 std::string position_text(const cluster::state& s, const sync_set& set, const node_name& node) {
   std::vector<std::string> remarks;
   if (node == set.last_primary) remarks.emplace_back("last primary");
   if (!set.is_invalid && !cluster::is_member(set, node)) remarks.emplace_back("not synchronous");
-  if (!cluster::has_healthy_instance(s, set, node)) remarks.push_back(absence_of(s, node));
+  if (!cluster::has_healthy_instance(s, set, node))
+    remarks.push_back(absence_of(s, node));
+  else if (is_left_alone(s, set, node))
+    remarks.emplace_back("in maintenance");
   const auto name = remarks.empty() ? node.text : fmt::format("{} ({})", node.text, join_names(remarks));
   const auto* result = cluster::position_of(set, node);
   if (result == nullptr) return name + ": no position";
@@ -45,7 +59,8 @@ std::string best_guess(const cluster::state& s, const sync_set& set) {
     return result != nullptr ? result->value : std::nullopt;
   };
   for (const auto& node : set.instances)
-    if (cluster::has_healthy_instance(s, set, node) && value_of(node) && (!best || value_of(node) > value_of(*best)))
+    if (node != set.last_primary && cluster::has_healthy_instance(s, set, node) && value_of(node) &&
+        (!best || value_of(node) > value_of(*best)))
       best = node;
   return best ? best->text : "NODE";
 }
@@ -55,22 +70,26 @@ finding unproven(const cluster::state& s, const sync_set& set) {
   std::set nodes(set.members.begin(), set.members.end());
   nodes.insert(set.instances.begin(), set.instances.end());
   std::vector<std::string> positions;
-  std::vector<node_name> complete;
+  std::vector<node_name> unasked;
   for (const auto& node : nodes) {
     positions.push_back(position_text(s, set, node));
-    if (cluster::has_healthy_instance(s, set, node) || cluster::member_of(s, node) == nullptr) continue;
-    if (cluster::is_member(set, node)) f.nodes.push_back(node);
-    if (cluster::is_complete(s, set, node)) complete.push_back(node);
+    if (!cluster::is_member(set, node) || cluster::member_of(s, node) == nullptr) continue;
+    if (!cluster::has_healthy_instance(s, set, node))
+      f.nodes.push_back(node);
+    else if (is_left_alone(s, set, node) && cluster::position_of(set, node) == nullptr)
+      unasked.push_back(node);
   }
   f.cause = join_names(positions, "; ");
   f = describe(std::move(f));
   if (set.is_invalid)
     f.impact =
         "The cluster does not know the last primary, after a recovery, a restore or a promotion by hand. " + f.impact;
-  if (!complete.empty())
-    f.way_out = fmt::format("Bring {} back on {}. {}", set.resource.text, join_names(complete, " or "), f.way_out);
-  else if (!f.nodes.empty())
-    f.way_out = fmt::format("Bring {} back on {}. {}", set.resource.text, join_names(f.nodes), f.way_out);
+  const auto needed = std::ranges::count(f.nodes, set.last_primary) > 0 ? std::vector{set.last_primary} : f.nodes;
+  if (!needed.empty())
+    f.way_out = fmt::format("Bring {} back on {}. {}", set.resource.text, join_names(needed), f.way_out);
+  if (!unasked.empty())
+    f.way_out =
+        fmt::format("End the maintenance on {}, so that it can be compared. {}", join_names(unasked), f.way_out);
   return f;
 }
 
@@ -95,7 +114,8 @@ void add_sync_sets(cluster_status& out, const cluster::state& s) {
       return cluster::has_healthy_instance(s, *set, node) && cluster::is_candidate(s, *set, node);
     });
     const bool is_undecided = line.now == service_state::not_promoted && line.needs_resource.empty();
-    if (is_undecided && set->question != log_index{} && !any_complete)
+    if ((is_undecided && set->question != log_index{} && !any_complete) ||
+        (line.wanted == config::role::promoted && sync_set_findings::waits_for_failed_promotion(s, *set)))
       add(out.findings, sync_set_findings::unproven(s, *set));
   }
 }

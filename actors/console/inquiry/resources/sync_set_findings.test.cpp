@@ -31,6 +31,25 @@ TEST_CASE("without a complete replica, status names the missing node, the positi
   CHECK_FALSE(c.found(finding_kind::primary_undecided));
 }
 
+TEST_CASE("status names a replica that is not asked because its node is in maintenance") {
+  scene c;
+  c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "n3"});
+  c.fence("n1");
+  c.answer("n2", 90);
+  CHECK(c.found(finding_kind::primary_unproven).value().way_out.starts_with("End the maintenance on n3"));
+}
+
+TEST_CASE("after a failed promotion, status names the command that promotes another replica") {
+  scene c;
+  c.fence("n1");
+  c.answer("n2", 90);
+  c.answer("n3", 90);
+  REQUIRE(c.promote("n2") == refusal::none);
+  CHECK_FALSE(c.found(finding_kind::primary_unproven));
+  c.done("db", "n2", command::act_end::failed, 1);
+  CHECK(c.found(finding_kind::primary_unproven).value().next_command.ends_with("--lose-data"));
+}
+
 TEST_CASE("status warns of a primary that is alone, and of a replica that does not follow") {
   scene c;
   CHECK_FALSE(c.found(finding_kind::primary_alone));
