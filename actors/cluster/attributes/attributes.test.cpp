@@ -206,7 +206,10 @@ TEST_CASE("attributes and rounds of notices survive a snapshot") {
 }
 
 TEST_CASE("a round: who runs is told, then it is done, then they are told again; each stage once") {
-  script c;
+  auto with = three_nodes();
+  for (auto& r : with.resources)
+    if (r.name.text == "redis") r.clone = config::clone_options{.max = {}, .notify = true};
+  script c{with};
   c.assemble();
   c.run("redis", "n1");
   c.run("redis", "n2");

@@ -122,10 +122,10 @@ TEST_CASE("from level 11, a version is kept until the removed resources that it 
   }
 }
 
-TEST_CASE("only four versions are kept for removed resources") {
+TEST_CASE("for removed resources, only four versions are kept for their stop order and four for their agents") {
   auto first = three_nodes();
-  first.resources.resize(6, first.resources.front());
-  first.groups.resize(6);
+  first.resources.resize(10, first.resources.front());
+  first.groups.resize(10);
   for (std::size_t i = 0; i < first.resources.size(); ++i) {
     first.resources[i] = first.resources.front();
     first.resources[i].name.text = "r" + std::to_string(i);
@@ -143,7 +143,7 @@ TEST_CASE("only four versions are kept for removed resources") {
     REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
   }
   change_margin(c, max_kept_versions);
-  CHECK(kept(c).size() == max_kept_versions + 4);
+  CHECK(kept(c).size() == max_kept_versions + 8);
 }
 
 } // namespace troupe::cluster::versions_test

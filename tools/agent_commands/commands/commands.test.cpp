@@ -177,14 +177,17 @@ TEST_CASE("a call asks only for the records that it needs") {
     return c.asked;
   };
   for (std::string line : {"crm_node -q", "crm_node -l", "crmadmin -D", "crm_standby -G -N n2", "crm_verify -L"})
-    CHECK_MESSAGE((asked_by(line) == requests{console::ask_status{.scope = status_scope::nodes}}), line);
+    CHECK_MESSAGE((asked_by(line) == requests{console::ask_status{.scope = status_scope::nodes, .caller = "db"}}),
+                  line);
 
-  const console::request records = console::ask_status{.scope = status_scope::records, .resource = "db"};
-  const console::request excerpt = console::ask_config{.resource = "db"};
+  const console::request records =
+      console::ask_status{.scope = status_scope::records, .resource = "db", .caller = "db"};
+  const console::request excerpt = console::ask_config{.resource = "db", .caller = "db"};
   CHECK((asked_by("crm_resource -W -r db") == requests{records, excerpt}));
   CHECK((asked_by("crm_resource -r db -m -g is-managed") == requests{excerpt, records}));
   CHECK((asked_by("crm_failcount -G -r db") == requests{excerpt, records}));
-  CHECK((asked_by("crm_mon -1").at(0) == console::request{console::ask_status{.scope = status_scope::records}}));
+  CHECK((asked_by("crm_mon -1").at(0) ==
+         console::request{console::ask_status{.scope = status_scope::records, .caller = "db"}}));
 }
 
 TEST_CASE("the whole status of an older daemon is fetched once") {

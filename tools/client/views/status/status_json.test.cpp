@@ -45,6 +45,7 @@ paths printed() {
   [](auto&... lists) { (lists.emplace_back(), ...); }(s.links, s.refused, c.members, c.voters, c.calendars, c.services,
                                                       c.holders, c.waits, c.overdue, c.failures, c.attempts, c.proofs,
                                                       c.directives);
+  c.sync_sets.emplace_back().instances.emplace_back();
   c.services[0].places.emplace_back();
   c.directives[0].restart.emplace();
   c.directives[0].other_claims.emplace_back();
