@@ -38,7 +38,7 @@ def test_the_value_from_before_a_shutdown_starts_nothing(make_lab):
                     'run = "/run" }\n[[location]]\nresource = "db"\nwhere = "not pingd"\nscore = "-infinity"\n'))
     for node in c.nodes:
         update(c, node, "1000", "0")
-    c.wait("db runs", lambda: "db" in c.holders() and len(values(c)) == 3)
+    c.wait("db runs", lambda: "db" in (c.holders() or {}) and len(values(c)) == 3)
     for node in c.nodes:
         subprocess.run([c.bin / "agent-commands/attrd_updater", "-N", node, "-n", "pingd", "-D", "-d", "1h"],
                        env={"TROUPE_CONTROL": str(c[node].control)}, check=True, timeout=60)
