@@ -434,7 +434,7 @@ TEST_CASE("an alarm without end stops the run at its moment and is named, with i
 
 TEST_CASE("only invariants of the design may be registered") {
   invariant_registry all;
-  CHECK_THROWS_AS(all.add("I18", "luck", agreement), broken_assertion);
+  CHECK_THROWS_AS(all.add("I99", "luck", agreement), broken_assertion);
 }
 
 TEST_CASE("a sweep tells the story of a plant, and is clean without it") {

@@ -1,8 +1,9 @@
 // I14: what agents and operators rely on. Who asked for notices is told before something is done to one of the
 // instances; an attribute that lasts until a reboot is gone after it; a failure is remembered for failure-timeout, and
-// no longer.
+// no longer. The promotion score of a lost primary outlives a reboot only until its demotion is announced.
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "messages/promotion.hpp"
 #include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/weather_observer.hpp"
 
@@ -100,6 +101,26 @@ private:
 
 class attribute_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    note_boot(what, after);
+    std::erase_if(outlived_, [&](const auto& each) {
+      const auto& [key, version] = each;
+      const auto* found = after.find(key);
+      if (found == nullptr || found->version != version) return true;
+      if (is_score_of_lost_primary(after, key)) return false;
+      report(at, "I14",
+             fmt::format("{} has booted, and its attribute {} is still {}", key.node.text, key.name, found->value.value));
+      return true;
+    });
+  }
+
+  static bool is_score_of_lost_primary(const cluster::state& s, const cluster::attribute_key& key) {
+    return std::ranges::any_of(s.all<cluster::untold_key>(), [&](const auto& row) {
+      return key.name == promotion_attribute(row.first.resource) &&
+             std::ranges::count(row.second.value.primaries, key.node) > 0;
+    });
+  }
+
+  void note_boot(const command::command& what, const cluster::state& after) {
     if (auto* set = std::get_if<command::attributes>(&what.what))
       for (auto& item : set->items)
         if (item.lasts == command::lifetime::reboot && item.value) with_attributes_.insert(item.node);
@@ -110,12 +131,10 @@ class attribute_observer final : public log_observer {
     if (std::exchange(boots_[joined->node], joined->boot) == joined->boot) return;
     if (with_attributes_.erase(joined->node) != 0) count_case();
     for (auto& [key, found] : after.all<cluster::attribute_key>())
-      if (key.node == joined->node && key.lasts == command::lifetime::reboot)
-        report(
-            at, "I14",
-            fmt::format("{} has booted, and its attribute {} is still {}", key.node.text, key.name, found.value.value));
+      if (key.node == joined->node && key.lasts == command::lifetime::reboot) outlived_[key] = found.version;
   }
 
+  std::map<cluster::attribute_key, log_index> outlived_; // attributes of an earlier boot, with their versions
   std::set<node_name> with_attributes_; // in their present boot
   std::map<node_name, boot_id> boots_;
 };
