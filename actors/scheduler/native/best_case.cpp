@@ -24,6 +24,7 @@ config::cluster relaxed(config::cluster c) {
   for (auto& r : c.resources) {
     r.managed = true;
     if (r.promotable) r.promotable->score = score::limit - 1;
+    if (r.promotable) r.promotable->by_position = false; // any instance may turn out to be complete
   }
   std::erase_if(c.colocations, [&](const auto& k) { return !k.by.empty() && !is_configured(c, k.by); });
   for (auto& l : c.locations) {
