@@ -178,7 +178,7 @@ that it used (troupe-role is missing). Mount or restore that directory, or promo
 # The cluster has no record, for example after a rename. Copies with an unknown history may have diverged.
 require_unused_data() {
   last_role_is primary || last_role_is replica || return 0
-  fail $OCF_ERR_GENERIC "the server was last a $last_role, in a history that the cluster has no record of"
+  fail $OCF_ERR_GENERIC "the server was last a $last_role, and its data cannot be compared without the cluster's record"
 }
 
 has_primary_to_follow() {

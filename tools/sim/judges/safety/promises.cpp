@@ -107,8 +107,9 @@ class attribute_observer final : public log_observer {
       const auto* found = after.find(key);
       if (found == nullptr || found->version != version) return true;
       if (is_score_of_lost_primary(after, key)) return false;
-      report(at, "I14",
-             fmt::format("{} has booted, and its attribute {} is still {}", key.node.text, key.name, found->value.value));
+      report(
+          at, "I14",
+          fmt::format("{} has booted, and its attribute {} is still {}", key.node.text, key.name, found->value.value));
       return true;
     });
   }
@@ -135,7 +136,7 @@ class attribute_observer final : public log_observer {
   }
 
   std::map<cluster::attribute_key, log_index> outlived_; // attributes of an earlier boot, with their versions
-  std::set<node_name> with_attributes_; // in their present boot
+  std::set<node_name> with_attributes_;                  // in their present boot
   std::map<node_name, boot_id> boots_;
 };
 
