@@ -61,7 +61,7 @@ void follow_roles(const transaction& t, sync_set& set) {
     if (h.role != config::role::promoted) return;
     any_promoted = true;
     const bool is_ordered = h.open && h.open->id == t.at() && h.open->action == config::action::promote;
-    // A last primary that is found promoted again has lost its replicas, and begins anew too.
+    // A last primary that is found promoted again has lost its replicas, so it is the only member too.
     if (is_ordered || (key.node == set.last_primary && had_no_primary))
       begin_promotion(set, key.node, t.at());
     else if (key.node != set.last_primary && !set.is_invalid && !is_new(set) &&
