@@ -19,8 +19,8 @@ struct replicated_pair : stage {
     c.resources[1].target = config::role::promoted;
     return c;
   }
-  explicit replicated_pair(std::uint32_t level = known_level)
-    : stage(configuration(), level) {
+  explicit replicated_pair(std::uint32_t level = known_level, config::cluster c = configuration())
+    : stage(std::move(c), level) {
     set_score(n1, 1001);
     settle();
     REQUIRE(primary() == "n1");
@@ -189,6 +189,26 @@ TEST_CASE("lagging replicas: the ways out") {
     c.settle();
     CHECK(c.primary() == "n2");
   }
+}
+
+TEST_CASE("lagging replicas: the promotion of another replica can elect one whose score has fallen") {
+  for (const bool is_promoting : {false, true})
+    for (const auto* author : {"n2", "n3"})
+      for (const int value : {1, 1000}) {
+        INFO(is_promoting, " ", author, " ", value);
+        auto three_replicas = replicated_pair::configuration();
+        three_replicas.locations.clear();
+        three_replicas.resources[1].clone->max = 3;
+        replicated_pair c(known_level, three_replicas);
+        c.set_score(n2, 1000);
+        c.set_score(n3, 990);
+        c.set_score(n2, -1000);
+        c.fence_n1();
+        if (is_promoting) REQUIRE(c.act(config::action::promote, "redis", "n3") == refusal::none);
+        c.say(command::attributes{{{n2, command::lifetime::reboot, promotion_attribute(redis), std::to_string(value)}}},
+              author);
+        CHECK(c.lags(n2) != (is_promoting && node_name{author} == n3 && value == 1000));
+      }
 }
 
 TEST_CASE("lagging replicas: level 12 records nothing, and a raise takes the present scores as the baseline") {

@@ -328,7 +328,7 @@ struct untold {
   // feature::demotion_notices; both sorted
   std::vector<node_name> primaries{}; // their demotion is still to be announced
   std::vector<node_name> failed{};    // the notification of that demotion has failed on these nodes
-  std::uint32_t attempts = 0;         // failed rounds of that notification
+  std::uint32_t attempts = 0;         // finished rounds of that notification
   stamp retry_at{};
   bool operator==(const untold&) const = default;
 };

@@ -75,7 +75,7 @@ struct replica_score {
   node_name node{};
   score best{};            // its highest promotion score as a replica
   bool has_fallen = false; // far below that, so the replica lags
-  score as_primary{};      // its highest score as the primary
+  score as_primary{};      // its highest score as the primary, or from a time without one
   bool operator==(const replica_score&) const = default;
 };
 struct replica_scores {

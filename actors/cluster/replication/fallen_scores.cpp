@@ -100,6 +100,20 @@ void follow(transaction& t, const resource_name& resource) {
     t.put(key, std::move(next));
 }
 
+// An agent that is asked to promote one replica may compare it with the others, and give a better one the score.
+void follow_election(transaction& t, const node_name& author, const command::attribute_item& item) {
+  const auto& s = t.now();
+  const resource_name resource{std::string(promoted_resource(item.name))};
+  const auto* elected = find_replica(s, resource, item.node);
+  const auto* m = member_of(s, author);
+  if (elected == nullptr || m == nullptr || item.node == author || !item.value) return;
+  const auto* candidate = s.find(holder_key{resource, 0, author, m->boot});
+  if (candidate == nullptr || !candidate->value.open || candidate->value.open->action != config::action::promote)
+    return;
+  if (const auto said = score_of(*item.value); said && !is_far_behind(said->value(), elected->best.value()))
+    rules::forget_fall(t, resource, item.node);
+}
+
 std::set<resource_name> concerned_by(const transaction& t, const command::command& c) {
   const auto& s = t.now();
   std::set<resource_name> out;
@@ -140,6 +154,8 @@ std::string fall_text(const state& s, const resource_name& resource, const node_
 
 void rules::follow_scores(transaction& t, const command::command& c) {
   if (!t.now().has(feature::fallen_scores)) return;
+  if (const auto* written = std::get_if<command::attributes>(&c.what); written != nullptr && !c.from.by.user)
+    for (const auto& item : written->items) fall_detail::follow_election(t, c.from.by.node, item);
   for (const auto& resource : fall_detail::concerned_by(t, c)) fall_detail::follow(t, resource);
 }
 

@@ -1,8 +1,8 @@
 // Which replicas are known to lag, by the history of their promotion scores (feature::fallen_scores).
 //
 // A low score proves nothing, because each agent has its own scale. A replica lags if its score has fallen far below
-// its own best one while a primary was running. Only its recovery under a running primary ends that. So the record
-// outlasts the scores, the instances and the nodes' boots.
+// its own best one while a primary was running. That ends when the score recovers under a running primary, or when the
+// promotion of another replica restores it. So the record outlasts the scores, the instances and the nodes' boots.
 #pragma once
 
 #include "actors/cluster/state.hpp"
