@@ -39,6 +39,7 @@ std::string_view name_of(refusal r) {
   case refusal::too_large: return "a limit is exceeded";
   case refusal::round_open: return "a round of notices of it is open";
   case refusal::round_closed: return "that round of notices is over, or in another stage";
+  case refusal::node_barred: return "a standby, a ban or a location forbids it on that node";
   case refusal::not_promotable: return "it is not promotable";
   case refusal::nothing_changes: return "the configuration is that one already";
   case refusal::key_in_use:

@@ -54,8 +54,9 @@ enum class refusal : std::uint8_t {
   lapsed = 40,              // nobody waited for the order any more (command::denied)
   state_full = 41,          // the state would grow beyond public_limits::state_bytes
   attributes_full = 42,     // attributes and secrets would grow beyond public_limits::attribute_bytes
+  node_barred = 43,         // a standby, a ban or a location forbids it on that node (level 13)
 };
-inline constexpr refusal last_refusal = refusal::attributes_full;
+inline constexpr refusal last_refusal = refusal::node_barred;
 std::string_view name_of(refusal r);
 // True for refusals that two planners racing produce in the ordinary course; any other is a bug of the planner.
 constexpr bool is_ordinary(refusal r) {

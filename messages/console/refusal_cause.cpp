@@ -21,6 +21,7 @@ refusal_kind kind_of(refusal r) {
   case refusal::would_run_twice:
   case refusal::would_promote_twice: return refusal_kind::cannot_start;
   case refusal::not_held: return refusal_kind::not_running;
+  case refusal::node_barred:
   case refusal::wrong_phase: return refusal_kind::wrong_state;
   case refusal::still_holds:
   case refusal::key_in_use: return refusal_kind::in_use;

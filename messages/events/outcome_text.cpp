@@ -39,6 +39,7 @@ std::string_view plain_text(refusal r) {
   case refusal::too_large: return "a size limit is exceeded";
   case refusal::round_open: return "notifications for the resource are in progress";
   case refusal::round_closed: return "this notification step has already ended";
+  case refusal::node_barred: return "a standby, a ban or a location forbids it on the node";
   case refusal::not_promotable: return "the resource is not promotable";
   case refusal::nothing_changes: return "this configuration is already active";
   case refusal::key_in_use:

@@ -4,8 +4,25 @@
 #include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/config/node_kinds.hpp"
+
+#include <algorithm>
 
 namespace troupe::cluster::rules {
+
+// Accepting the loss would rule out the complete copies, and still promote nothing.
+static bool is_barred_from_promotion(const state& s, const resource_name& resource, const node_name& node) {
+  using command::directive_kind;
+  const auto bars = [&](const std::string& subject) {
+    const auto forbids = [&](const config::location& l) {
+      return l.what == subject && l.weight.must_not() && config::is_always_of(l, node);
+    };
+    return s.find(directive_key{directive_kind::ban, subject, node}) != nullptr ||
+           std::ranges::any_of(s.config().value.locations, forbids);
+  };
+  return s.find(directive_key{directive_kind::standby, node.text}) != nullptr || bars(resource.text) ||
+         bars(group_of(s, resource));
+}
 
 refusal check(const state& s, const provenance& from, const command::loss_accepted& c) {
   if (!s.has(feature::positions)) return refusal::bad_level;
@@ -19,6 +36,7 @@ refusal check(const state& s, const provenance& from, const command::loss_accept
   const auto* held = s.find(holder_key{c.resource, 0, c.node, m->boot});
   const bool runs = held != nullptr && std::holds_alternative<running>(held->value.now) && acting_session(s, c.node);
   if (!runs) return refusal::not_held;
+  if (is_barred_from_promotion(s, c.resource, c.node)) return refusal::node_barred;
   return sync_set_of(s, c.resource) != nullptr || is_held_back(s, c) ? refusal::none : refusal::wrong_phase;
 }
 

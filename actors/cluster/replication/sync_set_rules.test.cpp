@@ -65,6 +65,29 @@ TEST_CASE("after the primary is fenced, only the higher replica is promoted, and
   CHECK(c.promote("n3") == refusal::none);
 }
 
+TEST_CASE("a loss is not accepted for a node on which the promotion is forbidden") {
+  using command::directive_kind;
+  const node_name n2{"n2"};
+  replicated c;
+  c.replicate();
+  c.fence("n1");
+  SUBCASE("standby") {
+    REQUIRE(c.operator_says(command::directive{.kind = directive_kind::standby, .subject = "n2"}) == refusal::none);
+  }
+  SUBCASE("ban") {
+    REQUIRE(c.operator_says(command::directive{
+                .kind = directive_kind::ban, .subject = "db", .role = config::role::promoted, .node = n2}) ==
+            refusal::none);
+  }
+  SUBCASE("location") {
+    auto change = change_of(c);
+    change.configuration.locations = {{.what = "db", .node = n2, .weight = score::minus_infinity(), .promoted = true}};
+    REQUIRE(c.operator_says(change) == refusal::none);
+  }
+  CHECK(c.operator_says(command::loss_accepted{c.db, n2}) == refusal::node_barred);
+  CHECK(c.operator_says(command::loss_accepted{c.db, node_name{"n3"}}) == refusal::none);
+}
+
 TEST_CASE("an answer outlives its instance, but does not count for the next one") {
   replicated c;
   c.replicate();

@@ -72,6 +72,9 @@ std::string text_of(const command::loss_accepted& c, refusal why) {
   case refusal::unknown_resource: return no_resource(name);
   case refusal::not_promotable: return name + " is not promotable: `promotable` is not set in its configuration";
   case refusal::not_held: return name + " does not run on " + c.node.text + ". Choose a node with a healthy replica.";
+  case refusal::node_barred:
+    return "A standby, a ban or a location forbids the promotion of " + name + " on " + c.node.text +
+           ". Remove it, or choose another node. See `troupe why " + name + "`.";
   case refusal::wrong_phase:
     return "The replica of " + name + " on " + c.node.text + " is not known to lag, and no notification has failed. " +
            "See `troupe why " + name + "`.";
