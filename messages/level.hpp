@@ -180,6 +180,7 @@ enum class feature : std::uint32_t {
   fallen_scores = 13, // a replica whose promotion score has fallen is not promoted
   retired_settings = 13, // an agent keeps the settings of its start until its last stop
   extended_agents = 13, // an agent takes over the running instances of the agent that it extends
+  steady_outage_dates = 13, // the dates of an outage go on when a clock that was ahead is set back
 };
 
 constexpr std::uint32_t level_for(feature f) {

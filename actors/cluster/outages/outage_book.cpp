@@ -10,6 +10,17 @@ stamp date_for(const state& s, const outages::record& o, stamp cluster_time) {
   return std::max(date_of(s, cluster_time), o.opened + span(o.opened_at, cluster_time));
 }
 
+void keep_present_dates(transaction& t) {
+  const auto& s = t.now();
+  outage_book book(t);
+  for (const auto* ongoing : book.ongoing()) {
+    auto& o = book.edit(ongoing->id);
+    o.opened = date_for(s, o, s.now());
+    o.opened_at = s.now();
+  }
+  book.commit();
+}
+
 const outages::record* outage_book::find(std::uint64_t id) const {
   if (const auto own = edited_.find(id); own != edited_.end()) return &own->second;
   const auto* stored = t_.now().find(outage_key{id});

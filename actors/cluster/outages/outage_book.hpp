@@ -9,6 +9,9 @@ namespace troupe::cluster::outage_rules {
 // behind cluster time, so a wall clock that is set back shortens no outage.
 [[nodiscard]] stamp date_for(const state& s, const outages::record& o, stamp cluster_time);
 
+// Before the clocks are set back: each ongoing outage continues from the date that it has reached.
+void keep_present_dates(transaction& t);
+
 class outage_book {
 public:
   explicit outage_book(transaction& t)

@@ -523,6 +523,19 @@ TEST_CASE("outages: a clock that is set back shortens none") {
   CHECK(c.only().downtime() == 10s);
 }
 
+TEST_CASE("outages: a resource that fails while the clocks are ahead keeps its downtime when they are corrected") {
+  site c;
+  c.crash("db", "n1");
+  c.say(command::calendars{10min});
+  c.crash("app", "n1");
+  c.pass(3s);
+  c.say(command::calendars{0min});
+  c.pass(4s);
+  c.halt("app", "n1");
+  c.run("app", "n1");
+  CHECK(c.s.find(availability_key{resource_name{"app"}})->value.unplanned.downtime == 7s);
+}
+
 TEST_CASE("outages: a clock that was set back before does not delay the begin") {
   site c;
   c.say(command::calendars{-2h});
