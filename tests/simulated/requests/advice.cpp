@@ -87,7 +87,7 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
   if (verb == "cleanup" && has("--node")) return order(command::cleanup{{}, node_name{first}});
   if (verb == "cleanup") return order(command::cleanup{resource_name{first}});
   if (verb == "promote" && has("--lose-data"))
-    return order(command::loss_accepted{resource_name{first}, node_name{second}});
+    return order(command::loss_accepted{resource_name{first}, second == "NODE" ? c.console_node() : node_name{second}});
   if (verb == "standby") return order(command::directive{directive_kind::standby, first});
   if (verb == "unstandby") return lift(directive_kind::standby, first);
   if (verb == "unmove") return lift(directive_kind::move, first);
@@ -99,8 +99,6 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
   if (verb == "restart" && has("--cancel")) return lift(directive_kind::restart, first);
   if (verb == "rolling" && has("--cancel")) return rolling_cancellation(c, has("--force"));
   if (verb == "rolling" && has("--resume")) return rolling_resumption(c);
-  if (verb == "promote")
-    return order(command::loss_accepted{resource_name{first}, second == "NODE" ? c.console_node() : node_name{second}});
   if (verb == "attribute" && first == "set") return attribute_change(c, line);
   if (verb == "operation" && first == "cancel") return cancellation(c, log_index{std::stoull(second)});
   if (verb == "ticket" && first == "grant") return order(command::ticket_set{second, command::ticket_state::granted});
@@ -111,6 +109,11 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
 // With the name of the finding.
 void add_commands(std::map<std::string, std::string_view>& to, const console::finding& f) {
   const auto name = console::entry_of(f.kind).name;
+  if (f.kind == console::finding_kind::replicas_lag && f.name == "NODE") { // the operator chooses one of them
+    for (const auto& node : f.nodes)
+      to.emplace(fmt::format("troupe promote {} {} --lose-data", f.resource.text, node.text), name);
+    return;
+  }
   if (!f.next_command.empty()) to.emplace(f.next_command, name);
   std::istringstream in(f.way_out);
   for (std::string plain, quoted; std::getline(in, plain, '`') && std::getline(in, quoted, '`');)
