@@ -7,10 +7,11 @@ import pytest
 
 from lab import network
 from project import BIN
-from services import faults, manager, trial
+from services import faults, machines, manager, trial
 from services.paf import Paf
 from services.postgres import Postgres
 from services.postgresql import Postgresql
+from services.service import ADDRESS
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not os.path.exists(Postgres.needs[0]), reason="needs postgresql")]
 
@@ -54,6 +55,18 @@ def test_a_diverged_server_confirms_no_commit(t):
         assert t.client.acknowledged(since) == set()
     t.writes()
     assert service.lost([primary], t.client.acknowledged()) == set()
+
+
+@pytest.mark.parametrize("kind, missing", [(Postgresql, "recipe_is_installed"), (Paf, "leave_fork")])
+@pytest.mark.parametrize("first_skipped", ["CREATE", "ALTER"])
+def test_no_server_is_promoted_without_the_sql_of_the_recipe(kind, missing, first_skipped):
+    if reason := network.check_possible():
+        pytest.skip(reason)
+    service = kind()
+    service.files[2] = "SELECT 1;\n" + service.files[2][:service.files[2].index(first_skipped)]
+    with trial.configured(service, manager.Troupe, BIN) as c:
+        trial.wait("status names what is missing", lambda: missing in c["n1"].troupe("status").out)
+        assert not any(machines.has_address(n, ADDRESS) or service.is_only_primary(n) for n in c)
 
 
 def assert_no_promotion(t, lost, *findings):

@@ -139,13 +139,19 @@ def lab(programs: pathlib.Path, agents: list[str]) -> Iterator[Any]:
 
 
 @contextlib.contextmanager
-def of(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Trial]:
+def configured(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Any]:
     with lab(programs, service.agents()) as c:
         service.manager = kind(c)
         machines.install(c, {**service.folders, **kind.folders})
         service.prepare(c)
         service.manager.form(service.resources)
         service.begin(c)
+        yield c
+
+
+@contextlib.contextmanager
+def of(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterator[Trial]:
+    with configured(service, kind, programs) as c:
         with contextlib.closing(Trial(c, service)) as t:
             t.become_whole()
             if isinstance(service.manager, Troupe):
