@@ -181,6 +181,8 @@ enum class feature : std::uint32_t {
   retired_settings = 13, // an agent keeps the settings of its start until its last stop
   extended_agents = 13, // an agent takes over the running instances of the agent that it extends
   steady_outage_dates = 13, // the dates of an outage go on when a clock that was ahead is set back
+  start_probes = 13, // a resource is probed on all nodes before a start that is no failover
+  double_run_records = 13, // the warning `ran-twice` lasts until a cleanup
 };
 
 constexpr std::uint32_t level_for(feature f) {

@@ -4,6 +4,8 @@ kernel_sources += files(
   'state.cpp',
   'state_codec.cpp',
   'rules/reprobe.cpp',
+  'rules/start_probes.cpp',
+  'rules/double_runs.cpp',
   'holdings.cpp',
   'reload.cpp',
   'retired_settings.cpp',
@@ -186,6 +188,8 @@ unit_tests += [['cluster', files(
   'ledger/wishes.test.cpp',
   'testing/evacuation.test.cpp',
   'testing/reload.test.cpp',
+  'rules/start_probes.test.cpp',
+  'rules/double_runs.test.cpp',
   'testing/restore.test.cpp',
   'testing/witness.test.cpp',
 )]]

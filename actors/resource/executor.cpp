@@ -179,6 +179,7 @@ void ask_for_contact(executor_actor* self) {
 
 void settle(executor_actor* self) {
   if (std::holds_alternative<starting>(self->state.mode)) return;
+  search_copies(self);
   glance_in_time(self);
   give_pictures(self);
   give_turns(self);
@@ -187,8 +188,6 @@ void settle(executor_actor* self) {
   ask_for_contact(self);
   look_at_units(self);
   watch_systemd(self);
-  search_copies(self);
-  self->state.duplicates.drop_outdated(*self->state.view, env::now_of(self));
   self->state.alarm.set(self, self->state.reports->next_deadline());
 }
 

@@ -26,7 +26,6 @@
 #include "actors/consensus/messages.hpp"
 #include "actors/resource/contact_watch.hpp"
 #include "actors/resource/debug_output.hpp"
-#include "actors/resource/duplicates.hpp"
 #include "actors/resource/glances.hpp"
 #include "actors/resource/host_watch.hpp"
 #include "actors/resource/local_stop.hpp"
@@ -90,8 +89,10 @@ struct unit_look {
 // See executor_commands.cpp.
 struct copy_search {
   log_index configuration;
-  bool is_needed = false, under_way = false;
+  bool under_way = false;
   instant next{};
+  std::vector<resource_name> programs;
+  std::set<resource_name> asked, searched; // of the programs that are to be probed: in this search, and in earlier ones
   std::vector<console::finding> found;
 };
 struct copies_listed {
@@ -183,7 +184,6 @@ struct executor_state {
   unit_look units;
   systemd_upkeep systemd;
   copy_search copies;
-  resource::duplicates duplicates;
   glances rounds;
   stray_sweep strays;
   debug_outputs debug_starts;
@@ -228,7 +228,6 @@ void watch_host(executor_actor* self);
 void look_at_units(executor_actor* self); // if that is due
 void on_units_shown(executor_actor* self, const units_shown& told);
 boot_units told_of_units(executor_actor* self, bool refresh);
-void note_duplicate(executor_actor* self, const command::probed& probe);
 
 // executor_addresses.cpp, for the records of outages
 void on_lease_starved(executor_actor* self, const address::lease_starved& told);

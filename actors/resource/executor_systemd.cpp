@@ -60,7 +60,6 @@ void on_action_ended(executor_actor* self, const command::act_done& done) {
 
 void on_probe_ended(executor_actor* self, const command::probed& probe) {
   if (probe.found != command::finding::not_held) self->state.systemd.orders_due = true;
-  note_duplicate(self, probe);
 }
 
 void on_units_listed(executor_actor* self, const units_listed& told) {

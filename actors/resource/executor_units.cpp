@@ -37,11 +37,6 @@ console::finding finding_of(executor_actor* self, const unit_look::trigger_of& t
       {.kind = kind, .node = self->state.set.self, .resource = t.resource, .name = t.trigger.name});
 }
 
-console::finding finding_of(executor_actor* self, const resource_name& r, const duplicates::entry& twice) {
-  return console::describe(
-      {.kind = console::finding_kind::ran_twice, .node = self->state.set.self, .resource = r, .nodes = twice.also_on});
-}
-
 void ask(executor_actor* self) {
   auto& look = self->state.units;
   look.under_way = true;
@@ -130,12 +125,6 @@ void on_units_shown(executor_actor* self, const units_shown& told) {
   look_at_units(self);
 }
 
-void note_duplicate(executor_actor* self, const command::probed& probe) {
-  auto& found = self->state.duplicates;
-  if (found.note(*self->state.view, probe, env::now_of(self)))
-    say(self, env::log_level::warning, text_of(finding_of(self, probe.resource, found.all().at(probe.resource))));
-}
-
 boot_units told_of_units(executor_actor* self, bool refresh) {
   auto& state = self->state;
   auto& look = state.units;
@@ -144,8 +133,6 @@ boot_units told_of_units(executor_actor* self, bool refresh) {
   for (auto& t : look.risky_triggers) out.findings.push_back(finding_of(self, t));
   if (refresh && !out.findings.empty() && may_ask_again(self)) ask(self);
   out.findings.insert(out.findings.end(), state.copies.found.begin(), state.copies.found.end());
-  state.duplicates.drop_outdated(*state.view, env::now_of(self));
-  for (auto& [resource, twice] : state.duplicates.all()) out.findings.push_back(finding_of(self, resource, twice));
   return out;
 }
 

@@ -3,7 +3,6 @@
 
 #include "actors/cluster/testing/script.hpp"
 #include "actors/resource/bench.hpp"
-#include "actors/resource/duplicates.hpp"
 #include "actors/resource/node_view.hpp"
 
 #include <doctest/doctest.h>
@@ -104,31 +103,6 @@ TEST_CASE("a suspected resource is probed once, unless this node holds it") {
   for (const auto* name : {"db", "redis"}) c.view.glance_now(resource_name{name});
   CHECK(c.round() == "db ");
   CHECK(c.round().empty());
-}
-
-TEST_CASE("a second instance is a warning until a cleanup, or for an hour") {
-  n1_follows c;
-  duplicates found;
-  const command::probed probe{resource_name{"db"}, 0, command::finding::started, 0};
-  CHECK_FALSE(found.note(c.view, probe, {})); // it runs nowhere else
-  c.run("db", "n2");
-  c.view.take(c.s);
-  REQUIRE(found.note(c.view, probe, {}));
-  CHECK(found.all().at(probe.resource).also_on == std::vector{node_name{"n2"}});
-  auto lasts_after_cleanup_of = [&](const char* name) {
-    c.operator_says(command::cleanup{resource_name{name}, {}});
-    c.follow();
-    found.drop_outdated(c.view, instant{59min});
-    return !found.all().empty();
-  };
-  CHECK(lasts_after_cleanup_of("redis"));
-  SUBCASE("a cleanup") {
-    CHECK_FALSE(lasts_after_cleanup_of("db"));
-  }
-  SUBCASE("an hour") {
-    found.drop_outdated(c.view, instant{60min});
-    CHECK(found.all().empty());
-  }
 }
 
 } // namespace troupe::resource::glances_test

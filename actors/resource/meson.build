@@ -4,7 +4,6 @@ core_sources += files(
   'call_details.cpp',
   'calls.cpp',
   'checks.cpp',
-  'duplicates.cpp',
   'effect_text.cpp',
   'host_watch.cpp',
   'lifecycle.cpp',

@@ -43,7 +43,6 @@ void node_view::take(const cluster::state& whole) {
   rounds_.clear();
   sync_sets_.clear();
   secret_copies_.clear();
-  running_elsewhere_.clear();
   cluster::for_each_followed_row(whole, [this](const auto& c) -> decltype(this->row(c)) { row(c); });
   index_ = whole.index();
   all_dirty_ = true;
@@ -68,7 +67,6 @@ void node_view::take(const cluster::delta& news) {
 void node_view::session_is(session_id ours) {
   if (session_ == ours) return;
   session_ = ours;
-  first_probes_ = true;
   all_dirty_ = true;
 }
 
@@ -170,10 +168,6 @@ void node_view::row(const cluster::row_change<cluster::holder_key>& c) {
 }
 
 void node_view::handed_over(const cluster::row_change<cluster::holder_key>& c) {
-  if (c.now && cluster::runs_well(c.now->value) && !c.now->value.open)
-    running_elsewhere_.emplace(c.key.resource, c.key.node);
-  else
-    running_elsewhere_.erase({c.key.resource, c.key.node});
   if (auto* h = c.now ? nullptr : held({c.key.resource, 0}); h && cluster::arrives(*h))
     comes_from_.try_emplace(c.key.resource, c.key.node);
   bool arrives = c.now && cluster::arrives(c.now->value) && !c.now->value.open; // not where it is being stopped
@@ -244,7 +238,6 @@ void node_view::row(const cluster::row_change<cluster::storage_key>& c) {
 
 void node_view::row(const cluster::row_change<cluster::cleanup_key>& c) {
   if (!c.now) return;
-  last_cleanup_ = c.now->value;
   if (c.now->value.resource.empty())
     glance_at_all();
   else
@@ -265,16 +258,15 @@ void node_view::glance_now(const resource_name& resource) {
   dirty_.insert({resource, 0});
 }
 
-std::vector<node_name> node_view::duplicated_on(const instance& found) const {
-  const auto& name = found.resource;
-  const auto configured = configuration_->resources.find(name);
-  if (configured == configuration_->resources.end() || held(found) || maintained(name)) return {};
-  if (!definitions_.at({name, configured->second.defined_at})->managed) return {};
-  if (pending_.contains(name) && !first_probes_) return {};
-  std::vector<node_name> out;
-  for (auto at = running_elsewhere_.lower_bound({name, {}}); at != running_elsewhere_.end() && at->first == name; ++at)
-    if (present_.contains(at->second) && !maintenance_.contains(at->second.text)) out.push_back(at->second);
-  return out.size() >= configured->second.may.max ? out : std::vector<node_name>{};
+bool node_view::is_unprobed(const resource_name& resource) const {
+  return pending_.contains(resource) && held({resource, 0}) == nullptr;
+}
+
+void node_view::withhold_probes(std::set<resource_name> resources) {
+  if (resources == withheld_) return;
+  for (const auto* each : {&resources, &withheld_})
+    for (const auto& name : *each) dirty_.insert({name, 0});
+  withheld_ = std::move(resources);
 }
 
 void node_view::rests(const instance& what) {
@@ -489,7 +481,7 @@ wanted node_view::want(const instance& what) const {
   out.session = any_session_ ? member_->session : session_;
   out.held = h != nullptr;
   bool not_probed = what.ordinal == 0 && pending_.contains(what.resource);
-  out.probe = not_probed && !is_being_let_in();
+  out.probe = not_probed && !is_being_let_in() && !withheld_.contains(what.resource);
   if (auto again = asked_again_.find(what.resource); again != asked_again_.end()) out.looked = again->second;
   out.soon = out.probe && to_run(what.resource) && !kept_down_->contains(what.resource);
   out.glance = what.ordinal == 0 && (what.resource == glanced_at_ || suspected_.contains(what.resource));
@@ -543,7 +535,6 @@ std::vector<picture> node_view::changes() {
   find_kept_down();
   if (all_dirty_) dirty_ = known();
   all_dirty_ = false;
-  if (here() == standing::active && has_looked()) first_probes_ = false;
   find_asked_again();
   choose_glance();
   std::vector<picture> out;

@@ -93,12 +93,11 @@ public:
   [[nodiscard]] log_index configured_at() const { return configured_at_; }
   [[nodiscard]] bool has_feature(feature f) const { return has(level_, f); }
   [[nodiscard]] std::int32_t priority_of(const resource_name& r) const;
-  [[nodiscard]] bool has_looked() const { return pending_.empty(); } // for all that may be here
+  [[nodiscard]] bool has_looked() const { return pending_.size() <= withheld_.size(); } // for all that may be here
 
-  // This node has just found the resource running. Returns the other nodes that run it, if that is one instance too
-  // many. Empty also where the state may be out of date, as during and after maintenance.
-  [[nodiscard]] std::vector<node_name> duplicated_on(const instance& found) const;
-  [[nodiscard]] const std::optional<cluster::last_cleanup>& last_cleanup() const { return last_cleanup_; }
+  [[nodiscard]] bool is_unprobed(const resource_name& resource) const; // and not known to be here
+  // Of the unprobed resources, these are not probed for now. So they count as possibly active here.
+  void withhold_probes(std::set<resource_name> resources);
   [[nodiscard]] bool maintained(const resource_name& resource) const;
   [[nodiscard]] const agents::systemd::resource_units& units() const { return units_; }
 
@@ -185,9 +184,7 @@ private:
   resource_name last_glanced_at_;
   std::set<resource_name> suspected_; // see glance_now()
   agents::systemd::resource_units units_;
-  std::set<std::pair<resource_name, node_name>> running_elsewhere_;
-  std::optional<cluster::last_cleanup> last_cleanup_;
-  bool first_probes_ = true; // those of this session's join are not finished
+  std::set<resource_name> withheld_;
 
   std::map<instance, wanted> last_; // as told; without those of which nothing is wanted
   std::set<instance> dirty_;

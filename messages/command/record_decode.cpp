@@ -158,13 +158,14 @@ notices notices_from(wire::state::Notices::Reader r) {
   return n;
 }
 
+std::vector<node_name> nodes_from(capnp::List<capnp::Text>::Reader list) {
+  bounded(list.size(), config::max_nodes, "nodes");
+  std::vector<node_name> nodes;
+  for (auto name : list) nodes.push_back(node_from(name));
+  return nodes;
+}
+
 untold untold_from(wire::state::Untold::Reader r) {
-  const auto nodes_from = [](auto list) {
-    bounded(list.size(), config::max_nodes, "nodes");
-    std::vector<node_name> nodes;
-    for (auto name : list) nodes.push_back(node_from(name));
-    return nodes;
-  };
   return {nodes_from(r.getGone()), nodes_from(r.getPrimaries()), nodes_from(r.getFailed()), r.getAttempts(),
           stamp_from(r.getRetryAt())};
 }
@@ -263,7 +264,10 @@ void read_entry(wire_entry::Reader e, Put put) {
   }
   case wire_entry::ASSIGNMENT:
     return put(assignment_key{resource_from(e.getAssignment().getResource())},
-               assignment{places_from(e.getAssignment().getPlaces())});
+               assignment{places_from(e.getAssignment().getPlaces()), stamp_from(e.getAssignment().getUnplacedAt())});
+  case wire_entry::DOUBLE_RUN:
+    return put(double_run_key{resource_from(e.getDoubleRun().getResource())},
+               double_run{node_from(e.getDoubleRun().getFoundOn()), nodes_from(e.getDoubleRun().getAlsoOn())});
   case wire_entry::ATTEMPT:
     return put(attempt_key{node_from(e.getAttempt().getTarget())}, attempt_from(e.getAttempt()));
   case wire_entry::FAILURES: {

@@ -129,6 +129,18 @@ void fill(wire_entry::Builder e, const assignment_key& key, const assignment& va
   auto w = e.initAssignment();
   w.setResource(key.resource.text);
   fill_places(w.initPlaces(list_size(value.places)), value.places);
+  w.setUnplacedAt(to_wire(value.unplaced_at));
+}
+
+void fill_nodes(capnp::List<capnp::Text>::Builder list, const std::vector<node_name>& nodes) {
+  for (unsigned i = 0; i < list.size(); ++i) list.set(i, nodes[i].text);
+}
+
+void fill(wire_entry::Builder e, const double_run_key& key, const double_run& value) {
+  auto w = e.initDoubleRun();
+  w.setResource(key.resource.text);
+  w.setFoundOn(value.found_on.text);
+  fill_nodes(w.initAlsoOn(list_size(value.also_on)), value.also_on);
 }
 
 void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
@@ -271,9 +283,6 @@ void fill(wire_entry::Builder e, const succession_key& key, const succession& s)
 void fill(wire_entry::Builder e, const untold_key& key, const untold& u) {
   auto w = e.initUntold();
   w.setResource(key.resource.text);
-  const auto fill_nodes = [](auto list, const std::vector<node_name>& nodes) {
-    for (unsigned i = 0; i < list.size(); ++i) list.set(i, nodes[i].text);
-  };
   fill_nodes(w.initGone(list_size(u.gone)), u.gone);
   if (!u.primaries.empty()) fill_nodes(w.initPrimaries(list_size(u.primaries)), u.primaries);
   if (!u.failed.empty()) fill_nodes(w.initFailed(list_size(u.failed)), u.failed);

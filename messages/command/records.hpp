@@ -205,7 +205,19 @@ struct assignment_key {
 };
 struct assignment {
   std::vector<command::placement> places{};
+  stamp unplaced_at{}; // when it lost its last place; 0 while it has one (feature::start_probes)
   bool operator==(const assignment&) const = default;
+};
+
+// The first time since a cleanup that the resource was found on one node too many (feature::double_run_records).
+struct double_run_key {
+  resource_name resource;
+  auto operator<=>(const double_run_key&) const = default;
+};
+struct double_run {
+  node_name found_on{};
+  std::vector<node_name> also_on{}; // sorted
+  bool operator==(const double_run&) const = default;
 };
 
 struct attempt_key { // the newest attempt on this target
@@ -451,7 +463,8 @@ struct charter { // what makes it this cluster
   each(address_lease_key, address::lease_record) each(tracking_key, address::tracking_results) \
   each(outage_key, outages::record) each(availability_key, outages::availability) each(absence_key, outages::absence) \
   each(former_findings_key, former_findings) each(quorum_gap_key, outages::quorum_gap) \
-  each(sync_set_key, replication::sync_set) each(replica_scores_key, replication::replica_scores)
+  each(sync_set_key, replication::sync_set) each(replica_scores_key, replication::replica_scores) \
+  each(double_run_key, double_run)
 
 template <class Key>
 struct record_of;

@@ -354,6 +354,8 @@ TEST_CASE("level 13: the bytes of the records of replicas") {
          {{n1, 0, "error"}, {n2}},
          {{n2, 4, "rows"}}});
   p.pin("8a3a592d", replica_scores_key{db}, {db, {{n1, score{1}, true, score{2}}}});
+  p.pin("00000001", assignment_key{db}, {.unplaced_at = stamp{4s}});
+  p.pin("00000002", double_run_key{db}, {n1, {n2}});
   p.pin("4ea2e223", untold_key{db}, {{n1}, {n2}, {n1, n2}, 3, stamp{4s}});
   p.pin("0d246cee", notices_key{db}, {.id = log_index{1}, .of_lost_primary = true});
   p.check_digests();

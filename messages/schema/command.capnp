@@ -228,6 +228,7 @@ struct Cleanup {
 struct Assignment {
   resource @0 :Text;
   places @1 :List(Placement);
+  unplacedAt @2 :Int64; # only in the state
 }
 
 struct ReliesOn {

@@ -54,7 +54,14 @@ struct Entry {
     quorumGap @41 :Data;    # see messages/embedded/codec.hpp
     syncSet @42 :Data;
     replicaScores @43 :Data;
+    doubleRun @44 :DoubleRun;
   }
+}
+
+struct DoubleRun {
+  resource @0 :Text;
+  foundOn @1 :Text;
+  alsoOn @2 :List(Text);
 }
 
 struct FormerFindings {

@@ -156,6 +156,25 @@ def test_a_start_by_hand_on_a_second_node(c):
     c.run_log.path.write_text("")
 
 
+@pytest.mark.parametrize("origin", ["released", pytest.param("by hand", marks=pytest.mark.slow)])
+def test_a_copy_blocks_the_start_until_it_has_ended(c, origin):
+    node = add_worker(c, "--set", "on-removal=release")
+    if origin == "released":
+        node.order("resource", "remove", "worker", "--yes")
+        node.order("resource", "add", "mailer", "--command", c.command, "--user", "nobody")
+    else:
+        node.order("stop", "worker", "--settle")
+        inside(node, "sh", "-c", f"setpriv --reuid=nobody --regid=nogroup --clear-groups {c.command} >/dev/null 2>&1 &")
+        c.wait("the copy runs", lambda: len(c.run_log.starts("worker")) == 2)
+        node.order("start", "worker")
+    name, starts = "mailer" if origin == "released" else "worker", len(c.run_log.starts("worker"))
+    warning, = c.wait("status warns", lambda: c["n1"].findings("command-runs-outside", resource=name))
+    assert warning["node"] == node.name and warning["cause"].split()[1] in workers(node)
+    assert [len(workers(each)) for each in c] == [each is node for each in c]
+    inside(node, "pkill", "-u", "nobody")
+    c.wait("it starts", lambda: name in (c.holders() or {}) and len(c.run_log.starts("worker")) == starts + 1)
+
+
 @pytest.mark.slow
 def test_a_program_that_ignores_sigterm_gets_no_node_fenced(c):
     c.command = "sh -c 'trap \"\" TERM; sleep 1001 & wait'"

@@ -38,10 +38,24 @@ bool is_copy(const process_stat& p, const launch& how) {
          fs::equivalent(process / "ns/pid", "/proc/self/ns/pid", unreadable);
 }
 
-std::vector<process_stat> unsupervised_processes() {
+// The supervisor has the environment of the start action. Empty if that cannot be read.
+std::string resource_of(const process_stat& supervisor) {
+  constexpr std::string_view prefix = "OCF_RESOURCE_INSTANCE=";
+  std::ifstream file("/proc/" + std::to_string(supervisor.pid) + "/environ");
+  for (std::string variable; std::getline(file, variable, '\0');)
+    if (variable.starts_with(prefix)) return variable.substr(prefix.size());
+  return {};
+}
+
+// `resources`: only their supervisors count. Null: all do.
+std::vector<process_stat> unsupervised_processes(const std::set<std::string>* resources = nullptr) {
   auto all = agents::all_processes().value_or(std::vector<process_stat>{});
   auto supervisors = all;
-  std::erase_if(supervisors, [](const auto& p) { return p.program != supervisor_name; });
+  std::erase_if(supervisors, [&](const auto& p) {
+    if (p.program != supervisor_name) return true;
+    const auto resource = resources != nullptr ? resource_of(p) : "";
+    return !resource.empty() && !resources->contains(resource);
+  });
   const auto supervised = with_descendants(supervisors).value_or(all);
   std::erase_if(all, [&](const auto& p) { return std::ranges::count(supervised, p.pid, &process_stat::pid) > 0; });
   return all;
@@ -55,9 +69,10 @@ std::optional<process_stat> find_copy(const launch& how) {
   return std::nullopt;
 }
 
-std::map<std::string, process_stat> find_copies(const std::map<std::string, launch>& programs) {
+std::map<std::string, process_stat> find_copies(const std::map<std::string, launch>& programs,
+                                                const std::set<std::string>& resources) {
   std::map<std::string, process_stat> out;
-  const auto candidates = copies_detail::unsupervised_processes();
+  const auto candidates = copies_detail::unsupervised_processes(&resources);
   for (const auto& [key, how] : programs) {
     const auto name = std::filesystem::path(how.arguments.front()).filename().string();
     for (const auto& p : candidates)

@@ -144,13 +144,15 @@ answer validate(const std::string& resource) {
 // For the daemon. `words` has the name, the user and the command line of each resource. Prints "NAME PID" lines.
 void print_copies(std::span<char*> words) {
   std::map<std::string, launch> programs;
+  std::set<std::string> resources;
   for (; words.size() >= 3; words = words.subspan(3)) {
+    resources.insert(words[0]);
     config::parameters given{{"command", words[2]}};
     if (*words[1] != '\0') given["user"] = words[1];
     if (const auto read = agents::plain_command::read_settings(given))
       if (auto how = prepare_launch(*read, search_path())) programs.emplace(words[0], std::move(*how));
   }
-  for (const auto& [resource, copy] : find_copies(programs)) fmt::print("{} {}\n", resource, copy.pid);
+  for (const auto& [resource, copy] : find_copies(programs, resources)) fmt::print("{} {}\n", resource, copy.pid);
 }
 
 answer carry_out(const std::string& action) {

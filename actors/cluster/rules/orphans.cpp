@@ -57,6 +57,7 @@ public:
   bool is_orphan(const untold_key& key, const auto&) const { return !is_configured(key.resource); }
   bool is_orphan(const sync_set_key& key, const auto&) const { return !exists(key.resource); }
   bool is_orphan(const replica_scores_key& key, const auto&) const { return !is_configured(key.resource); }
+  bool is_orphan(const double_run_key& key, const auto&) const { return !is_configured(key.resource); }
   bool is_orphan(const succession_key& key, const auto&) const { return !is_configured(key.resource); }
 
   // Of both.

@@ -4,13 +4,14 @@
 #include "actors/cluster/rules/observed_roles.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "actors/cluster/rules/start_probes.hpp"
 #include "messages/level.hpp"
 
 #include <algorithm>
 
 namespace troupe::cluster::rules {
 
-static void request_probes(transaction& t, const node_name& node, std::vector<resource_name> resources) {
+void request_probes(transaction& t, const node_name& node, std::vector<resource_name> resources) {
   if (resources.empty()) return;
   if (const auto* open = t.now().find(inventory_key{node}))
     resources.insert(resources.end(), open->value.pending.begin(), open->value.pending.end());
@@ -46,9 +47,7 @@ void await_offline_probes(transaction& t, const node_name& node, std::vector<res
   put_inventory(t, node, member_of(s, node)->boot, std::move(added));
 }
 
-// A start takes the parameters that are configured when it is applied. A new version of the assignment makes the
-// kernel refuse a start that was planned for the old ones [K5].
-static void invalidate_planned_starts(transaction& t, const resource_name& resource) {
+void invalidate_planned_starts(transaction& t, const resource_name& resource) {
   assignment_key key{resource};
   const auto* found = t.now().find(key);
   if (found == nullptr) return;
@@ -70,11 +69,15 @@ static bool may_have_changed_unseen(const state& s, const resource_name& resourc
 void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
   const auto& s = t.now();
   if (changes.empty() || !s.has(feature::unprobed_nodes)) return;
+  std::set<resource_name> changed;
   for (const auto& change : changes) {
     if (!change.parameters_changed) continue;
-    invalidate_planned_starts(t, change.resource);
+    invalidate_planned_starts(t,
+                              change.resource); // a start takes the parameters that are configured when it is applied
     expire_failures(t, change.resource);
+    changed.insert(change.resource);
   }
+  probe_changed(t, changed);
   // An unmanaged resource may have been moved by hand, like one in maintenance.
   for (const auto& node : s.config().value.nodes) {
     const auto* m = member_of(s, node.name);

@@ -6,6 +6,12 @@
 
 namespace troupe::cluster::rules {
 
+// Adds the resources to those that the node has yet to probe.
+void request_probes(transaction& t, const node_name& node, std::vector<resource_name> resources);
+
+// Gives the assignment a new version, so that the kernel refuses a start that was planned before [K5].
+void invalidate_planned_starts(transaction& t, const resource_name& resource);
+
 // The node is configured, but has never joined. It must probe the resources that are added meanwhile, because it may
 // bring them along. It never becomes unprobed for an older resource, whose failover it would delay.
 bool has_never_joined(const state& s, const node_name& node);

@@ -145,12 +145,13 @@ refusal check(const state& s, const provenance& from, const command::act& c) {
   if (auto bad = debug ? check_debug(s, from, c) : refusal::none; bad != refusal::none) return bad;
   if (c.ifs.size() > command::max_ifs) return refusal::too_large;
   if (c.migrate_to && (c.action != config::action::stop || *c.migrate_to == c.at.node)) return refusal::wrong_phase;
-  if (auto bad = check_target(s, c); bad != refusal::none) return bad;
+  const bool is_stale = std::ranges::any_of(c.ifs, [&](const auto& r) { return version_of(s, r) != r.version; });
+  if (auto bad = check_target(s, c); bad != refusal::none) // new probes can overtake a planned start
+    return bad == refusal::not_inventoried && is_stale && s.has(feature::start_probes) ? refusal::stale_if : bad;
   auto* here = present_holder(s, c.at);
   if (here && here->open) return refusal::act_open;
   // Before the safety rules, so that a plan overtaken by events is told from a wrong one.
-  for (auto& relied : c.ifs)
-    if (version_of(s, relied) != relied.version) return refusal::stale_if;
+  if (is_stale) return refusal::stale_if;
   if (!debug && is_overtaken_by_maintenance(s, c)) return refusal::stale_if;
   bool up = c.action == config::action::start || c.action == config::action::promote;
   if (up && waits_for_storage(s, c.at.resource, c.at.node)) return refusal::gated;

@@ -13,7 +13,9 @@
 #include "actors/cluster/rules/lasting_stops.hpp"
 #include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/outdated_failures.hpp"
+#include "actors/cluster/rules/double_runs.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
+#include "actors/cluster/rules/start_probes.hpp"
 #include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/rules_directives.hpp"
@@ -354,6 +356,8 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
   }
   forget_aborted_restarts(t, c.resource);
   note_cleanup_during_stops(t, c);
+  forget_double_runs(t, c);
+  probe_before_retry(t, c.resource);
   if (t.now().has(feature::background_probes)) set_record(t, cleanup_key{}, last_cleanup{t.at(), c.resource});
   if (!c.resource.empty() || !t.now().has(feature::flapping_penalty)) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
@@ -378,7 +382,7 @@ refusal check(const state& s, const provenance&, const command::assigned& c) {
 }
 
 void effect(transaction& t, const provenance&, const command::assigned& c) {
-  for (auto& item : c.items) t.put(assignment_key{item.resource}, {item.places});
+  assign(t, c.items);
 }
 
 refusal check(const state& s, const provenance&, const command::level_set& c) {

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/replication/lost_primaries.hpp"
+#include "actors/cluster/rules/double_runs.hpp"
 #include "actors/cluster/rules/observed_roles.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
@@ -150,6 +151,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
   auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
   t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
   begin_check_wait(t, key, command::check_after::discovery);
+  note_double_run(t, key);
   answer_twice(t, p.resource);
 }
 
@@ -215,6 +217,7 @@ void item(reading& in, const command::probed& p) {
     if (kept && !std::holds_alternative<running>(*kept)) return; // the failure record stays too
     if (!kept) begin_check_wait(t, key, after);
     if (p.found == command::finding::failed) count_failed_probe(t, r.node, p);
+    if (!before) note_double_run(t, key);
     if (!before) answer_twice(t, p.resource);
   }
   note_whether_usable(t, p, r.node);

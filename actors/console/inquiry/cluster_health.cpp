@@ -13,8 +13,17 @@
 #include "actors/console/inquiry/secrets/unreadable_secrets.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/weakness.hpp"
+#include "messages/findings/kinds.hpp"
 
 namespace troupe::console {
+
+static void add_double_runs(cluster_status& out, const cluster::state& s) {
+  for (const auto& [key, found] : s.all<cluster::double_run_key>())
+    add(out.findings, {.kind = finding_kind::ran_twice,
+                       .node = found.value.found_on,
+                       .resource = key.resource,
+                       .nodes = found.value.also_on});
+}
 
 cluster_status whole_status(const cluster::state& s, stamp now) {
   return whole_status(s, now, analyze_state(s, now));
@@ -28,6 +37,7 @@ cluster_status whole_status(const cluster::state& s, stamp now, const state_anal
   add_address_findings(out, s, now);
   add_service_advice(out, s, now);
   add_sync_sets(out, s);
+  add_double_runs(out, s);
   add_unreadable_secrets(out, s);
   out.findings.insert(out.findings.end(), analysis.conflicts.begin(), analysis.conflicts.end());
   add_ordered_fencings(out, s, all_rows);

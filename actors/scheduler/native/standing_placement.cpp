@@ -91,6 +91,7 @@ void standing_placement::note(const cluster::delta& changed) {
     void operator()(const cluster::row_change<cluster::lease_key>&) {}
     void operator()(const cluster::row_change<cluster::untold_key>&) {}
     void operator()(const cluster::row_change<cluster::succession_key>&) {}
+    void operator()(const cluster::row_change<cluster::double_run_key>&) {}
     void operator()(const cluster::row_change<cluster::kept_version_key>&) {}
     void operator()(const cluster::row_change<cluster::news_key>&) {}
     void operator()(const cluster::row_change<cluster::outage_key>&) {}
