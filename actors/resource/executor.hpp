@@ -105,6 +105,7 @@ struct systemd_upkeep {
   agents::systemd::unit_watch watch;
   bool listing = false;
   bool orders_due = false; // a resource was started or found running
+  unsigned looks_since_start = 0; // 0: the orders need no repetition
   std::optional<agents::systemd::order_copy> order_copy;
 };
 inline constexpr const char* unit_looks = "units::boot"; // their slice; no resource is called so

@@ -5,6 +5,7 @@
 #include "messages/actions.hpp"
 
 #include <algorithm>
+#include <bit>
 
 namespace troupe::resource {
 
@@ -30,13 +31,23 @@ static void copy_orders(executor_actor* self) {
   upkeep.order_copy.reset();
 }
 
+// The start of a unit or a program can end before it has created its container, so the orders are copied again, at
+// doubling intervals.
+static void repeat_orders(systemd_upkeep& upkeep) {
+  constexpr unsigned max_looks = 256;
+  auto& looks = upkeep.looks_since_start;
+  if (looks == 0) return;
+  upkeep.orders_due |= std::has_single_bit(++looks);
+  if (looks == max_looks) looks = 0;
+}
+
 void watch_systemd(executor_actor* self) {
   auto& state = self->state;
   auto& upkeep = state.systemd;
   if (!state.env->has_systemd || state.view->here() != standing::active) return;
   if (!upkeep.order_copy && std::exchange(upkeep.orders_due, false)) {
     upkeep.order_copy.emplace(
-        std::ranges::any_of(state.view->configuration().resources, agents::systemd::runs_container));
+        std::ranges::any_of(state.view->configuration().resources, agents::systemd::may_run_container));
     copy_orders(self);
   }
   const auto now = env::now_of(self);
@@ -44,6 +55,7 @@ void watch_systemd(executor_actor* self) {
   if (is_due) upkeep.next = now + agents::systemd::unit_watch_interval;
   state.alarm.set(self, upkeep.next);
   if (!is_due) return;
+  repeat_orders(upkeep);
   if (upkeep.listing) return;
   if (auto call = upkeep.watch.ask(not_held_here(self))) {
     upkeep.listing = true;
@@ -55,7 +67,9 @@ void on_action_ended(executor_actor* self, const command::act_done& done) {
   auto& state = self->state;
   state.systemd.watch.forget(done.resource);
   const auto action = state.view->action_of({done.resource, done.ordinal}, done.act);
-  if (action && config::brings_up(*action)) state.systemd.orders_due = true;
+  if (!action || !config::brings_up(*action)) return;
+  state.systemd.orders_due = true;
+  state.systemd.looks_since_start = 1;
 }
 
 void on_probe_ended(executor_actor* self, const command::probed& probe) {

@@ -27,15 +27,14 @@ bool needs_order(const unit_state& s) {
 command order_before_daemon(const std::string& unit) {
   // systemd deletes the drop-ins in its transient directory together with their unit.
   const std::string directory = unit.ends_with(".scope") ? "/run/systemd/transient/" : "/run/systemd/system/";
-  // Docker's daemon ends all containers when it stops.
-  const auto* engine = unit.starts_with("docker-") && unit.ends_with(".scope") ? "After=docker.service\n" : "";
   return install_file(directory + unit + ".d/" + order_drop_in_name,
                       std::string("# This unit belongs to a resource, which trouped stops at a shutdown.\n") +
-                          "[Unit]\nBefore=" + daemon_unit + "\n" + engine);
+                          "[Unit]\nBefore=" + daemon_unit + "\n");
 }
 
 command order_copy::ask() const {
   auto call = program({systemctl, "show", "--property=Id,LoadState,After", "pacemaker.service", daemon_unit});
+  if (with_containers_) call.arguments.emplace_back(docker_unit);
   if (with_containers_)
     for (const auto prefix : container_scopes) call.arguments.push_back(std::string(prefix) + "*.scope");
   return call;
@@ -79,8 +78,9 @@ void order_copy::choose_units(std::string_view shown) {
   // An installed Pacemaker also lists its own dependencies, such as Corosync. None of those is a scope.
   for (const auto& unit : pacemaker.after)
     if (pacemaker.load != "loaded" || unit.ends_with(".scope")) add(unit);
+  // The daemon starts before multi-user.target, so the order of a unit that follows that target would be a cycle.
   for (std::size_t i = 2; i < states.size(); ++i)
-    if (states[i].load == "loaded") add(states[i].id);
+    if (states[i].load == "loaded" && !lists(states[i].after, "multi-user.target")) add(states[i].id);
 }
 
 } // namespace troupe::agents::systemd

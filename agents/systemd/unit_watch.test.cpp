@@ -69,9 +69,21 @@ TEST_CASE("each scope of a container is ordered once") {
                       "Id=docker-2.scope\nLoadState=loaded\n\nId=docker-1.scope\nLoadState=loaded\n";
   copy.ended(agents::exited{0, false, shown, {}});
   CHECK(copy.next().value().arguments.back() == "/run/systemd/transient/docker-2.scope.d/zz-troupe-order.conf");
-  CHECK(copy.next().value().input.ends_with("Before=trouped.service\nAfter=docker.service\n"));
+  CHECK(copy.next().value().input.ends_with("Before=trouped.service\n"));
   copy.ended(agents::exited{});
   CHECK(copy.next().value().arguments.back() == "daemon-reload");
+}
+
+TEST_CASE("Docker's daemon is ordered itself, unless that would be a cycle") {
+  const auto next_after = [](const std::string& unit) {
+    agents::systemd::order_copy copy(true);
+    CHECK(std::ranges::count(copy.next().value().arguments, "docker.service") == 1);
+    const std::string shown = "LoadState=not-found\n\nLoadState=loaded\n\nId=docker.service\nLoadState=loaded\nAfter=";
+    copy.ended(agents::exited{0, false, shown + unit + "\n", {}});
+    return copy.next() ? copy.next()->arguments.back() : "";
+  };
+  CHECK(next_after("containerd.service") == "/run/systemd/system/docker.service.d/zz-troupe-order.conf");
+  CHECK(next_after("multi-user.target").empty());
 }
 
 } // namespace troupe::unit_watch_test
