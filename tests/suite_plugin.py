@@ -15,7 +15,8 @@ CPU_BOUND = {"even_split_model.py", "import_cases.py", "scheduler_cases.py", "si
 # The tests of each of these files share a path or installed packages, so they run one after another.
 SERIAL = {"demo.py", "packages.py", "released_data.py"}
 # The tests of each of these files share a cluster or another costly fixture, which every worker would set up again.
-SHARED_FIXTURE = {"key_reference.py", "no_plants.py", "section_commands.py", "source_rules.py", "wording.py"}
+SHARED_FIXTURE = {"container_agent.py", "key_reference.py", "no_plants.py", "section_commands.py", "source_rules.py",
+                  "wording.py"}
 SANITIZER_REPORTS = BUILD / "sanitizer-reports"  # see sanitizer_options.cpp
 STARTED = time.time()
 

@@ -1,34 +1,23 @@
-"""A lab cluster whose machines boot a real systemd, optionally with podman."""
-import shutil
+"""A lab cluster whose machines boot a real systemd, optionally with podman or Docker."""
 import subprocess
 
 import pytest
 
+import container_engines as engines
 from lab import systemd_machine
 from lab.cluster import Answer
 from services import machines, systemd
-
-PODMAN_FILES = {
-    "storage.conf": '[storage]\ndriver = "vfs"\nrunroot = "/run/containers/storage"\n'
-                    'graphroot = "/var/lib/containers/storage"\n',
-    "policy.json": '{"default": [{"type": "insecureAcceptAnything"}]}',
-    # The lab's machines have no journal, and may not raise their limits.
-    "containers.conf": '[containers]\nlog_driver = "none"\npids_limit = 0\n'
-                       'default_ulimits = ["nofile=1024:1024", "nproc=1024:1024"]\n'
-                       '[engine]\nruntime = "runc"\nevents_logger = "none"\n'
-                       '[network]\nnetwork_config_dir = "/run/cni"\n',
-}
-IMAGE = "localhost/test"
 
 
 class SystemdCluster:
     """Nodes are given by name. `RECORD WORD` in a unit appends a line to records()."""
 
-    def __init__(self, make_lab, units, names=("n1", "n2"), podman=False):
+    def __init__(self, make_lab, units, names=("n1", "n2"), engine=None):
         if reason := systemd_machine.check_possible():
             pytest.skip(reason)
-        if podman and not all(map(shutil.which, ("podman", "runc", "busybox", "dbus-daemon"))):
-            pytest.skip("needs podman, runc, busybox-static and dbus")
+        if reason := engine and engines.missing(engine):
+            pytest.skip(reason)
+        self.engine = engine
         self.lab = c = make_lab(names=names)
         self.record_file, self.alert_file = c.folder / "records", c.folder / "alerts"
         self.record_file.touch()
@@ -36,16 +25,16 @@ class SystemdCluster:
         record = self.script("record", f'echo "$1" >>{self.record_file}')
         self.script("alert", f'echo "$CRM_alert_event $CRM_alert_finding $CRM_alert_node" >>{self.alert_file}')
         units = {name: text.replace("RECORD", str(record)) for name, text in units.items()}
-        machines.install(c, dict.fromkeys(("/etc/containers", "/var/lib") if podman else (), "root"))
-        if podman:
-            units |= {**systemd_machine.units_of_this_computer(["dbus.service", "dbus.socket"]),
-                      "machine.slice": "[Slice]\n", "trouped.service.d/dbus.conf": "[Unit]\nWants=dbus.service\n"}
+        machines.install(c, dict.fromkeys(engines.DIRECTORIES.get(engine, ()), "root"))
+        if engine:
+            units |= {**engines.units(engine),
+                      "machine.target.d/engine.conf": "[Unit]\nWants=dbus.service docker.socket docker.service\n"}
         c.resource_agents.append(c.folder / "agents")
         for n in c:
             n.write_config()
             systemd.install(n, units)
-            for name, text in PODMAN_FILES.items() if podman else ():
-                machines.disk(n, f"/etc/containers/{name}").write_text(text)
+            for path, text in engines.FILES.get(engine, {}).items():
+                machines.disk(n, path).write_text(text)
         c.form(self.config(""))
 
     def script(self, name, text):
@@ -60,14 +49,15 @@ class SystemdCluster:
         path.write_text(path.read_text().replace("[cluster]\n", "[cluster]\nstickiness = 100\n"))
         return path
 
-    def import_image(self, program):
-        """An image with a shell, whose /bin/serve is this script."""
-        root = self.script("image/bin/serve", program).parents[1]
-        shutil.copy(shutil.which("busybox"), root / "bin")
-        for name in ("sh", "sleep"):
-            (root / "bin" / name).symlink_to("busybox")
+    def import_image(self, program, more=None):
+        """An image with a shell, whose /bin/serve is this script. `more` has other scripts, by their paths."""
+        root = self.lab.folder / "image"
+        engines.write_image(root, {"bin/serve": program, **(more or {})})
         for n in self.lab:
-            self.run(n.name, f"tar -C {root} -c . | podman import --quiet - {IMAGE}")
+            tried = self.try_run(n.name, f"{engines.import_command(self.engine, root)} && "
+                                         f"{engines.trial_command(self.engine)}")
+            if tried.status != 0:
+                pytest.skip(f"{self.engine} cannot run a container here: {tried.err}")
 
     def try_run(self, node, command):
         def init():
@@ -92,6 +82,13 @@ class SystemdCluster:
     def await_holders(self, **holders):
         expected = {name: [node] for name, node in holders.items()}
         self.lab.wait(f"the holders are {expected}", lambda: self.lab.holders() == expected)
+
+    def await_order(self, units):
+        """On n1, of units that the daemon orders only after their start."""
+        def are_ordered():
+            shown = self.run("n1", f"systemctl show --property=Before '{units}'")
+            return all("trouped.service" in each for each in shown.split("\n\n"))
+        self.lab.wait(f"{units} stops after the daemon", are_ordered)
 
     def shut_down(self, node):
         """What `reboot` does, up to the loss of power."""

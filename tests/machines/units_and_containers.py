@@ -3,9 +3,10 @@ import json
 
 import pytest
 
+from container_engines import IMAGE
 from lab.events import events
 from lab.findings import problems
-from systemd_cluster import IMAGE, SystemdCluster
+from systemd_cluster import SystemdCluster
 
 DAEMON = "[Service]\nExecStart=/bin/sleep infinity\n"
 NO_PROCESS = "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n"
@@ -60,14 +61,6 @@ def with_client(server):
     return server + resource("client", "systemd:client") + '[group.g]\nmembers = ["server", "client"]\n' + on_n1("g")
 
 
-def await_order(c, units):
-    """Of units that the daemon orders only after their start."""
-    def are_ordered():
-        shown = c.run("n1", f"systemctl show --property=Before '{units}'")
-        return all("trouped.service" in each for each in shown.split("\n\n"))
-    c.lab.wait(f"{units} stops after the daemon", are_ordered)
-
-
 class SocketUnit:
     units = "api.service"
 
@@ -83,23 +76,28 @@ class SocketUnit:
 
 
 class Container:
-    units = "libpod-*.scope"
+    engine, units = "podman", "libpod-*.scope"
 
     def __init__(self, make_lab):
-        self.c = SystemdCluster(make_lab, UNITS, podman=True)
+        self.c = SystemdCluster(make_lab, UNITS, engine=self.engine)
         self.c.import_image(SERVE)
         self.resource = resource("server", "ocf:troupe:container",
                                  f'params = {{ image = "{IMAGE}", command = "/bin/serve", network = "none", '
-                                 f'storage = "{self.c.record_file}:/records" }}')
+                                 f'engine = "{self.engine}", storage = "{self.c.record_file}:/records" }}')
 
     def runs_on(self, node):
         return "/bin/sh /bin/serve" in self.c.run(node, "ps -eo args").splitlines()
 
     def start_by_hand(self, node):
-        self.c.run(node, f"podman run --detach --name server --network none {IMAGE} /bin/serve")
+        self.c.run(node, f"{self.engine} run --detach --name server --network none {IMAGE} /bin/serve")
 
 
-@pytest.fixture(params=[SocketUnit, Container], ids=["socket", "container"])
+class DockerContainer(Container):
+    engine, units = "docker", "docker.service"
+
+
+@pytest.fixture(params=[SocketUnit, Container, pytest.param(DockerContainer, marks=pytest.mark.slow)],
+                ids=["socket", "container", "docker"])
 def server(request, make_lab):
     made = request.param(make_lab)
     made.c.apply(with_client(made.resource), server="n1", client="n1")
@@ -118,7 +116,7 @@ def test_failover(server):
 
 def test_reboot_without_standby(server):
     c = server.c
-    await_order(c, server.units)
+    c.await_order(server.units)
     c.shut_down("n1")
     assert c.records() == ["client", "server"]
     c.await_holders(server="n2", client="n2")
@@ -213,7 +211,7 @@ def test_an_agent_that_orders_its_unit_before_pacemaker(make_lab):
     c = SystemdCluster(make_lab, UNITS)
     c.script("agents/test/legacy", TRANSIENT_AGENT)
     c.apply(with_client(resource("server", "ocf:test:legacy")), server="n1", client="n1")
-    await_order(c, "legacy")
+    c.await_order("legacy")
     c.shut_down("n1")
     assert c.records() == ["client", "server"]
 
@@ -224,7 +222,7 @@ def test_a_container_of_debians_podman_agent_keeps_its_turn(make_lab):
     params = (f'params = {{ image = "{IMAGE}", run_cmd = "/bin/serve", monitor_cmd = "/bin/sleep 0", '
               f'run_opts = "--network none --volume {c.record_file}:/records" }}')
     c.apply(with_client(resource("server", "ocf:heartbeat:podman", params)), server="n1", client="n1")
-    await_order(c, "libpod-*.scope")
+    c.await_order("libpod-*.scope")
     c.shut_down("n1")
     assert c.records() == ["client", "server"]
 
@@ -247,7 +245,7 @@ def test_names_with_an_escaped_dash_and_a_stop_without_limit(make_lab):
     mount, part = r"run-shop\x2ddata.mount", r"shop\x2dindex.service"
     c.apply(resource("data", f"systemd:{mount}"), data="n1")
     c.run("n1", f"systemctl start '{part}'")
-    await_order(c, part)
+    c.await_order(part)
     c.run("n1", "troupe config >/run/copy.toml && troupe apply /run/copy.toml && troupe stop data --settle")
     assert not c.is_active("n1", mount) and not c.is_active("n1", part)
     checked = c.run("n1", f"troupe check {c.config(resource('db', 'systemd:endless'))} 2>&1")

@@ -184,8 +184,7 @@ def takeover(tree: Tree) -> list[Step]:
 
 def services(tree: Tree) -> list[Step]:
     return [*(script(f"services/{name}", f"tools/test-services --alone {name}", HOUR) for name in SERVICES),
-            *(script(f"services/migration/{name}", f"tools/test-migration {name}", 30 * MINUTE) for name in MIGRATIONS),
-            *each_test(tree, "services", "tests/agents/real_containers.py", BUILD)]
+            *(script(f"services/migration/{name}", f"tools/test-migration {name}", 30 * MINUTE) for name in MIGRATIONS)]
 
 
 def openstack(tree: Tree) -> list[Step]:
