@@ -4,6 +4,7 @@
 #include "messages/types/text.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace troupe::agents::plain_command {
 
@@ -77,19 +78,36 @@ tl::expected<std::vector<std::string>, parameter_fault> read_arguments(std::stri
   return words;
 }
 
+// 0 if the text is not a valid limit.
+std::uint32_t open_files_in(std::string_view text) {
+  constexpr std::uint32_t least = 16, most = 1'000'000'000; // Linux allows little more
+  std::uint32_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc{} && end == text.data() + text.size() && number >= least && number <= most ? number : 0;
+}
+
 } // namespace settings_detail
+
+std::optional<parameter_fault> check_shared_parameter(const std::string& name, const std::string& value) {
+  using namespace settings_detail;
+  if (name == "open_files" && open_files_in(value) == 0)
+    return parameter_fault{name, "the limit of open files is not a number from 16 to 1000000000",
+                           "write a number such as 65536"};
+  if (!name.starts_with(variable_prefix)) return std::nullopt;
+  const auto variable = name.substr(variable_prefix.size());
+  if (is_variable_name(variable)) return std::nullopt;
+  return parameter_fault{name, "'" + variable + "' is not a variable name",
+                         "use letters, digits and '_', and do not begin with a digit"};
+}
 
 tl::expected<settings, parameter_fault> read_settings(const config::parameters& given) {
   using namespace settings_detail;
   settings out;
   std::string line;
   for (const auto& [name, value] : given) {
+    if (auto wrong = check_shared_parameter(name, value)) return tl::unexpected(std::move(*wrong));
     if (name.starts_with(variable_prefix)) {
-      const auto variable = name.substr(variable_prefix.size());
-      if (!is_variable_name(variable))
-        return fault(name, "'" + variable + "' is not a variable name",
-                     "use letters, digits and '_', and do not begin with a digit");
-      out.variables[variable] = value;
+      out.variables[name.substr(variable_prefix.size())] = value;
       continue;
     }
     if (!config::secret_in(value).empty())
@@ -98,6 +116,7 @@ tl::expected<settings, parameter_fault> read_settings(const config::parameters& 
     if (name == "command") line = value;
     if (name == "user") out.user = value;
     if (name == "directory") out.directory = value;
+    if (name == "open_files") out.open_files = open_files_in(value);
   }
   if (!out.directory.starts_with('/'))
     return fault("directory", "the directory is not an absolute path", "write a path that begins with '/'");

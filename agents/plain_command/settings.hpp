@@ -14,11 +14,15 @@ struct settings {
   std::string user;                   // empty: the user of the daemon
   std::string directory = "/";
   std::map<std::string, std::string> variables;
+  std::uint32_t open_files = 0; // 0: the limit of the daemon's agents
 };
 
 struct parameter_fault {
   std::string parameter, what, fix;
 };
+
+// For the parameters that programs and containers have in common: env_NAME and open_files. Any other one passes.
+std::optional<parameter_fault> check_shared_parameter(const std::string& name, const std::string& value);
 
 // A secret is given as its reference. It is refused where other users could read its value.
 tl::expected<settings, parameter_fault> read_settings(const config::parameters& given);

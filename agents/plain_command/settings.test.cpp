@@ -45,4 +45,10 @@ TEST_CASE("only variables can be secrets, and they need valid names") {
   CHECK(refused({{"command", "prog"}, {"directory", "data"}}) == "directory");
 }
 
+TEST_CASE("the limit of open files is a plain number") {
+  CHECK(read_settings({{"command", "prog"}, {"open_files", "65536"}}).value().open_files == 65536);
+  for (const std::string text : {"", "0", "15", "-1", "64k", "1024:2048", "99999999999"})
+    CHECK(refused({{"command", "prog"}, {"open_files", text}}) == "open_files");
+}
+
 } // namespace troupe::command_settings_test

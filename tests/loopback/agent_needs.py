@@ -123,6 +123,10 @@ def test_a_wrong_command_is_refused_before_it_is_stored(c):
             (["--command", "worker", "--env", "QUEUE"], 2, "write --env NAME=VALUE"),
             (["--command", "worker", "--env", "A-B=1"], 1, "'A-B' is not a variable name"),
             (["--command", "worker", "--directory", "data"], 1, "not an absolute path"),
+            (["--command", "worker", "--open-files", "many"], 1, "is not a number"),
+            (["--command", "sudo docker run shop", "--no-agents"], 1, "use the agent ocf:troupe:container"),
+            (["ocf:troupe:container", "image=shop", "--no-agents", "--env", "A-B=1"], 1, "not a variable name"),
+            (["systemd:worker", "--no-agents", "--env", "A=1"], 2, "require --command or the agent"),
             (["systemd:worker", "--user", "app"], 2, "--user requires --command"),
             (["ocf:troupe:command", "--secret", "command=key"], 1, "cannot be a secret")]:
         answer = c["n1"].troupe("resource", "add", "worker", *words)

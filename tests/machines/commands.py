@@ -68,8 +68,9 @@ def add_worker(c, *options):
 
 def test_an_exit_a_daemon_restart_and_a_failover(c):
     subprocess.run([TROUPE, "secret", "set", "key", "--socket", c["n1"].control], input=b"tiger-lily\n", check=True)
-    node = add_worker(c, "--group", "web", "--secret", "KEY=key", *NO_POLLING)
+    node = add_worker(c, "--group", "web", "--secret", "KEY=key", "--open-files", "900", *NO_POLLING)
     first = workers(node)
+    assert re.search(r"Max open files +900 +900 ", inside(node, "cat", f"/proc/{first[0]}/limits").out)
     assert inside(node, "pgrep", "-u", "nobody", "-x", "worker").out.split() == first
     assert "KEY=tiger-lily" in inside(node, "cat", f"/proc/{first[0]}/environ").out
     assert "tiger" not in inside(node, "ps", "-eww", "-o", "args").out + node.order("config").out

@@ -7,6 +7,7 @@
 #include <grp.h>
 #include <pwd.h>
 #include <sstream>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -75,7 +76,8 @@ tl::expected<launch, answer> prepare_launch(const settings& given, const std::st
   if (!is_root && found->user != ::geteuid())
     return tl::unexpected(
         answer{code::permission, "cannot run the program as user " + given.user + ", because the daemon is not root"});
-  launch out{given.arguments, given.directory, *found, is_root && !given.user.empty(), given.variables};
+  launch out{given.arguments, given.directory, *found, is_root && !given.user.empty(),
+             given.variables, given.open_files};
   out.environment.insert(
       {{"PATH", path}, {"HOME", found->home}, {"USER", found->name}, {"LOGNAME", found->name}, {"LANG", "C.UTF-8"}});
   return out;
@@ -83,6 +85,11 @@ tl::expected<launch, answer> prepare_launch(const settings& given, const std::st
 
 tl::expected<std::string, answer> enter(const launch& how) {
   using namespace launch_detail;
+  if (const rlimit files{how.open_files, how.open_files}; how.open_files > 0 && ::setrlimit(RLIMIT_NOFILE, &files) != 0)
+    return tl::unexpected(answer{
+        code::permission, fmt::format("this node does not allow {} open files; lower open_files, or raise the sysctl "
+                                      "fs.nr_open and LimitNOFILE= of trouped.service",
+                                      how.open_files)});
   if (how.switches_user && !switch_to(how.runs_as))
     return tl::unexpected(
         answer{code::permission, "cannot switch to user " + how.runs_as.name + ": " + std::strerror(errno)});

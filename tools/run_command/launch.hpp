@@ -22,12 +22,13 @@ struct launch {
   account runs_as;
   bool switches_user = false;
   std::map<std::string, std::string> environment;
+  std::uint32_t open_files = 0; // 0: unchanged
 };
 
 // `path` is the PATH of the program, unless `given` has one.
 tl::expected<launch, answer> prepare_launch(const settings& given, const std::string& path);
 
-// Takes the user and the directory, and returns the file of the program. The user's own rights decide.
+// Takes the limit, the user and the directory, and returns the file of the program. The user's own rights decide.
 tl::expected<std::string, answer> enter(const launch& how);
 
 // Returns only if the program cannot be run.

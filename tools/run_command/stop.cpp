@@ -1,9 +1,13 @@
 #include "tools/run_command/stop.hpp"
 
+#include "agents/plain_command/container_client.hpp"
 #include "tools/run_command/clock.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <csignal>
+#include <fstream>
 #include <map>
 
 namespace troupe::run_command {
@@ -26,6 +30,21 @@ result<std::vector<process_stat>> with_descendants(const std::vector<process_sta
   return found;
 }
 
+// Such a client passes SIGTERM on, and lives as long as its container.
+static result<void> check_no_container_client(const std::vector<process_stat>& left) {
+  constexpr std::size_t max_words = 64; // up to the subcommand
+  for (const auto& p : left) {
+    std::vector<std::string> words;
+    std::ifstream file(fmt::format("/proc/{}/cmdline", p.pid));
+    for (std::string word; words.size() < max_words && std::getline(file, word, '\0');) words.push_back(word);
+    if (const auto client = agents::plain_command::container_client(words); !client.empty())
+      return failure(fmt::format("the container of `{}` (process {}) is still running; stop it, and use the agent "
+                                 "ocf:troupe:container instead of a command",
+                                 client, p.pid));
+  }
+  return {};
+}
+
 // A round signals the processes that exist and waits for them. Helpers that they start meanwhile, to clean up, are
 // therefore left alone until the next round.
 result<void> end_processes(const processes& started, instant kill_at) {
@@ -39,6 +58,7 @@ result<void> end_processes(const processes& started, instant kill_at) {
     known = *left;
     const auto now = monotonic_now();
     const bool kills = now >= kill_at;
+    if (auto checked = kills ? check_no_container_client(known) : result<void>{}; !checked) return checked;
     // The supervisor blocks SIGTERM, and exits by itself when it has passed on the last output.
     const bool only_supervisor = known.size() == 1 && known.front().same_process(started.supervisor);
     if (!only_supervisor) std::erase_if(*left, [&](const auto& p) { return p.same_process(started.supervisor); });

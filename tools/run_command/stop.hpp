@@ -11,6 +11,7 @@ result<std::vector<process_stat>> with_descendants(const std::vector<process_sta
 
 // Sends SIGTERM to the program and all that it has started, and SIGKILL from `kill_at` on. Returns when all are gone,
 // including the supervisor. The timeout of the action is the only limit.
+// Fails instead of killing a client such as `docker run`, because its container would keep running.
 result<void> end_processes(const processes& started, instant kill_at);
 
 } // namespace troupe::run_command

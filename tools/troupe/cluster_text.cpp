@@ -13,6 +13,7 @@
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/command.hpp"
+#include "tools/troupe/container_check.hpp"
 #include "tools/troupe/known_warnings.hpp"
 
 #include <algorithm>
@@ -108,6 +109,16 @@ std::vector<conf::finding> with_conflicts(std::vector<conf::finding> found, cons
   return found;
 }
 
+std::vector<conf::finding> with_containers(std::vector<conf::finding> found, const file_options& o,
+                                           const config::cluster& c) {
+  if (!involves_containers(c)) return found;
+  const auto active = in_force(o);
+  for (auto& f : check_containers(c, active ? &*active : nullptr)) found.push_back(std::move(f));
+  if (o.no_agents) return found;
+  for (auto& f : check_images(c, active ? &*active : nullptr, daemon_agent_folders(o))) found.push_back(std::move(f));
+  return found;
+}
+
 nlohmann::ordered_json json_of(const conf::diagnostics& found) {
   auto out = nlohmann::ordered_json::array();
   for (const auto& d : found.sorted())
@@ -149,7 +160,7 @@ cluster_file compared_with_agents(const file_options& o, Read read_it) {
     const auto present = o.no_agents || c.devices.empty() ? std::nullopt : in_force(o);
     auto checked = o.no_agents ? agent_check{} : check_agents(c, daemon_agent_folders(o), present ? &*present : nullptr);
     if (!first) first = checked;
-    return with_conflicts(checked.found, o, c, checked.traits);
+    return with_conflicts(with_containers(checked.found, o, c), o, c, checked.traits);
   });
   auto asked = first.value_or(agent_check{});
   if (const auto active = what.cluster && !asked.not_checked.empty() ? known_configuration(o) : std::nullopt)

@@ -53,7 +53,6 @@ command_sources += files(
   'commands/report.cpp',
   'commands/rollback.cpp',
   'compat/level_9/reloadable.cpp',
-  'run_briefly.cpp',
   'commands/schema.cpp',
   'commands/secret.cpp',
   'commands/set.cpp',
@@ -88,3 +87,5 @@ operation_command_sources += files(
   'commands/restart.cpp',
 )
 command_sources += [manual_sources, simulate_options]
+command_core_sources += files('container_check.cpp', 'run_briefly.cpp')
+unit_tests += [['tools', files('container_check.test.cpp')]]

@@ -142,9 +142,9 @@ void declare_group_options(CLI::App& sub, options& o) {
       ->group(add_only);
 }
 
-// The options that stand for the agent ocf:troupe:command and its parameters.
+// The options that stand for the agent ocf:troupe:command and its parameters. Containers share some of them.
 struct command_options : options {
-  std::optional<std::string> command, user, directory;
+  std::optional<std::string> command, user, directory, open_files;
   std::vector<std::string> variables; // NAME=VALUE
 };
 
@@ -158,11 +158,29 @@ static void declare_command_options(CLI::App& sub, command_options& o) {
       ->type_name("DIR")
       ->needs(command)
       ->group(add_only);
-  sub.add_option("--env", o.variables, "Set a variable of the program; --secret NAME=SECRET does too")
+  sub.add_option("--env", o.variables, "Set a variable of the program or container; --secret does too")
       ->type_name("NAME=VALUE")
       ->allow_extra_args(false)
-      ->needs(command)
       ->group(add_only);
+  sub.add_option("--open-files", o.open_files, "The limit of open files of the program or container")
+      ->type_name("NUMBER")
+      ->group(add_only);
+}
+
+// `o` has the agent. A --secret sets a variable, unless `agent` has a parameter of its name.
+static int add_with_variables(options o, const command_options& typed, const agents::metadata& agent) {
+  const std::string prefix(agents::plain_command::variable_prefix);
+  if (typed.open_files) o.arguments.push_back("open_files=" + *typed.open_files);
+  for (const auto& text : typed.variables) {
+    if (auto given = split_assignment(text, "--env NAME=VALUE"); !given) return fail(o, given.error().text, usage);
+    o.arguments.push_back(prefix + text);
+  }
+  for (auto& text : o.secrets) {
+    const auto given = split_assignment(text, "--secret NAME=SECRET");
+    if (!given) return fail(o, given.error().text, usage);
+    if (agent.called(given->first) == nullptr) text.insert(0, prefix);
+  }
+  return add(o);
 }
 
 static int add_command(const command_options& typed) {
@@ -170,26 +188,34 @@ static int add_command(const command_options& typed) {
     return fail(typed,
                 "--command takes no agent or parameters. Put the program and its arguments in one pair of quotes.",
                 usage);
-  const std::string prefix(agents::plain_command::variable_prefix);
   options o = typed;
   o.arguments = {std::string(agents::plain_command::agent_name), "command=" + typed.command.value_or("")};
   if (typed.user) o.arguments.push_back("user=" + *typed.user);
   if (typed.directory) o.arguments.push_back("directory=" + *typed.directory);
-  for (const auto& text : typed.variables) {
-    if (auto given = split_assignment(text, "--env NAME=VALUE"); !given) return fail(o, given.error().text, usage);
-    o.arguments.push_back(prefix + text);
+  return add_with_variables(o, typed, {});
+}
+
+static int add_with_agent(const command_options& o) {
+  const bool has_program_options = !o.variables.empty() || o.open_files;
+  if (o.arguments.empty() || (!has_program_options && o.secrets.empty())) return add(o);
+  const auto folders = daemon_agent_folders(o);
+  const auto agent = agent_to_add(o, folders, false);
+  if (!agent) return add(o); // which reports it
+  if (agent->name != "ocf:troupe:container" && agent->name != agents::plain_command::agent_name) {
+    if (!has_program_options) return add(o);
+    return fail(o, "--env and --open-files require --command or the agent ocf:troupe:container", usage);
   }
-  for (auto& text : o.secrets) {
-    if (auto given = split_assignment(text, "--secret NAME=SECRET"); !given) return fail(o, given.error().text, usage);
-    text.insert(0, prefix);
-  }
-  return add(o);
+  const auto described = describe_agent(*agent, folders);
+  if (described) return add_with_variables(o, o, *described);
+  if (o.secrets.empty()) return add_with_variables(o, o, {});
+  if (!has_program_options) return add(o);
+  return fail(o, agent->name + ": " + described.error().text + ". Run this command on a node that has the agent.");
 }
 
 static int run(const command_options& o) {
   if (is_listing(o.action)) return list_sections(o, "resource", o.action, o.names());
   if (o.action != "add") return remove(o);
-  return o.command ? add_command(o) : add(o);
+  return o.command ? add_command(o) : add_with_agent(o);
 }
 
 } // namespace catalog::resource_command
@@ -203,6 +229,7 @@ void add_resource(CLI::App& troupe, work& chosen) {
                       "  troupe resource add cache ocf:troupe:redis --promotable\n"
                       "  troupe resource add db ocf:heartbeat:mysql --secret test_passwd=db\n"
                       "  troupe resource add worker --command '/usr/bin/worker -q mail' --user app\n"
+                      "  troupe resource add shop ocf:troupe:container image=shop:3 --env MODE=live\n"
                       "  troupe resource list\n"
                       "  troupe resource show site\n"
                       "  troupe resource remove site\n\n"

@@ -53,7 +53,7 @@ std::vector<conf::finding> check_section(const section_options& o, const config:
   };
   for (const auto& r : c.resources) check_secrets(r.params);
   for (const auto& d : c.devices) check_secrets(d.params);
-  return with_conflicts(std::move(checked.found), o, whole, checked.traits);
+  return with_conflicts(with_containers(std::move(checked.found), o, c), o, whole, checked.traits);
 }
 
 // Prints the diagnostics without line numbers, because the user has not seen this file.

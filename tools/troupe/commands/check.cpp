@@ -12,6 +12,7 @@
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/configured_pair.hpp"
+#include "tools/troupe/container_check.hpp"
 #include "tools/troupe/path_check.hpp"
 
 #include <nlohmann/json.hpp>
@@ -119,6 +120,7 @@ int run(const options& o) {
     if (!o.no_agents) asked = check_agents(c, folders);
     auto found = conf::findings_of(conf::find_conflicts(c, asked.traits));
     found.insert(found.end(), asked.found.begin(), asked.found.end());
+    for (auto& f : check_containers(c, nullptr)) found.push_back(std::move(f));
     return found;
   };
   if (file) {
