@@ -109,7 +109,7 @@ std::optional<console::request> request_for(test_cluster& c, const command_line&
 // With the name of the finding.
 void add_commands(std::map<std::string, std::string_view>& to, const console::finding& f) {
   const auto name = console::entry_of(f.kind).name;
-  if (f.kind == console::finding_kind::replicas_lag && f.name == "NODE") { // the operator chooses one of them
+  if (name == "replicas-lag" && f.name == "NODE") { // the operator chooses one of them
     for (const auto& node : f.nodes)
       to.emplace(fmt::format("troupe promote {} {} --lose-data", f.resource.text, node.text), name);
     return;
