@@ -49,6 +49,10 @@ foreach name : agent_command_names
 endforeach
 # ocf:troupe:command looks for its program in the same directory.
 run_command('ln', '-sfn', '../troupe-run-command', meson.current_build_dir() / 'agent-commands/troupe-run-command', check: true)
+# The daemon looks for this program there too.
+run_command('ln', '-sfn', meson.project_source_root() / 'agents/systemd/unit-gate',
+  meson.current_build_dir() / 'agent-commands/unit-gate', check: true)
+install_data('../agents/systemd/unit-gate', install_dir: own_folder, install_mode: 'rwxr-xr-x')
 # Where the daemon was in the first release: units that were written by hand still name it.
 if get_option('prefix') != '/usr'
   install_symlink('trouped', pointing_to: '../sbin/trouped', install_dir: get_option('bindir'))
@@ -56,9 +60,10 @@ endif
 
 # systemd looks into lib/systemd/system below /usr and /usr/local.
 unit_place = get_option('systemd')
-foreach unit : ['trouped.service', 'troupe-witness@.service', 'troupe-metrics.service', 'troupe-web.service']
+foreach unit : ['trouped.service', 'troupe-gate.service', 'troupe-witness@.service', 'troupe-metrics.service',
+  'troupe-web.service']
   configure_file(input: '../conf/systemd' / unit + '.in', output: unit,
-    configuration: {'sbindir': get_option('prefix') / get_option('sbindir')},
+    configuration: {'sbindir': get_option('prefix') / get_option('sbindir'), 'libexecdir': get_option('prefix') / own_folder},
     install: unit_place != 'no', install_dir: get_option('prefix') / unit_place)
 endforeach
 # Where node.toml looks for agents if it does not say: a folder of the OCF's, whatever the prefix is called.

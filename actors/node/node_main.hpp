@@ -13,6 +13,7 @@
 #include "actors/watching/directory.hpp"
 #include "agents/fence/protocol.hpp"
 #include "agents/ocf/operation.hpp"
+#include "agents/systemd/gate.hpp"
 #include "conf/secrets.hpp"
 #include "messages/console/console.hpp"
 #include "transport/identity.hpp"
@@ -49,6 +50,7 @@ struct node_options {
   std::vector<transport::pinned_node> seeds; // some members to ask for the rest; without ourselves
   agents::ocf::installation resource_agents; // where they are on this node
   agents::fence::installation fence_agents;
+  agents::systemd::gate_files unit_gate;
   std::size_t operations_at_once = 0; // of resources; sizes.least_operations if that is more
   tuning sizes;
   std::uint32_t founding_level = known_level; // of a cluster that this node creates

@@ -63,6 +63,7 @@ caf::actor spawn_executor(root_actor* self) {
   s.replica = state.replica;
   s.root = caf::actor_cast<caf::actor>(self);
   s.agents = state.options.resource_agents;
+  s.gate = state.options.unit_gate;
   s.links = state.links;
   s.address_bugs = {.lapses_early = state.env->planted(plant::lapse_early),
                     .needs_no_grants = state.env->planted(plant::lease_without_grants),

@@ -186,6 +186,7 @@ void settle(executor_actor* self) {
   watch_host(self);
   send_report(self);
   ask_for_contact(self);
+  keep_gates(self);
   look_at_units(self);
   watch_systemd(self);
   self->state.alarm.set(self, self->state.reports->next_deadline());
@@ -289,6 +290,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       [=](const units_shown& u) { on_units_shown(self, u); },
       [=](const address::lease_starved& l) { on_lease_starved(self, l), then(); },
       [=](const copies_listed& c) { on_copies_listed(self, c), then(); },
+      [=](const gates_set& g) { on_gates_set(self, g), then(); },
       [=](const units_listed& u) { on_units_listed(self, u), then(); },
       [=](const order_copy_ended& o) { on_order_copy_ended(self, o), then(); },
       [=](env::wake w) {

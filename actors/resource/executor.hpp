@@ -34,8 +34,9 @@
 #include "actors/resource/resource_actor.hpp"
 #include "actors/resource/turnstile.hpp"
 #include "agents/systemd/boot_units.hpp"
+#include "agents/systemd/gate.hpp"
 #include "agents/systemd/shutdown_order.hpp"
-#include "agents/systemd/triggers.hpp"
+#include "agents/systemd/unit_survey.hpp"
 #include "agents/systemd/unit_watch.hpp"
 #include "conf/timers.hpp"
 
@@ -53,6 +54,7 @@ struct executor_settings {
   bool ignores_limit = false;             // plants
   bool acts_of_any_session = false;
   address::planted_bugs address_bugs{};
+  agents::systemd::gate_files gate{};
 };
 
 struct instance_entry {
@@ -68,8 +70,8 @@ struct instance_entry {
 inline constexpr duration list_again = std::chrono::seconds{1};
 
 // The check for managed units that systemd starts at boot (agents/systemd/boot_units.hpp). It runs when the probes after
-// a join or a change of the configuration have ended. It runs again when an operator is shown one of its findings, so
-// that a fix is noticed. A second call to systemd reads the triggers of those units.
+// a join or a change of the configuration have ended, and then every minute. It runs sooner while it has findings, so
+// that a fix is noticed. The survey of the resources' own units follows it.
 struct unit_look {
   bool under_way = false;
   session_id session; // of the last one
@@ -77,14 +79,24 @@ struct unit_look {
   instant at{};
   std::uint64_t number = 0;
   std::vector<agents::systemd::unit_guess> asked, found;
-  struct trigger_of {
-    resource_name resource;
-    agents::systemd::unit_state unit;
-    agents::systemd::trigger trigger;
-  };
-  std::vector<trigger_of> asked_triggers, risky_triggers;
-  bool outdated = false; // a trigger has become active since
+  std::map<std::string, resource_name> exclusive; // see agents::systemd::exclusive_units()
+  std::optional<agents::systemd::unit_survey> survey;
+  std::vector<console::finding> obstacles;
 };
+
+// See executor_gates.cpp.
+struct gate_upkeep {
+  log_index configuration;
+  agents::systemd::gate_list wanted;
+  std::optional<agents::systemd::gate_list> applied; // or being applied; none: unknown
+  bool awaits_stop = false;                          // of a unit that is no longer configured
+  bool under_way = false, has_failed = false;
+  instant retry_at{};
+};
+struct gates_set {
+  agents::outcome how;
+};
+inline constexpr duration retry_gates_after = std::chrono::seconds{5};
 
 // See executor_commands.cpp.
 struct copy_search {
@@ -110,6 +122,7 @@ struct systemd_upkeep {
 };
 inline constexpr const char* unit_looks = "units::boot"; // their slice; no resource is called so
 inline constexpr duration unit_look_timeout = std::chrono::seconds{20};
+inline constexpr duration unit_look_interval = std::chrono::minutes{1};
 inline constexpr duration least_between_unit_looks = std::chrono::seconds{10};
 
 // A node that has booted and hears no leader cannot join, and nobody tells it to stop what its system has started. So it
@@ -184,6 +197,7 @@ struct executor_state {
   std::uint64_t last_life = 0, last_number = 0;
   unit_look units;
   systemd_upkeep systemd;
+  gate_upkeep gates;
   copy_search copies;
   glances rounds;
   stray_sweep strays;
@@ -240,6 +254,10 @@ void add_last_service(executor_actor* self, command::probed& probe);
 void search_copies(executor_actor* self); // if that is due
 void on_copies_listed(executor_actor* self, const copies_listed& told);
 
+// executor_gates.cpp
+void keep_gates(executor_actor* self); // if that is due
+void on_gates_set(executor_actor* self, const gates_set& told);
+
 // executor_systemd.cpp
 void run_in_background(executor_actor* self, agents::command call, agents::processes::done on_end);
 void watch_systemd(executor_actor* self); // if that is due
@@ -259,3 +277,4 @@ auto reply_to(executor_actor* self) {
 } // namespace troupe::resource
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::copies_listed)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::gates_set)

@@ -83,7 +83,6 @@ void on_units_listed(executor_actor* self, const units_listed& told) {
   if (said == nullptr || said->timed_out || said->status != 0) return;
   const auto news = state.systemd.watch.take(said->output, not_held_here(self));
   for (const auto& resource : news.suspects) state.view->glance_now(resource);
-  state.units.outdated |= news.has_new_trigger;
 }
 
 void on_order_copy_ended(executor_actor* self, const order_copy_ended& told) {

@@ -22,6 +22,7 @@ core_sources += files(
 actor_sources += files(
   'executor.cpp',
   'executor_addresses.cpp',
+  'executor_gates.cpp',
   'executor_host.cpp',
   'executor_modes.cpp',
   'executor_systemd.cpp',

@@ -34,7 +34,8 @@ TEST_CASE("a start: several programs within one time, and one turn") {
   CHECK(b.last_call.timeout == 60s);
   CHECK(b.last_call.grace == kill_grace);
   b.now += 1s;
-  CHECK(b.ends(shown("inactive")) == "run 12 -D");
+  CHECK(b.ends(shown("inactive")) == "run 12 -D"); // the marker
+  CHECK(b.ends(exit_of(0)) == "run 12 -D");
   CHECK(b.ends(exit_of(0)) == "run 12 show");
   CHECK(b.ends(shown("inactive")) == "run 12 start");
   CHECK(b.last_call.arguments.back() == "postgresql.service");
@@ -48,6 +49,7 @@ TEST_CASE("what is on its way is looked at each second, and not beyond its time"
   b.act(12, action::stop);
   b.turn();
   b.ends(shown_with_daemon("active"));
+  b.ends(exit_of(0));
   b.ends(exit_of(0));
   b.now += 39s;
   CHECK(b.ends(shown("deactivating")) == "");
@@ -69,6 +71,7 @@ TEST_CASE("a stop is good when systemd says so and the slice is empty as well") 
   b.turn();
   b.ends(shown_with_daemon("active"));
   b.ends(exit_of(0));
+  b.ends(exit_of(0));
   SUBCASE("inactive") {
     CHECK(b.ends(shown("inactive")) == "run 12 -f");
     b.ends(exit_of(0));
@@ -78,7 +81,8 @@ TEST_CASE("a stop is good when systemd says so and the slice is empty as well") 
   SUBCASE("it runs on, though the slice is empty") {
     CHECK(b.ends(shown("active")) == "");
     CHECK(b.after(1s) == "run 12 show");
-    CHECK(b.ends(shown_with_daemon("active")) == "run 12 3"); // seconds, of timeout(1)
+    CHECK(b.ends(shown_with_daemon("active")) == "run 12 -f");
+    CHECK(b.ends(exit_of(0)) == "run 12 3"); // seconds, of timeout(1)
   }
 }
 

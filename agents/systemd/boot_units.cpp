@@ -131,8 +131,8 @@ std::set<std::string> units_of(const config::cluster& c) {
 command ask_boot(const std::vector<unit_guess>& guesses) {
   auto call =
       program({systemctl, "show",
-               "--property=Id,UnitFileState,WantedBy,ActiveState,TriggeredBy,UpheldBy,ConsistsOf,BoundBy,Triggers",
-               "--property=RequiredBy,Wants,Requires,BindsTo,Upholds", "--"});
+               "--property=Id,UnitFileState,WantedBy,ActiveState",
+               "--property=TriggeredBy,ConsistsOf,BoundBy,Triggers", "--"});
   for (const auto& g : guesses) call.arguments.push_back(g.unit);
   return call;
 }

@@ -3,7 +3,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/output_tail.hpp"
-#include "agents/systemd/shutdown_order.hpp"
+#include "agents/systemd/gate.hpp"
 #include "agents/text.hpp"
 
 #include <algorithm>
@@ -60,10 +60,12 @@ std::string operation::drop_in() const {
   return "/run/systemd/system/" + unit() + ".d/" + drop_in_name;
 }
 
-command operation::place_drop_in() const {
+command operation::place_drop_in() {
   std::string text = "# The cluster runs this unit; trouped removes this file when it stops it.\n";
-  if (follows_daemon_by(units_.state()).empty()) text += std::string("[Unit]\nBefore=") + daemon_unit + "\n";
+  if (follows_daemon_by(units_.state(), earlier_).empty()) text += std::string("[Unit]\nBefore=") + daemon_unit + "\n";
   if (unit().ends_with(".service")) text += "[Service]\nRestart=no\n";
+  // Each node remembers only its own runs, so it would repeat a job that another node has done.
+  if (unit().ends_with(".timer")) text += "[Timer]\nPersistent=false\n";
   return install_file(drop_in(), std::move(text));
 }
 
@@ -106,7 +108,7 @@ command operation::order_to_stop() const {
 }
 
 command operation::remove_drop_ins() const {
-  auto out = program({"/usr/bin/rm", "-f", drop_in()});
+  auto out = program({"/usr/bin/rm", "-f", marker_path(id()), drop_in()});
   out.arguments.insert(out.arguments.end(), stop_drop_ins_.begin(), stop_drop_ins_.end());
   return out;
 }
@@ -122,6 +124,9 @@ command operation::read_journal() const {
 
 command operation::next() const {
   if (failure_) return read_own_output(failure_->unit, failure_->since);
+  if (needed_.has_questions()) return needed_.ask();
+  if (earlier_.has_questions()) return earlier_.ask();
+  if (marker_) return *marker_;
   switch (now()) {
   case step::place: return drop_ins_.back();
   case step::remove: return remove_drop_ins();
@@ -154,6 +159,14 @@ std::optional<outcome> operation::ended(const outcome& how) {
     auto late = *said;
     if (!awaited_.empty()) late.error_output = std::string(ocf::exit_reason_prefix) + awaited_ + "\n";
     return late;
+  }
+  if (needed_.has_questions() || earlier_.has_questions()) {
+    (needed_.has_questions() ? needed_ : earlier_).take(how);
+    return go_on_from_look();
+  }
+  if (std::exchange(marker_, std::nullopt)) {
+    if (said->status != 0 && what_ == action::start) return as_agent(ocf::code::generic, words_of(*said));
+    return now() == step::judge ? answer_ : std::nullopt;
   }
   switch (now()) {
   case step::look:
@@ -194,6 +207,12 @@ std::optional<outcome> operation::looked(const exited& said) {
   if (!alone && units_.learn(farthest)) return {};
   if (what_ == action::stop) return now() == step::look ? before_stop() : after_stop();
   awaited_.clear();
+  needed_ = unit_graph(needed_properties);
+  return go_on_from_look();
+}
+
+// It is called again when the questions that it leaves have been answered.
+std::optional<outcome> operation::go_on_from_look() {
   return now() == step::look ? before_start() : judge();
 }
 
@@ -212,12 +231,21 @@ void operation::note_processes() {
 
 std::optional<outcome> operation::before_start() {
   if (units_.state().load == "not-found") return as_agent(ocf::code::installed, reason() + " on this node");
+  missing_resource_.clear();
+  for (const auto& name : units_.state().needs)
+    if (units_.is_resource(name) && needed_.find(name).is_gated && is_down(needed_.find(name))) missing_resource_ = name;
   drop_ins_ = {place_drop_in()};
+  if (needed_.has_questions() || earlier_.has_questions()) return {};
+  // Its gate would fail this start. Without an order between the two resources, it may be about to start here.
+  if (!missing_resource_.empty() && waits_for_needed_++ < max_waits_for_needed)
+    return wait(unit() + " waits for " + missing_resource_);
+  marker_ = write_marker(id());
   return went_on();
 }
 
 std::optional<outcome> operation::before_stop() {
   awaited_ = still_up().value_or("");
+  marker_ = remove_marker(id());
   allow_stop(unit(), units_.state());
   for (const auto& m : units_.members())
     if (must_stop(m)) allow_stop(m.name, m.state);
@@ -278,23 +306,36 @@ std::optional<outcome> operation::judge() {
   if (s.load == "not-found") return as_agent(ocf::code::installed, reason() + " on this node");
   if (what_ == action::start && what_is(s) == found::failed)
     return fail(unit() + " failed to start (" + failure_cause(s) + ")", unit(), s);
+  if (what_ == action::start && !missing_resource_.empty())
+    return as_agent(ocf::code::generic, unit() + " requires " + missing_resource_ + ", whose resource does not run on " +
+                                            "this node. Put that resource before this one in a group");
   if (what_ == action::start) return as_agent(ocf::code::generic, reason());
   if (const auto* part = units_.running_member(); part != nullptr && is_down(s))
     return as_agent(ocf::code::generic, but(*part));
-  if (what_is(s) == found::stopped || (is_down(s) && what_ == action::probe))
-    return as_agent(ocf::code::not_running, reason());
+  if (what_is(s) == found::stopped || (is_down(s) && what_ == action::probe)) return found_down();
   return fail(reason(), unit(), s);
 }
 
 // The unit runs well. Installs the drop-ins that it or its members lack.
 std::optional<outcome> operation::secure() {
   answer_ = as_agent(ocf::code::success);
-  if (!adopts_ && what_ != action::start) return answer_;
+  drop_ins_.clear();
   if (adopts_ && units_.state().lacks_drop_in) drop_ins_.push_back(place_drop_in());
   for (const auto& m : units_.members())
-    if (m.is <= relation::triggered && !holds_others(m.name) && needs_order(m.state))
+    if ((adopts_ || what_ == action::start) && m.is <= relation::triggered && !holds_others(m.name) &&
+        needs_order(m.state, earlier_))
       drop_ins_.push_back(order_before_daemon(m.name));
-  return drop_ins_.empty() ? answer_ : went_on();
+  if (earlier_.has_questions()) return {};
+  if (what_ == action::probe && units_.state().is_gated) marker_ = write_marker(id());
+  if (!drop_ins_.empty()) return went_on();
+  return marker_ ? std::nullopt : answer_;
+}
+
+std::optional<outcome> operation::found_down() {
+  answer_ = as_agent(ocf::code::not_running, reason());
+  if (what_ != action::probe || !adopts_ || !units_.state().is_gated) return answer_;
+  marker_ = remove_marker(id());
+  return {};
 }
 
 // Only a program that has exited by itself is likely to have printed the cause last.

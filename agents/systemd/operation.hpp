@@ -21,6 +21,9 @@
 // after a while, because systemd may have begun to stop the daemon only after the first order. A start respects the
 // order, because the unit may need others; a daemon that crashes meanwhile is restarted when the start has ended.
 //
+// The unit's marker (gate.hpp) is written before a start, and when a probe finds the unit running. It is removed before
+// a stop, or Upholds= would start the unit again. Outside maintenance, a probe that finds the unit down removes it too.
+//
 // A part that another active unit shares is neither probed nor stopped. systemd would pass our stop on to it, so such a
 // stop ignores requirements and names all other units. A unit with RefuseManualStop= gets a drop-in during the stop.
 //
@@ -33,7 +36,7 @@
 // by itself.
 #pragma once
 
-#include "agents/systemd/commands.hpp"
+#include "agents/systemd/shutdown_order.hpp"
 #include "agents/systemd/unit_family.hpp"
 
 #include <optional>
@@ -43,6 +46,7 @@ namespace troupe::agents::systemd {
 inline constexpr duration journal_timeout = std::chrono::seconds{1};
 inline constexpr duration look_again = std::chrono::seconds{1};
 inline constexpr std::chrono::seconds order_again{3}; // a stop that has not ended within this time is examined
+inline constexpr int max_waits_for_needed = 5;        // times `look_again`, for a required unit that is a resource
 inline constexpr std::size_t max_quoted_error = 180;   // bytes up to which a failure quotes two lines of its unit
 
 enum class action {
@@ -77,12 +81,14 @@ public:
   [[nodiscard]] bool was_seen_alive() const;
 
 private:
+  static constexpr const char* needed_properties = "--property=ActiveState,SubState,Job,DropInPaths";
   enum class step { look, place, compare, reload, act, judge, remove };
   [[nodiscard]] const std::vector<step>& steps() const;
   [[nodiscard]] step now() const { return steps()[at_]; }
   [[nodiscard]] const std::string& unit() const { return units_.name(); }
   [[nodiscard]] std::string drop_in() const;
-  [[nodiscard]] command place_drop_in() const;
+  [[nodiscard]] const std::string& id() const { return units_.state().id.empty() ? unit() : units_.state().id; }
+  [[nodiscard]] command place_drop_in();
   [[nodiscard]] std::vector<std::string> asked() const;
   [[nodiscard]] command order_to_start() const;
   [[nodiscard]] command order_to_stop() const;
@@ -92,12 +98,14 @@ private:
   std::optional<outcome> wait(std::string why);
   std::optional<outcome> looked(const exited& said);
   void note_processes();
+  std::optional<outcome> go_on_from_look();
   std::optional<outcome> before_start();
   std::optional<outcome> before_stop();
   void allow_stop(const std::string& name, const unit_state& s);
   std::optional<outcome> after_stop();
   std::optional<outcome> judge();
   std::optional<outcome> secure();
+  std::optional<outcome> found_down();
   std::optional<outcome> fail(std::string why, const std::string& failed_unit, const unit_state& s);
   [[nodiscard]] outcome with_own_error(const outcome& journal) const;
   [[nodiscard]] std::optional<std::string> still_up() const;
@@ -106,6 +114,11 @@ private:
 
   action what_;
   unit_family units_;
+  unit_graph earlier_{order_properties};
+  unit_graph needed_{needed_properties}; // the resources that a start requires
+  int waits_for_needed_ = 0;
+  std::string missing_resource_; // one of them, which is down
+  std::optional<command> marker_; // to be written or removed, before all other steps
   std::size_t at_ = 0;
   std::vector<command> drop_ins_; // to be installed
   std::set<std::string> stop_drop_ins_; // paths, to be removed after the stop

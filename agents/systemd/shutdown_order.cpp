@@ -2,26 +2,41 @@
 
 #include "agents/systemd/containers.hpp"
 
+#include <algorithm>
+#include <array>
+
 namespace troupe::agents::systemd {
 
-std::string_view follows_daemon_by(const unit_state& s) {
-  // The daemon starts before these targets.
-  for (const auto* unit : {daemon_unit, "multi-user.target", "graphical.target"})
-    if (lists(s.after, unit)) return unit;
+// The daemon starts before these targets.
+static bool is_daemon_or_later(std::string_view unit) {
+  return unit == daemon_unit || unit == "multi-user.target" || unit == "graphical.target";
+}
+
+// The daemon is itself ordered after these, so most units need no further question.
+static bool precedes_daemon(std::string_view unit) {
+  static constexpr std::array<std::string_view, 10> early{
+      "sysinit.target",   "basic.target",          "local-fs.target", "network.target", "dbus.socket",
+      "time-sync.target", "network-online.target", "dbus.service",    "-.mount",        "systemd-journald.socket"};
+  return unit.ends_with(".slice") || unit.ends_with(".device") || std::ranges::count(early, unit) > 0;
+}
+
+std::string follows_daemon_by(const unit_state& s, unit_graph& earlier) {
+  if (const auto direct = std::ranges::find_if(s.after, is_daemon_or_later); direct != s.after.end()) return *direct;
+  std::set<std::string> seen;
+  for (const auto& first : s.after)
+    for (std::vector<std::string> open{first}; !open.empty();) {
+      const auto unit = std::move(open.back());
+      open.pop_back();
+      if (is_daemon_or_later(unit)) return first;
+      if (precedes_daemon(unit) || !seen.insert(unit).second) continue;
+      const auto& after = earlier.find(unit).after;
+      open.insert(open.end(), after.begin(), after.end());
+    }
   return {};
 }
 
-std::string early_stop_text(const std::string& unit, const unit_state& s) {
-  return unit + " is ordered after " + std::string(follows_daemon_by(s)) +
-         ", so at a reboot systemd stops it before the cluster can stop the resources in their order";
-}
-
-std::string early_stop_remedy(const unit_state& s) {
-  return "remove " + std::string(follows_daemon_by(s)) + " from its After=, or put the node in standby before a reboot";
-}
-
-bool needs_order(const unit_state& s) {
-  return s.load == "loaded" && !s.ordered && follows_daemon_by(s).empty();
+bool needs_order(const unit_state& s, unit_graph& earlier) {
+  return s.load == "loaded" && !s.ordered && follows_daemon_by(s, earlier).empty();
 }
 
 command order_before_daemon(const std::string& unit) {

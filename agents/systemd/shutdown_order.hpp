@@ -8,7 +8,7 @@
 // to stop that scope would then wait for the daemon's exit.
 #pragma once
 
-#include "agents/systemd/commands.hpp"
+#include "agents/systemd/unit_graph.hpp"
 
 #include <optional>
 
@@ -16,14 +16,14 @@ namespace troupe::agents::systemd {
 
 inline constexpr std::size_t max_copied_orders = 1000; // in one run of order_copy
 
-// The unit, or the target, by which `s` starts after the daemon. An order before the daemon would then be a cycle,
-// which systemd breaks at random. Empty: none.
-std::string_view follows_daemon_by(const unit_state& s);
-std::string early_stop_text(const std::string& unit, const unit_state& s); // for such a unit
-std::string early_stop_remedy(const unit_state& s);
+inline constexpr const char* order_properties = "--property=Id,After"; // all that follows_daemon_by() needs
+
+// The unit in the After= of `s` by which it starts after the daemon, directly or through others. An order before the
+// daemon would then be a cycle, which systemd breaks at random. Empty: none, or `earlier` has questions.
+std::string follows_daemon_by(const unit_state& s, unit_graph& earlier);
 
 // It has no drop-in yet, and one would not make a cycle.
-bool needs_order(const unit_state& s);
+bool needs_order(const unit_state& s, unit_graph& earlier);
 command order_before_daemon(const std::string& unit);
 
 // Orders the units that agents have started: those that they have ordered before pacemaker.service, and the scopes of

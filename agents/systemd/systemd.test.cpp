@@ -35,6 +35,7 @@ struct play {
     : core(what, type, std::make_shared<const std::set<std::string>>(std::move(resources))) {}
 
   systemd::operation core;
+  std::vector<std::string> markers; // the programs that wrote or removed one; then() lets them succeed
 
   std::string run() const {
     auto all = core.next().arguments;
@@ -49,6 +50,10 @@ struct play {
   // "-> 7 the reason"; what is run next; "..." before it if the unit is on its way.
   std::string then(const outcome& how) {
     auto told = core.ended(how);
+    if (!told && run().find(" /run/troupe/held/") != std::string::npos) {
+      markers.push_back(run());
+      told = core.ended(exited{});
+    }
     if (!told) return (core.on_its_way() ? "... " : "") + run();
     if (auto* n = std::get_if<not_started>(&*told)) return "-> not started: " + n->reason;
     if (std::holds_alternative<stuck>(*told)) return "-> stuck";
@@ -386,6 +391,59 @@ TEST_CASE("parts are ordered before the daemon once, and never into a cycle") {
   CHECK(next("DropInPaths=\n") == "install /run/systemd/system/haproxy@main.service.d/zz-troupe-order.conf");
   CHECK(next("DropInPaths=/run/zz-troupe-order.conf\n") == "-> 0");
   CHECK(next("After=basic.target multi-user.target\n") == "-> 0");
+}
+
+TEST_CASE("a unit that follows the daemon through others gets no order before it") {
+  for (const bool is_cycle : {true, false}) {
+    play p(action::start);
+    CHECK(p.then(unit("inactive", "dead", "After=basic.target agent.service\n")) == "show -- agent.service");
+    CHECK(p.then(prints("After=cloud-final.service\n")) == "show -- cloud-final.service");
+    CHECK(p.then(prints(is_cycle ? "After=multi-user.target\n" : "After=basic.target\n")) ==
+          std::string("install ") + drop_in);
+    CHECK((p.core.next().input.find("Before=") == std::string::npos) == is_cycle);
+  }
+}
+
+TEST_CASE("a timer does not catch up on its job") {
+  play p(action::start, "job.timer");
+  p.then(unit("inactive", "dead"));
+  CHECK(p.core.next().input.ends_with("[Timer]\nPersistent=false\n"));
+}
+
+TEST_CASE("the marker has the unit's real name, and follows starts, stops and probes") {
+  using lines = std::vector<std::string>;
+  const std::string gated = "Id=real.service\nDropInPaths=/run/zz-troupe-gate.conf /run/zz-troupe.conf\n";
+  const auto up = unit("active", "running", gated), down = unit("inactive", "dead", gated);
+  const lines written{"install /run/troupe/held/real.service"}, removed{"rm /run/troupe/held/real.service"};
+  auto markers = [](action what, const exited& shown, bool in_maintenance = false) {
+    play p(what);
+    if (!in_maintenance) p.core.adopt();
+    p.then(shown);
+    return p.markers;
+  };
+  CHECK(markers(action::start, down) == written);
+  CHECK(markers(action::stop, both(up, daemon)) == removed);
+  CHECK(markers(action::probe, up) == written);
+  CHECK(markers(action::probe, up, true) == written);
+  CHECK(markers(action::probe, down) == removed);
+  CHECK(markers(action::probe, down, true).empty());
+  CHECK(markers(action::monitor, down).empty());
+}
+
+TEST_CASE("a start waits a little for a resource that it requires, and then names it") {
+  play p(action::start, "haproxy", {"haproxy.service", "data.mount"});
+  const auto down = unit("inactive", "dead", "Requires=data.mount sysinit.target\n");
+  const auto gated = unit("inactive", "dead", "DropInPaths=/run/zz-troupe-gate.conf\n");
+  for (int i = 0; i < systemd::max_waits_for_needed; ++i) {
+    CHECK(p.then(down) == "show -- data.mount");
+    CHECK(p.then(gated) == "... show haproxy.service");
+  }
+  p.then(down);
+  CHECK(p.then(gated) == std::string("install ") + drop_in);
+  p.then(exited{});
+  CHECK(p.then(down) == "start haproxy.service");
+  p.then(says(1, "A dependency job for haproxy.service failed.\n"));
+  CHECK(p.then(down).starts_with("-> 1 haproxy.service requires data.mount, whose resource does not run on this node"));
 }
 
 TEST_CASE("a unit with a broken part is alive, and a failed unit is not") {

@@ -36,6 +36,8 @@ void add_names(std::vector<std::string>& to, std::string_view listed) {
 
 void take_relation(unit_state& into, std::string_view key, std::string_view value) {
   if (key == "ConsistsOf" || key == "BoundBy") add_names(into.parts, value);
+  if (key == "BoundBy") add_names(into.bound_by, value);
+  if (key == "Requires" || key == "BindsTo") add_names(into.needs, value);
   if (key == "RequiredBy") add_names(into.needed_by, value);
   if (key == "WantedBy") add_names(into.wanted_by, value);
   if (key == "TriggeredBy") add_names(into.triggered_by, value);
@@ -58,7 +60,9 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
   if (key == "StopWhenUnneeded") into.stops_when_unneeded = value == "yes";
   if (key == "RemainAfterExit") into.remains_after_exit = value == "yes";
   if (key == "Id") into.id = value;
-  if (key == "Type") into.is_oneshot = value == "oneshot";
+  if (key == "Type") into.is_oneshot = value == "oneshot", into.type = value;
+  if (key == "FragmentPath") into.fragment = value;
+  if (key == "SourcePath") into.source = value;
   if (key == "ConditionResult") into.was_started = value == "yes";
   if (key == "InactiveExitTimestamp") into.started_at = value;
   if (key == "LoadState") into.load = std::move(value);
@@ -72,6 +76,7 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
   if (key == "KillMode") kill_mode = std::move(value);
   if (key == "DropInPaths") {
     into.lacks_drop_in = value.find(drop_in_name) == std::string::npos;
+    into.is_gated = value.find(gate_drop_in_name) != std::string::npos;
     into.ordered = !into.lacks_drop_in || value.find(order_drop_in_name) != std::string::npos;
   }
   if (key == "InvocationID") into.invocation = value;

@@ -18,6 +18,7 @@ std::string unit_name(std::string_view type);
 
 inline constexpr const char* drop_in_name = "zz-troupe.conf"; // read last, after what `systemctl edit` writes
 inline constexpr const char* order_drop_in_name = "zz-troupe-order.conf"; // see shutdown_order.hpp
+inline constexpr const char* gate_drop_in_name = "zz-troupe-gate.conf";   // see gate.hpp
 inline constexpr const char* stop_drop_in_name = "zz-troupe-stop.conf";   // overrides RefuseManualStop= during a stop
 
 struct unit_state {
@@ -53,17 +54,23 @@ struct unit_state {
   bool refuses_stop = false;
   bool stops_when_unneeded = false;
   bool remains_after_exit = false;
+  bool is_gated = false;               // systemd has loaded `gate_drop_in_name` for it
+  std::vector<std::string> bound_by{}; // these are also among `parts`
+  std::vector<std::string> needs{};    // Requires= and BindsTo=
+  std::string type{};                  // of a service, or the filesystem of a mount
+  std::string fragment{};              // its unit file
+  std::string source{};                // the file from which a generator has made it
 };
 
 // Arguments of `show`. The output of a program is limited, so a stop, which may ask about many units, asks for less.
 inline constexpr const char* asked_properties =
-    "--property=LoadState,ActiveState,SubState,Result,ExecMainStatus,Job,KillMode,ControlGroup,NeedDaemonReload,"
+    "--property=Id,LoadState,ActiveState,SubState,Result,ExecMainStatus,Job,KillMode,ControlGroup,NeedDaemonReload,"
     "ConsistsOf,BoundBy,RequiredBy,TriggeredBy,Triggers,PartOf,RefuseManualStop";
 inline constexpr const char* health_properties =
-    "--property=Id,UnitFileState,DropInPaths,InvocationID,Type,ConditionResult,InactiveExitTimestamp,WantedBy,After";
+    "--property=UnitFileState,DropInPaths,InvocationID,Type,ConditionResult,InactiveExitTimestamp,WantedBy,After,"
+    "Requires,BindsTo";
 inline constexpr const char* setting_properties =
-    "--property=Id,Names,UnitFileState,UpheldBy,TimeoutStopUSec,TimeoutUSec,SendSIGKILL,After,Wants,Requires,BindsTo,"
-    "Upholds,Type,RemainAfterExit,StopWhenUnneeded";
+    "--property=Names,UnitFileState,TimeoutStopUSec,TimeoutUSec,SendSIGKILL";
 unit_state read_state(std::string_view shown);               // of one unit
 std::vector<unit_state> read_states(std::string_view shown); // of several, in the order in which they were named
 

@@ -42,6 +42,7 @@ public:
   [[nodiscard]] const unit_state& state() const { return state_; }
   [[nodiscard]] const std::vector<member>& members() const { return members_; }
 
+  [[nodiscard]] bool is_resource(const std::string& unit) const { return resources_ && resources_->contains(unit); }
   [[nodiscard]] std::vector<std::string> names() const; // the unit first
   void take(std::vector<unit_state> states);            // in the order of names()
   // Adds the units that the states name, up to relation `farthest`. True: there are new ones, whose state is unknown.

@@ -60,7 +60,6 @@ unit_watch::news unit_watch::take(std::string_view listed, const filter& is_want
       const int times = before == seen_.end() ? 0 : before->second;
       seen[{resource, unit, state}] = std::min(times + 1, hints_per_unit);
       if (times < hints_per_unit) out.suspects.insert(resource);
-      if (times == 0 && starts_others(unit)) out.has_new_trigger = true;
     }
   }
   seen_ = std::move(seen);

@@ -33,7 +33,6 @@ public:
 
   struct news {
     std::set<resource_name> suspects;
-    bool has_new_trigger = false;
   };
   news take(std::string_view listed, const filter& is_wanted);
   // After an action, its units are new again.

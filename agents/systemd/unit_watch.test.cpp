@@ -44,7 +44,6 @@ TEST_CASE("a unit is a hint when it is new, has changed its state, or its resour
   CHECK(watch.take(starting, any).suspects == names{box});
   const auto news = watch.take("nginx.service loaded active running\npostgresql.socket loaded active listening\n", any);
   CHECK(news.suspects == names{db, web});
-  CHECK(news.has_new_trigger);
 }
 
 TEST_CASE("orders against Pacemaker are copied, but not the dependencies of an installed Pacemaker") {

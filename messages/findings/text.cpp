@@ -94,6 +94,17 @@ void limit_subjects(finding& f) {
 
 } // namespace finding_text
 
+// A unit can escape the cluster in several ways, each with its own fix. The node sends both as "STATE. FIX".
+static void describe_unit(finding& f) {
+  const auto end = f.cause.find(". ");
+  if (end == std::string::npos) return;
+  const auto fix = f.cause.substr(end + 2);
+  f.what = f.resource.text + " can run outside the cluster's control on " + f.node.text + ": " + f.cause.substr(0, end);
+  f.way_out = fix + " (on " + f.node.text + ")";
+  constexpr std::string_view run = "Run `";
+  f.next_command = fix.starts_with(run) ? fix.substr(run.size(), fix.rfind('`') - run.size()) : "";
+}
+
 finding describe(finding f) {
   using finding_text::expand;
   finding_text::limit_subjects(f);
@@ -106,6 +117,7 @@ finding describe(finding f) {
     f.what = expand(entry.what, f);
     f.impact = expand(entry.impact, f);
     f.way_out = expand(entry.way_out, f);
+    if (f.kind == finding_kind::unit_enabled || f.kind == finding_kind::unit_conflicts) describe_unit(f);
   }
   for (auto* text : {&f.what, &f.impact, &f.way_out, &f.next_command}) *text = cut(std::move(*text), max_shown);
   return f;

@@ -41,7 +41,8 @@ def make_tarball(stage: Path, tree: Path, out: Path) -> None:
     for package in PACKAGES:
         shutil.copytree(stage / package / "usr", tree, symlinks=True, dirs_exist_ok=True)
     for unit in tree.glob("lib/systemd/system/*.service"):
-        unit.write_text(unit.read_text().replace("=/usr/sbin/troupe", "=/usr/local/sbin/troupe"))
+        text = unit.read_text().replace("=/usr/sbin/troupe", "=/usr/local/sbin/troupe")
+        unit.write_text(text.replace("=/usr/libexec/troupe", "=/usr/local/libexec/troupe"))
     shutil.copy(HERE / "install", tree)
     (tree / "share/troupe/tarball").write_text(tree.name + "\n")  # identifies the installed version
     linking.check(tree)

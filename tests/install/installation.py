@@ -29,6 +29,8 @@ def test_it_is_complete(root):
     daemon = re.search(r"^ExecStart=/(\S+)$", unit.read_text(), re.MULTILINE)[1]
     assert os.access(top / daemon, os.X_OK), daemon
     assert f"ExecStart=/{daemon} " in unit.with_name("troupe-witness@.service").read_text()
+    gate = re.search(r"^ExecStart=/(\S+) boot$", unit.with_name("troupe-gate.service").read_text(), re.MULTILINE)[1]
+    assert os.access(top / gate, os.X_OK), gate
     group, = top.glob("**/sysusers.d/troupe.conf")
     assert re.search("^g troupe ", group.read_text(), re.MULTILINE)
     for name in ("troupe-web", "troupe-metrics"):  # who only looks is nobody else on this machine

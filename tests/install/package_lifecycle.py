@@ -70,6 +70,7 @@ def test_a_service_outlives_the_upgrade_and_stops_at_removal(m, kind):
     assert pids() == ["0"] * 3
     assert m.must("find /usr /etc/systemd -name '*troupe*' -o -lname '*troupe*'; dpkg-divert --list '*troupe*'") == ""
     assert m.path("/etc/troupe/identity.key").exists()
+    assert m.must("find /run/systemd/system -name '*troupe*'; systemctl start web") == ""
 
 
 def test_the_rpm_follows_changes_of_pacemaker(m):

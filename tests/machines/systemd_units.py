@@ -398,10 +398,10 @@ def test_check(n):
     for part in ("systemd:wep: wep.service is not known to systemd on this machine", "did you mean 'web'?",
                  "systemd gives eager.service 5m to stop before it kills it; the node would be fenced after 100s"):
         assert part in answer.out, answer
-    assert "is enabled" not in answer.out, answer
+    assert "at boot" not in answer.out, answer
     n.systemctl("enable", "--runtime", "eager")
     answer = Answer(n.run(n.bin / "troupe", "check", n.config(eager="")))
-    assert "eager.service is enabled on this machine: systemd starts it at boot" in answer.out, answer
+    assert "eager.service starts at boot" in answer.out, answer
     same = 'agent = "ocf:heartbeat:anything"\nparams = { binfile = "/usr/sbin/eager" }\n'
     answer = Answer(n.run(n.bin / "troupe", "check", n.config(site=same)))
     assert "eager.service is enabled: systemd starts it at boot, although the cluster manages it as resource site" in answer.out, answer
@@ -415,10 +415,10 @@ def test_started_at_boot(n):
     def enabled_units():
         return select(n.troupe("status", "--json").json, "unit-enabled")
     (found,) = n.wait("it is told", enabled_units)
-    assert (found["resource"], found["command"]) == ("eager", "systemctl disable eager.service")
+    assert (found["resource"], found["command"]) == ("eager", "systemctl disable --runtime eager.service")
     assert found["what"] in (n.folder / "trouped.log").read_text(errors="replace")
     n.await_phase("eager", "running")
-    assert [each["severity"] for each in enabled_units()] == ["remark"]
+    assert [each["severity"] for each in enabled_units()] == ["pending"]
     n.systemctl("disable", "--runtime", "eager")
     n.wait("it is told no more", lambda: not enabled_units())
 
@@ -444,7 +444,7 @@ def test_an_enabled_unit_is_shown_on_other_nodes(n):
         answer = Answer(n.run(n.bin / "troupe", "status", "--json", "--socket", settings["control"]))
         return answer.out and select(answer.json, "unit-enabled", node="n1")
     (found,) = n.wait("n2 shows the unit of n1", shown_on_n2)
-    assert (found["resource"], found["command"]) == ("eager", "systemctl disable eager.service")
+    assert (found["resource"], found["command"]) == ("eager", "systemctl disable --runtime eager.service")
 
 
 def test_units_are_added_drilled_and_debugged(n):

@@ -56,7 +56,7 @@ def test_takeover_failover_and_handback(names):
         for node in c:
             assert node.run("systemctl is-active pacemaker corosync").stdout.split() == ["inactive"] * 2
             assert node.run("systemctl is-enabled pacemaker corosync").stdout.split() == ["disabled"] * 2
-        assert first.must("ls /run/systemd/system/app.service.d") == "zz-troupe.conf"
+        assert first.must("ls /run/systemd/system/app.service.d").split() == ["zz-troupe-gate.conf", "zz-troupe.conf"]
         assert {tuple(a.values()) for a in json.loads(n1.must("troupe attributes --json"))["attributes"]} >= {
             (None, "forever", "redis_REPL_INFO", first.name), (None, "forever", "hana_ha1_site_srHook_B", "SFAIL"),
             ("n2", "forever", "data-status", "LATEST"), ("n2", "reboot", "position", "7")}

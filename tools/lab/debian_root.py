@@ -29,9 +29,12 @@ def chroot(root: pathlib.Path, script: str, network: bool = False) -> None:
     assert done.returncode == 0, f"a script failed in {root}:\n{done.stdout[-4000:]}"
 
 
-def prepare(root: pathlib.Path, packages: Sequence[str]) -> None:
-    """Installs this machine's Debian release and `packages` in `root`, unless they are there. No service starts."""
-    release = platform.freedesktop_os_release()["VERSION_CODENAME"]
+def prepare(root: pathlib.Path, packages: Sequence[str], release: str = "") -> None:
+    """Installs Debian and `packages` in `root`, unless they are there. No service starts.
+
+    The default release is that of this machine.
+    """
+    release = release or platform.freedesktop_os_release()["VERSION_CODENAME"]
     subprocess.run([SOURCE / "tools/dev/debian-root", release, root, *BASE], check=True)
     record = root / "complete"
     installed = record.read_text().split()
@@ -59,9 +62,13 @@ def install_troupe(build: pathlib.Path, root: pathlib.Path, programs: Mapping[st
             continue
         link = root / PROGRAMS["troupe-agent-commands"] / command.name
         link.unlink(missing_ok=True)
-        link.symlink_to("troupe-agent-commands")
+        if command.name == "unit-gate":
+            shutil.copy(command, link)
+        else:
+            link.symlink_to("troupe-agent-commands")
     shutil.copytree(SOURCE / "agents/resource.d/troupe", root / "usr/lib/ocf/resource.d/troupe", dirs_exist_ok=True)
-    unit = (SOURCE / "conf/systemd/trouped.service.in").read_text()
-    write(root, "/usr/lib/systemd/system/trouped.service", unit.replace("@sbindir@", "/usr/sbin"))
+    for name in ("trouped.service", "troupe-gate.service"):
+        unit = (SOURCE / f"conf/systemd/{name}.in").read_text().replace("@sbindir@", "/usr/sbin")
+        write(root, f"/usr/lib/systemd/system/{name}", unit.replace("@libexecdir@", "/usr/libexec/troupe"))
     write(root, "/usr/lib/sysusers.d/troupe.conf", (SOURCE / "conf/systemd/sysusers.conf").read_text())
     (root / "etc/troupe").mkdir(exist_ok=True)

@@ -2,8 +2,8 @@
 
 #include "agents/systemd/boot_units.hpp"
 #include "agents/systemd/operation.hpp"
-#include "agents/systemd/shutdown_order.hpp"
-#include "agents/systemd/triggers.hpp"
+#include "agents/systemd/resource_units.hpp"
+#include "agents/systemd/unit_survey.hpp"
 #include "conf/toml/nearest.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/troupe/run_briefly.hpp"
@@ -44,20 +44,6 @@ void check_stop_limit(const config::resource& r, const std::string& unit, const 
                    "set it higher than the unit's TimeoutStopSec="});
 }
 
-void check_trigger(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
-                   const agents::systemd::trigger& t, std::vector<conf::finding>& out) {
-  if (needs_warning(s, t))
-    out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"}, trigger_text(t, unit),
-                   trigger_remedy(t, unit)});
-}
-
-void check_order(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
-                 std::vector<conf::finding>& out) {
-  if (!follows_daemon_by(s).empty())
-    out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"}, early_stop_text(unit, s),
-                   early_stop_remedy(s)});
-}
-
 // A stop waits for all these units. Another resource is checked by itself.
 void check_members(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
                    const std::set<std::string>& resources, std::vector<conf::finding>& out) {
@@ -72,31 +58,19 @@ void check_members(const config::resource& r, const std::string& unit, const age
   for (const auto& m : family.members()) {
     if (resources.contains(m.name) || m.is == relation::trigger || m.is == relation::owner) continue;
     check_stop_limit(r, m.name, m.state, out);
-    if (m.is != relation::dependent) check_order(r, m.name, m.state, out);
   }
 }
 
 std::vector<conf::finding> compare(const config::resource& r, const std::string& unit,
                                    const agents::systemd::unit_state& s, const std::set<std::string>& resources) {
   std::vector<conf::finding> out;
-  if (is_enabled(s))
-    out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
-                   unit + " is enabled on this machine: systemd starts it at boot, outside the cluster's control",
-                   "systemctl disable " + unit});
   check_stop_limit(r, unit, s, out);
-  check_order(r, unit, s, out);
   check_members(r, unit, s, resources, out);
   for (const auto& alias : s.names)
     if (alias != unit && resources.contains(alias))
       out.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"},
                      unit + " and " + alias + " are the same unit, so two resources start and stop it",
                      "remove one of the two resources"});
-  auto names = trigger_names(s);
-  std::erase_if(names, [&](const auto& name) { return resources.contains(name); });
-  if (names.empty()) return out;
-  const auto states = agents::systemd::read_states(run_briefly(agents::systemd::show(names), metadata_time).value_or(""));
-  for (std::size_t i = 0; i < std::min(names.size(), states.size()); ++i)
-    check_trigger(r, unit, s, judge_trigger(s, names[i], states[i]), out);
   return out;
 }
 
@@ -121,9 +95,23 @@ void check_unit(const config::resource& r, const std::set<std::string>& resource
                          "did you mean '" + near + "'? Ignore this if it is installed on the nodes that will run it"});
 }
 
+static void survey_units(const config::cluster& c, agent_check& out) {
+  using namespace agents::systemd;
+  survey_scope scope{{}, units_of(c), covered_units(c)};
+  for (const auto& [unit, resource] : exclusive_units(c)) scope.exclusive.insert(unit);
+  unit_survey survey(std::move(scope));
+  while (const auto call = survey.next())
+    survey.ended(agents::exited{0, false, run_briefly(*call, metadata_time).value_or(""), {}});
+  for (const auto& o : survey.obstacles())
+    for (const auto& r : c.resources)
+      if (r.agent.standard == "systemd" && unit_name(r.agent.type) == o.unit)
+        out.found.push_back({conf::severity::warning, conf::key_path{"resource", r.name.text, "agent"}, o.what, o.fix});
+}
+
 void check_boot(const config::cluster& c, agent_check& out) {
+  survey_units(c, out);
   auto guesses = agents::systemd::units_like(c);
-  std::erase_if(guesses, [](auto& g) { return g.own; }); // check_unit() looks at those
+  std::erase_if(guesses, [](auto& g) { return g.own; }); // survey_units() looks at those
   if (guesses.empty()) return;
   auto said = run_briefly(agents::systemd::ask_boot(guesses), metadata_time);
   if (!said) return; // no systemd starts anything here

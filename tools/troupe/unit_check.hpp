@@ -9,7 +9,7 @@ namespace troupe::cli {
 
 // `resources`: the units of all resources.
 void check_unit(const config::resource& r, const std::set<std::string>& resources, agent_check& out);
-// Units that systemd starts here at boot although an OCF agent is to run the same.
+// What this machine starts outside the cluster: the resources' own units, and those that an OCF agent also runs.
 void check_boot(const config::cluster& c, agent_check& out);
 
 } // namespace troupe::cli

@@ -9,6 +9,7 @@
 #include "actors/env/posix_watchdog.hpp"
 #include "actors/node/charter_files.hpp"
 #include "actors/threads/loop_scheduler.hpp"
+#include "agents/ocf/cluster_commands.hpp"
 #include "agents/address/linux_host.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/runner/claim.hpp"
@@ -34,6 +35,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
+#include <future>
 #include <future>
 #include <map>
 #include <optional>
@@ -150,6 +152,27 @@ void write_or_warn(const std::string& path, const std::string& content, env::log
     log.write(env::log_level::warning, "trouped", done.error().text);
 }
 
+agents::systemd::gate_files find_gate(const settings& what) {
+  const auto folder = agents::ocf::commands_beside_us();
+  if (folder.empty()) return {};
+  return {folder + "/" + agents::systemd::gate_program_name, what.data + "/" + agents::systemd::gate_list_name};
+}
+
+// The units of a removed node are its administrator's again.
+void open_gates(agents::processes& processes, const agents::systemd::gate_files& gate, env::log_sink& log) {
+  if (gate.program.empty()) return;
+  auto call = agents::systemd::set_gates(gate, {});
+  call.timeout = std::chrono::seconds{20};
+  call.grace = std::chrono::seconds{1};
+  const auto ended = std::make_shared<std::promise<agents::outcome>>();
+  processes.run({"units::removal", "gates"}, std::move(call),
+                [ended](agents::outcome how) { ended->set_value(std::move(how)); });
+  const auto how = ended->get_future().get();
+  if (const auto* said = std::get_if<agents::exited>(&how); said == nullptr || said->status != 0)
+    log.write(env::log_level::warning, "trouped",
+              "cannot remove the gates of the cluster's units. Run `" + gate.program + " remove`.");
+}
+
 ending live(caf::actor_system& system, loop::event_loop& on, world& real, settings& what, env::log_sink& log,
             const env::disk_space_reader& data_space, const env::pacemaker_reader& pacemaker, const readiness& ready) {
   const auto& variables = what.node.resource_agents.variables;
@@ -163,6 +186,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   environment.runtime_disk = real.runtime_disk.get();
   environment.has_cgroups = real.processes.exact();
   environment.has_systemd = ::access("/run/systemd/system", F_OK) == 0; // as in sd_booted(3)
+  if (environment.has_systemd) what.node.unit_gate = find_gate(what);
   auto directory = std::make_shared<watching::actor_directory>();
   what.node.directory = directory;
   end_of_node end;
@@ -196,6 +220,7 @@ ending live(caf::actor_system& system, loop::event_loop& on, world& real, settin
   caf::anon_send_exit(root, caf::exit_reason::user_shutdown);
   root = talk = nullptr;
   system.await_all_actors_done();
+  if (removed) open_gates(real.processes, what.node.unit_gate, log);
   return how;
 }
 

@@ -6,6 +6,6 @@ core_sources += files(
   'eligibility.cpp',
   'resource_check.cpp',
 )
-console_sources += files('change_check.cpp', 'checker.cpp')
+console_sources += files('change_check.cpp', 'checker.cpp', 'unit_admission.cpp')
 
 unit_tests += [['console', files('checks.test.cpp')]]

@@ -9,9 +9,7 @@
 #include "agents/lsb/script.hpp"
 #include "agents/metadata.hpp"
 #include "agents/output_tail.hpp"
-#include "agents/systemd/boot_units.hpp"
-#include "agents/systemd/shutdown_order.hpp"
-#include "agents/systemd/triggers.hpp"
+#include "agents/systemd/resource_units.hpp"
 #include "agents/text.hpp"
 #include "conf/sealed.hpp"
 #include "conf/toml/units.hpp"
@@ -112,6 +110,10 @@ std::vector<check_line> check_secrets(const cluster::state& s, const node_name& 
 
 resource_check::resource_check(const cluster::state& s, const eligibility& where, const resource::agent_place& here,
                                const resource_name& name, check_task task) {
+  if (name.text.starts_with(new_units_prefix)) {
+    plan_new_units(s.config().value, name.text.substr(new_units_prefix.size()));
+    return;
+  }
   const auto* r = where.definition(name);
   if (r == nullptr) {
     lines_.push_back({check_kind::agent, check_result::unchecked, {}, "the resource is no longer configured"});
@@ -136,7 +138,11 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
   const bool has_secrets = std::ranges::count(lines_, check_result::failed, &check_line::result) == 0;
   bool is_held = false;
   cluster::for_each_holder_of(s, name, [&](const auto&, const auto&) { is_held = true; });
-  if (!unit_.empty()) resource_units_ = agents::systemd::units_of(s.config().value);
+  if (!unit_.empty()) {
+    agents::systemd::survey_scope scope{{}, {unit_}, agents::systemd::covered_units(s.config().value)};
+    if (agents::systemd::exclusive_units(s.config().value).contains(unit_)) scope.exclusive = {unit_};
+    survey_.emplace(std::move(scope));
+  }
   plan_drill(here, how, is_held);
   for (const auto& c : cluster::conditions_of(*r))
     if (const auto is = cluster::reach_of(s, c.id, here.self).is;
@@ -152,6 +158,14 @@ resource_check::resource_check(const std::string& ip, const std::string& interfa
   config::resource r;
   r.params = {{"ip", ip}, {"interface", interface}};
   address_.emplace(r, check_task::new_address);
+}
+
+void resource_check::plan_new_units(const config::cluster& c, const std::string& units) {
+  agents::systemd::survey_scope scope{.covered = agents::systemd::covered_units(c)};
+  std::istringstream names(units);
+  for (std::string unit; names >> unit;) scope.exclusive.insert(unit), scope.covered.insert(unit);
+  survey_.emplace(std::move(scope));
+  continue_survey();
 }
 
 void resource_check::plan_drill(const resource::agent_place& here, const resource::blueprint& how, bool is_held) {
@@ -253,7 +267,7 @@ void resource_check::ended(const agents::outcome& how) {
   case purpose::validate: return judge_validation(done, how);
   case purpose::command: return judge_command(done, how);
   case purpose::unit: return judge_unit(done, how);
-  case purpose::trigger: return judge_trigger(done, how);
+  case purpose::survey: return survey_->ended(how), continue_survey();
   case purpose::probe: return judge_probe(done, how);
   case purpose::user_program: return judge_user_program(done, how);
   case purpose::program:
@@ -332,27 +346,21 @@ void resource_check::judge_unit(const step& done, const agents::outcome& how) {
                              state.load == "not-found"
                                  ? "not installed"
                                  : fmt::format("its load state is {}. See `systemctl status {}`", state.load, unit_)});
-  if (state.enabled.starts_with("enabled"))
-    lines_.push_back({check_kind::unit, check_result::warning, unit_,
-                      fmt::format("systemd starts it at boot. Run `systemctl disable {}`", unit_)});
-  else
-    lines_.push_back({check_kind::unit, check_result::passed, unit_});
-  if (!follows_daemon_by(state).empty())
-    lines_.push_back({check_kind::unit, check_result::warning, unit_,
-                      early_stop_text(unit_, state) + "; " + early_stop_remedy(state)});
   for (const auto& path : programs_of_unit(shown)) plan_program(path);
-  for (const auto& name : trigger_names(state))
-    if (!resource_units_.contains(name)) steps_.push_back({purpose::trigger, unit_query(name)});
-  unit_state_ = std::move(state);
+  continue_survey();
 }
 
-void resource_check::judge_trigger(const step& done, const agents::outcome& how) {
-  if (!exits_with(how, code::success)) return lines_.push_back(failure_line_of(check_kind::unit, done.what, how));
-  const auto state = agents::systemd::read_state(std::get<agents::exited>(how).output);
-  const auto found = agents::systemd::judge_trigger(unit_state_, done.what.agent, state);
-  if (!needs_warning(unit_state_, found)) return lines_.push_back({check_kind::unit, check_result::passed, found.name});
-  lines_.push_back({check_kind::unit, check_result::warning, found.name,
-                    trigger_text(found, unit_) + "; " + trigger_remedy(found, unit_)});
+void resource_check::continue_survey() {
+  if (auto call = survey_->next()) return steps_.push_front({purpose::survey, plain_call(std::move(*call), unit_)});
+  if (survey_->failed())
+    return lines_.push_back({check_kind::unit, check_result::unchecked, unit_, "systemd does not respond"});
+  if (survey_->obstacles().empty()) lines_.push_back({check_kind::unit, check_result::passed, unit_});
+  for (const auto& o : survey_->obstacles()) {
+    if (unit_.empty())
+      lines_.push_back({check_kind::unit, check_result::failed, o.culprit == o.unit ? "" : o.culprit, text_of(o)});
+    else
+      lines_.push_back({check_kind::unit, check_result::warning, o.culprit, text_of(o)});
+  }
 }
 
 void resource_check::judge_probe(const step& done, const agents::outcome& how) {

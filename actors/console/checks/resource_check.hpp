@@ -5,6 +5,7 @@
 #include "actors/console/checks/address_check.hpp"
 #include "actors/console/checks/eligibility.hpp"
 #include "actors/resource/calls.hpp"
+#include "agents/systemd/unit_survey.hpp"
 #include "conf/secrets.hpp"
 #include "messages/console/checks.hpp"
 
@@ -13,6 +14,11 @@
 namespace troupe::console::checks {
 
 inline constexpr duration longest_check_call = std::chrono::seconds{60};
+
+// The subject of check_task::resource for units that are not resources yet: this prefix, then their names with spaces
+// between them. No resource has such a name, so an older daemon answers that it has not checked anything. Each obstacle
+// is a failed line. If it has an item, it does not apply when that unit becomes a resource too.
+inline constexpr std::string_view new_units_prefix = "systemd:";
 
 // One line for each secret that the parameters refer to.
 std::vector<check_line> check_secrets(const cluster::state& s, const node_name& node, const config::parameters& params);
@@ -41,7 +47,7 @@ private:
     validate,
     script,
     unit,
-    trigger,
+    survey,
     program,
     user_program,
     command,
@@ -61,7 +67,8 @@ private:
   void judge_command(const step& done, const agents::outcome& how);
   void judge_user_program(const step& done, const agents::outcome& how);
   void judge_unit(const step& done, const agents::outcome& how);
-  void judge_trigger(const step& done, const agents::outcome& how);
+  void plan_new_units(const config::cluster& c, const std::string& units);
+  void continue_survey();
   void judge_probe(const step& done, const agents::outcome& how);
   void add_dependent(check_line line);
 
@@ -70,8 +77,7 @@ private:
   std::vector<check_line> lines_;
   resource_name missing_dependency_, missing_address_;
   std::string unit_;
-  agents::systemd::unit_state unit_state_;
-  std::set<std::string> resource_units_;
+  std::optional<agents::systemd::unit_survey> survey_;
   conf::secrets passwords_; // in the arguments of the drill command
   bool advertises_validation_ = false;
   bool must_run_ = false; // for its probe to pass

@@ -1,6 +1,7 @@
 // Requests that change the cluster, and those of operations.
 #include "actors/console/checks/change_check.hpp"
 #include "actors/console/checks/debug_start.hpp"
+#include "actors/console/checks/unit_admission.hpp"
 #include "actors/console/inquiry/addresses/pair_sightings.hpp"
 #include "actors/console/inquiry/cleanup_orders.hpp"
 #include "actors/console/inquiry/secrets/secret_removal.hpp"
@@ -29,6 +30,24 @@ void if_sound(caller_actor* self, const cluster::state_ptr& present, const confi
           fail(self));
 }
 
+// Calls use() if the cluster can own the units that are new in this configuration.
+template <class Use>
+void if_units_admitted(caller_actor* self, const cluster::state& present, const config::cluster& next, Use use) {
+  const auto& state = self->state;
+  auto asked = state.env->has_systemd ? checks::units_to_admit(present, next) : checks::admit_units{};
+  if (asked.new_units.empty()) return use();
+  if (state.until) asked.limit = std::min(asked.limit, (*state.until - env::now_of(self)) / 2);
+  const auto path = path_of(self) + "/units";
+  self->request(checks::spawn_unit_admission(self, state.env, state.directory, path, state.set.peers),
+                checks::max_admission_time + part_patience, std::move(asked))
+      .then(
+          [self, use](const checks::units_admitted& found) {
+            if (found.refusal.empty()) return use();
+            reply(self, failed{cut(found.refusal, max_shown), because(refusal_kind::invalid_configuration)});
+          },
+          fail(self));
+}
+
 void carry_out(caller_actor* self, init& asked) {
   if (auto why = command::carriage_fault(config::encode(asked.configuration)); !why.empty())
     return reply(self, failed{"the configuration is too large: " + why, because(refusal_kind::too_large)});
@@ -48,7 +67,9 @@ static void apply_unless_same(caller_actor* self, const std::shared_ptr<command:
                 s->config().value == asked->configuration && asked->restored == command::restored_state{};
     const auto unset = unset_secret_refusal(*s, *asked);
     if (!same && unset.empty())
-      return if_sound(self, s, asked->configuration, [self, asked] { submit(self, std::move(*asked)); });
+      return if_sound(self, s, asked->configuration, [self, s, asked] {
+        if_units_admitted(self, *s, asked->configuration, [self, asked] { submit(self, std::move(*asked)); });
+      });
     if (up_to_date && !same) return reply(self, failed{cut("refused: " + unset, max_shown)});
     if (up_to_date) return reply(self, ordered{{s->index(), refusal::nothing_changes}});
     submit_then(self, command::tick{}, {}, [self, asked](const outcome&) { apply_unless_same(self, asked, true); });

@@ -450,7 +450,7 @@ TEST_CASE("once after a join it is asked what systemd starts at boot; again only
   t.end("db/" + std::to_string(t.s.open_act("db", "n1").value) + " start");
   t.advance(5min);
   CHECK(t.processes.looks.empty());
-  CHECK(t.told_of_units() == std::vector<std::string>{"unit-enabled: systemctl disable postgresql.service"});
+  CHECK(t.told_of_units() == std::vector<std::string>{"unit-conflicts: systemctl disable postgresql.service"});
   REQUIRE(t.processes.looks.size() == 1);
   answers("disabled");
   CHECK(t.told_of_units().empty());

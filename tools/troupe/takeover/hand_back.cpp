@@ -78,6 +78,8 @@ void leave_troupe(session& s) {
     if (node_with_active_pacemaker(s).empty()) restart_pacemaker(s);
     advance(s, handback_stage::releasing);
   }
+  // A node deletes its drop-ins for the units that it releases.
+  for (const auto& node : s.pacemaker_nodes()) change(node.machine(), transfer_drop_ins_script(false), s.timeout);
   release_resources(s);
 }
 

@@ -234,6 +234,8 @@ mkdir -p $old
 for file in "$data/genesis" "$data"/* /etc/troupe/node.toml; do
   if [ -e "$file" ] && [ "${file##*/}" != lost+found ]; then mv "$file" $old; fi
 done
+rm -f /run/systemd/system/*.d/zz-troupe-gate.conf
+systemctl daemon-reload
 )sh";
     if (!node.node_file.empty())
       script += nodes_detail::write_node_file_script(node.node_file, !settings_of(node).environment.empty());

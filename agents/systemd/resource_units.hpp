@@ -1,0 +1,20 @@
+// Which units the resources of a configuration stand for. Pure.
+#pragma once
+
+#include "messages/config/config.hpp"
+
+#include <map>
+#include <set>
+
+namespace troupe::agents::systemd {
+
+// The units that only the cluster may start on the node, with their resources. Clones, unmanaged resources and those
+// that the node never looks for are not among them. An empty name stands for any node.
+std::map<std::string, resource_name> exclusive_units(const config::cluster& c, const node_name& node = {});
+
+// The units of all resources, and the mount units for the directories of OCF Filesystem resources.
+std::set<std::string> covered_units(const config::cluster& c);
+
+std::string mount_unit_name(std::string_view directory); // as `systemd-escape --path --suffix=mount`
+
+} // namespace troupe::agents::systemd
