@@ -78,7 +78,8 @@ def template():
     grants = manual.blocks("mariadb")[2].replace("CHANGE-ME", PASSWORD.replace("\\", "\\\\").replace("'", "''"))
     with tempfile.TemporaryDirectory(prefix="troupe-") as name:
         shutil.chown(name, "mysql", "mysql")
-        options = ["--no-defaults", f"--datadir={name}", "--user=mysql", *SMALL]
+        # Each server that starts deletes the temporary tables in its tmpdir, also those of other servers.
+        options = ["--no-defaults", f"--datadir={name}", f"--tmpdir={name}", "--user=mysql", *SMALL]
         subprocess.run(["mariadb-install-db", *options, "--skip-test-db"], check=True, capture_output=True)
         subprocess.run([NEEDS[0], *options, "--bootstrap"], check=True, capture_output=True, text=True, input=(
             "FLUSH PRIVILEGES;\nCREATE DATABASE app;\nCREATE TABLE app.t (n INT PRIMARY KEY);\n"

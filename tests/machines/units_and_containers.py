@@ -308,7 +308,8 @@ def test_containers_that_the_cluster_has_not_made(make_lab):
     c.run("n1", run.format("shop.v1") + " /bin/sleep 0 && " + run.format("shop-v1 --detach") + " /bin/sleep 9999")
     c.apply(server.resource.replace("{ image", '{ name = "shop.v1", image') + on_n1("server"), server="n1")
     assert server.runs_on("n1")
-    c.run("n2", run.format("shop.v1 --detach") + " /bin/serve && podman pause shop.v1")
+    c.run("n2", "troupe maintenance on n2")  # or the copy may be stopped before it is paused
+    c.run("n2", run.format("shop.v1 --detach") + " /bin/serve && podman pause shop.v1 && troupe maintenance off n2")
     c.lab.wait("the paused copy is stopped", lambda: not server.runs_on("n2"), 30)
     c.run("n1", "troupe stop server --settle")
     names = [sorted(c.run(node, "podman ps --all --format '{{.Names}}'").split()) for node in ("n1", "n2")]

@@ -25,7 +25,9 @@ class Mysql(Service):
     folders = {"/var/lib/mysql": "mysql", "/etc/mysql": "root", "/var/log": "root"}
 
     def make_data(self, folder: pathlib.Path, words: str) -> None:
-        options = ["--no-defaults", f"--datadir={folder}", "--user=mysql", "--innodb-log-file-size=16M"]
+        # Each server that starts deletes the temporary tables in its tmpdir, also those of other servers.
+        options = ["--no-defaults", f"--datadir={folder}", f"--tmpdir={folder}", "--user=mysql",
+                   "--innodb-log-file-size=16M"]
         machines.say("mariadb-install-db", *options, "--skip-test-db", "--auth-root-authentication-method=socket")
         machines.say("/usr/sbin/mariadbd", *options, "--bootstrap", text=FIRST_WORDS + words)
 
