@@ -233,7 +233,8 @@ std::optional<outcome> operation::before_start() {
   if (units_.state().load == "not-found") return as_agent(ocf::code::installed, reason() + " on this node");
   missing_resource_.clear();
   for (const auto& name : units_.state().needs)
-    if (units_.is_resource(name) && needed_.find(name).is_gated && is_down(needed_.find(name))) missing_resource_ = name;
+    if (units_.is_resource(name) && needed_.find(name).is_gated && is_down(needed_.find(name)))
+      missing_resource_ = name;
   drop_ins_ = {place_drop_in()};
   if (needed_.has_questions() || earlier_.has_questions()) return {};
   // Its gate would fail this start. Without an order between the two resources, it may be about to start here.
@@ -307,8 +308,9 @@ std::optional<outcome> operation::judge() {
   if (what_ == action::start && what_is(s) == found::failed)
     return fail(unit() + " failed to start (" + failure_cause(s) + ")", unit(), s);
   if (what_ == action::start && !missing_resource_.empty())
-    return as_agent(ocf::code::generic, unit() + " requires " + missing_resource_ + ", whose resource does not run on " +
-                                            "this node. Put that resource before this one in a group");
+    return as_agent(ocf::code::generic, unit() + " requires " + missing_resource_ +
+                                            ", whose resource does not run on this node. Put that resource before "
+                                            "this one in a group");
   if (what_ == action::start) return as_agent(ocf::code::generic, reason());
   if (const auto* part = units_.running_member(); part != nullptr && is_down(s))
     return as_agent(ocf::code::generic, but(*part));

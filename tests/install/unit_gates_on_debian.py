@@ -14,7 +14,7 @@ import pytest
 
 from lab import debian_root, network, systemd_machine
 from lab.waiting import wait_for
-from package_machines import APT, Machine
+from package_machines import Machine
 from project import BIN, RELEASED_BIN, SOURCE
 
 pytestmark = [pytest.mark.manual, pytest.mark.timeout(3600)]
@@ -108,7 +108,7 @@ def await_warning(m, node, unit):
 
 
 def refusal(m, arguments):
-    done = m.run(f"troupe resource add {arguments}")
+    done = m.run(f"troupe resource add {arguments} --no-agents")
     assert done.returncode == 1, done.stdout + done.stderr
     return done.stderr[done.stderr.index("refused: "):]
 
@@ -168,7 +168,7 @@ def test_packages_are_upgraded_on_both_nodes(cluster, state):
     add_on_n1(n1, n2, "db", "postgresql")
     n1.must("troupe maintenance on")
     for m in cluster:
-        m.must(f"systemctl {state} nginx postgresql; {APT} install --reinstall ./*.deb")
+        m.must(f"systemctl {state} nginx postgresql; DEBIAN_FRONTEND=noninteractive dpkg --install ./*.deb")
     n1.must("troupe maintenance off")
     n1.wait_until_running("site", "db")
     assert not has_started(n2, "nginx")
@@ -200,7 +200,7 @@ def test_nothing_is_left_after_the_removal_of_the_package(cluster):
     n1.must("troupe standby n2")
     n1.must("troupe resource add old --command 'sleep infinity' --settle")
     n1.must("troupe set cluster.on-removal release; troupe resource remove old; troupe maintenance on")
-    assert "resources" not in n2.must(f"{HOOK} before-removal")
+    assert "WARNING" not in n2.must(f"{HOOK} before-removal")
     assert re.findall(r"(?:resources|monitored): (.*?) *\n", n1.must(f"{HOOK} before-removal"))[0] == "site"
     for m in cluster:
         assert m.must("find /run/systemd/system -name '*troupe*'; systemctl restart nginx") == ""

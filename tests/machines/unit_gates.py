@@ -59,16 +59,16 @@ def add_on_n1(c, name, unit):
 
 def test_an_enabled_unit_is_refused_until_the_printed_fix_is_run(make_lab):
     c = SystemdCluster(make_lab, UNITS)
-    c.run("n2", "systemctl enable app")
+    c.run("n2", "systemctl enable --runtime app")
     text = refusal(c, "app systemd:app")
-    assert "On n2: app.service starts at boot. Run `systemctl disable app.service`." in text
+    assert "On n2: app.service starts at boot. Run `systemctl disable --runtime app.service`." in text
     whole_file = c.config('[resource.app]\nagent = "systemd:app"\n')
     for options in ("", "--no-agents", "--dry-run"):
         assert "On n2: app.service" in c.try_run("n1", f"troupe apply {options} {whole_file} 2>&1").out
     run_printed_fix(c, text)
     c.run("n1", ADD.format("app systemd:app"))
     await_gates(c, "app")
-    c.run("n2", "systemctl enable app")
+    c.run("n2", "systemctl enable --runtime app")
     c.run("n1", "troupe set resource.app.priority 5")  # a resource that exists stays changeable
 
 
@@ -80,19 +80,19 @@ def test_each_refusal_and_its_fix(make_lab):
         for node in ("n1", "n2"):
             c.run(node, f"{command} && systemctl daemon-reload")
 
-    c.run("n2", "systemctl enable part")
+    c.run("n2", "systemctl enable --runtime part")
     text = refusal(c, "suite systemd:suite.target")
     assert "part.service, which belongs to suite.target, starts at boot" in text
     run_printed_fix(c, text)
     c.run("n1", ADD.format("suite systemd:suite.target"))
 
-    on_both("cp /run/systemd/system/app.service /run/linked.service && systemctl enable /run/linked.service")
+    on_both("cp /run/systemd/system/app.service /run/linked.service && systemctl enable --runtime /run/linked.service")
     run_printed_fix(c, refusal(c, "linked systemd:linked"))
     c.run("n1", ADD.format("linked systemd:linked"))
 
     on_both("ln -s real.service /run/systemd/system/other.service")
     assert "Use the agent systemd:real.service" in refusal(c, "real systemd:other")
-    c.run("n2", "systemctl enable exporter")
+    c.run("n2", "systemctl enable --runtime exporter")
     assert "real.service starts at boot, because exporter.service does" in (text := refusal(c, "a systemd:real"))
     run_printed_fix(c, text)
     c.run("n1", ADD.format("real systemd:real.service"))
@@ -110,7 +110,7 @@ def test_each_refusal_and_its_fix(make_lab):
 @pytest.mark.slow
 def test_what_is_accepted(make_lab):
     c = SystemdCluster(make_lab, UNITS)
-    c.run("n2", "systemctl enable app")
+    c.run("n2", "systemctl enable --runtime app")
     c.run("n1", ADD.format("app systemd:app --clone"))
     # Each of these is accepted only together with the resource before it.
     together = c.config("""[resource.app]\nagent = "systemd:app"\nclone = {}
@@ -137,7 +137,8 @@ def test_only_the_holder_can_restart_a_unit(make_lab):
     daemon = c.run("n1", show_daemon := "systemctl show --value --property=MainPID trouped")
     c.run("n1", f"kill -KILL {daemon}")
     c.run("n1", "systemctl restart db")
-    c.lab.wait("the daemon is back", lambda: c.run("n1", show_daemon) not in ("0", daemon))
+    c.lab.wait("the daemon is back",
+               lambda: c.run("n1", show_daemon) not in ("0", daemon) and c.is_active("n1", "trouped"))
     c.run("n1", "troupe wait && systemctl restart db && troupe standby n1 --settle")
     c.await_holders(data="n2", db="n2")
     assert c.try_run("n1", "systemctl start db").status == 1 and c.fenced() == []

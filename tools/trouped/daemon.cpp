@@ -9,8 +9,8 @@
 #include "actors/env/posix_watchdog.hpp"
 #include "actors/node/charter_files.hpp"
 #include "actors/threads/loop_scheduler.hpp"
-#include "agents/ocf/cluster_commands.hpp"
 #include "agents/address/linux_host.hpp"
+#include "agents/ocf/cluster_commands.hpp"
 #include "agents/ocf/operation.hpp"
 #include "agents/runner/claim.hpp"
 #include "agents/runner/runner.hpp"
@@ -35,7 +35,6 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
-#include <future>
 #include <future>
 #include <map>
 #include <optional>
