@@ -129,10 +129,8 @@ std::set<std::string> units_of(const config::cluster& c) {
 }
 
 command ask_boot(const std::vector<unit_guess>& guesses) {
-  auto call =
-      program({systemctl, "show",
-               "--property=Id,UnitFileState,WantedBy,ActiveState",
-               "--property=TriggeredBy,ConsistsOf,BoundBy,Triggers", "--"});
+  auto call = program({systemctl, "show", "--property=Id,UnitFileState,WantedBy,ActiveState",
+                       "--property=TriggeredBy,ConsistsOf,BoundBy,Triggers", "--"});
   for (const auto& g : guesses) call.arguments.push_back(g.unit);
   return call;
 }

@@ -446,7 +446,8 @@ constexpr kind_entry entries[] = {
      "Find out what started it on {node}, and check its data. Then run {command} to clear this warning", run_cleanup},
     {command_runs_outside, "command-runs-outside", warning, scope::none, general,
      "The command of {resource} runs outside the cluster on {node}: {cause}",
-     "The service may be running twice. The cluster does not stop that process. If {resource} is stopped, its start waits",
+     "The service may be running twice. The cluster does not stop that process. If {resource} is stopped, its start "
+     "waits",
      "End the process on {node}. If it is another service, give it other arguments or another user"},
     {not_monitored, "not-monitored", notice, scope::none, general, "{resources} {is} not monitored",
      "A failure is not detected or recovered", "Add a `monitor` with {command}, or set `monitored = false`",

@@ -255,7 +255,7 @@ TEST_CASE("level 10: the bytes of every kind of record") {
                            pin_alerts_and_clocks, pin_operations, pin_addresses})
       pin(p, r);
   constexpr std::size_t kinds_of_level_12 = 5;
-  constexpr std::size_t kinds_of_level_13 = 2;
+  constexpr std::size_t kinds_of_level_13 = 3;
   p.check(std::variant_size_v<record_view> - kinds_of_level_12 - kinds_of_level_13);
 }
 
@@ -354,8 +354,8 @@ TEST_CASE("level 13: the bytes of the records of replicas") {
          {{n1, 0, "error"}, {n2}},
          {{n2, 4, "rows"}}});
   p.pin("8a3a592d", replica_scores_key{db}, {db, {{n1, score{1}, true, score{2}}}});
-  p.pin("00000001", assignment_key{db}, {.unplaced_at = stamp{4s}});
-  p.pin("00000002", double_run_key{db}, {n1, {n2}});
+  p.pin("a2a1ecbe", assignment_key{db}, {.unplaced_at = stamp{4s}});
+  p.pin("22653fc9", double_run_key{db}, {n1, {n2}});
   p.pin("4ea2e223", untold_key{db}, {{n1}, {n2}, {n1, n2}, 3, stamp{4s}});
   p.pin("0d246cee", notices_key{db}, {.id = log_index{1}, .of_lost_primary = true});
   p.check_digests();

@@ -159,8 +159,9 @@ def test_a_start_by_hand_on_a_second_node(c):
 
 @pytest.mark.parametrize("origin", ["released", pytest.param("by hand", marks=pytest.mark.slow)])
 def test_a_copy_blocks_the_start_until_it_has_ended(c, origin):
-    node = add_worker(c, "--set", "on-removal=release")
+    node = add_worker(c)
     if origin == "released":
+        node.order("set", "cluster.on-removal=release", "--yes")
         node.order("resource", "remove", "worker", "--yes")
         node.order("resource", "add", "mailer", "--command", c.command, "--user", "nobody")
     else:

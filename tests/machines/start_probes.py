@@ -1,11 +1,10 @@
 """A resource that somebody has started by hand is not started a second time."""
 import pytest
 
-from commands import inside
-
-MOUNT = """[resource.data]
-agent = "ocf:heartbeat:Filesystem"
-params = { device = "tmpfs", directory = "/run/data", fstype = "tmpfs" }
+# It runs where its file exists.
+DATA = """[resource.data]
+agent = "ocf:heartbeat:Dummy"
+params = { state = "/run/data" }
 monitor = { interval = "60s" }
 stickiness = 1000
 
@@ -19,37 +18,37 @@ score = 100
 @pytest.fixture
 def c(make_lab):
     cluster = make_lab()
-    cluster.form(cluster.config(MOUNT, tolerate="3s"))
-    cluster.wait("data is mounted", lambda: cluster.holders() == {"data": ["n1"]})
+    cluster.form(cluster.config(DATA, tolerate="3s"))
+    cluster.wait("data runs", lambda: cluster.holders() == {"data": ["n1"]})
     return cluster
 
 
-def mount(node, directory):
-    assert inside(node, "sh", "-c", f"mkdir -p {directory} && mount -t tmpfs tmpfs {directory}").status == 0
+def start_by_hand(node, file):
+    node.machine.path(file).touch()
 
 
-def mounted(c, directory):
-    return [n.name for n in c if inside(n, "mountpoint", "-q", directory).status == 0]
+def running(c, file):
+    return [n.name for n in c if n.machine.path(file).exists()]
 
 
-def test_a_mount_made_by_hand_is_adopted_at_the_start(c):
+def test_an_instance_that_was_started_by_hand_is_adopted(c):
     c["n1"].order("stop", "data", "--settle")
-    mount(c["n2"], "/run/data")
+    start_by_hand(c["n2"], "/run/data")
     c["n1"].order("start", "data", "--settle")
-    assert (mounted(c, "/run/data"), c.holders()) == (["n2"], {"data": ["n2"]})
+    assert (running(c, "/run/data"), c.holders()) == (["n2"], {"data": ["n2"]})
     assert not c["n1"].findings("ran-twice")
 
 
 @pytest.mark.slow
-def test_new_parameters_name_a_mount_on_another_node(c):
-    mount(c["n2"], "/run/other")
-    c["n1"].order("set", "resource.data.params.directory=/run/other", "--yes", "--settle")
-    assert (mounted(c, "/run/other"), mounted(c, "/run/data")) == (c.holders()["data"], [])
+def test_new_parameters_name_an_instance_on_another_node(c):
+    start_by_hand(c["n2"], "/run/other")
+    c["n1"].order("set", "resource.data.params.state=/run/other", "--yes", "--settle")
+    assert (running(c, "/run/other"), running(c, "/run/data")) == (c.holders()["data"], [])
 
 
 @pytest.mark.slow
 def test_the_warning_of_a_double_run_outlasts_the_node(c):
-    mount(c["n2"], "/run/data")
+    start_by_hand(c["n2"], "/run/data")
     c["n1"].order("cleanup", "data")  # searches now
     c.wait("status warns", lambda: c["n1"].findings("ran-twice"))
     c["n2"].machine.crash()

@@ -1,6 +1,7 @@
 // A node that is lost during a start, with the leader's cores and the kernel.
 #include "actors/cluster/failures/lost_starts.hpp"
 
+#include "actors/cluster/testing/start_probe_answers.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 #include "tests/simulated/as_written.hpp"
 
@@ -49,7 +50,9 @@ struct crashing : world {
   }
   // As the leader, with its clock. The actions stay open.
   lines act_now() {
+    answer_start_probes(*this);
     say(command::assigned{scheduler::place_cluster(s).items});
+    answer_start_probes(*this);
     supervisor::readiness ready;
     ready.begin(s);
     ready.set_time(clock);

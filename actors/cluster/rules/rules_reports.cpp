@@ -9,6 +9,7 @@
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/rules/results.hpp"
+#include "actors/cluster/rules/start_probes.hpp"
 #include "actors/cluster/replication/sync_set_rules.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
@@ -217,8 +218,11 @@ void item(reading& in, const command::probed& p) {
     if (kept && !std::holds_alternative<running>(*kept)) return; // the failure record stays too
     if (!kept) begin_check_wait(t, key, after);
     if (p.found == command::finding::failed) count_failed_probe(t, r.node, p);
-    if (!before) note_double_run(t, key);
-    if (!before) answer_twice(t, p.resource);
+    if (!before) {
+      reconsider_place(t, key);
+      note_double_run(t, key);
+      answer_twice(t, p.resource);
+    }
   }
   note_whether_usable(t, p, r.node);
 }

@@ -6,6 +6,8 @@
 #include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 
+#include <algorithm>
+
 namespace troupe::cluster::rules {
 
 namespace start_probes {
@@ -80,6 +82,16 @@ void probe_changed(transaction& t, const std::set<resource_name>& changed) {
   auto placed = changed;
   std::erase_if(placed, [&](const resource_name& r) { return !start_probes::has_place(t.now(), r); });
   start_probes::probe_on_online_nodes(t, std::move(placed));
+}
+
+void reconsider_place(transaction& t, const holder_key& found) {
+  const auto& s = t.now();
+  const assignment_key key{found.resource};
+  if (!s.has(feature::start_probes) || !start_probes::has_place(s, found.resource) || is_held_elsewhere(s, found))
+    return;
+  const bool is_first_probe = s.version_of(key).value < member_of(s, found.node)->session.value; // after a join
+  const bool is_assigned = std::ranges::count(s.find(key)->value.places, found.node, &command::placement::node) > 0;
+  if (!is_first_probe && !is_assigned && std::holds_alternative<running>(s.find(found)->value.now)) t.erase(key);
 }
 
 } // namespace troupe::cluster::rules

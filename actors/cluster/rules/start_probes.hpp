@@ -21,4 +21,8 @@ void probe_before_retry(transaction& t, const resource_name& resource);
 // With new parameters, these resources may describe something that already runs on another node.
 void probe_changed(transaction& t, const std::set<resource_name>& changed);
 
+// A probe has just added this holder. If no other instance has started, the resource is placed again, so that the
+// instance is not stopped for an assignment that did not know of it.
+void reconsider_place(transaction& t, const holder_key& found);
+
 } // namespace troupe::cluster::rules

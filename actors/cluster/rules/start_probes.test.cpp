@@ -72,6 +72,7 @@ TEST_CASE("start probes: a copy that is found takes the place, and an offline no
   c.probe("n2", "db", command::finding::started);
   CHECK(c.start("db", "n1") == refusal::would_run_twice);
   CHECK(c.held("db", "n2") != nullptr);
+  CHECK(c.s.find(assignment_key{db}) == nullptr);
 }
 
 TEST_CASE("start probes: a resource that has waited for another one is probed with it") {

@@ -42,17 +42,7 @@ public:
   [[nodiscard]] const std::vector<check_line>& lines() const { return lines_; }
 
 private:
-  enum class purpose : std::uint8_t {
-    metadata,
-    validate,
-    script,
-    unit,
-    survey,
-    program,
-    user_program,
-    command,
-    probe
-  };
+  enum class purpose : std::uint8_t { metadata, validate, script, unit, survey, program, user_program, command, probe };
   struct step {
     purpose is{};
     resource::agent_call what;

@@ -35,7 +35,10 @@ TEST_CASE("a promotion that only the agent can decide is said to come") {
   CHECK(steps_of(w.log.s) == all);
   SUBCASE("but not when it is to run unpromoted") {
     w.direct(command::directive_kind::target_role, "redis", config::role::started);
-    CHECK(steps_of(w.log.s) == starts);
+    auto steps = steps_of(w.log.s);
+    CHECK(std::erase_if(steps, [](const std::string& step) { return step.find("probe redis") != step.npos; }) == 2);
+    CHECK(steps.size() == starts.size());
+    CHECK(steps.back().ends_with("act start redis on n2 (placement)"));
   }
   SUBCASE("nor when it runs already: then its agent has not said so") {
     w.commit();

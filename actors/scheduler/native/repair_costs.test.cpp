@@ -1,4 +1,5 @@
 // What a repair may cost the healthy resources.
+#include "actors/cluster/testing/start_probe_answers.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/scheduler/native/repair_fixture.hpp"
 
@@ -247,6 +248,7 @@ int moves_in_two_days(world& w, const char* failing, const char* watched) {
   auto before = w.at(watched);
   for (int minute = 0; minute < 2 * 24 * 60; minute += 3) {
     w.commit();
+    answer_start_probes(w.log);
     const auto now = w.at(watched), node = w.at(failing);
     moves += std::exchange(before, now) != now ? 1 : 0;
     if (node != "-") {

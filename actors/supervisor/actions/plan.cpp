@@ -349,7 +349,9 @@ private:
       if (n.runs_in.empty()) continue;
       auto m = *cluster::member_of(s_, n.name);
       bool off = cluster::machine_is_off(s_, n.name);
-      auto was_off = std::exchange(machine_off_.try_emplace(n.name, off).first->second, off);
+      auto& known_off = machine_off_.try_emplace(n.name, off).first->second;
+      off = off || (known_off && !cluster::is_held(s_, n.runs_in)); // it is only being probed
+      auto was_off = std::exchange(known_off, off);
       if (off && !was_off && cluster::is_present(m)) say(command::node_lost{n.name, m.session, "what if"}, self_);
       if (off || !was_off || !cluster::is_away(m) || supposed_gone_.contains(n.name)) continue;
       boot_id boot; // another one each time

@@ -189,8 +189,8 @@ TEST_CASE("a configuration: what is new is looked for first, what is gone is sto
   next.resources.back().agent.type = "other"; // with the same agent it could be redis under a new name
   next.resources[0].params["port"] = "1";
   CHECK(text(plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}})) ==
-        lines{"1 probe zed on n1", "1 probe zed on n2",
-              "1 probe zed on n3", "1 zed: new -> n2", "1 stop redis on n1",
+        lines{"1 probe zed on n1", "1 probe db, zed on n2",
+              "1 probe db, zed on n3", "1 zed: new -> n2", "1 stop redis on n1",
               "1 stop redis on n2", "1 stop redis on n3", "1 stop web on n1", "2 start zed on n2", "3 stop db on n1",
               "4 start db on n1", "5 start web on n1"});
 }

@@ -173,8 +173,8 @@ TEST_CASE("of a restart for new parameters they are the cause") {
   auto next = c.s.config().value;
   next.resources[0].params["port"] = "5433";
   CHECK(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), next}) == refusal::none);
-  c.note();
   auto applied = c.s.index();
+  c.note();
   auto due = [&] {
     auto all = c.ready.take(c.s);
     REQUIRE(all.size() == 1);

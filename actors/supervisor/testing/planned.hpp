@@ -2,7 +2,7 @@
 // nodes.
 #pragma once
 
-#include "actors/cluster/testing/script.hpp"
+#include "actors/cluster/testing/start_probe_answers.hpp"
 #include "actors/supervisor/actions/ready.hpp"
 
 #include <doctest/doctest.h>
@@ -56,7 +56,11 @@ struct planned : script {
     ready.begin(s);
   }
 
-  void note() { ready.note(s, {s.index(), s.now(), changes_of(s, last.touched), {}}); }
+  void note() {
+    const auto note_last = [this] { ready.note(s, {s.index(), s.now(), changes_of(s, last.touched), {}}); };
+    note_last();
+    answer_start_probes(*this, note_last);
+  }
   template <class... Words>
   refusal tell(refusal (script::*word)(Words...), std::type_identity_t<Words>... with) {
     auto answer = (this->*word)(with...);

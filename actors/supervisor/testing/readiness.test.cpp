@@ -103,7 +103,7 @@ TEST_CASE("readiness: during a repeated check dependents keep running, and none 
     change.reloadable = {resource_name{"db"}};
     REQUIRE(c.operator_says(change) == refusal::none);
     c.note();
-    c.report("n1", {command::reloaded{resource_name{"db"}, 0, c.s.index()}});
+    c.report("n1", {command::reloaded{resource_name{"db"}, 0, c.s.version_of(cluster::configuration_key{})}});
   }
   SUBCASE("after systemd has restarted the unit") {
     expected = check_after::unit_restart;

@@ -200,8 +200,10 @@ std::optional<event> driver::apply(event e) {
 
 bool driver::place() {
   const auto changes = scheduler::changed(scheduler::place_cluster(log_.s).items, log_.s);
-  if (!changes.empty()) expect(log_.say(command::assigned{changes}, online_node()), "an assignment");
-  return !changes.empty();
+  if (changes.empty()) return false;
+  expect(log_.say(command::assigned{changes}, online_node()), "an assignment");
+  probe(running());
+  return true;
 }
 
 bool driver::begin_actions(disruptions& caused) {
