@@ -103,6 +103,7 @@ def test_offset_of_an_earlier_promotion_is_no_answer(c):
     c.write(*range(20))
     c.cut_off(N3)
     c.crash(N1)
+    c.position(N2)  # disconnects it, so that it synchronizes only when its agent tells it to
     c.start(N1)
     c.promote(N1)
     c.must(N2, "monitor")
