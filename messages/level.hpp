@@ -183,6 +183,12 @@ enum class feature : std::uint32_t {
   steady_outage_dates = 13, // the dates of an outage go on when a clock that was ahead is set back
   start_probes = 13, // a resource is probed on all nodes before a start that is no failover
   double_run_records = 13, // the warning `ran-twice` lasts until a cleanup
+  full_turns = 13, // an unmeasured turn of an even split lasts for the device's `timeout`
+  single_fence_tests = 13, // an operator's fencing of an online node drains it, and ends after one round
+  unit_timeouts = 13, // a unit without a `timeout` gets its own limit
+  value_access = 13, // access key `values`
+  alert_secrets = 13, // an alert can use secrets
+  kept_guests = 13, // a guest keeps running after a failed live migration
 };
 
 constexpr std::uint32_t level_for(feature f) {

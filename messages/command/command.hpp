@@ -127,6 +127,12 @@ constexpr feature feature_of(directive_kind kind) {
   }
 }
 inline constexpr std::string_view lock_owner = "shutdown-lock"; // of the orders that the cluster gives itself for that
+// A test is an operator's request for an online node. It ends after one round of all fence devices (level 13).
+enum class fence_mode : std::uint8_t {
+  until_fenced,
+  test,        // the node is drained first
+  forced_test, // it is not
+};
 struct directive {
   directive_kind kind{};
   std::string subject{};
@@ -139,6 +145,7 @@ struct directive {
   std::string ticket{};                // maintenance: the ticket whose revocation caused it
   node_name node{};                    // ban, restart
   std::optional<rolling_progress> rolling{};
+  fence_mode mode{};                   // fence
   bool operator==(const directive&) const = default;
 };
 struct cleanup { // forgets failures; an empty name means all

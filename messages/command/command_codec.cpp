@@ -109,6 +109,7 @@ void fill_directive(wire::command::Directive::Builder w, const directive& c) {
   w.setTicket(c.ticket);
   if (!c.node.empty()) w.setNode(c.node.text);
   if (c.rolling) procedures_wire::write(w.initRolling(), *c.rolling);
+  w.setFenceMode(to_wire(c.mode));
 }
 void fill(wire_command::Builder b, const directive& c) { fill_directive(b.initDirective(), c); }
 void fill(wire_command::Builder b, const cleanup& c) {
@@ -375,6 +376,7 @@ directive directive_from(wire::command::Directive::Reader r) {
   d.ticket = text_from(r.getTicket(), max_note, "ticket");
   d.node = name_from<node_name>(r.getNode(), "node");
   if (r.hasRolling()) d.rolling = procedures_wire::read(r.getRolling());
+  d.mode = enum_from(r.getFenceMode(), fence_mode::forced_test, "fence mode");
   return d;
 }
 

@@ -123,7 +123,8 @@ attempt attempt_from(wire::state::Attempt::Reader r) {
           r.getFailures(),
           text_from(r.getLastError(), command::max_note, "error"),
           r.getTestsPlugs(),
-          stamp_from(r.getGateWithoutOff())};
+          stamp_from(r.getGateWithoutOff()),
+          r.getIsTest()};
 }
 
 charter charter_from(wire::state::Charter::Reader r) {
@@ -178,6 +179,7 @@ directive claim_from(wire::state::StoredDirective::Reader r) {
   if (r.hasRestart()) d.restart = procedures_wire::read(r.getRestart());
   if (r.hasRolling()) d.rolling = procedures_wire::read(r.getRolling());
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
+  if (r.getIsTest()) d.test_from = stamp_from(r.getTestFrom());
   if (r.hasOrigin())
     d.origin = {enum_from(r.getOrigin().getKind(), command::last_origin_kind, "origin"),
                 text_from(r.getOrigin().getName(), command::max_note, "origin"),

@@ -159,6 +159,7 @@ void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
   w.setLastError(a.last_error);
   w.setTestsPlugs(a.tests_plugs);
   w.setGateWithoutOff(to_wire(a.gate_without_off));
+  w.setIsTest(a.is_test);
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
@@ -195,6 +196,8 @@ void fill_claim(wire::state::StoredDirective::Builder w, const directive_key& ke
   if (d.rolling) procedures_wire::write(w.initRolling(), *d.rolling);
   w.setHasExpiry(d.expires.has_value());
   w.setExpires(d.expires ? to_wire(*d.expires) : 0);
+  w.setIsTest(d.test_from.has_value());
+  w.setTestFrom(d.test_from ? to_wire(*d.test_from) : 0);
   if (d.origin == compat::implied_origin(key.kind, key.subject, d)) return; // always up to level 9
   auto origin = w.initOrigin();
   origin.setKind(to_wire(d.origin.kind));

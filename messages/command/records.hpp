@@ -238,6 +238,7 @@ struct attempt {
   std::string last_error{};   // of the latest of them
   bool tests_plugs = false;   // an operator fences an online node again to test its distrusted plugs
   stamp gate_without_off{};   // once closed: the gate, should it turn out that no `off` was sent; 0: unset (level 12)
+  bool is_test = false;       // only a fence test has asked for it (level 13)
   bool operator==(const attempt&) const = default;
 };
 
@@ -298,6 +299,7 @@ struct directive {
   std::optional<command::rolling_progress> rolling{};
   command::directive_origin origin{};
   std::vector<directive> other_claims{}; // see actors/cluster/requests/directive_claims.hpp; these have none themselves
+  std::optional<stamp> test_from{};      // fence: it is a test, and the node is drained until this time at most
   bool operator==(const directive&) const = default;
 };
 

@@ -79,7 +79,13 @@ std::string_view name_of(role r) {
   return "unknown role";
 }
 
+bool uses_unit_limit(const resource& r, action a) {
+  if (r.agent.standard != "systemd") return false;
+  return (a == action::start && r.start_timeout == duration{}) || (a == action::stop && r.stop_timeout == duration{});
+}
+
 duration timeout_of(const resource& r, action a) {
+  if (uses_unit_limit(r, a)) return longest_unit_timeout;
   switch (a) {
   case action::start: return r.start_timeout;
   case action::stop: return r.stop_timeout;
@@ -175,6 +181,7 @@ std::string_view name_of(right r) {
   case right::cleanup: return "cleanup";
   case right::fence: return "fence";
   case right::attributes: return "attributes";
+  case right::values: return "values";
   }
   return "unknown";
 }

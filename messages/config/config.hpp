@@ -214,7 +214,7 @@ struct resource {
   resource_name name;
   agent_ref agent;
   parameters params;
-  duration start_timeout{};
+  duration start_timeout{}; // these two: 0 if the limit of the systemd unit applies; read them with timeout_of()
   duration stop_timeout{};
   duration promote_timeout{};
   duration demote_timeout{};
@@ -356,8 +356,8 @@ struct alert {
 };
 
 // --- what users may change who are neither root nor the daemon's own (level 8) ---
-enum class right : std::uint8_t { standby, maintenance, move, start, cleanup, fence, attributes };
-inline constexpr right last_right = right::attributes;
+enum class right : std::uint8_t { standby, maintenance, move, start, cleanup, fence, attributes, values };
+inline constexpr right last_right = right::values;
 inline constexpr std::size_t max_granted = 64;   // users and groups that have one right
 inline constexpr std::size_t max_user_name = 255; // bytes
 // Users by their names, and groups as "%NAME"; sorted. A right that nobody has is not in it.
@@ -453,6 +453,11 @@ std::string_view name_of(alert_format f);
 // What was started as the one is the other one, too: they differ at most in how they are looked after.
 bool is_same_service(const resource& a, const resource& b);
 consequence on_fail(const resource& r, action a);
+// Only the executing node knows the limit of a systemd unit. All others allow for `longest_unit_timeout`.
+inline constexpr duration least_unit_timeout = std::chrono::seconds{100};
+inline constexpr duration unit_timeout_margin = std::chrono::seconds{10}; // added to the unit's limit
+inline constexpr duration longest_unit_timeout = std::chrono::hours{1} + unit_timeout_margin;
+bool uses_unit_limit(const resource& r, action a);
 duration timeout_of(const resource& r, action a);
 
 } // namespace troupe::config

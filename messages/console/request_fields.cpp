@@ -1,6 +1,14 @@
 // The requests to the daemon, field by field, as schema/console.capnp names them.
 #include "messages/console/shared_fields.hpp"
 
+namespace troupe {
+
+inline command::fence_mode last_of(wire_fields&, command::fence_mode) {
+  return command::fence_mode::forced_test;
+}
+
+} // namespace troupe
+
 namespace troupe::console {
 
 static void fields(wire_fields& w, fence& x) {
@@ -8,6 +16,7 @@ static void fields(wire_fields& w, fence& x) {
   w.maybe("isVouched", "vouched", x.vouched);
   w("note", x.note, command::max_note);
   w.maybe("hasSite", "site", x.site);
+  w("mode", x.mode);
 }
 static void fields(wire_fields& w, change_terms& x) {
   w.maybe("hasBasis", "basis", x.basis);

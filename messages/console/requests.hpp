@@ -68,6 +68,7 @@ struct fence { // answered with `ordered`: the attempt, or the proof
   // `target` is a site, and the daemon takes one step. The answer is that for one node, `noted` if no node can be
   // confirmed now, or refusal::nothing_changes when all are fenced.
   std::optional<site_confirmation> site{};
+  command::fence_mode mode{}; // applies only if the node is online
   bool operator==(const fence&) const = default;
 };
 using change_request = std::variant<order, fence>;

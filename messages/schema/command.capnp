@@ -212,6 +212,7 @@ struct Directive {
   ticket @10 :Text;
   node @11 :Text;
   rolling @12 :RollingProgress;
+  fenceMode @13 :UInt8;
 }
 
 struct DirectiveOrigin {

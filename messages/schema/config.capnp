@@ -53,7 +53,7 @@ enum OrderKind { mandatory @0; optional @1; serial @2; }
 enum AlertEvent { node @0; fencing @1; resource @2; attribute @3; }
 enum AlertSeverity { info @0; warning @1; critical @2; }
 enum AlertFormat { json @0; slack @1; }
-enum Right { standby @0; maintenance @1; move @2; start @3; cleanup @4; fence @5; attributes @6; }
+enum Right { standby @0; maintenance @1; move @2; start @3; cleanup @4; fence @5; attributes @6; values @7; }
 enum FencingPolicy { devices @0; none @1; off @2; }
 enum NoQuorumPolicy { stop @0; freeze @1; }
 enum MassLossPolicy { wait @0; fence @1; }
@@ -176,8 +176,8 @@ struct Resource {
   name @0 :Text $min(1) $max(.maxName);
   agent @1 :Agent;
   params @2 :List(Parameter) $maxItems(.maxParameters);
-  startTimeout @3 :Int64 $min(1);
-  stopTimeout @4 :Int64 $min(1);
+  startTimeout @3 :Int64 $min(0); # 0: the limit of the systemd unit
+  stopTimeout @4 :Int64 $min(0);
   promoteTimeout @5 :Int64 $min(1);
   demoteTimeout @6 :Int64 $min(1);
   monitors @7 :List(Monitor) $maxItems(.maxMonitors);

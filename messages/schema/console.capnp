@@ -141,6 +141,7 @@ struct Fence @0x96fb3d2c84d0759a {
   note @3 :Text;
   hasSite @4 :Bool;
   site @5 :Parts.SiteConfirmation;
+  mode @6 :UInt8;
 }
 
 struct TokenLine {

@@ -187,6 +187,7 @@ struct Attempt {
   lastError @11 :Text;
   testsPlugs @12 :Bool;
   gateWithoutOff @13 :Int64;
+  isTest @14 :Bool;
 }
 
 struct Plug {
@@ -240,6 +241,8 @@ struct StoredDirective {
   rolling @11 :Command.RollingProgress;
   origin @12 :Command.DirectiveOrigin;    # none: compat::implied_origin()
   otherClaims @13 :List(StoredDirective);
+  isTest @14 :Bool;
+  testFrom @15 :Int64;
 }
 
 struct Answer {
