@@ -70,8 +70,9 @@ struct survival {
   std::uint32_t tolerated_losses = 0;          // all resources recover if any set of up to this many nodes fails
   std::optional<failover_obstacle> obstacle{}; // why the number is not higher
   std::vector<site_survival> sites{};          // of the sites that have an online node
-  std::vector<node_name> unmeasured{};         // voters whose power-off may outlast a turn of an even split
+  std::vector<node_name> unmeasured{};         // voters of an even split whose power-off time is not known
   std::vector<resource_name> pair_addresses{}; // those that survive the loss of either node by `pair-failover`
+  duration unmeasured_turn{};                  // the resulting wait for a hung node; 0: the turns are too short instead
   bool operator==(const survival&) const = default;
 };
 

@@ -24,6 +24,7 @@ void fields(wire_fields& w, survival& x) {
   w("sites", x.sites, config::max_nodes);
   w("unmeasured", x.unmeasured);
   if (w.reads() || !x.pair_addresses.empty()) w("pairAddresses", x.pair_addresses);
+  w("unmeasuredTurn", x.unmeasured_turn);
   w.maybe("hasObstacle", "obstacle", x.obstacle);
 }
 void fields(wire_fields& w, dead_address& x) {

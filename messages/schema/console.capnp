@@ -598,6 +598,7 @@ struct Survival @0xa94c07e5d2b8f163 {
   sites @3 :List(SiteSurvival);
   unmeasured @4 :List(Text);
   pairAddresses @5 :List(Text);
+  unmeasuredTurn @6 :Int64;
 }
 
 struct SiteSurvival @0xb6e41d7a93c25f08 {
