@@ -155,6 +155,7 @@ def outdated_secondary(pair: Pair) -> None:
     pair.filter("delete table bridge lag")
     pair.wait_for_writes()
     assert pair.primary() is primary
+    primary.run("troupe cleanup")  # with the next fault, a node would count as flapping
 
 
 def cut_link(pair: Pair) -> None:
