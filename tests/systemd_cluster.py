@@ -12,7 +12,7 @@ from services import machines, systemd
 class SystemdCluster:
     """Nodes are given by name. `RECORD WORD` in a unit appends a line to records()."""
 
-    def __init__(self, make_lab, units, names=("n1", "n2"), engine=None):
+    def __init__(self, make_lab, units, names=("n1", "n2"), engine=None, first=""):
         if reason := systemd_machine.check_possible():
             pytest.skip(reason)
         if reason := engine and engines.missing(engine):
@@ -35,7 +35,7 @@ class SystemdCluster:
             systemd.install(n, units)
             for path, text in engines.FILES.get(engine, {}).items():
                 machines.disk(n, path).write_text(text)
-        c.form(self.config(""))
+        c.form(self.config(first))
 
     def script(self, name, text):
         path = self.lab.folder / name

@@ -86,7 +86,7 @@ struct unit_look {
 
 // See executor_gates.cpp.
 struct gate_upkeep {
-  log_index configuration;
+  std::optional<log_index> configuration; // the first one has the version 0
   agents::systemd::gate_list wanted;
   std::optional<agents::systemd::gate_list> applied; // or being applied; none: unknown
   bool awaits_stop = false;                          // of a unit that is no longer configured
@@ -100,7 +100,7 @@ inline constexpr duration retry_gates_after = std::chrono::seconds{5};
 
 // See executor_commands.cpp.
 struct copy_search {
-  log_index configuration;
+  std::optional<log_index> configuration; // the first one has the version 0
   bool under_way = false;
   instant next{};
   std::vector<resource_name> programs;
@@ -161,7 +161,7 @@ struct alone {
   std::size_t failed = 0; // stops
   std::vector<instance> stopped{};
   env::log_kind trigger{};
-  std::set<resource_name> kept{}; // omitted: addresses that need no quorum, and what unmanaged resources need
+  std::set<resource_name> kept{}; // omitted: see to_stop_without_quorum()
 
   [[nodiscard]] bool is_partial() const { return !kept.empty() || plan.has_spared(); }
 };
@@ -177,6 +177,7 @@ struct executor_state {
   std::unique_ptr<reporter> reports;
   std::unique_ptr<contact_watch> contact;
   bool contact_answered = false; // just now: what is going on follows from that answer
+  bool is_half = false;          // see consensus::contact_list
   bool stopped_as_dead = false;  // since the last session: what the state still shows here is not stopped once more
   bool had_session = false;      // otherwise an earlier daemon may have stopped what the state shows here
   bool lease_requested = false;  // for the watchdog, and not withdrawn

@@ -70,6 +70,7 @@ void take_units(executor_actor* self, std::string_view shown) {
 void begin_survey(executor_actor* self) {
   auto& look = self->state.units;
   agents::systemd::survey_scope scope{.covered = agents::systemd::covered_units(self->state.view->configuration())};
+  scope.filesystems = agents::systemd::single_filesystems(self->state.view->configuration());
   look.exclusive = agents::systemd::exclusive_units(self->state.view->configuration(), self->state.set.self);
   for (const auto& [unit, resource] : look.exclusive)
     if (scope.exclusive.size() < agents::systemd::max_asked_units) scope.exclusive.insert(unit);

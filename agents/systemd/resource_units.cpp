@@ -2,6 +2,7 @@
 
 #include "agents/systemd/boot_units.hpp"
 #include "agents/systemd/unit.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 
 #include <fmt/format.h>
@@ -24,11 +25,36 @@ std::map<std::string, resource_name> exclusive_units(const config::cluster& c, c
   return out;
 }
 
+static std::string mount_unit_of(const config::resource& r) {
+  const auto directory = r.params.find("directory");
+  return r.agent.type == "Filesystem" && directory != r.params.end() ? mount_unit_name(directory->second) : "";
+}
+
 std::set<std::string> covered_units(const config::cluster& c) {
   auto out = units_of(c);
   for (const auto& r : c.resources)
-    if (const auto directory = r.params.find("directory"); r.agent.type == "Filesystem" && directory != r.params.end())
-      out.insert(mount_unit_name(directory->second));
+    if (auto mount = mount_unit_of(r); !mount.empty()) out.insert(std::move(mount));
+  return out;
+}
+
+std::map<std::string, single_filesystem> single_filesystems(const config::cluster& c) {
+  using walk = config::dependency_walk;
+  const config::model model(c);
+  const config::dependency_rules together{.colocation = [](const config::colocation& k) { return k.weight.must(); }};
+  std::map<std::string, single_filesystem> out;
+  for (const auto& r : c.resources) {
+    const auto mount = mount_unit_of(r);
+    const auto& filesystem = model.named(r.name.text);
+    if (mount.empty() || filesystem.clone != nullptr) continue;
+    walk followers(walk::to_dependents, together);
+    walk followed(walk::to_dependencies, together);
+    followers.add(filesystem);
+    followed.add(filesystem);
+    auto& users = out.try_emplace(mount, single_filesystem{r.name, {}}).first->second.users;
+    for (const auto* later : walk(walk::to_dependents, {.order = &config::resolved_order::is_mandatory}).add(filesystem))
+      if (later->as_resource != nullptr && (followers.has(*later) || followed.has(*later)))
+        users.insert(unit_name(later->as_resource->agent.type));
+  }
   return out;
 }
 

@@ -15,6 +15,13 @@ std::map<std::string, resource_name> exclusive_units(const config::cluster& c, c
 // The units of all resources, and the mount units for the directories of OCF Filesystem resources.
 std::set<std::string> covered_units(const config::cluster& c);
 
+// An OCF Filesystem resource that runs on one node. Its mount unit has no gate, so any other unit could mount it again.
+struct single_filesystem {
+  resource_name resource;
+  std::set<std::string> users; // the units of the resources that must run with it and start after it
+};
+std::map<std::string, single_filesystem> single_filesystems(const config::cluster& c); // by mount unit
+
 std::string mount_unit_name(std::string_view directory); // as `systemd-escape --path --suffix=mount`
 
 } // namespace troupe::agents::systemd

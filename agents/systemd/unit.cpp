@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 
 namespace troupe::agents::systemd {
 
@@ -55,6 +56,11 @@ void take(unit_state& into, std::string_view key, std::string value, std::string
     into.stop_within = read_span(value);
     into.never_killed |= !into.stop_within;
   }
+  if (key == "TimeoutStartUSec" || key == "TimeoutStopUSec" || key == "TimeoutUSec")
+    into.time_limit = std::max(into.time_limit, read_span(value).value_or(unlimited_time));
+  if (const auto at = value.find("argv[]="); key == "ExecStart" && at != std::string::npos)
+    into.start_commands.push_back(value.substr(at + std::strlen("argv[]=")));
+  if (key == "ExecStop" || key == "ExecStopPost") into.has_stop_command |= !value.empty();
   if (key == "SendSIGKILL") into.never_killed |= value == "no";
   if (key == "RefuseManualStop") into.refuses_stop = value == "yes";
   if (key == "StopWhenUnneeded") into.stops_when_unneeded = value == "yes";

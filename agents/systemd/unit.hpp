@@ -60,6 +60,9 @@ struct unit_state {
   std::string type{};                  // of a service, or the filesystem of a mount
   std::string fragment{};              // its unit file
   std::string source{};                // the file from which a generator has made it
+  duration time_limit{};               // the longest of the timeouts that were asked for; see `unlimited_time`
+  std::vector<std::string> start_commands{};
+  bool has_stop_command = false;
 };
 
 // Arguments of `show`. The output of a program is limited, so a stop, which may ask about many units, asks for less.
@@ -71,6 +74,10 @@ inline constexpr const char* health_properties =
     "Requires,BindsTo";
 inline constexpr const char* setting_properties =
     "--property=Names,UnitFileState,TimeoutStopUSec,TimeoutUSec,SendSIGKILL";
+// TimeoutUSec is the limit of a mount, socket or swap.
+inline constexpr const char* start_limit_properties = "--property=TimeoutStartUSec,TimeoutUSec";
+inline constexpr const char* stop_limit_properties = "--property=TimeoutStopUSec,TimeoutUSec";
+inline constexpr duration unlimited_time = std::chrono::hours{1}; // what `infinity` counts as
 unit_state read_state(std::string_view shown);               // of one unit
 std::vector<unit_state> read_states(std::string_view shown); // of several, in the order in which they were named
 

@@ -1,5 +1,6 @@
 #include "agents/systemd/unit_survey.hpp"
 
+#include "agents/plain_command/container_client.hpp"
 #include "agents/systemd/shutdown_order.hpp"
 #include "agents/systemd/unit_family.hpp"
 
@@ -16,7 +17,8 @@ using names = std::vector<std::string>;
 
 constexpr const char* survey_properties =
     "--property=Id,LoadState,ActiveState,UnitFileState,FragmentPath,SourcePath,Type,RemainAfterExit,StopWhenUnneeded,"
-    "ConsistsOf,BoundBy,RequiredBy,WantedBy,UpheldBy,TriggeredBy,Triggers,PartOf,Wants,Requires,BindsTo,Upholds,After";
+    "ConsistsOf,BoundBy,RequiredBy,WantedBy,UpheldBy,TriggeredBy,Triggers,PartOf,Wants,Requires,BindsTo,Upholds,After,"
+    "ExecStart,ExecStop,ExecStopPost";
 
 constexpr std::array<std::string_view, 11> boot_targets{
     "default.target",   "graphical.target", "multi-user.target", "basic.target", "sysinit.target", "local-fs.target",
@@ -51,6 +53,7 @@ public:
     check_alias();
     for (const auto& member : family_) {
       check_boot(member);
+      check_container(member);
       if (member.ends_with(".target")) check_services(member);
     }
     check_mounts();
@@ -177,6 +180,16 @@ private:
                     cause, way_to_disable(cause)));
   }
 
+  // systemd kills only the client, and the engine's daemon keeps the container running.
+  void check_container(const std::string& member) {
+    const auto& s = graph_.find(member);
+    for (const auto& line : s.start_commands)
+      if (const auto client = plain_command::container_client_in(line); !client.empty() && !s.has_stop_command)
+        return add(obstacle_kind::loose_container, member,
+                   fmt::format("{} runs `{}` and has no ExecStop=, so its container can outlast a stop", member, client),
+                   "add an ExecStop= that stops the container, or use the agent ocf:troupe:container");
+  }
+
   void check_services(const std::string& target) {
     const auto& own = graph_.find(target);
     for (const auto& name : own.pulled_in) {
@@ -197,6 +210,11 @@ private:
     return !starts_at_boot(unit) && std::ranges::none_of(s.triggered_by, starts_at_boot);
   }
 
+  void check_filesystem(const std::string& mount, const single_filesystem& of) {
+    if (of.users.contains(unit_) || !is_foreign_mount(mount)) return;
+    out_.push_back(untied_filesystem(unit_, mount, of));
+  }
+
   // A mount that is a part is still mounted by a start on a second node, which the gate does not prevent.
   void check_mounts() {
     auto reached = family_;
@@ -204,7 +222,10 @@ private:
     if (!family_.empty()) seen.insert(family_.front());
     for (std::size_t i = 0; i < reached.size(); ++i)
       for (const auto& name : graph_.find(reached[i]).pulled_in) {
-        if (!has_dependencies_of_interest(name) || scope_.covered.contains(name) || !seen.insert(name).second) continue;
+        if (!has_dependencies_of_interest(name) || !seen.insert(name).second) continue;
+        if (const auto found = scope_.filesystems.find(name); found != scope_.filesystems.end())
+          check_filesystem(name, found->second);
+        if (scope_.covered.contains(name)) continue;
         if (!name.ends_with(".mount"))
           reached.push_back(name);
         else if (is_foreign_mount(name))
@@ -243,6 +264,12 @@ void unit_survey::walk() {
   for (const auto& unit : scope_.exclusive) survey_detail::examination(graph_, scope_, unit, found_).check_ownership();
   for (const auto& unit : scope_.ordered) survey_detail::examination(graph_, scope_, unit, found_).check_order();
   if (graph_.has_questions() || failed()) found_.clear();
+}
+
+obstacle untied_filesystem(const std::string& unit, const std::string& mount, const single_filesystem& of) {
+  return {obstacle_kind::foreign_mount, unit, mount,
+          fmt::format("{} mounts {}, but need not run where the resource {} has mounted it", unit, mount, of.resource.text),
+          fmt::format("put {} before this resource in a group", of.resource.text)};
 }
 
 std::string text_of(const obstacle& o) {

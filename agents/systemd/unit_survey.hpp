@@ -6,6 +6,7 @@
 // always "enabled-runtime", but only for postgresql.service.
 #pragma once
 
+#include "agents/systemd/resource_units.hpp"
 #include "agents/systemd/unit_graph.hpp"
 
 #include <cstdint>
@@ -18,6 +19,7 @@ enum class obstacle_kind : std::uint8_t {
   alias,
   foreign_mount, // its start mounts a filesystem that nobody unmounts
   loose_service, // a target starts a service, and does not stop it
+  loose_container,
   early_stop,    // see shutdown_order.hpp; the only kind that is not refused
 };
 
@@ -34,6 +36,7 @@ struct survey_scope {
   std::set<std::string> exclusive{}; // are checked for all kinds except early_stop
   std::set<std::string> ordered{};   // are checked for early_stop
   std::set<std::string> covered{};   // see covered_units(); no such unit counts as a part of another one
+  std::map<std::string, single_filesystem> filesystems{};
 };
 
 class unit_survey {
@@ -52,6 +55,8 @@ private:
   unit_graph graph_;
   std::vector<obstacle> found_;
 };
+
+obstacle untied_filesystem(const std::string& unit, const std::string& mount, const single_filesystem& of);
 
 std::string text_of(const obstacle& o); // "WHAT. Fix"
 

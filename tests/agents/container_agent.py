@@ -166,6 +166,7 @@ def test_data_is_never_left_in_a_new_or_temporary_place(c):
     assert c.call("start") == 6 and "add SOURCE:/db to storage" in c.reason()
     assert c.names() == []
     for params, code in (({"storage": "/db:/other", "options": "-w /db -e DATA=/db"}, 6),
+                         ({"storage": "/db"}, 6), ({"options": "-v /db"}, 6), ({"storage": "/a:/db /logs"}, 6),
                          ({"storage": "/a:/db/:ro"}, 0), ({"options": "-v/a:/db"}, 0),
                          ({"options": "--tmpfs=/db:size=1m"}, 0), ({"options": "--mount type=tmpfs,dst=/db"}, 0)):
         assert c.call("validate-all", **params) == code

@@ -23,6 +23,7 @@ UNITS = {
     "exporter.service": "[Unit]\nWants=real.service\n" + DAEMON + INSTALL,
     "db.service": "[Unit]\nRequiresMountsFor=/run/data\n" + DAEMON,
     "run-data.mount": "[Mount]\nWhat=tmpfs\nWhere=/run/data\nType=tmpfs\n",
+    "web.service": "[Service]\nExecStart=/usr/bin/env docker run --rm web\n",
     "keeper.target": "[Unit]\nUpholds=app.service\n",
     "job.service": "[Service]\nType=oneshot\nExecStart=RECORD job\n",
     "cloud-final.service": "[Unit]\nAfter=multi-user.target\n" + DAEMON,
@@ -101,6 +102,10 @@ def test_each_refusal_and_its_fix(make_lab):
     c.run("n1", ADD.format("data systemd:run-data.mount --group store"))
     c.run("n1", ADD.format("db systemd:db --group store"))
 
+    assert "web.service runs `docker run` and has no ExecStop=" in refusal(c, "web systemd:web")
+    on_both("echo ExecStop=/usr/bin/env docker stop web >>/run/systemd/system/web.service")
+    c.run("n1", ADD.format("web systemd:web --set target=stopped"))
+
     assert "Add PartOf=shop.target to loose.service" in (text := refusal(c, "shop systemd:shop.target"))
     assert "online.service" not in text
     on_both(r"printf '[Unit]\nPartOf=shop.target\n' >>/run/systemd/system/loose.service")
@@ -119,6 +124,9 @@ def test_what_is_accepted(make_lab):
         [resource.data]\nagent = "ocf:heartbeat:Filesystem"\ntarget = "stopped"
         params = { device = "tmpfs", directory = "/run/data/", fstype = "tmpfs" }
         [resource.db]\nagent = "systemd:db"\ntarget = "stopped"\n""")
+    refused = c.try_run("n1", f"troupe apply --no-agents {together}")
+    assert refused.status == 1 and "Put data before this resource in a group" in refused.err, refused
+    together.write_text(together.read_text() + '[group.g]\nmembers = ["data", "db"]\n')
     c.run("n1", f"troupe apply --no-agents {together}")
     await_gates(c, "db")
     assert not is_gated(c, "n2", "app") and not c.lab["n1"].findings("unit-enabled")
@@ -145,6 +153,31 @@ def test_only_the_holder_can_restart_a_unit(make_lab):
 
 
 @pytest.mark.slow
+@pytest.mark.slow
+def test_the_alternatives_of_a_unit_neither_open_its_gate_nor_are_met_by_it(make_lab):
+    guard = "[Unit]\nAssertPathExists=|/bin/sh\nConditionPathExists=|/run/a\nConditionPathExists=|/run/b\n"
+    c = SystemdCluster(make_lab, {"app.service": guard + DAEMON})
+    for node in ("n1", "n2"):
+        c.run(node, "touch /run/a")
+    c.run("n1", ADD.format("app systemd:app"))
+    await_gates(c, "app")
+    assert c.try_run("n2", "systemctl start app").status != 0
+    c.run("n2", "rm /run/a")
+    c.run("n1", "troupe standby n1 --no-settle")
+    c.lab.wait("the start fails", lambda: c.lab["n1"].says()["cluster"]["failures"])
+    assert not c.is_active("n2", "app")
+
+
+def test_the_first_configuration_has_gates_and_a_search_for_programs(make_lab):
+    by_hand = {"hand.service": "[Unit]\nBefore=trouped.service\n[Service]\nExecStart=/bin/sleep 7777\n",
+               "machine.target.d/hand.conf": "[Unit]\nWants=hand.service\n"}
+    c = SystemdCluster(make_lab, UNITS | by_hand, first='[resource.app]\nagent = "systemd:app"\n[resource.worker]\n'
+                       'agent = "ocf:troupe:command"\nparams.command = "/bin/sleep 7777"\n')
+    await_gates(c, "app")
+    c.lab.wait("the copies are reported", lambda: c.lab["n1"].findings("command-runs-outside"))
+    assert "worker" not in [h["resource"] for h in c.lab["n1"].says()["cluster"]["holders"]]
+
+
 def test_maintenance_keeps_the_gate_and_the_marker(make_lab):
     c = SystemdCluster(make_lab, UNITS)
     c.run("n1", "systemctl start app && troupe maintenance on && troupe resource add app systemd:app")

@@ -140,6 +140,7 @@ resource_check::resource_check(const cluster::state& s, const eligibility& where
   cluster::for_each_holder_of(s, name, [&](const auto&, const auto&) { is_held = true; });
   if (!unit_.empty()) {
     agents::systemd::survey_scope scope{{}, {unit_}, agents::systemd::covered_units(s.config().value)};
+    scope.filesystems = agents::systemd::single_filesystems(s.config().value);
     if (agents::systemd::exclusive_units(s.config().value).contains(unit_)) scope.exclusive = {unit_};
     survey_.emplace(std::move(scope));
   }
@@ -161,7 +162,8 @@ resource_check::resource_check(const std::string& ip, const std::string& interfa
 }
 
 void resource_check::plan_new_units(const config::cluster& c, const std::string& units) {
-  agents::systemd::survey_scope scope{.covered = agents::systemd::covered_units(c)};
+  agents::systemd::survey_scope scope{.covered = agents::systemd::covered_units(c),
+                                      .filesystems = agents::systemd::single_filesystems(c)};
   std::istringstream names(units);
   for (std::string unit; names >> unit;) scope.exclusive.insert(unit), scope.covered.insert(unit);
   survey_.emplace(std::move(scope));
@@ -357,7 +359,7 @@ void resource_check::continue_survey() {
   if (survey_->obstacles().empty()) lines_.push_back({check_kind::unit, check_result::passed, unit_});
   for (const auto& o : survey_->obstacles()) {
     if (unit_.empty())
-      lines_.push_back({check_kind::unit, check_result::failed, o.culprit == o.unit ? "" : o.culprit, text_of(o)});
+      lines_.push_back({check_kind::unit, check_result::failed, o.unit + " " + o.culprit, text_of(o)});
     else
       lines_.push_back({check_kind::unit, check_result::warning, o.culprit, text_of(o)});
   }

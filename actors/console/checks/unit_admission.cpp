@@ -5,7 +5,7 @@
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/peers.hpp"
 #include "actors/env/clock.hpp"
-#include "agents/systemd/resource_units.hpp"
+#include "agents/systemd/unit_survey.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -27,6 +27,7 @@ struct admission_state {
   caf::actor peers;
   std::uint64_t run = 0;
   std::set<std::string> covered;
+  std::map<std::string, agents::systemd::single_filesystem> filesystems;
   std::map<node_name, node_queue> nodes;              // that have more to answer
   std::map<std::string, std::set<std::string>> found; // the text of each obstacle, with its nodes
   instant deadline{};
@@ -60,14 +61,24 @@ std::string refusal_text(const admission_state& state) {
   return out;
 }
 
+// The node has judged by the active configuration. The item is the new unit and the culprit, with a space between them.
+void take_obstacle(admission_state& state, const node_name& node, const check_line& line) {
+  const auto unit = line.item.substr(0, line.item.find(' '));
+  const auto culprit = line.item.substr(std::min(unit.size() + 1, line.item.size()));
+  const auto filesystem = state.filesystems.find(culprit);
+  if (culprit == unit || !state.covered.contains(culprit))
+    state.found[line.detail].insert(node.text);
+  else if (filesystem != state.filesystems.end() && !filesystem->second.users.contains(unit))
+    state.found[text_of(agents::systemd::untied_filesystem(unit, culprit, filesystem->second))].insert(node.text);
+}
+
 void take_answer(admission_actor* self, const node_name& node, const node_facts& facts) {
   auto& state = self->state;
   auto& queue = state.nodes.at(node);
   queue.is_asked = false;
   if (facts.silent.empty() && !facts.check_pending) queue.subjects.pop_back();
   for (const auto& line : facts.checks)
-    if (line.kind == check_kind::unit && line.result == check_result::failed && !state.covered.contains(line.item))
-      state.found[line.detail].insert(node.text);
+    if (line.kind == check_kind::unit && line.result == check_result::failed) take_obstacle(state, node, line);
   if (queue.subjects.empty() || (!facts.silent.empty() && ++queue.silences == max_silences)) state.nodes.erase(node);
   state.alarm.set(self, env::now_of(self) + (state.nodes.empty() ? duration{} : ask_again));
 }
@@ -100,6 +111,7 @@ caf::behavior admission(admission_actor* self, env::environment* env, const watc
             auto& state = self->state;
             state.promise = self->make_response_promise();
             state.covered = std::move(asked.covered);
+            state.filesystems = std::move(asked.filesystems);
             state.deadline = env::now_of(self) + asked.limit;
             for (const auto& [node, units] : asked.new_units) state.nodes[node].subjects = subjects_for(units);
             ask_nodes(self);
@@ -124,6 +136,7 @@ admit_units units_to_admit(const cluster::state& s, const config::cluster& next)
       if (is_new(each)) out.new_units[n.name].insert(each.first);
   }
   out.covered = agents::systemd::covered_units(next);
+  out.filesystems = agents::systemd::single_filesystems(next);
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/env/env.hpp"
 #include "actors/watching/observed.hpp"
+#include "agents/systemd/resource_units.hpp"
 
 #include <map>
 #include <set>
@@ -19,6 +20,7 @@ inline constexpr duration max_admission_time = std::chrono::seconds{15};
 struct admit_units {                                      // answered with units_admitted
   std::map<node_name, std::set<std::string>> new_units{}; // empty: there is nothing to ask
   std::set<std::string> covered{};                        // by the new configuration
+  std::map<std::string, agents::systemd::single_filesystem> filesystems{}; // likewise
   duration limit = max_admission_time;
 };
 struct units_admitted {

@@ -41,6 +41,23 @@ TEST_CASE("a failed monitor and a failed start recover in place: stop, start") {
   CHECK(c.settle() == lines{"stop db n1", "start db n1"});
 }
 
+TEST_CASE("new parameters stop an instance and its dependent only when the other nodes have probed") {
+  auto configured = of({plain("app"), plain("db")});
+  configured.orders = {ordered("db", "app")};
+  planned c(configured);
+  for (const auto* r : {"app", "db"}) c.assign(r, {"n1"});
+  c.settle();
+  configured.resources[1].params["port"] = "2";
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(cluster::configuration_key{}), configured}) == refusal::none);
+  c.ready.begin(c.s);
+  for (const auto* node : {"n2", "n3"}) {
+    CHECK(c.go().empty());
+    c.probe(node, "db");
+    c.ready.note(c.s, {c.s.index(), c.s.now(), changes_of(c.s, c.last.touched), {}});
+  }
+  CHECK(c.settle() == lines{"stop app n1", "stop db n1", "start db n1", "start app n1"});
+}
+
 TEST_CASE("a failed stop waits for a proof; after a cleanup it is tried again") {
   planned c(of({plain("db")}));
   c.assign("db", {"n1"});

@@ -47,6 +47,14 @@ void situation::ask_for_support(const cell& at, action then, Ask ask) {
   }
 }
 
+// The start with new parameters waits for these probes. The instance serves with its old ones until they have answered.
+static bool awaits_start_probes(const cluster::state& s, const cell& at) {
+  return std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& row) {
+    const auto& node = row.first.node;
+    return node != at.node && cluster::acting_session(s, node) && cluster::not_inventoried(s, at.resource, node);
+  });
+}
+
 template <class Ask>
 std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   auto& [r, ordinal, n] = at;
@@ -61,7 +69,8 @@ std::optional<bool> situation::begin_staying(const cell& at, Ask ask) {
   if (is_shot(r) || cluster::restart_due(s_, r, n)) return false;
   if (!place(r, n)) return undecided(r);
   if (alias_on(r, n) == alias::of_removed) return false;
-  if (outdated(r, *h) || (h->found && cluster::is_stray(s_, {r, 0, n, m->boot}))) return false;
+  if (outdated(r, *h) && !awaits_start_probes(s_, at)) return false;
+  if (h->found && cluster::is_stray(s_, {r, 0, n, m->boot})) return false;
   ask_for_support(at, action::start, ask);
   return std::nullopt;
 }
