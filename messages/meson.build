@@ -23,6 +23,7 @@ values_sources += files(
   'config/plugs.cpp',
   'config/sites.cpp',
   'config/storage_fencing.cpp',
+  'config/even_split.cpp',
   'config/ticket.cpp',
   'config/trust.cpp',
   'config/virtual_ip.cpp',

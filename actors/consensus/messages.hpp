@@ -57,7 +57,7 @@ struct off_for_sure { // a voter of the other half, by a reading that was begun 
 };
 struct no_proof { // every way to one has failed once
   std::uint64_t round = 0;
-  bool keeps_serving = false; // the policy `no-quorum` does not apply yet
+  bool keeps_serving = false; // nothing has to stop yet
 };
 struct fence_without_leader { // answered with a bool: see replica::request_fencing
   node_name target;
@@ -96,6 +96,7 @@ struct contact_list {
   std::vector<node_name> unproven{}; // see replica::unproven_voters
   bool first_fencing_round = false;  // `seeks_proof`, and not every fencing level has failed yet
   instant unproven_since{};
+  bool is_half = false; // without a leader, this node belongs to exactly half of the voters
 };
 
 // --- tells those who watch ---

@@ -141,6 +141,7 @@ public:
   // On the leader: when each member was last heard, counting what earlier leaders and other voters heard of it.
   [[nodiscard]] std::vector<member_contact> leader_contact() const;
   [[nodiscard]] replica_status status() const;
+  [[nodiscard]] bool is_one_of_two_voters() const { return voters_.voters().size() == 2 && me() != nullptr; }
   // A quorum is reachable but cannot commit. No node can be declared lost meanwhile, so resources keep running.
   [[nodiscard]] bool quorum_blocked(instant now) const;
   // On the leader: the voters that have accepted nothing since a long idle pause ended. Their disks may have hung in it.

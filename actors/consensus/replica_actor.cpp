@@ -180,7 +180,7 @@ bool seeks_proof(const replica_actor_state& state) {
 
 void carry_out_one(replica_actor* self, even_split& s) {
   auto& state = self->state;
-  if (seeks_proof(state)) state.search_ended = env::now_of(self);
+  if (state.split.round != 0) state.search_ended = env::now_of(self);
   state.split = std::move(s);
   if (state.split_watcher) self->send(state.split_watcher, split_is{state.split});
 }
@@ -420,7 +420,7 @@ caf::behavior running(replica_actor* self) {
         return contact_list{s.core->status().chosen, s.core->leader_heard(now()), s.core->leader_contact(),
                             seeks_proof(s), s.search_ended, s.core->quorum_blocked(now()), s.core->stalled(now()),
                             s.listening_since, s.core->unproven_voters(), seeks_proof(s) && s.failed_in != s.split.round,
-                            s.core->unproven_since()};
+                            s.core->unproven_since(), s.split.round != 0 || s.core->is_one_of_two_voters()};
       },
       [=](ask_calendars) {
         auto& s = self->state;

@@ -123,6 +123,10 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
       if (cluster::is_plug_distrusted(s, d.name, target)) w.distrusted.insert(d.name);
       if (is_known_to_fail(s, {d.level, state.set.self}, target)) w.failing_levels.insert(d.level);
     }
+    cluster::for_each_holder_on(s, target, [&](const cluster::holder_key&, const cluster::holder& h) {
+      w.holds_primary = w.holds_primary || (!ordered && !sought.unopposed && h.role == config::role::promoted &&
+                                            std::holds_alternative<cluster::running>(h.now));
+    });
   }
   if (ours.empty() || sought.others.empty()) return;
   // What was said meanwhile lies unread if we stood still: it is read long before half of `tolerate` is over.
@@ -133,8 +137,8 @@ void seek_proofs(fencing_actor* self, const cluster::state_is& told) {
   r.turn = turn_to_shoot(s, ours, sought.others, sought.behind || sought.heard == instant{});
   if (sought.unopposed || state.set.takes_first_turn) r.turn = 0;
   r.starts_late = (sought.requested || (sought.backdated && !has_rested)) && !sought.unopposed;
-  // The halves do not begin to count in the same moment.
-  r.turn_lasts = offs_in_a_row(s) * slowest_off(s) + state.timers.tolerate / 2;
+  r.turn_lasts = turn_length(s);
+  r.is_measured = !s.has(feature::full_turns) || unmeasured_voters(s).empty();
   r.fallback = fallback_time(s);
   // Without fencing, a majority that this half cannot see would assume that it has stopped.
   if (s.config().value.fencing != config::fencing_policy::off && !state.set.stops_before_proof)

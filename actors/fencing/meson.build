@@ -38,4 +38,5 @@ unit_tests += [['resource', files(
   'supply_readings.test.cpp',
   'turn_schedule.test.cpp',
   'turns.test.cpp',
+  'all_turns.test.cpp',
 )]]

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/fencing/obedience.hpp"
+#include "actors/fencing/turn_schedule.hpp"
 #include "agents/fence/parameters.hpp"
 #include "agents/fence/protocol.hpp"
 #include "conf/toml/units.hpp"
@@ -26,7 +27,8 @@ static std::optional<duration> assumed_off_of(const cluster::state& s, const nod
   if (!known || !s.has(feature::serving_survivor)) return known;
   const auto* noted =
       s.find(cluster::attribute_key{node, command::lifetime::forever, std::string(slowest_off_attribute)});
-  return noted->origin.why == reason::result ? std::max(*known, untried_off) : *known;
+  if (noted->origin.why != reason::result) return known;
+  return std::max(*known, untried_off) + (s.has(feature::full_turns) ? longest_start_window : duration{});
 }
 
 // Also where a witness has to be lost first.
@@ -61,16 +63,30 @@ static std::optional<duration> agent_waits(const config::cluster& c, const node_
   return longest;
 }
 
+// Any of its devices may need its whole `timeout`.
+static duration longest_timeout(const config::cluster& c, const node_name& node) {
+  duration longest{};
+  for (const auto& d : c.devices)
+    if (may_be_slow(d) && std::ranges::binary_search(d.targets, node)) longest = std::max(longest, d.timeout);
+  return longest;
+}
+
 // The waits are added even to a measurement that included them, because they may have been configured since.
 duration slowest_off(const cluster::state& s) {
   const auto& c = s.config().value;
   duration slowest{};
   for (const auto& node : config::electors(c)) {
     auto waits = agent_waits(c, node);
-    auto off = std::min(assumed_off_of(s, node).value_or(waits ? untried_off : duration{}), max_slowest_off);
+    auto unmeasured = s.has(feature::full_turns) ? longest_timeout(c, node) + longest_start_window : untried_off;
+    auto known = assumed_off_of(s, node);
+    auto off = known ? std::min(*known, max_slowest_off) : waits ? unmeasured : duration{};
     slowest = std::max(slowest, off + (waits && s.has(feature::agent_waits) ? *waits : duration{}));
   }
   return slowest;
+}
+
+duration turn_length(const cluster::state& s) {
+  return offs_in_a_row(s) * slowest_off(s) + s.config().value.tolerate / 2; // the halves begin to count this far apart
 }
 
 std::vector<node_name> unmeasured_voters(const cluster::state& s) {

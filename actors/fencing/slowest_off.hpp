@@ -2,7 +2,8 @@
 // (precedence.hpp): an order that a device has taken is carried out whatever becomes of who gave it, so both would die.
 //
 // Who has seen an `off` notes its time as an attribute of its target, for ever. An operator may set or unset that.
-// A measurement can only lengthen a turn beyond `untried_off`. A shorter time counts if an operator has set it.
+// Without the attribute, an `off` may take the device's whole `timeout`. A measurement counts as at least `untried_off`.
+// A shorter time counts if an operator has set it.
 // The slowest of all voters counts: all turns have to be of one length.
 #pragma once
 
@@ -15,7 +16,7 @@
 namespace troupe::fencing {
 
 using cluster::slowest_off_attribute;
-inline constexpr duration untried_off = std::chrono::seconds{10};    // is assumed of a node of which none is known
+inline constexpr duration untried_off = std::chrono::seconds{10};    // up to level 12, also without a measurement
 inline constexpr duration max_slowest_off = std::chrono::minutes{5}; // limits a measured time
 
 // Not SBD, whose target dies as soon as it reads the message, long before that is proved; and no storage.
@@ -27,7 +28,9 @@ std::optional<command::attributes> note_of_off(const cluster::state& s, const no
 // It depends only on the state, never on an agent's metadata, so that both halves compute the same time.
 duration slowest_off(const cluster::state& s);
 
-// The voters whose `off` may take longer than slowest_off(). None if the voters cannot split evenly.
+duration turn_length(const cluster::state& s);
+
+// The voters whose `off` was not measured. None if the voters cannot split evenly.
 std::vector<node_name> unmeasured_voters(const cluster::state& s);
 
 // A device makes one call at a time: so many a half may need of one device. At least 1.

@@ -317,21 +317,43 @@ bool split_duties::takes_turns(const work& w) const {
 // For how long the device may repeat a failed call of the present phase.
 std::optional<duration> split_duties::retry_budget(instant now, const work& w) const {
   if (!takes_turns(w) || w.at != phase::off) return std::nullopt;
-  auto turns = schedule();
-  return !is_retry() || w.held_until ? turns.start_window() : turns.window_end(now) - now;
+  const auto turns = schedule();
+  if (w.held_until) return turns.start_window();
+  if (is_retry()) return turns.window_end(now) - now;
+  return std::clamp(first_turn(w) + (round_.turn == 0 ? round_.fallback : duration{}) + turns.start_window() - now,
+                    duration{}, turns.start_window());
+}
+
+// It begins later than in the schedule if the round has begun late, or the target's daemon may be restarting.
+instant split_duties::first_turn(const work& w) const {
+  const auto from = std::max(round_.shoot_from, w.spared_until);
+  return round_.turn == 0 ? from : from + round_.fallback + round_.turn * schedule().length;
+}
+
+// An `off` that starts later could land in the next turn. The usual reading fits if the time of an `off` was measured,
+// because that includes one.
+instant split_duties::first_window_end(const work& w) const {
+  const auto turns = schedule();
+  const auto readings = round_.is_measured ? std::ssize(works_) * w.usual_reading : duration{};
+  return first_turn(w) + (round_.turn == 0 ? round_.fallback : duration{}) + turns.start_window() +
+         (turns.length - round_.turn_lasts) + readings;
 }
 
 instant split_duties::may_shoot(const work& w) const {
   auto from = std::max(round_.shoot_from, w.spared_until);
   if (w.held_until && takes_turns(w)) return std::max(from, *w.held_until);
   if (is_retry() && takes_turns(w)) return std::max(from, schedule().next_turn(std::max(from, w.ready_at)));
-  if (round_.turn == 0) return from;
-  const auto turn_lasts = std::max({off_at_least, round_.turn_lasts, off_by_readings * w.reading});
-  const auto first = from + round_.fallback + round_.turn * turn_lasts;
-  // The reading before a last resort may be so slow that this moment lies in a later turn of the other half.
-  const auto is_marked = [&](const auto& d) { return is_last_resort_for(d, w.what.target); };
-  const bool is_off_schedule = turn_lasts > schedule().length && std::ranges::any_of(w.what.devices, is_marked);
-  return is_off_schedule && takes_turns(w) ? std::max(first, schedule().next_turn(first)) : first;
+  return first_turn(w);
+}
+
+// Each half has had its first turn by then. A restarted daemon counts from the last contact.
+bool split_duties::spares_primary(instant now, const work& w) const {
+  const auto turns = schedule();
+  const auto since = round_.starts_late ? turns.origin : round_.shoot_from;
+  const auto first_turns = turns.fallback + (last_turn(false) + 1) * turns.length;
+  const auto has_primary = [](const work& each) { return each.what.holds_primary; };
+  return takes_turns(w) && std::ranges::any_of(works_, has_primary) &&
+         now >= since + std::max(serves_without_proof, first_turns);
 }
 
 const split_duties::work* split_duties::unread_beside(const work& w) const {
@@ -356,7 +378,11 @@ std::string split_duties::wait_text(instant now, const work& w) const {
 std::vector<std::string> split_duties::waits(instant now) const {
   std::vector<std::string> out;
   for (const auto& w : works_)
-    if ((w.at == phase::waiting || w.at == phase::reading) && !round_.only_reads && now < may_shoot(w))
+    if (w.at != phase::proved && w.what.holds_primary && spares_primary(now, w))
+      out.push_back(fmt::format("not fencing {0}: it holds a primary, which may have accepted writes since the last "
+                                "contact. If {0} does not serve, power it off",
+                                w.what.target.text));
+    else if ((w.at == phase::waiting || w.at == phase::reading) && !round_.only_reads && now < may_shoot(w))
       out.push_back(wait_text(now, w));
     else if (const auto* other = unread_beside(w); other != nullptr && w.at == phase::waiting)
       out.push_back(fmt::format("not fencing {} until the power state of {} can be read: quorum needs both fenced",
@@ -374,14 +400,9 @@ void split_duties::wait_out_other_half(instant now, work& w) const {
       now + (round_.first_by_name ? 1 : 2) * (longest_split_pause + turns.fallback + turns.period() + 2 * turns.length);
 }
 
-// An `off` that starts late in the first turn would land in the second. The usual reading fits, because the measured
-// time of an `off` includes one.
 void split_duties::note_readiness(instant now, work& w) {
   w.ready_at = now;
-  if (round_.turn != 0 || !takes_turns(w)) return;
-  const auto turns = schedule();
-  const auto slack = turns.start_window() + (turns.length - round_.turn_lasts) + std::ssize(works_) * w.usual_reading;
-  if (now > std::max(round_.shoot_from, w.spared_until) + round_.fallback + slack) missed_turn_ = true;
+  if (takes_turns(w) && now > first_window_end(w)) missed_turn_ = true;
 }
 
 // It may lose its power meanwhile. No reading begins that would make us miss our turn.
@@ -400,6 +421,7 @@ void split_duties::wait_for_turn(instant now, work& w, outputs& out) {
 void split_duties::shoot(instant now, work& w, outputs& out) {
   note_readiness(now, w);
   if (now < may_shoot(w) || unread_beside(w) != nullptr) return;
+  if (spares_primary(now, w)) return pause(now, w, true, out); // it may still lose its power
   out.emplace_back(duties::remark{
       true, fmt::format("fencing of {} started: half of the voters are unreachable", w.what.target.text)});
   shots_[w.what.target].margin = round_.late_margin;

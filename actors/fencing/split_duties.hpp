@@ -8,11 +8,12 @@
 //   else, when its silence has lasted long enough (shoot_from)  ->  off, off once more if there are several  ->  proof
 //
 // When the link between two living halves is cut, both come here. Who shoots first follows from what runs where
-// (precedence.hpp); the other one waits for as long as an `off` may take there, by the slowest that is known
-// (slowest_off.hpp) and by how long its reading took. So one of them is dead before the other would shoot.
+// (precedence.hpp); the other one waits for as long as an `off` may take there (slowest_off.hpp). So one of them is dead
+// before the other would shoot.
 //
-// Once a device has failed, every further `off` waits for a turn of this half (turn_schedule.hpp). A device that cannot
-// read the power gets no `off`: the call could hang, and succeed during the other half's turn.
+// Each `off` starts at the beginning of a turn of this half (turn_schedule.hpp). A half that is not ready by then, or
+// whose device has failed, waits for its next turn. Readings need no turn. A device that cannot read the power gets no
+// `off`: the call could hang, and succeed during the other half's turn.
 //
 // Of several nobody is switched off before the power of each could be read, or an operator has vouched for it. Else
 // this half could not go on, and would only take from the other one the chance to.
@@ -22,8 +23,10 @@
 // follows a round that was won is told which boot was off, and asks nobody a second time. Of an `off` that has proved
 // nothing the log is told, for as long as it may still land (command::late_power_off).
 //
-// After all levels have failed there is a pause. Resources keep running meanwhile, because the other half cannot start
-// them without fencing this one. The policy `no-quorum` applies only when fencing has failed for `serves_for`.
+// After all levels have failed there is a pause. Resources keep running, because the other half cannot start them
+// without fencing this one. Those that it can start otherwise stop when fencing has failed for `serves_for`
+// (messages/config/even_split.hpp). So a primary on the other half may go on accepting writes. Once it has done that for
+// long, only an operator's request powers it off.
 #pragma once
 
 #include "actors/fencing/duties.hpp"
@@ -36,7 +39,6 @@
 namespace troupe::fencing {
 
 inline constexpr duration off_at_least = std::chrono::seconds{3};      // that a turn lasts
-inline constexpr int off_by_readings = 4;                              // and so many times as long as the reading took
 inline constexpr duration read_again = std::chrono::seconds{5};        // while others have their turn
 inline constexpr duration first_split_pause = std::chrono::seconds{2}; // after every level has failed; doubles
 inline constexpr duration longest_split_pause = std::chrono::seconds{15};
@@ -51,6 +53,7 @@ public:
     std::vector<config::fence_device> devices{}; // that have it among their targets
     std::set<device_name> distrusted{};          // their plug for it is known to be wrong
     std::set<std::uint32_t> failing_levels{};    // see is_known_to_fail()
+    bool holds_primary = false;               // and no operator has asked for its fencing
   };
   struct round {
     std::uint64_t number = 0; // 0: nothing is sought
@@ -68,6 +71,7 @@ public:
     duration fallback{};              // see turn_schedule
     duration serves_for{};            // after every level has failed
     duration idles_for{};             // a plant
+    bool is_measured = true;             // `turn_lasts` includes a usual reading
   };
 
   // --- outputs ---
@@ -175,7 +179,10 @@ private:
   [[nodiscard]] std::optional<duration> retry_budget(instant now, const work& w) const;
   [[nodiscard]] bool is_retry() const { return round_.starts_late || missed_turn_ || !failures_.empty(); }
   void note_readiness(instant now, work& w);
+  [[nodiscard]] instant first_turn(const work& w) const;
+  [[nodiscard]] instant first_window_end(const work& w) const;
   [[nodiscard]] instant may_shoot(const work& w) const;
+  [[nodiscard]] bool spares_primary(instant now, const work& w) const;
   [[nodiscard]] const work* unread_beside(const work& w) const; // null: none
   [[nodiscard]] std::string wait_text(instant now, const work& w) const;
   static bool busy(const work& w);

@@ -114,10 +114,34 @@ TEST_CASE("the second one waits for as long as the first may take") {
   c.take();
   c.now += seconds{1}; // the reading
   c.over("ipmi", false);
-  c.pass(seconds{4});
+  c.pass(off_at_least);
   CHECK(c.take() == "");
   c.pass(seconds{1});
   CHECK(c.take() == "off:ipmi ");
+}
+
+TEST_CASE("a primary that has been cut off for five minutes is only read") {
+  for (const bool holds_primary : {false, true}) {
+    scene c({device("ipmi")});
+    const split_duties::wanted n2{.target = node_name{"n2"}, .devices = c.all, .holds_primary = holds_primary};
+    c.see(c.mine.begin(c.now, {.number = 8, .targets = {n2}, .shoot_from = c.now}));
+    c.see(c.mine.over(c.now, device_name{"ipmi"}, {c.last, false, true, "no route"}));
+    c.take();
+    c.pass(serves_without_proof);
+    bool has_shot = false;
+    for (int step = 0; step < 40 && !has_shot; ++step) {
+      const auto orders = c.take();
+      has_shot = orders == "off:ipmi ";
+      if (orders == "confirm off:ipmi ") c.over("ipmi", false);
+      else if (!has_shot) c.pass(c.mine.next_deadline().value() - c.now);
+    }
+    CHECK(has_shot != holds_primary);
+    if (!holds_primary) continue;
+    CHECK(c.mine.waits(c.now).at(0).starts_with("not fencing n2: it holds a primary"));
+    while (c.take() != "confirm off:ipmi ") c.pass(c.mine.next_deadline().value() - c.now);
+    c.over("ipmi", true);
+    CHECK(c.take() == "PROVED(8) ");
+  }
 }
 
 TEST_CASE("a node that gives up its turn comes after both turns of the other half") {

@@ -2,6 +2,7 @@
 #include "actors/cluster/testing/storage_script.hpp"
 #include "actors/fencing/precedence.hpp"
 #include "actors/fencing/slowest_off.hpp"
+#include "actors/fencing/turn_schedule.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,6 +12,8 @@ using namespace fencing;
 using namespace std::chrono_literals;
 
 static const node_name n1{"n1"}, n2{"n2"};
+constexpr duration device_timeout = 40s;
+constexpr duration unmeasured = device_timeout + longest_start_window, measured = untried_off + longest_start_window;
 
 static void assign(cluster::test::script& s, const char* resource, const node_name& node) {
   REQUIRE(s.say(command::assigned{{{resource_name{resource}, {{node}}}}}) == refusal::none);
@@ -81,6 +84,7 @@ static cluster::test::script two_voters(const std::string& agent = "fence_ipmila
   c.nodes[0].voter = c.nodes[1].voter = true;
   c.devices = {cluster::test::power_switch()};
   c.devices[0].agent = agent;
+  c.devices[0].timeout = c.devices[0].budget = device_timeout;
   cluster::test::script s(c);
   s.assemble();
   return s;
@@ -115,16 +119,16 @@ TEST_CASE("a turn has room for all offs that one device has to make") {
 
 TEST_CASE("the slowest off of all voters is remembered") {
   auto s = two_voters();
-  CHECK(slowest_off(s.s) == untried_off);
+  CHECK(slowest_off(s.s) == unmeasured);
   CHECK_FALSE(note_of_off(s.s, node_name{"n3"}, 1min));
   measure(s, n1, 300ms);
-  CHECK(slowest_off(s.s) == untried_off); // n2 may have another board
+  CHECK(slowest_off(s.s) == unmeasured); // n2 may have another board
   measure(s, n2, 300ms);
-  CHECK(slowest_off(s.s) == untried_off); // and so may another level
+  CHECK(slowest_off(s.s) == measured); // and so may another level
   measure(s, n1, 61500ms);
   CHECK_FALSE(note_of_off(s.s, n1, 62s));
   measure(s, n2, 5s);
-  CHECK(slowest_off(s.s) == 62s);
+  CHECK(slowest_off(s.s) == 62s + longest_start_window);
   measure(s, n2, 1h);
   CHECK(slowest_off(s.s) == max_slowest_off);
 }
@@ -133,14 +137,14 @@ TEST_CASE("only an operator can shorten a turn, also to the measured time") {
   auto s = two_voters();
   for (const auto& node : {n1, n2}) {
     measure(s, node, 2s);
-    CHECK(slowest_off(s.s) == untried_off);
+    CHECK(slowest_off(s.s) >= measured);
     write_off(s, {{{node, command::lifetime::forever, std::string(slowest_off_attribute), "2s"}}},
               reason::operator_request);
   }
   CHECK(slowest_off(s.s) == 2s);
   CHECK_FALSE(note_of_off(s.s, n1, 1s));
   measure(s, n1, 3s); // the operator was wrong
-  CHECK(slowest_off(s.s) == untried_off);
+  CHECK(slowest_off(s.s) == measured);
 }
 
 TEST_CASE("level 11 keeps its measured turns, because an older peer does") {
@@ -154,7 +158,7 @@ TEST_CASE("a quick off of a node that was lost says nothing of its device") {
   auto s = two_voters();
   s.lose("n1");
   CHECK_FALSE(note_of_off(s.s, n1, 1s));
-  CHECK(note_of_off(s.s, n1, untried_off + 1s));
+  CHECK(note_of_off(s.s, n1, unmeasured + 1s));
 }
 
 TEST_CASE("nobody waits longer for SBD, and three voters note nothing") {
@@ -175,10 +179,10 @@ static cluster::test::script with_delay(std::uint32_t level) {
 
 TEST_CASE("a turn includes the waits of each call of the agent") {
   auto s = with_delay(known_level);
-  CHECK(slowest_off(s.s) == untried_off + 24s);
+  CHECK(slowest_off(s.s) == unmeasured + 24s);
   measure(s, n1, 4s);
   measure(s, n2, 14s);
-  CHECK(slowest_off(s.s) == 38s);
+  CHECK(slowest_off(s.s) == 38s + longest_start_window);
   CHECK(unmeasured_voters(s.s).empty());
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/address/keeper.hpp"
 #include "actors/cluster/large.hpp"
+#include "actors/env/plant.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/history/describe.hpp"
 #include "actors/resource/act_text.hpp"
@@ -163,6 +164,7 @@ void ask_for_contact(executor_actor* self) {
           [self, judge](const consensus::contact_list& told) {
             // A node that has just booted holds nothing, and must still stop stray instances.
             bool waits = told.seeks_proof || (told.quorum_blocked && !self->state.view->booted_anew());
+            self->state.is_half = told.is_half && !self->state.env->planted(env::plant::stop_before_proof);
             if (holds_guarded(self))
               self->state.contact->told(told.leader_heard);
             else

@@ -4,6 +4,7 @@
 #include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/resource/executor.hpp"
+#include "messages/config/even_split.hpp"
 #include "messages/config/model.hpp"
 
 namespace troupe::resource {
@@ -108,6 +109,12 @@ static std::set<resource_name> served_by_lone_holder(const executor_state& state
 std::vector<holding> to_stop_without_quorum(executor_actor* self) {
   const auto& state = self->state;
   auto out = state.view->to_stop_alone();
+  if (state.is_half && !out.empty()) {
+    const auto stopped = config::stopped_in_even_split(state.view->model());
+    std::erase_if(out, [&](const holding& h) {
+      return !stopped.contains(h.what.resource) && !config::fails_over_from_live_node(*h.how.definition);
+    });
+  }
   const auto served = served_by_lone_holder(state);
   std::erase_if(out, [&](const holding& h) {
     return served.contains(h.what.resource) || fails_over_in_pair(state, h.what.resource);

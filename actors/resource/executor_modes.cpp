@@ -149,7 +149,10 @@ void go_on_alone(executor_actor* self, alone& a) {
   if (heard && state.local_stop && state.local_stop->until_quorum) state.local_stop.reset();
   if (state.local_stop && continue_local_stop(self, a)) return;
   if (heard) a.plan.no_more();
-  if (!heard && a.plan.has_spared() && a.plan.finished() && state.contact->alone()) // it is gone again
+  const auto was_kept = [&](const holding& h) { return a.kept.contains(h.what.resource); };
+  // Quorum is gone again, or half of the voters have become a minority.
+  if (!heard && a.plan.finished() && state.contact->alone() &&
+      (a.plan.has_spared() || std::ranges::any_of(to_stop_without_quorum(self), was_kept)))
     return be_alone(self, a.trigger, std::string(a.why), a.for_ever);
   stop_what_may_go(self, a.plan);
   if (!(a.for_ever ? a.plan.finished() : heard) || !everything_rests(self)) return;

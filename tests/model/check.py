@@ -47,7 +47,8 @@ OF_TWO = ("no_standing", "old_proof", "proof_before_answer", "forget_accepted", 
           "wiped_votes", "notes_outlive", "half_goes_on", "shoots_at_once", "confirms_while_alone",
           "confirms_old_log")
 OF_WITNESS = ("nothing", "takeover_is_wrong", "no_standing", "forget_accepted")
-OF_TURNS = ("nothing", "restart_forgets", "deaf_counts_late", "no_wait_out", "same_wait_out", "swaps_turns")
+OF_TURNS = ("nothing", "restart_forgets", "deaf_counts_late", "no_wait_out", "same_wait_out", "swaps_turns",
+            "stretches_turn")
 OF_FOUR = ("less_than_half", "proof_for_some", "one_accepts", "old_proof")
 OF_SYNC_SET = ("keeps_set", "too_few_answers", "not_the_highest", "no_compare_and_set", "shows_undecided_set",
                "start_adds_nobody", "answers_after_restart", "asks_too_early", "keeps_answers", "ignores_primary_ahead")

@@ -27,6 +27,7 @@
 #define same_wait_out 4    /* two such daemons wait equally long */
 #define ignores_fallback 5 /* the first turn may be used late, but node 1 does not delay its turns */
 #define swaps_turns 6      /* a node that cannot serve takes the turn of its peer instead of a later one */
+#define stretches_turn 7   /* the second node begins its first `off` later, because its reading was slow */
 #ifndef PLANT
 #define PLANT nothing
 #endif
@@ -46,9 +47,10 @@ byte lands[2];    /* + 1: when its `off` reaches the other node */
 #define AGE(i) (now - origin[i] - DELAY(i))
 #define HAS_TURN(i) (AGE(i) <= 0 -> first[i] == 0 : \
                      AGE(i) % TURN == 0 && (AGE(i) / TURN == first[i] || AGE(i) / TURN >= 2 && AGE(i) / TURN % 2 == i))
+#define IS_LATE(i) (PLANT == stretches_turn && first[i] == 1 && AGE(i) == 2 * TURN - 1)
 #define WAITS(i) (PLANT == no_wait_out -> 0 : (PLANT == same_wait_out -> WAIT_OUT : (1 + i) * WAIT_OUT))
 #define MAY_FENCE(i) (up[i] && begun[i] && !lands[i] && read_at[i] && now + 1 >= read_at[i] && \
-                      (knows[i] -> HAS_TURN(i) : now + 1 >= read_at[i] + WAITS(i)))
+                      (knows[i] -> HAS_TURN(i) || IS_LATE(i) : now + 1 >= read_at[i] + WAITS(i)))
 
 inline device_returns(i) {
   has_device[i] = true;

@@ -45,8 +45,8 @@ struct pair final : observer {
   std::size_t cut(instant when) {
     w.run_until(when);
     shooters.clear();
-    w.begin({when.time_since_epoch(), 30s, faults::partition{{n1}, {n2}}});
-    w.run_until(when + 30s);
+    w.begin({when.time_since_epoch(), 200s, faults::partition{{n1}, {n2}}}); // four turns begin in that time
+    w.run_until(when + 200s);
     return shooters.size();
   }
 
@@ -76,7 +76,7 @@ TEST_CASE("only one of two nodes shoots, also if the link is cut while precedenc
 
 // The simulated power goes after half of the time that the call takes.
 TEST_CASE("the second one waits for a device that has never been tried") {
-  CHECK(pair(16s).cut(db_dies + 5s) == 1);
+  CHECK(pair(58s).cut(db_dies + 5s) == 1);
 }
 
 TEST_CASE("it waits for a slower one, once that has been seen at work") {

@@ -3,6 +3,7 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/rules.hpp"
+#include "messages/config/even_split.hpp"
 
 #include <algorithm>
 
@@ -148,6 +149,12 @@ std::optional<outages::absence> unheard_since_gap(const state& s, const node_nam
 
 bool is_recent(const state& s, const outages::absence& gap) {
   return span(gap.to, date_of(s, s.now())) <= std::chrono::ceil<outages::span>(s.config().value.boot_grace);
+}
+
+bool stops_without_quorum(const state& s, const resource_name& resource) {
+  if (s.config().value.no_quorum != config::no_quorum_policy::stop) return false;
+  const bool is_pair = s.has(feature::full_turns) && s.constitution().voters.size() == 2;
+  return !is_pair || config::stopped_in_even_split(s.model()).contains(resource);
 }
 
 } // namespace troupe::cluster::outage_rules

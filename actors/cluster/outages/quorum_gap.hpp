@@ -46,4 +46,7 @@ struct past_moment {
 // It has ended within `boot-grace`, so nodes may still be booting.
 [[nodiscard]] bool is_recent(const state& s, const outages::absence& gap);
 
+// Either of two voters is half of them. For more voters the log does not show how they were split.
+bool stops_without_quorum(const state& s, const resource_name& resource);
+
 } // namespace troupe::cluster::outage_rules

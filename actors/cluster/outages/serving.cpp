@@ -111,7 +111,7 @@ bool is_outdated(const state& s, const holder_key& key, bool as_primary) {
   const auto& r = s.model().named(key.resource.text);
   if (r.clone == nullptr || (as_primary && r.as_resource->promotable->max == 1)) return false;
   const auto gap = unheard_since_gap(s, key.node);
-  return gap && (s.config().value.no_quorum == config::no_quorum_policy::stop || is_recent(s, *gap)) &&
+  return gap && (stops_without_quorum(s, key.resource) || is_recent(s, *gap)) &&
          !left_alone(s, key.resource, key.node, group_of(s, key.resource));
 }
 

@@ -56,16 +56,15 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
   return as(q.votes < q.needed ? finding_kind::no_quorum : finding_kind::no_leader, q.missing);
 }
 
-void add_policy(const cluster_status& c, finding_kind lost, finding_list& out) {
+void add_policy(const cluster_status& c, bool is_half, finding_list& out) {
   const auto exempt = pair_addresses_in(c);
   if (!c.no_quorum || (!exempt.empty() && exempt.size() == c.services.size())) return;
   if (*c.no_quorum == config::no_quorum_policy::freeze) return out.push_back({.kind = finding_kind::no_quorum_freeze});
+  if (is_half && c.fencing != config::fencing_policy::off)
+    return out.push_back({.kind = finding_kind::no_quorum_half, .time = fencing::serves_without_proof});
   config::cluster limits;
   limits.tolerate = c.limits.tolerate;
-  const bool keeps_serving = lost == finding_kind::quorum_needs_fencing && c.fencing != config::fencing_policy::off;
-  out.push_back({.kind = finding_kind::no_quorum_stop,
-                 .resources = exempt,
-                 .time = keeps_serving ? fencing::serves_without_proof : conf::timers_of(limits).no_contact_stop});
+  out.push_back({.kind = finding_kind::no_quorum_stop, .resources = exempt, .time = conf::timers_of(limits).no_contact_stop});
 }
 
 void add_quorum_risk(const cluster_status& c, quorum_view q, finding_list& out) {
@@ -93,7 +92,7 @@ void add_quorum(const node_status& s, const quorum_view& q, finding_list& out) {
     return out.push_back(
         {.kind = s.replica.as == part::none ? finding_kind::journal_loading : finding_kind::cluster_starting});
   case quorum_state::electing: return out.push_back({.kind = finding_kind::leader_election});
-  case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, out.back().kind, out);
+  case quorum_state::no: out.push_back(lost_quorum(s, q)); return add_policy(*s.cluster, 2 * q.votes == q.total, out);
   }
 }
 

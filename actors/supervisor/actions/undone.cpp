@@ -5,6 +5,7 @@
 #include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
+#include "messages/config/even_split.hpp"
 
 #include <fmt/format.h>
 
@@ -82,6 +83,8 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
   std::vector<std::string> out{fmt::format(
       "No quorum with {} of {} voters left: nothing would be fenced, started or moved", left, voters.size())};
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
+  const bool is_half = stops && 2 * left == std::ssize(voters);
+  const auto stopped_by_half = config::stopped_in_even_split(s.model());
   const auto unserved = unserved_addresses(s, gone);
   const auto served = addresses_served_alone(s, gone);
   for (const auto& [r, node] : served_by_survivor(s, gone))
@@ -89,8 +92,10 @@ std::vector<std::string> without_majority(const cluster::state& s, const std::fu
       out.push_back(fmt::format("{} would still take over {} as a stand-in (pair-failover)", node.text, r.text));
   for (auto& [key, m] : s.all<member_key>()) {
     std::string held, lapsed, kept;
+    const bool keeps = is_half && std::ranges::count(voters, key.node, &voter::node) > 0;
     cluster::for_each_holder_on(s, key.node, [&](const cluster::holder_key& at, const cluster::holder&) {
-      auto& list = unserved.contains(at.resource) ? lapsed : served.contains(at.resource) ? kept : held;
+      const bool is_kept = served.contains(at.resource) || (keeps && !stopped_by_half.contains(at.resource));
+      auto& list = unserved.contains(at.resource) ? lapsed : is_kept ? kept : held;
       list += (list.empty() ? "" : ", ") + at.resource.text;
     });
     if (!lapsed.empty() && !gone(key.node))

@@ -361,6 +361,42 @@ TEST_CASE("declared dead while it lives: it stops what it held, whoever leads, a
                                                 "considers this node fenced"});
 }
 
+TEST_CASE("half of the voters stop only what fails over from a live node, and a minority stops the rest") {
+  for (const std::string guarded : {"", "redis", "db"}) {
+    CAPTURE(guarded);
+    auto c = cluster_with(no_quorum_policy::stop);
+    for (auto& r : c.resources)
+      if (r.name.text == guarded) r.accepts.insert(config::proof_kind::storage);
+    for (auto& r : c.resources) r.monitors.clear();
+    stage t(c);
+    t.spawn();
+    t.join();
+    t.probes_say(7);
+    for (const std::string name : {"db", "redis"}) {
+      t.log([&] { t.s.start(name.c_str(), "n1"); });
+      t.end(name + "/" + std::to_string(t.s.open_act(name.c_str(), "n1").value) + " start");
+    }
+    t.is_half = true;
+    t.leader_heard = t.now;
+    t.follow_leader = false;
+    const auto stops = [&] {
+      std::string all;
+      for (const std::string name : {"redis", "db"}) {
+        if (t.under_way() != name + "/alone stop") continue;
+        t.end(name + "/alone stop");
+        t.end("empty " + name);
+        all += name + " ";
+      }
+      return all;
+    };
+    t.advance(10s);
+    CHECK(stops() == (guarded.empty() ? "" : guarded == "redis" ? "redis " : "redis db "));
+    t.is_half = false;
+    t.advance(5s);
+    CHECK(stops().ends_with("db ") == (guarded != "db"));
+  }
+}
+
 TEST_CASE("declared dead by a proof that not all of it accepts: that is stopped as well, and once") {
   auto c = cluster_with(no_quorum_policy::freeze);
   c.resources[0].accepts = {config::proof_kind::reboot};

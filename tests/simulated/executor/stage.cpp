@@ -54,7 +54,8 @@ void stage::spawn_others() {
       [this](caf::event_based_actor*, int) -> caf::behavior {
         return {[this](consensus::ask_contacts) {
           ++contact_asked;
-          return consensus::contact_list{{}, follow_leader ? now : leader_heard, {}};
+          return consensus::contact_list{
+              .chosen = {}, .leader_heard = follow_leader ? now : leader_heard, .members = {}, .is_half = is_half};
         }};
       },
       0);

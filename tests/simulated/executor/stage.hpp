@@ -95,6 +95,7 @@ public:
   std::function<void()> in_the_same_slot; // once: a command behind the next one that is submitted
   instant leader_heard{};
   bool follow_leader = true; // leader_heard is now
+  bool is_half = false;
   unsigned contact_asked = 0;
   std::vector<std::string> root_told; // "ready", "rejoin: ..."
 

@@ -89,6 +89,7 @@ survival survival_check::of(const cluster::state& s, const own_knowledge& known,
   }
   auto result = supervisor::survival_of(s, faults, known.self, now);
   result.unmeasured = fencing::unmeasured_voters(s);
+  if (!result.unmeasured.empty() && s.has(feature::full_turns)) result.unmeasured_turn = fencing::turn_length(s);
   const auto expires = forecast_expiry(s, now);
   std::lock_guard lock(mutex_);
   last_ = {state, std::move(faults), expires, result};

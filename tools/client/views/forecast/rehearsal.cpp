@@ -1,5 +1,6 @@
 #include "tools/client/views/forecast/rehearsal.hpp"
 
+#include "messages/config/even_split.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/ordering.hpp"
 
@@ -109,7 +110,11 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   out.not_rehearsed = planned.refused;
   if (!planned.refused.empty()) return out;
   out.obstacle = planned.obstacle;
-  bool all_stop = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
+  const auto voters = config::electors(c);
+  const auto is_lost = [&](const node_name& n) { return std::ranges::count(then.lost, n) > 0; };
+  const bool stops = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
+  const bool is_half = c.fencing != config::fencing_policy::off && 2 * std::ranges::count_if(voters, is_lost) == std::ssize(voters);
+  bool all_stop = stops && !is_half;
   if (planned.leaderless)
     out.why = all_stop ? "no quorum, so every node stops its resources" : "no quorum, so no resource is recovered";
   const auto& paired = planned.pair_addresses;
@@ -122,7 +127,10 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   // Who is cut off and not dead goes on, if that is what no-quorum says.
   bool cut_off = planned.leaderless && kind == lost_thing::network;
   auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
-  if (planned.leaderless && !all_stop && !planned.self_fencing.empty()) {
+  if (stops && is_half)
+    for (const auto& service : config::stopped_in_even_split(config::model(c)))
+      after.erase(service);
+  if (planned.leaderless && !stops && !planned.self_fencing.empty()) {
     out.why += "; nodes with an armed watchdog stop their resources or are reset";
     for (auto& [service, places] : after)
       for (const auto& node : planned.self_fencing) {

@@ -62,6 +62,11 @@ TEST_CASE("status: the policies for quorum and fencing") {
   c.limits.tolerate = 2s;
   c.no_quorum = config::no_quorum_policy::stop;
   CHECK(find_kind(s, finding_kind::no_quorum_stop).value().time > 2s);
+  auto pair = s;
+  pair.cluster->fencing = config::fencing_policy::devices;
+  pair.cluster->voters.resize(2);
+  pair.links.clear();
+  CHECK(find_kind(pair, finding_kind::no_quorum_half));
   c.no_quorum = config::no_quorum_policy::freeze;
   CHECK(find_kind(s, finding_kind::no_quorum_freeze));
 }

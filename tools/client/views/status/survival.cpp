@@ -60,9 +60,12 @@ std::string with_cut_link_risk(std::string promise, const cluster_status& c) {
   const auto names = unmeasured_names(*c.survives);
   if (names.empty()) return promise;
   if (!promise.ends_with('.')) promise += '.';
-  return fmt::format("{} A cut link may power off both sides: the power-off time of {} is not measured. Run `troupe "
-                     "fence {}`{}, which powers that node off.",
-                     promise, fmt::join(names, " and "), names.size() == 1 ? names.front() : "NODE",
+  const auto turn = std::chrono::ceil<std::chrono::seconds>(c.survives->unmeasured_turn).count();
+  const auto result = turn == 0 ? std::string("A cut link may power off both sides")
+                                : fmt::format("A failover from a hung node can wait {}s", turn);
+  return fmt::format("{} {}: the power-off time of {} is not measured. Run `troupe fence {}`{}, which powers that node "
+                     "off.",
+                     promise, result, fmt::join(names, " and "), names.size() == 1 ? names.front() : "NODE",
                      names.size() == 1 ? "" : " for each in turn");
 }
 

@@ -1,6 +1,7 @@
 // I15: with no-quorum = "stop", who is left without a majority of the voters begins to stop what it runs within
 // no-contact-stop and a moment; with "freeze" it never does. Judged by the machines alone: while so many voters are
-// off, paused, without a daemon or cut off from it, it can hear no leader.
+// off, paused, without a daemon or cut off from it, it can hear no leader. Exactly half of the voters stop only what
+// the other half can start without powering them off, and what depends on that.
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "conf/timers.hpp"
 #include "tools/sim/judges/addresses/address_rules.hpp"
@@ -184,7 +185,9 @@ private:
       tolerate_ = std::max(tolerate_, tolerate); // who waits by the longer one may
       stops_after_ = conf::derive({.tolerate = tolerate_})->no_contact_stop;
     }
-    if (voters_ != before) count_voters(at);
+    if (voters_ == before) return;
+    voters_since_[after.index()] = voters_;
+    count_voters(at);
   }
 
   [[nodiscard]] bool is_released(const std::string& slice) const {
@@ -199,7 +202,26 @@ private:
   // One of two voters has not heard its peer since before fencing failed.
   [[nodiscard]] bool must_keep_serving(const machine& m, instant now) const {
     return voters_.size() == 2 && m.seeks && !m.leaves && m.fencing_failed && m.alone_since &&
-           *m.alone_since <= *m.fencing_failed && m.since < *m.alone_since && now < *m.fencing_failed + serves_for();
+           *m.alone_since <= *m.fencing_failed && m.since < *m.alone_since &&
+           (now < *m.fencing_failed + serves_for() ||
+            std::ranges::none_of(configuration()->resources, [&](auto& r) { return half_stops(r.name.text); }));
+  }
+
+  [[nodiscard]] bool half_stops(const std::string& name) const {
+    using enum config::proof_kind;
+    const auto& c = *configuration();
+    const auto* r = configured_resource(c, name);
+    auto names_it = [&](const config::ticket& t) { return std::ranges::count(members_of(c, t.what), name) > 0; };
+    return r != nullptr && (r->accepts.contains(watchdog) || r->accepts.contains(storage) ||
+                            r->accepts.contains(assumed) || std::ranges::any_of(c.tickets, names_it));
+  }
+
+  // By the voters that the machine has read of.
+  [[nodiscard]] bool is_half(machine_index who, const machine& m) const {
+    const auto known = voters_since_.upper_bound(m.read);
+    const auto& voters = known == voters_since_.begin() ? voters_ : std::prev(known)->second;
+    return (voters.size() == 2 && voters.contains(who)) ||
+           (voters_.contains(who) && 2 * voters_in_reach(who) == std::ssize(voters_));
   }
 
   [[nodiscard]] bool must_stop(const machine& m) const {
@@ -217,8 +239,8 @@ private:
       if (!must_stop(m)) continue;
       const auto due = *m.alone_since + stops_after_ * 5 / 4;
       if (now < std::clamp(m.launches_from, due, due + launch_retried_for) + stop_begins_within) continue;
-      auto left = std::ranges::find_if(m.runs, [&it = m](auto& slice) {
-        return it.kept_until[slice] <= it.read && !it.outlasts_quorum.contains(slice);
+      auto left = std::ranges::find_if(m.runs, [&, &it = m, half = is_half(who, m)](auto& slice) {
+        return it.kept_until[slice] <= it.read && !it.outlasts_quorum.contains(slice) && (!half || half_stops(slice));
       });
       if (left == m.runs.end() || m.acts > 0) continue;
       report(now, "I15",
@@ -230,6 +252,7 @@ private:
 
   std::map<machine_index, machine> machines_;
   std::set<machine_index> voters_;
+  std::map<log_index, std::set<machine_index>> voters_since_;
   std::vector<std::pair<faults::partition, instant>> cuts_; // until when
   instant healed_at_{};
   duration tolerate_{}, stops_after_{};
