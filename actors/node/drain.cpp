@@ -59,7 +59,7 @@ duration local_stop_limit(const cluster::state& s, const node_name& node) {
   duration sum{};
   cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder& h) {
     if (const auto* d = cluster::definition_of(s, key.resource, h.definition))
-      sum += d->demote_timeout + d->stop_timeout + drain_detail::kill_allowance;
+      sum += d->demote_timeout + config::timeout_of(*d, config::action::stop) + drain_detail::kill_allowance;
   });
   return sum;
 }
@@ -83,7 +83,7 @@ std::map<drain_deadline::work, duration> drain_deadline::open_work(const cluster
     auto stage = row.value.stage == command::notice_stage::after ? step::notify_after : step::notify_before;
     for (const auto& asked : row.value.asked) // a notification has the timeout of a start
       out[{key.resource, 0, asked.first, row.value.operation, stage}] =
-          cluster::definition_of(s, key.resource, configured->defined_at)->start_timeout;
+          config::timeout_of(*cluster::definition_of(s, key.resource, configured->defined_at), config::action::start);
   }
   return out;
 }

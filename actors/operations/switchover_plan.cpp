@@ -32,7 +32,8 @@ static duration longest_time_of(const cluster::state& s, const supervisor::plann
   const auto* configured = cluster::standing_of(s, step.resource);
   if (!is_action(step) || configured == nullptr) return {};
   const auto& r = *cluster::definition_of(s, step.resource, configured->defined_at);
-  const auto action = std::max({r.start_timeout, r.stop_timeout, r.promote_timeout, r.demote_timeout, r.migrate});
+  const auto action = std::max({timeout_of(r, config::action::start), timeout_of(r, config::action::stop),
+                                r.promote_timeout, r.demote_timeout, r.migrate});
   return r.clone && r.clone->notify ? 3 * action : action; // with a notification before and after it
 }
 

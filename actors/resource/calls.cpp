@@ -130,12 +130,18 @@ agent_call made(const agent_place& here, const blueprint& how, const agents::ocf
 
 } // namespace
 
+duration first_timeout(const config::resource& r, config::action action) {
+  return uses_unit_limit(r, action) ? config::least_unit_timeout : timeout_of(r, action);
+}
+
 agent_call call_for(const agent_place& here, const instance& what, const blueprint& how, config::action action,
                     const notice_round* round) {
   auto op = operation_on(here, what, how, round);
   op.action = name_of(action); // OCF's own words
-  op.timeout = timeout_of(*how.definition, action);
-  return made(here, how, op);
+  op.timeout = first_timeout(*how.definition, action);
+  auto out = made(here, how, op);
+  if (out.unit && uses_unit_limit(*how.definition, action)) out.unit->read_time_limit();
+  return out;
 }
 
 agent_call migration_of(const agent_place& here, const instance& what, const blueprint& how, const node_name& source,
@@ -155,7 +161,7 @@ agent_call notice_of(const agent_place& here, const instance& what, const bluepr
                      command::notice_stage stage) {
   auto op = operation_on(here, what, how, &round);
   op.action = "notify";
-  op.timeout = how.definition->start_timeout;
+  op.timeout = first_timeout(*how.definition, config::action::start);
   op.notify = agents::ocf::notice{stage == command::notice_stage::after ? "post" : "pre", std::string(name_of(round.operation))};
   return made(here, how, op);
 }
@@ -163,7 +169,7 @@ agent_call notice_of(const agent_place& here, const instance& what, const bluepr
 agent_call reload_of(const agent_place& here, const instance& what, const blueprint& how) {
   auto op = operation_on(here, what, how);
   op.action = "reload-agent";
-  op.timeout = how.definition->start_timeout;
+  op.timeout = first_timeout(*how.definition, config::action::start);
   return made(here, how, op);
 }
 

@@ -25,6 +25,9 @@ struct agent_call {
   std::optional<address::call> on_address{}; // of the agent troupe:address; then there are no candidates
 };
 
+// The time that an action has when it begins. That of a unit grows once its own limit is read.
+duration first_timeout(const config::resource& r, config::action action);
+
 struct agent_place { // where agents are on this node, and what it is called
   agents::ocf::installation where;
   node_name self;

@@ -359,6 +359,9 @@ std::optional<agents::outcome> lifecycle::answer_of(calling& c, const agents::ou
       return *c.failure;
     }
     auto answer = unit->ended(how);
+    const auto limit = unit->time_limit() + config::unit_timeout_margin;
+    if (unit->time_limit() > duration{} && limit > c.call.call.timeout)
+      c.until += limit - std::exchange(c.call.call.timeout, limit);
     auto* end = answer ? std::get_if<agents::exited>(&*answer) : nullptr;
     bool reported = std::holds_alternative<act_job>(c.what) || std::holds_alternative<monitor_job>(c.what);
     if (reported && end && end->status != 0 && end->status != exit_not_installed) {

@@ -68,7 +68,9 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   bool stop = j.action == config::action::stop;
   if (j.action == config::action::start) ready_invocations_ = invocations_;
   action_time_.reset();
-  if (v.good && brings_up(j.action)) action_time_ = {c.until - c.call.call.timeout, c.until};
+  const bool has_unit_limit = c.call.unit && c.call.unit->time_limit() > duration{}; // no health check gets that long
+  const auto until = has_unit_limit ? std::min(c.until, now + config::least_unit_timeout) : c.until;
+  if (v.good && brings_up(j.action)) action_time_ = {c.until - c.call.call.timeout, until};
   if (j.action == config::action::start && !c.launched && host_fault_in(how) && !wanted_.arrives)
     return started_nothing(j, v, out);
   // If the target was fenced meanwhile, the kernel would take a failed migration for a failed stop.

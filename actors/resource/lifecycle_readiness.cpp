@@ -17,7 +17,7 @@ void lifecycle::follow_check_wait(bool other_session, instant now) {
   const auto action = cluster::action_of(watch.check_after);
   const auto action_time = std::exchange(action_time_, {});
   if (!is_unready()) return;
-  const auto timeout = timeout_of(*wanted_.how->definition, action.value_or(config::action::start));
+  const auto timeout = first_timeout(*wanted_.how->definition, action.value_or(config::action::start));
   if (watch.check_wait != check_.wait) {
     const auto [since, until] = action && action_time ? *action_time : std::pair{now, now + timeout};
     check_ = {watch.check_wait, since, until, now};

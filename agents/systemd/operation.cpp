@@ -136,7 +136,11 @@ command operation::next() const {
   case step::compare:
   case step::judge: break;
   }
-  return show(asked(), what_ == action::stop && !units_.may_share_parts() ? nullptr : health_properties);
+  auto question = show(asked(), what_ == action::stop && !units_.may_share_parts() ? nullptr : health_properties);
+  if (reads_limit_ && now() == step::look)
+    question.arguments.insert(question.arguments.begin() + 2,
+                              what_ == action::start ? start_limit_properties : stop_limit_properties);
+  return question;
 }
 
 std::optional<outcome> operation::went_on() {
@@ -201,6 +205,10 @@ std::optional<outcome> operation::looked(const exited& said) {
   }
   units_.take(std::move(all));
   note_processes();
+  time_limit_ = std::max(time_limit_, units_.state().time_limit);
+  for (const auto& m : units_.members())
+    if (what_ == action::stop ? must_stop(m) : m.is == relation::part)
+      time_limit_ = std::max(time_limit_, m.state.time_limit);
   const auto farthest = what_ == action::stop ? relation::dependent
                         : now() == step::look ? relation::trigger
                                               : relation::triggered;

@@ -64,6 +64,9 @@ public:
 
   // Makes a monitor or probe install the drop-ins if it finds the unit running without them.
   void adopt() { adopts_ = what_ == action::monitor || what_ == action::probe; }
+  // Makes a start or stop read the limits that systemd gives the unit, and the units that start or stop with it.
+  void read_time_limit() { reads_limit_ = true; }
+  [[nodiscard]] duration time_limit() const { return time_limit_; } // the longest; 0 until it is read
 
   // What is to be run now, without its timeout.
   [[nodiscard]] command next() const;
@@ -129,6 +132,8 @@ private:
   std::string awaited_; // what is waited for: the reason if the time is over
   bool pause_ = false;
   bool adopts_ = false;
+  bool reads_limit_ = false;
+  duration time_limit_{};
   std::optional<outcome> answer_; // known; only the drop-in is still to be removed or installed
   struct failure {
     std::string reason, unit, since;

@@ -212,7 +212,8 @@ TEST_CASE("values: ranges, units, choices") {
       {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"silence\"]\n"),
        "f:2:9: error: resource.a.agent: invalid agent name; write STANDARD:PROVIDER:TYPE, such as "
        "\"ocf:heartbeat:IPaddr2\"\n"
-       "f:3:11: error: resource.a.monitor: is empty; list 1 to 16 entries\n"
+       "f:3:1: warning: resource.a.monitor: no monitor is configured, so failures are not detected; add monitor = "
+       "{ interval = \"10s\" }\n"
        "f:4:12: error: resource.a.accepts[0]: 'silence' is not a valid value; use one of: power, reboot, storage, "
        "watchdog, operator, assumed\n"},
   };
@@ -328,12 +329,10 @@ TEST_CASE("resources and groups") {
        with_rest("[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\nmonitored = false\n[resource.b]\n"
                  "agent = \"ocf:heartbeat:Dummy\"\nmonitored = false\nmonitor.interval = \"1s\"\n"),
        "f:6:1: error: resource.b.monitored: the resource has a monitor; remove `monitored = false`\n"},
-      {"no monitor; two at one interval; a role that it cannot have; no promotion",
+      {"two monitors at one interval; a role that it cannot have; no promotion",
        with_rest(
            "[resource.a]\nagent = \"ocf:heartbeat:Dummy\"\n[resource.b]\nagent = \"ocf:heartbeat:Dummy\"\nmonitor = [{ "
            "interval = \"1s\" }, { interval = \"1000ms\" }]\ntarget = \"promoted\"\n"),
-       "f:1:11: warning: resource.a.monitor: no monitor is configured, so failures are not detected; add monitor = "
-       "{ interval = \"10s\" }\n"
        "f:5:33: error: resource.b.monitor[1]: another monitor has the interval 1s too; give each monitor a "
        "different interval or role\n"
        "f:6:1: error: resource.b.target: only a promotable resource can be promoted; write \"started\", or add "

@@ -119,7 +119,7 @@ TEST_CASE("a resource's defaults: target, time-outs, and the proofs that the pol
   CHECK(c.resources[0].monitors.at(0).timeout == 20s);
   auto unit = read(with_rest("[resource.u]\nagent = \"systemd:haproxy\"\nstart = { timeout = \"5s\" }\n"));
   CHECK(unit.resources[0].start_timeout == 5s);
-  CHECK(unit.resources[0].stop_timeout == 100s);
+  CHECK(uses_unit_limit(unit.resources[0], config::action::stop));
   CHECK(c.resources[0].accepts == std::set{power, reboot, operator_word});
   auto off = read(dummy("a") + head + "fencing = \"off\"\n" + nodes);
   CHECK(off.resources[0].accepts == std::set{power, reboot, operator_word, assumed});

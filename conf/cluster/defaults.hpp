@@ -9,14 +9,26 @@
 
 namespace troupe::conf {
 
-// Start, stop, promote, demote. systemd gives a unit 90 s before it kills it, and a stop that we give up sooner would
-// fence the node.
+// systemd gives a unit 90 s before it kills it, and a stop that we give up sooner would fence the node.
 inline duration operation_timeout(const config::agent_ref& agent) {
-  return std::chrono::seconds{agent.standard == "systemd" ? 100 : 60};
+  return agent.standard == "systemd" ? config::least_unit_timeout : std::chrono::seconds{60};
+}
+// 0: the limit of the unit applies (config::uses_unit_limit).
+inline duration default_timeout(const config::agent_ref& agent, config::action a) {
+  const bool has_own_limit = agent.standard == "systemd" && (a == config::action::start || a == config::action::stop);
+  return has_own_limit ? duration{} : operation_timeout(agent);
 }
 inline constexpr duration migration_timeout = std::chrono::minutes{5}; // of each half
 inline constexpr duration monitor_timeout = std::chrono::seconds{20};
 inline constexpr duration address_monitor_interval = std::chrono::seconds{1};
+inline constexpr duration default_monitor_interval = std::chrono::seconds{10};
+// Of a section without `monitor`. No agent is asked for advice, so the timeout is generous.
+inline std::vector<config::monitor> default_monitors(const config::resource& r) {
+  constexpr duration timeout = std::chrono::seconds{60};
+  if (!r.promotable) return {{default_monitor_interval, timeout, {}}};
+  return {{default_monitor_interval, timeout, config::role::started},
+          {default_monitor_interval, timeout, config::role::promoted}};
+}
 // Of one call of a fence agent, as Pacemaker has it: clouds and management servers need so long. A shorter budget is
 // the end of it.
 inline constexpr duration fence_budget = std::chrono::seconds{60};

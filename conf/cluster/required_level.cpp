@@ -36,6 +36,14 @@ struct search {
     });
   }
 
+  // This feature is a key that is left out, so no row can name it.
+  void in_unit_timeouts() {
+    for (const auto& r : c.resources)
+      for (const auto a : {config::action::start, config::action::stop})
+        if (raises(feature::unit_timeouts) && config::uses_unit_limit(r, a))
+          highest = {feature::unit_timeouts, (key_path{"resource", r.name.text} / std::string(name_of(a)) / "timeout").text()};
+  }
+
   // This feature is a combination of keys in two sections, so no row can name it.
   void in_group_members() {
     if (!raises(feature::promotion_options)) return;
@@ -55,6 +63,7 @@ level_requirement required_level(const config::cluster& c) {
   level_detail::search found{c};
   for (const auto& section : key_table()) found.in_section(section);
   found.in_group_members();
+  found.in_unit_timeouts();
   return found.highest;
 }
 

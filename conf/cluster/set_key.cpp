@@ -102,7 +102,7 @@ struct editor {
     const auto* spec = find_key(known, name);
     if (spec != nullptr && spec->max_tables > 1) {
       auto done = in_tables(found->held, *spec, at.subspan(1));
-      if (means_unset(spec->type, found->held)) entries.erase(found);
+      if (means_unset(spec->type, found->held) && spec->needs_empty_list == nullptr) entries.erase(found);
       return done;
     }
     if (indexed) return failure("'" + name + "' does not take an index; set its whole value");

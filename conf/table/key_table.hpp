@@ -30,7 +30,7 @@ struct key_spec {
   std::function<std::optional<value>(const void* object)> get;
   std::optional<value> fixed_default;
   bool initialized = true; // the struct's initializer already has the fixed default
-  std::function<value(const void* object, const config::cluster&)> derived_default;
+  std::function<value(const void* object, const config::cluster&)> derived_default; // "": not set
   std::string example; // TOML; set for required keys
   bool required = false;
   bool always_written = false; // `troupe config` also prints the default
@@ -42,6 +42,8 @@ struct key_spec {
   std::function<std::vector<const void*>(const void* object)> tables;
   std::size_t max_tables = 1;
   bool implicit = false; // leaving the table out means the same as {}
+  // Set if leaving the list out means a default, and [] means none. True: without a table, this object needs the [].
+  bool (*needs_empty_list)(const void* object) = nullptr;
 
   [[nodiscard]] bool is_table() const { return !keys.empty(); }
 };

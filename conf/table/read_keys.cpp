@@ -12,7 +12,7 @@ static void apply_default(const key_spec& k, void* object, const value& v) {
 static void read_tables(const key_spec& k, void* object, const slot& s, const config::cluster& c) {
   if (k.max_tables == 1 || !std::holds_alternative<list>(s.held.content))
     return read_keys(k.keys, k.add_table(object), s, c);
-  if (const auto* items = items_of(s, 1, k.max_tables))
+  if (const auto* items = items_of(s, k.needs_empty_list != nullptr ? 0 : 1, k.max_tables))
     for (std::size_t i = 0; i < items->size(); ++i) read_keys(k.keys, k.add_table(object), s.item((*items)[i], i), c);
 }
 
@@ -34,7 +34,8 @@ void read_keys(const key_specs& keys, void* object, const slot& s, const config:
     if (!k.initialized) apply_default(k, object, k.fixed_default.value());
     if (k.derived_default) derived.push_back(&k);
   }
-  for (const auto* k : derived) apply_default(*k, object, k->derived_default(object, c));
+  for (const auto* k : derived)
+    if (const auto v = k->derived_default(object, c); v != value{{}, std::string()}) apply_default(*k, object, v);
   in.finish();
 }
 

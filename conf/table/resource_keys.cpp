@@ -36,17 +36,27 @@ static format<config::consequence> responses_to(config::action failed) {
       {{"restart", usual}, {"block", block}, {"stop", stop}, {"standby", standby}, {"fence", fence}});
 }
 
-static row<resource> operation_key(config::action a, duration resource::*timeout, const char* description) {
+template <config::action Action>
+static row<resource> operation_key(duration resource::*timeout, const char* description) {
+  static constexpr auto a = Action;
   auto by_agent = [](const resource& r, const config::cluster&) {
-    return value{{}, text_of(operation_timeout(r.agent))};
+    const auto usual = default_timeout(r.agent, a);
+    return value{{}, usual == duration{} ? std::string() : text_of(usual)};
   };
-  auto get = [a](const resource& r) { return config::on_fail(r, a); };
-  auto set = [a](resource& r, config::consequence response) {
+  auto get_timeout = [timeout](const resource& r) {
+    return config::uses_unit_limit(r, a) ? std::nullopt : std::optional(r.*timeout);
+  };
+  auto set_timeout = [timeout](resource& r, duration given) { r.*timeout = given; };
+  const auto* described = a == config::action::start || a == config::action::stop
+                              ? R"(`"60s"`; for a systemd unit, its own limit plus 10 s, and at least 100 s)"
+                              : R"(`"60s"`; for a systemd unit, `"100s"`)";
+  auto get = [](const resource& r) { return config::on_fail(r, a); };
+  auto set = [](resource& r, config::consequence response) {
     if (response != config::consequence::usual) r.on_fail[a] = response;
   };
   row_list<resource> keys{
-      key("timeout", timeout, operation_time(), "Time limit of the action.")
-          .by_default(R"(`"60s"`; for a systemd unit, `"100s"`)", by_agent),
+      computed_key<resource>("timeout", get_timeout, set_timeout, operation_time(), "Time limit of the action.")
+          .by_default(described, by_agent),
       computed_key<resource>("on-fail", get, set, responses_to(a), "What to do when the action fails.")
           .since(feature::on_fail),
   };
@@ -86,9 +96,11 @@ static row<resource> monitor_key() {
           "Run the monitor only in this role. Two monitors need different intervals or different roles.")
           .if_unset("any role"),
   };
-  return key_group("monitor", &resource::monitors, config::max_monitors,
-                   "Recurring status call of the agent. Without a monitor, failures are not detected.", keys)
-      .if_unset("not set; for an address, every second");
+  auto out = key_group("monitor", &resource::monitors, config::max_monitors,
+                       "Recurring status call of the agent. `[]` means none, and failures are then not detected.", keys)
+                 .if_unset("every 10 s with a timeout of 60 s, for each role; for an address, every second");
+  out.spec.needs_empty_list = [](const void* r) { return static_cast<const resource*>(r)->monitored; };
+  return out;
 }
 
 static row<resource> migrate_key() {
@@ -247,12 +259,13 @@ static section_spec with_numbered_clones(section_spec plain) {
 }
 
 // The monitor of an address runs no process, so there is no reason to go without one.
-static section_spec with_address_monitors(section_spec plain) {
+static section_spec with_default_monitors(section_spec plain) {
   plain.add = [add = plain.add](config::cluster& c, const std::string& called, const slot& s,
                                 const section_spec::filler& fill) {
     add(c, called, s, fill);
     auto& r = c.resources.back();
     if (config::is_address(r) && r.monitors.empty()) r.monitors = {{address_monitor_interval, monitor_timeout, {}}};
+    if (r.monitors.empty() && r.monitored && !slot_below(s, "monitor")) r.monitors = default_monitors(r);
   };
   return plain;
 }
@@ -283,10 +296,10 @@ section_spec resource_section() {
       track_key(),
       hook_key(),
       drill_key(),
-      operation_key(action::start, &resource::start_timeout, "Options of the start action."),
-      operation_key(action::stop, &resource::stop_timeout, "Options of the stop action."),
-      operation_key(action::promote, &resource::promote_timeout, "Options of the promote action."),
-      operation_key(action::demote, &resource::demote_timeout, "Options of the demote action."),
+      operation_key<action::start>(&resource::start_timeout, "Options of the start action."),
+      operation_key<action::stop>(&resource::stop_timeout, "Options of the stop action."),
+      operation_key<action::promote>(&resource::promote_timeout, "Options of the promote action."),
+      operation_key<action::demote>(&resource::demote_timeout, "Options of the demote action."),
       migrate_key(),
       clone_key<resource>({numbered_key()}),
       clone_id_key<resource>(),
@@ -328,7 +341,7 @@ section_spec resource_section() {
           "a systemd unit or an init script.")
           .since(feature::intended_sharing),
       key("monitored", &resource::monitored, boolean(),
-          "If false, the resource has no `monitor` on purpose, and `check` and `status` do not report that.")
+          "If false, the resource has no monitor, and `check` and `status` do not report that.")
           .since(feature::unmonitored_resources),
       key("pair-failover", &resource::pair_failover, boolean(),
           "If true, this address survives the crash of either node of a pair that has no witness and no fence device. "
@@ -339,7 +352,7 @@ section_spec resource_section() {
           "machine. A firewall between the nodes then lets both serve it.")
           .since(feature::pair_failover),
   };
-  return with_numbered_clones(with_address_monitors(
+  return with_numbered_clones(with_default_monitors(
       section_by_name("resource", &config::cluster::resources, config::max_resources, name_of_resource(),
                       "A resource that the cluster starts, monitors and recovers.", keys)));
 }

@@ -78,6 +78,7 @@ void check_set(const config::cluster& before, const config::cluster& after, cons
   auto key = (c.name.empty() ? key_path{c.section} : key_path{c.section, c.name}).text() + "." + k.key;
   INFO("troupe set ", key, " ", k.after.value_or("--unset"));
   auto text = with_key(before, {key, k.after});
+  if (!text && !k.after && k.key.ends_with(".timeout")) return; // the default of an agent that has become a unit
   REQUIRE_MESSAGE(text.has_value(), text.error().text);
   diagnostics found;
   auto changed = read(*text, found);
@@ -89,9 +90,7 @@ void check_set(const config::cluster& before, const config::cluster& after, cons
     REQUIRE_MESSAGE(again.good(), again.text("set"));
     return;
   }
-  // Without the key, an address has its default monitor.
-  const auto is_this_address = [&](const auto& r) { return r.name.text == c.name && config::is_address(r); };
-  if (k.key == "monitor" && !k.after && std::ranges::any_of(changed.resources, is_this_address)) return;
+  if (k.key == "monitor" && !k.after) return; // without the key, a resource has its default monitor
   for (const auto& rest : difference(changed, after))
     if (rest.section == c.section && rest.name == c.name)
       REQUIRE(std::ranges::count(rest.keys, k.key, &changed_key::key) == 0);

@@ -16,7 +16,7 @@ static std::optional<value> write_tables(const key_spec& k, const void* object, 
   for (const auto* each : k.tables(object))
     if (auto entries = write_keys(k.keys, each, c, mode); !k.implicit || !entries.empty())
       out.push_back({{}, std::move(entries)});
-  if (out.empty()) return std::nullopt;
+  if (out.empty() && (k.needs_empty_list == nullptr || !k.needs_empty_list(object))) return std::nullopt;
   if (out.size() == 1) return std::move(out.front());
   return value{{}, std::move(out)};
 }

@@ -36,7 +36,7 @@ def test_the_schema_accepts_all_examples(schema):
     (False, 'track = { tcp = "a:1", fall = 0 }'),
     (False, 'target-role = "stopped"'),
     (False, 'monitor = { timeout = "1s" }'),
-    (False, 'monitor = []'),
+    (True, 'monitor = []'),
     (False, 'start.timeout = "10"'),
     (False, 'stop.on-fail = "restart"'),
     (False, 'clone.max = 129'),

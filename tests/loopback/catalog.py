@@ -134,7 +134,7 @@ def test_added_resources_follow_the_agents_advice(c):
     assert now["resource"]["db"] == {
         "agent": "ocf:test:store", "params": {"login": "007", "port": "1"}, "start": {"timeout": "3m"},
         "monitor": {"interval": "30s", "timeout": "45s", "on-fail": "stop"}, "failure-threshold": 3}
-    assert "monitor" not in now["resource"]["disk"]
+    assert now["resource"]["disk"]["monitor"] == []
     pair = now["resource"]["pair"]
     assert {m["role"]: m["interval"] for m in pair["monitor"]} == {"started": "30s", "promoted": "7s"}
     assert (pair["clone"], pair["target"], pair["params"]["login"]) == ({"notify": True}, "stopped", {"secret": "pair"})

@@ -393,7 +393,7 @@ def test_unit_file(n):
 
 
 def test_check(n):
-    answer = Answer(n.run(n.bin / "troupe", "check", n.config(eager="", wep="")))
+    answer = Answer(n.run(n.bin / "troupe", "check", n.config(eager='stop.timeout = "100s"\n', wep="")))
     assert answer.status == 0
     for part in ("systemd:wep: wep.service is not known to systemd on this machine", "did you mean 'web'?",
                  "systemd gives eager.service 5m to stop before it kills it; the node would be fenced after 100s"):
@@ -453,7 +453,7 @@ def test_units_are_added_drilled_and_debugged(n):
     for unit in ("web", "broken", "eager", "picky"):
         n.order("resource", "add", unit, f"systemd:{unit}", "--stopped")
     n.order("resource", "add", "absent", "systemd:absent", "--stopped", "--no-agents")
-    assert 'stop = { timeout = "310s" }' in n.troupe("config").out  # more than TimeoutStopSec= of eager
+    assert "stop = " not in n.troupe("config").out  # each unit has its own limit
     checks = n.troupe("drill", "--json").json["checks"]
     assert {(x["resource"], x["check"]) for x in checks if x["result"] == "failed"} == {
         ("absent", "unit"), ("broken", "program")}

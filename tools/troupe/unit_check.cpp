@@ -33,6 +33,7 @@ std::string nearest_unit(const std::string& wanted) {
 
 void check_stop_limit(const config::resource& r, const std::string& unit, const agents::systemd::unit_state& s,
                       std::vector<conf::finding>& out) {
+  if (config::uses_unit_limit(r, config::action::stop)) return;
   const auto at = conf::key_path{"resource", r.name.text} / "stop" / "timeout";
   const auto fenced = "; the node would be fenced after " + conf::text_of(r.stop_timeout);
   if (s.never_killed)
@@ -97,7 +98,7 @@ void check_unit(const config::resource& r, const std::set<std::string>& resource
 
 static void survey_units(const config::cluster& c, agent_check& out) {
   using namespace agents::systemd;
-  survey_scope scope{{}, units_of(c), covered_units(c)};
+  survey_scope scope{{}, units_of(c), covered_units(c), single_filesystems(c)};
   for (const auto& [unit, resource] : exclusive_units(c)) scope.exclusive.insert(unit);
   unit_survey survey(std::move(scope));
   while (const auto call = survey.next())

@@ -18,7 +18,16 @@ std::vector<std::string> changed_since(const cluster::state& s, log_index versio
 }
 
 // A version that is newer than this node's state is left to the kernel.
+// A daemon of level 12 does not read the limits of a unit.
+void set_unit_timeouts(config::cluster& c) {
+  for (auto& r : c.resources) {
+    if (config::uses_unit_limit(r, config::action::start)) r.start_timeout = config::least_unit_timeout;
+    if (config::uses_unit_limit(r, config::action::stop)) r.stop_timeout = config::least_unit_timeout;
+  }
+}
+
 prepared_change for_state(const cluster::state& s, command::config_set change, const change_terms& terms) {
+  if (!s.has(feature::unit_timeouts)) set_unit_timeouts(change.configuration);
   const auto active = s.version_of(cluster::configuration_key{});
   if (change.replaces < active) {
     auto merged = terms.basis ? conf::rebase(*terms.basis, change.configuration, s.config().value)

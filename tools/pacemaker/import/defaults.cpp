@@ -25,8 +25,8 @@ void report_default(draft& to, const char* feature, std::string text) {
 void report_timeouts(draft& to) {
   if (to.has_default_timeouts)
     report_default(to, "default timeout",
-                   "operations without a timeout: Troupe waits 1m (100s for a unit) instead of 20s, except for "
-                   "monitors; set `timeout` to recover sooner");
+                   "operations without a timeout: Troupe waits 1m (for a unit, its own limit) instead of 20s, "
+                   "except for monitors; set `timeout` to recover sooner");
   if (std::ranges::any_of(to.cluster.resources, [](auto& r) { return !r.monitors.empty(); }))
     report_default(to, "monitor timeout",
                    "monitors: Troupe repeats a monitor once after a timeout, and Pacemaker recovers at once; see "

@@ -79,7 +79,7 @@ void drafter::operations(const cib::resource& from, config::resource& to) {
                                  {config::action::promote, &to.promote_timeout},
                                  {config::action::demote, &to.demote_timeout}}) {
     settings_of said{from_, from, single(from, name_of(action)), in_.now};
-    *timeout = said.timeout().value_or(conf::operation_timeout(to.agent));
+    *timeout = said.timeout().value_or(conf::default_timeout(to.agent, action));
     const bool is_used = action == config::action::start || action == config::action::stop || is_promotable_clone;
     if (is_used && !said.timeout()) out_.has_default_timeouts = true;
     if (auto then = on_fail(from, name_of(action), said["on-fail"]); then != config::consequence::usual)
@@ -156,9 +156,9 @@ void drafter::borrowed_timeouts(const cib::resource& from, const config::resourc
     *of_probe > of_monitors ? differs("probe timeout", text) : remark("probe timeout", text);
   }
   const auto compare_with_start = [&](const char* feature, const char* calls, std::optional<duration> own) {
-    if (own && *own != to.start_timeout)
+    if (own && *own != timeout_of(to, config::action::start))
       remark(feature, fmt::format("{}: {} use the start timeout: {} instead of {}", from.id, calls,
-                                  conf::text_of(to.start_timeout), conf::text_of(*own)));
+                                  conf::text_of(timeout_of(to, config::action::start)), conf::text_of(*own)));
   };
   bool is_notified = false;
   if (auto id = ids_.find(from.id); id != ids_.end() && to.agent.standard == "ocf")
@@ -167,7 +167,7 @@ void drafter::borrowed_timeouts(const cib::resource& from, const config::resourc
   // If neither has a timeout, the note about default timeouts covers it.
   if (is_notified && (timeout("notify") || timeout("start")))
     compare_with_start("notify timeout", "notifications", timeout("notify").value_or(pacemaker_default));
-  else if (is_configured("notify") && timeout("notify") > to.start_timeout)
+  else if (is_configured("notify") && timeout("notify") > timeout_of(to, config::action::start))
     compare_with_start("notify timeout", "notifications", timeout("notify"));
   if (is_configured("reload-agent")) compare_with_start("reload timeout", "reloads", timeout("reload-agent"));
 }

@@ -40,14 +40,17 @@ members = ["a", "b"]
 
 [resource.a]
 agent = "ocf:heartbeat:Dummy"
+monitor = []
 on-twice = "restart"
 
 [resource.b]
 agent = "ocf:heartbeat:Dummy"
+monitor = []
 on-twice = "restart"
 
 [resource.cache]
 agent = "ocf:heartbeat:Dummy"
+monitor = []
 clone = { max = 2, interleave = true }
 stickiness = 1
 
@@ -352,7 +355,7 @@ TEST_CASE("units of systemd, with what cannot be said of them left out") {
                     "differs: promotable unit: one: a unit or an init script cannot be promoted; left out\n");
   REQUIRE(d.cluster.resources.size() == 1);
   CHECK(d.cluster.resources[0].agent == config::agent_ref{"systemd", "", "openstack-glance-api"});
-  CHECK(d.cluster.resources[0].stop_timeout == std::chrono::seconds{100});
+  CHECK(uses_unit_limit(d.cluster.resources[0], config::action::stop));
   CHECK_FALSE(d.cluster.resources[0].clone->notify);
   conf::diagnostics found;
   auto text = cluster_toml(d, "x");

@@ -22,6 +22,8 @@ config::cluster stand_in(config::cluster real, const measured_times& times) {
     r.drill.reset();
     if (config::is_address(r)) continue; // the simulated machines have the real agent
     auto start = times.starts.find(r.name);
+    r.start_timeout = timeout_of(r, config::action::start);
+    r.stop_timeout = timeout_of(r, config::action::stop);
     r.agent = {"ocf", "troupe", "simulated"};
     r.check.reset();
     r.params = taking(start == times.starts.end() ? duration{} : start->second,

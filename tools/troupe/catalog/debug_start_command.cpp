@@ -152,7 +152,8 @@ int start(const options& o, cluster_view view) {
       fmt::print("Starting {} on {} (history entry {})\n", name.text, o.what.node.text, action.what.index.value);
     std::fflush(stdout);
     view.entry = action.what.index;
-    auto timeout = std::ranges::find(view.configuration.resources, name, &config::resource::name)->start_timeout;
+    auto timeout = timeout_of(*std::ranges::find(view.configuration.resources, name, &config::resource::name),
+                              config::action::start);
     check_job job{o.what.node, console::check_task::start_result, name.text, timeout + queue_allowance};
     return run_checks(o, view, {job}, [&](const auto& reports) {
       // Until the result is in the log, `troupe status` does not show it and `troupe cleanup` does not clear it.

@@ -24,7 +24,6 @@ namespace {
 namespace fs = std::filesystem;
 
 // systemd must kill a unit before its stop times out in the cluster, which would fence the node.
-constexpr std::chrono::seconds unit_stop_margin{10};
 
 std::vector<fs::path> visible_entries(const fs::path& directory) {
   std::vector<fs::path> out;
@@ -127,8 +126,6 @@ agents::metadata service_metadata(const config::agent_ref& agent) {
     return out;
   }
   out.summary = unit_summary(agents::systemd::unit_name(agent.type));
-  if (auto limit = state_of_unit(agent.type).stop_within; limit && *limit < conf::longest)
-    out.actions[1].timeout = *limit + unit_stop_margin;
   return out;
 }
 
