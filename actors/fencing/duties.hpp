@@ -100,6 +100,7 @@ public:
   // Fencing may have switched the plug off, and has not switched it on yet.
   [[nodiscard]] bool may_have_switched(const device_name& device, const node_name& target) const;
   [[nodiscard]] std::map<std::uint32_t, std::uint64_t> proven_levels(const node_name& target) const;
+  [[nodiscard]] const std::map<node_name, cluster::member>& members() const { return members_; }
   [[nodiscard]] const std::vector<voter>& voters() const { return voters_; }
   [[nodiscard]] const std::set<node_name>& executors() const { return executors_; }
   [[nodiscard]] static std::string distrust_text(const node_name& target);

@@ -503,6 +503,7 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
       [=](ask_troubles) {
         auto all = self->state.troubles;
         tell_of_split(self, all);
+        all.silent_hosts = silent_hosts(self);
         return all;
       },
       [=](ask_devices) {

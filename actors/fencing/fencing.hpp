@@ -95,6 +95,7 @@ struct fencing_state {
   std::set<address::condition_id> met_by_others; // in this round; see conditions_met_by()
   conf::timers timers{};        // of the configuration that was in force then
   std::map<node_name, instant> hosts; // that have answered, though their daemon did not
+  std::map<node_name, instant> detached_since; // as first seen by silent_hosts()
   std::optional<clearing> first{clearing{}}; // unset: it is done
   std::map<device_name, std::pair<config::fence_device, caf::actor>> devices;
   duration check_window = check_spread; // over which this node spreads its checks

@@ -21,6 +21,21 @@ void follow_opinion(fencing_actor* self, const detector::opinion& o) {
   }
 }
 
+std::vector<node_name> silent_hosts(fencing_actor* self) {
+  auto& state = self->state;
+  const auto now = env::now_of(self);
+  const auto limit = 4 * state.tolerate; // two attempts to connect, each after the longest pause
+  const auto earlier = std::exchange(state.detached_since, {});
+  std::vector<node_name> silent;
+  for (const auto& [node, member] : state.core->members()) {
+    if (!std::holds_alternative<cluster::detached>(member.here)) continue;
+    auto last_sign = state.detached_since[node] = earlier.contains(node) ? earlier.at(node) : now;
+    if (state.hosts.contains(node)) last_sign = std::max(last_sign, state.hosts.at(node));
+    if (now > last_sign + limit) silent.push_back(node);
+  }
+  return silent;
+}
+
 void if_still_silent(fencing_actor* self, command::command loss, std::function<void(command::command)> then) {
   const auto node = std::get<command::node_lost>(loss.what).node;
   if (!self->state.suspects.has_leader_besides(node)) {

@@ -15,4 +15,8 @@ void read_suspects(fencing_actor* self);
 // Without a leader the loss is kept in `held_losses`, so that the silence that it states includes the election.
 void if_still_silent(fencing_actor* self, command::command loss, std::function<void(command::command)> then);
 
+// A host refuses each connection to a daemon that is down. These hosts have not done so for some time. They are not
+// fenced for that, because the node is in maintenance and may be rebooting or switched off on purpose.
+std::vector<node_name> silent_hosts(fencing_actor* self);
+
 } // namespace troupe::fencing

@@ -41,6 +41,7 @@ struct device_troubles { // as of each device's last check from this node; none:
   std::map<device_name, std::string> weaknesses{}; // of those that work
   std::vector<node_name> unproved{};               // whose deaths that half still needs
   std::map<device_name, plug_faults> plugs{};      // of devices that work for other targets
+  std::vector<node_name> silent_hosts{};           // see fencing_suspects.hpp
 };
 
 // --- asked of a device's actor ---

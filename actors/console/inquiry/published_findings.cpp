@@ -75,6 +75,16 @@ finding_kind kind_of_evacuation(const command::evacuation& e) {
                                                        : finding_kind::evacuation_done;
 }
 
+// The report outlasts the silence by a few seconds.
+void add_silent_host(cluster_status& out, const cluster::state& s, finding f) {
+  f.node = node_name{f.name};
+  const auto* m = cluster::member_of(s, f.node);
+  if (m == nullptr || !std::holds_alternative<cluster::detached>(m->here)) return;
+  for (auto& h : out.holders)
+    if (h.node == f.node && h.now == phase::running) h.now = phase::unknown;
+  add(out.findings, std::move(f));
+}
+
 // The failover forecast covers only resources, and these nodes run a workload that the cluster does not manage.
 void add_unfenceable_nodes(cluster_status& out, const config::cluster& c) {
   finding f{.kind = finding_kind::node_not_fenceable};
@@ -111,6 +121,8 @@ void add_published_findings(cluster_status& out, const cluster::state& s) {
     for (auto& f : cluster::findings_of(s, key.node)) {
       if (f.kind == finding_kind::fence_target_failing)
         collect_target(targets, f);
+      else if (f.kind == finding_kind::restarting_node_silent)
+        add_silent_host(out, s, std::move(f));
       else if (f.kind == finding_kind::fence_device_failing)
         devices[f.device].push_back(std::move(f));
       else if (f.kind == finding_kind::link_down || f.kind == finding_kind::peer_unreachable)

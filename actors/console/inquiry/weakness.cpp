@@ -4,6 +4,7 @@
 #include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
+#include "actors/cluster/failures/crash_loops.hpp"
 #include "actors/cluster/fencing/left_over.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/guests.hpp"
@@ -255,6 +256,8 @@ private:
         report(finding_kind::failure_threshold_reached);
       else if (f.failed_starts > 0)
         report(finding_kind::node_avoided);
+      else if (cluster::crash_penalty(s_, key, f) > 0)
+        report(finding_kind::crashes_avoided);
     }
   }
 

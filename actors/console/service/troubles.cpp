@@ -1,5 +1,6 @@
 #include "actors/console/service/troubles.hpp"
 
+#include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
 #include "actors/consensus/messages.hpp"
 #include "actors/console/inquiry/hook_findings.hpp"
@@ -95,8 +96,25 @@ void on_paths(const round_of_checks& round, const links::links_status& status) {
   round.publish(finding_source::links, std::move(peers));
 }
 
+// Only the leader reports them, because it tries to connect to every node.
+void on_silent_hosts(const round_of_checks& round, const std::vector<node_name>& silent) {
+  if (silent.empty() || !round.parts.director) return round.update(observer_part::silent_hosts, {});
+  round.ask<cluster::state_is>(round.parts.ledger, cluster::ask_state{}, [silent](auto& r, const cluster::state_is& s) {
+    std::vector<finding> found;
+    for (const auto& node : silent) {
+      finding f{.kind = finding_kind::restarting_node_silent, .node = r.self->state.self, .name = node.text};
+      cluster::for_each_holder_on(*s.whole, node, [&](const cluster::holder_key& key, const cluster::holder&) {
+        f.resources.push_back(key.resource);
+      });
+      if (!f.resources.empty()) found.push_back(std::move(f));
+    }
+    r.update(observer_part::silent_hosts, std::move(found));
+  });
+}
+
 void on_devices(const round_of_checks& round, const fencing::device_troubles& found) {
   auto& state = round.self->state;
+  on_silent_hosts(round, found.silent_hosts);
   auto failing = device_findings(state.self, found);
   if (std::exchange(state.devices, failing) != failing || round.look_due)
     round.publish(finding_source::devices, std::move(failing));

@@ -188,7 +188,7 @@ std::string line_of(const node_reasons& n) {
   bool nothing_new = n.use == node_use::keeps_only || n.use == node_use::gated || n.use == node_use::resting ||
                      n.use == node_use::faulty;
   if (nothing_new && n.out != ruled_out::by_use) text += ", " + std::string(state_text(n.use));
-  if (n.failed_starts > 0) text += ", starts failed";
+  if (n.failed_starts > 0) text += ", failed there";
   for (auto& each : n.drawbacks) text += ", " + each;
   if (n.failed_promotes > 0) text += ", promotions failed";
   if (n.promotable) text += n.promotion ? ", promotion score " + score_text(*n.promotion) : ", no promotion score";
@@ -212,7 +212,7 @@ std::string_view state_text(node_use u) {
   case node_use::gated: return "takes no new resources while a fence action may take effect";
   case node_use::faulty: return "cannot launch agents, takes no new resources";
   case node_use::standby: return "in standby";
-  case node_use::emptied: return "its virtual machine is stopping or stopped";
+  case node_use::emptied: return "drained before it is powered off";
   case node_use::maintenance: return "in maintenance";
   case node_use::condemned: return "about to be fenced";
   case node_use::never_seen: return "never joined";
@@ -264,7 +264,7 @@ std::string_view name_of(decided_by d) {
   case decided_by::no_node: return "no node is allowed to run it";
   case decided_by::only_node: return "only allowed node";
   case decided_by::drawback: return "other nodes cannot run it now";
-  case decided_by::failed_starts: return "fewest failed starts";
+  case decided_by::failed_starts: return "fewest failures";
   case decided_by::score: return "highest score";
   case decided_by::staying: return "equal scores, already on this node";
   case decided_by::fewest: return "equal scores, fewest resources, then by name";

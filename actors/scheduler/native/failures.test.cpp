@@ -152,7 +152,7 @@ TEST_CASE("where a start ended so, another node comes first; when all have, it i
   w.fails("db", "n3", 9, 9);
   CHECK(w.at("db") == "n2");
   CHECK(lines_of(w.why("db"))[1] ==
-        "  n1: score 51, starts failed, agent error: not installed (location of db on n1: 50; stickiness: 1)");
+        "  n1: score 51, failed there, agent error: not installed (location of db on n1: 50; stickiness: 1)");
   w.fails("db", "n2", 1, 1, 5);
   CHECK(w.at("db") == "n3");
   CHECK(w.why("db").rule == decided_by::drawback);

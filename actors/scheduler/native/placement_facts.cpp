@@ -3,6 +3,7 @@
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
 #include "actors/cluster/attributes/health.hpp"
+#include "actors/cluster/failures/crash_loops.hpp"
 #include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
@@ -602,7 +603,8 @@ private:
       believe_agent(*r, node_id{*n}, f.value, wanted_there);
       // What a node has died with, and its next boot was found to have as well, may be stuck there: like a failed
       // start.
-      auto avoided = f.value.failed_starts + (f.value.died_with_it && stuck_on(key) ? 1 : 0);
+      auto avoided = f.value.failed_starts + (f.value.died_with_it && stuck_on(key) ? 1 : 0) +
+                     cluster::crash_penalty(state_, key, f.value);
       if (avoided > 0 && !wanted_there)
         f_.failed_starts.push_back({.where = node_id{*n}, .what = resource_id{*r}, .count = avoided});
       if (f.value.failed_promotes > 0 && !wanted_there)
