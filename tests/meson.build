@@ -15,6 +15,7 @@ unit_tests += [['sim', files(
   'simulated/as_written_nodes.test.cpp',
   'simulated/as_written_restricted.test.cpp',
   'simulated/as_written_orders.test.cpp',
+  'simulated/as_written_defaults.test.cpp',
   'simulated/as_written_places.test.cpp',
   'simulated/executor/executor.test.cpp',
   'simulated/executor/stage.cpp',

@@ -102,6 +102,7 @@ kernel_sources += files(
   'fencing/fence_conflicts.cpp',
   'fencing/plug_proof.cpp',
   'fencing/plug_trust.cpp',
+  'fencing/fence_tests.cpp',
   'fencing/power_cycle.cpp',
   'reports/record_text.cpp',
   'reports/former_findings.cpp',

@@ -39,6 +39,7 @@ enum class plant : std::uint8_t {
   swap_turns_at_restart,
   skip_power_cycle,
   keep_executor,
+  skip_test_drain,
   wait_out_silence,
   hurry_last_resort,
   deny_sent_off,

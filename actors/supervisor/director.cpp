@@ -419,7 +419,8 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   state.losses->trace_to(directory->decisions(watching::area::loss_watch));
   state.fences.plant({.ignores_conflicts = env->planted(env::plant::fence_each_other),
                       .skips_power_cycle = env->planted(env::plant::skip_power_cycle),
-                      .keeps_executor = env->planted(env::plant::keep_executor)});
+                      .keeps_executor = env->planted(env::plant::keep_executor),
+                      .skips_drain = env->planted(env::plant::skip_test_drain)});
   state.fences.responding({});
   state.fences.enable_stop_retries();
   state.ready = readiness(planner_plants{.ignores_replacements = env->planted(env::plant::ignore_replacements),

@@ -61,7 +61,7 @@ def type_at(machine, lines, statuses=(0,)):
     shown = ""
     for line in lines.splitlines():
         began = time.monotonic()
-        status, told = machine.type(line, {"Value of secret ipmi: ": bmc.PASSWORD})
+        status, told = machine.type(line, {"Value of secret ipmi: ": bmc.PASSWORD, "name to fence it: ": "n2"})
         brief = told if not line.startswith("apt") else "".join(re.findall(r".*(?:newly|troupe-server: ).*\n", told))
         print(f"{machine.name}# {line}\n{brief}({time.monotonic() - began:.0f}s)", flush=True)
         assert status in statuses, f"exit status {status}\n{told}"
@@ -121,10 +121,19 @@ def attach(machine, disk):
     os.mknod(machine.path(DISK), stat.S_IFBLK | 0o600, os.stat(disk).st_rdev)
 
 
-def add_fencing_and_service(machines, disk):
+def add_and_test_fencing(machines, strip):
+    type_at(machines["n1"], BLOCKS.pop(0))
+    fence, await_return = BLOCKS.pop(0).splitlines()
+    type_at(machines["n1"], fence)
+    wait("its BMC has switched n2 off and on", lambda: [act[1:] for act in strip.acts] == [("off", "n2"), ("on", "n2")])
+    strip.acts.clear()
+    machines["n2"].power_on()
+    type_at(machines["n1"], await_return)
+
+
+def add_service(machines, disk):
     n1 = machines["n1"]
-    fencing, format_disk, service, look, write_page = (BLOCKS.pop(0) for _ in range(5))
-    type_at(n1, fencing)
+    format_disk, service, look, write_page = (BLOCKS.pop(0) for _ in range(4))
     for m in machines.values():
         attach(m, disk)
     type_at(n1, format_disk)
@@ -293,7 +302,8 @@ def strip(machines, folder):
 def test_the_page_can_be_followed(machines, strip, disk):
     form(machines)
     add_address_and_lose_its_node(machines)
-    add_fencing_and_service(machines, disk)
+    add_and_test_fencing(machines, strip)
+    add_service(machines, disk)
     lose_a_machine(machines, strip, disk)
     be_told(machines)
     change_and_undo(machines["n1"])

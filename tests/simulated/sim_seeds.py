@@ -18,7 +18,8 @@ ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
                                  ("3", "removed-seed"), ("5", "removed-seed"),
                                  ("3", "only-watchdogs"), ("3", "sbd"), ("3", "migration-lands"),
                                  ("3", "swapped-plugs"), ("3", "only-addresses"), ("5", "only-addresses"),
-                                 ("3", "addresses"), ("3", "removals"))]
+                                 ("3", "addresses"), ("3", "removals"),
+                                 ("2", "drained-fence-test"), ("3", "drained-fence-test"))]
 ASKED_FOR += [(str(seed), "3", "operations") for seed in range(2, 7)]  # each begins with another kind
 
 

@@ -13,6 +13,7 @@ namespace troupe::cluster::ledger_parts {
 // The feature that a request needs, and the part of the request that needs it.
 static std::pair<feature, std::string> feature_needed(const command::body& what) {
   auto* d = std::get_if<command::directive>(&what);
+  if (d && d->mode != command::fence_mode::until_fenced) return {feature::single_fence_tests, "a fence test"};
   if (d) return {command::feature_of(d->kind), "this request"};
   if (const auto* token = std::get_if<command::token_created>(&what); token && token->grant.is_for_api())
     return {feature::api_tokens, "an API token"};

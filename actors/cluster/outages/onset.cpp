@@ -5,6 +5,7 @@
 #include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/records.hpp"
 #include "actors/cluster/outages/quorum_gap.hpp"
@@ -56,6 +57,7 @@ cause requested(cause_kind kind, const node_name& node, const resource_name& res
 std::optional<cause> drain_of(const state& s, const node_name& node) {
   if (const auto* all = s.find(directive_key{directive_kind::shutdown, ""}))
     return requested(cause_kind::cluster_shutdown, {}, {}, *all);
+  if (is_drained_for_test(s, node)) return requested(cause_kind::standby, node, {}, *fencing_ordered(s, node));
   const auto* standby = s.find(directive_key{directive_kind::standby, node.text});
   if (standby == nullptr || standby->value.origin.kind == command::origin_kind::failure_policy) return std::nullopt;
   const auto* operation = find_operation(s, standby->value.origin.operation);
@@ -276,7 +278,7 @@ std::optional<onset> onset_finder::of_restart(const resource_name& resource, con
   const bool has_ended =
       is_leased ? std::max(lacked_quorum_for(s_, age), since_first_gap(s_, age)) > onset_detail::tolerate(s_)
                 : lacked_quorum_for(s_, age) > time_to_stop(s_) && !is_address(s_, resource) &&
-                      s_.config().value.no_quorum == config::no_quorum_policy::stop;
+                      stops_without_quorum(s_, resource);
   if (!has_ended) return std::nullopt;
   // A lone holder serves its addresses for as long as its daemon runs.
   const bool was_alone = is_leased && served_without_quorum(s_.model(), node, lease->value).contains(resource);

@@ -13,6 +13,7 @@
 #include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 
 #include <algorithm>
@@ -46,9 +47,10 @@ refusal check_target(const state& s, const command::act& c) {
   if (!std::holds_alternative<joined>(m->here)) return refusal::not_joined;
   if (m->session != c.session) return refusal::stale_session;
   auto* attempt = s.find(attempt_key{c.at.node});
-  if (attempt && attempt->value.ended == attempt::end::open)
+  const bool has_gate = !has_test_gate(s, c.at.node);
+  if (has_gate && attempt && attempt->value.ended == attempt::end::open)
     return retries_stop(s, c, *m) ? refusal::stale_if : refusal::gated; // the leader plans both, so they can cross
-  if (s.now() < m->acts_from && !ends_stray(s, c, *m) && !retries_stop(s, c, *m)) return refusal::gated;
+  if (has_gate && s.now() < m->acts_from && !ends_stray(s, c, *m) && !retries_stop(s, c, *m)) return refusal::gated;
   return not_inventoried(s, c.at.resource, c.at.node) ? refusal::not_inventoried : refusal::none;
 }
 

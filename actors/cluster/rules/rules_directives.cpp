@@ -1,5 +1,6 @@
 #include "actors/cluster/rules/rules_directives.hpp"
 
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/requests/tickets.hpp"
@@ -152,7 +153,9 @@ void set_claims(transaction& t, const provenance& from, const command::directive
     } else if (origin.kind == origin_kind::ticket) {
       freeze_for_ticket(t, c.subject, origin.name, owner);
     } else {
-      put_claim(t, key, origin, {c.role, c.to, owner, c.note, c.expires});
+      directive claim{c.role, c.to, owner, c.note, c.expires};
+      claim.test_from = test_from_of(t.now(), c);
+      put_claim(t, key, origin, std::move(claim));
       renew(t, key);
     }
     if (c.kind == directive_kind::standby) lock_by_standby(t, from, for_key);

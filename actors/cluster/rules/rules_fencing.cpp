@@ -7,6 +7,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/fencing/left_over.hpp"
 #include "actors/cluster/failures/lost_starts.hpp"
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/fencing/power_cycle.hpp"
 #include "actors/cluster/replication/lost_primaries.hpp"
@@ -201,6 +202,10 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
     opened.last_error = last->value.executor.text + " was lost or restarted during the attempt";
   }
   opened.tests_plugs = would_test_plugs(t.now(), c.target, c.level);
+  const bool has_other_gate =
+      t.now().now() < member_of(t.now(), c.target)->acts_from && !has_test_gate(t.now(), c.target);
+  opened.is_test = is_fence_test(t.now(), c.target) && acting_session(t.now(), c.target) &&
+                   !needs_proof(t.now(), c.target) && !has_other_gate;
   t.put(attempt_key{c.target}, std::move(opened));
   doubt_access(t, c);
 }
@@ -213,6 +218,7 @@ refusal check(const state& s, const provenance&, const command::late_power_off& 
 void effect(transaction& t, const provenance&, const command::late_power_off& c) {
   auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(t.now().config().value.late_margin);
   t.update(member_key{c.target}, [&](member& m) { m.acts_from = std::max(m.acts_from, opens); });
+  if (has_test_gate(t.now(), c.target)) t.update(attempt_key{c.target}, [](attempt& a) { a.is_test = false; });
   if (const auto* last = t.now().find(attempt_key{c.target}); last != nullptr && last->value.gate_without_off != stamp{})
     t.update(attempt_key{c.target}, [&](attempt& a) { a.gate_without_off = std::max(a.gate_without_off, opens); });
 }

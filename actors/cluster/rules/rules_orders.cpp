@@ -1,5 +1,6 @@
 // What an operator has ordered for a node's machine, or for all: an ordered fencing stands until the boot that it was
 // meant for is dead; a shutdown puts every member that is here on a standby of its own.
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/fencing/left_over.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
@@ -27,9 +28,17 @@ static bool repeats_shutdown(const state& s, const provenance& from, const comma
   return s.has(feature::complete_shutdowns) && c.kind == kind::shutdown && m && is_told_to_go(s, *m);
 }
 
+// The leader names the request as the cause, so that it cannot end a newer one.
+static bool ends_fence_test(const state& s, const provenance& from, const command::directive& c) {
+  const node_name node{c.subject};
+  return c.kind == kind::fence && c.lifted && is_fence_test(s, node) &&
+         std::ranges::count(from.causes, fencing_ordered(s, node)->version) > 0;
+}
+
 refusal check_order(const state& s, const provenance& from, const command::directive& c) {
   if (!s.has(feature::fence_and_shutdown_requests)) return refusal::bad_level;
-  if (!from.by.user && !repeats_shutdown(s, from, c)) return refusal::not_its_own;
+  if (c.mode != command::fence_mode::until_fenced && !s.has(feature::single_fence_tests)) return refusal::bad_level;
+  if (!from.by.user && !repeats_shutdown(s, from, c) && !ends_fence_test(s, from, c)) return refusal::not_its_own;
   if (c.kind == kind::fence) return check_fencing(s, c);
   if (!c.subject.empty()) return refusal::unknown_node;
   return c.lifted ? refusal::no_directive : refusal::none;

@@ -1,6 +1,7 @@
 #include "actors/scheduler/native/situation.hpp"
 
 #include "actors/cluster/fencing/fence_conflicts.hpp"
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/fencing/power_cycle.hpp"
@@ -59,7 +60,7 @@ bool has_open_attempt(const cluster::state& s, const node_name& node) {
   return attempt && attempt->value.ended == cluster::attempt::end::open;
 }
 
-// A requested fencing may fail or be cancelled. So the node keeps its resources until it is fenced.
+// A requested fencing may fail or be cancelled. So the node keeps its resources, unless it is drained first.
 bool is_under_test(const cluster::state& s, const node_name& node) {
   return s.has(feature::fence_tests) && cluster::fencing_ordered(s, node) && has_open_attempt(s, node);
 }
@@ -94,7 +95,8 @@ void situation::read_nodes() {
       use = node_use::condemned;
     else if (up && directive(directive_kind::standby, name.text))
       use = node_use::standby;
-    else if (up && (name == drained || cluster::is_to_be_emptied(state_, config_.nodes[i])))
+    else if (up && (name == drained || cluster::is_drained_for_test(state_, name) ||
+                    cluster::is_to_be_emptied(state_, config_.nodes[i])))
       use = node_use::emptied;
     if (directive(directive_kind::maintenance, name.text)) use = node_use::maintenance;
     if (config_.nodes[i].witness) use = node_use::witness;
@@ -186,7 +188,7 @@ std::vector<present_place> situation::present(std::size_t r) const {
   auto never_arrived = [&](std::size_t n) {
     if (uses_[n] != node_use::keeps_only && uses_[n] != node_use::gated) return false;
     if (std::ranges::count(held_[r], n, &present_place::node) > 0) return false;
-    if (uses_[n] == node_use::gated) return true;
+    if (uses_[n] == node_use::gated) return !cluster::has_test_gate(state_, config_.nodes[n].name); // it may restart
     return std::holds_alternative<cluster::under_suspicion>(cluster::member_of(state_, config_.nodes[n].name)->here);
   };
   for (auto& p : *assigned_[r]) {

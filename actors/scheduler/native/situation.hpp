@@ -17,7 +17,7 @@ enum class node_use : std::uint8_t {
   gated,       // joined, but a fencing of it may still land [K7]: likewise
   faulty,      // cannot launch agents: keeps its instances and their roles, and gets nothing new
   standby,     // an operator wants it empty
-  emptied,     // a guest whose machine is to be stopped
+  emptied,     // drained before it is fenced, or a guest whose machine is to be stopped
   maintenance, // an operator wants nothing on it touched: it keeps what it has, whatever becomes of the node
   condemned,   // to be fenced: an attempt is open, or a stop failed there and a device can come for it
   never_seen,

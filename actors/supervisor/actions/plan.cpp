@@ -93,8 +93,10 @@ public:
 private:
   // --- the log of the copy ---
 
-  refusal say(command::body what, const node_name& by, std::optional<std::string> user = {}, reason why = {}) {
+  refusal say(command::body what, const node_name& by, std::optional<std::string> user = {}, reason why = {},
+              std::vector<log_index> causes = {}) {
     command::command c;
+    c.from.causes = std::move(causes);
     c.from.why = why;
     c.from.at = clock_;
     c.from.level = s_.constitution().level;
@@ -486,7 +488,7 @@ private:
     for (auto& c : fences_.look(s_, self_, now_)) {
       if (!room()) return false;
       if (!fencing_succeeds_ && calls_a_device(c.what)) continue;
-      auto refused = say(c.what, self_);
+      auto refused = say(c.what, self_, {}, {}, c.from.causes);
       if (refused != refusal::none) continue;
       any = true;
       if (auto* a = std::get_if<command::fence_attempt>(&c.what)) prove(a->target, plain_text(c.from.why));
@@ -628,6 +630,7 @@ private:
     std::optional<duration> pause, gate;
     auto& fenced = fences_.waiting();
     bool again = fencing_succeeds_ && std::any_of(fenced.begin(), fenced.end(), [&](auto& f) {
+      if (f.why == fence_wait::draining) return true;
       return f.why == fence_wait::pausing && fence_failures_[f.target] < max_planned_fence_failures;
     });
     if (auto next = fences_.next_deadline(); again && next && *next > now_) pause = *next - now_;

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/addresses/address_leases.hpp"
 #include "actors/cluster/calendars.hpp"
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reload.hpp"
@@ -90,8 +91,10 @@ std::optional<wait> situation::node_waits(const cell& at, bool stray) const {
   if (context_.failing.contains(at.node)) return wait{at, hold::not_joined, {}, at.node};
   auto* shot = s_.find(cluster::attempt_key{at.node});
   bool open = shot && shot->value.ended == cluster::attempt::end::open;
-  if (open) return wait{at, hold::gated, {}, at.node};
-  if (s_.now() < m->acts_from && !stray) return wait{at, hold::gated, {}, at.node, cluster::date_of(s_, m->acts_from)};
+  const bool has_gate = !cluster::has_test_gate(s_, at.node);
+  if (has_gate && open) return wait{at, hold::gated, {}, at.node};
+  if (has_gate && s_.now() < m->acts_from && !stray)
+    return wait{at, hold::gated, {}, at.node, cluster::date_of(s_, m->acts_from)};
   if (cluster::not_inventoried(s_, at.resource, at.node)) return wait{at, hold::not_probed, {}, at.node};
   return std::nullopt;
 }

@@ -1,5 +1,6 @@
 #include "actors/supervisor/node_loss/fence_plan.hpp"
 
+#include "actors/cluster/fencing/fence_tests.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/fencing/power_cycle.hpp"
@@ -236,8 +237,8 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
     wait(v, fence_wait::dead_but_held,
          "fenced, but some resources do not accept this kind of fencing and are blocked until it reboots" +
            or_confirm(v.target));
-  if (guest && (v.order != nullptr || may_be_revived(v.s, v.target))) return consider_machine(v, paces_[v.target], now, out);
   if (v.order != nullptr) return consider_order(v, paces_[v.target], now, out);
+  if (guest && may_be_revived(v.s, v.target)) return consider_machine(v, paces_[v.target], now, out);
   if (!needs_proof(v.s, v.target)) {
     if (may_be_revived(v.s, v.target)) return consider_reboot(v, paces_[v.target], now, out);
     paces_.erase(v.target);
@@ -341,7 +342,16 @@ void fence_plan::consider_order(const view& v, pace& p, instant now, std::vector
     p.tried.clear();
     p.not_before = now;
     p.proposed.reset();
+    p.drains = false;
+    p.drained_at.reset();
+    p.test_ready = now;
+    p.test_failure.clear();
   }
+  return is_fence_test(v.s, v.target) ? consider_test(v, p, now, out) : carry_out_order(v, p, now, out);
+}
+
+void fence_plan::carry_out_order(const view& v, pace& p, instant now, std::vector<command::command>& out) {
+  if (is_guest(v.s, v.target)) return consider_machine(v, p, now, out);
   if (v.s.config().value.fencing == config::fencing_policy::devices) return consider_attempt(v, p, now, out);
   wait(v, fence_wait::no_fencing, "no fence device is configured" + or_confirm(v.target));
 }
@@ -379,7 +389,7 @@ void fence_plan::count_end(const view& v, pace& p, instant now) const {
   p.attempt = a.id;
   p.counted = true;
   p.proposed.reset();
-  p.not_before = p.idle_since = now;
+  p.not_before = p.idle_since = p.test_ready = now;
   if (a.ended != attempt::end::executor_lost) p.tried.insert({a.level, a.executor});
 }
 

@@ -16,7 +16,8 @@
 // So it is with a device that shuts a node out of a storage: its level is tried only while that would free something.
 //
 // What an operator has ordered (cluster::fencing_ordered) is a reason like the others, whatever the node holds and
-// however it does, also under suspicion; a new order begins at once, with the first level.
+// however it does, also under suspicion; a new order begins at once, with the first level. A fence test waits for the
+// drain of its node, and ends after one round (fence_test_plan.cpp).
 //
 // Not for what is broken beyond the node (cluster::broken_beyond_node): a broken configuration would have every node
 // fenced, one after the other and again and again, and everything on them. Its stop is retried instead. Nor for what an
@@ -69,6 +70,8 @@ inline constexpr duration stop_tried_again_within = std::chrono::seconds{5};
 // Between the attempts of a request for an online node. A recovery is several actions, with short gaps between them.
 inline constexpr duration idle_before_retry = std::chrono::seconds{1};
 inline constexpr duration longest_wait_for_actions = std::chrono::seconds{30};
+// A fence test ends if other attempts or a missing vote delay its next attempt for this long.
+inline constexpr duration longest_wait_of_test = std::chrono::minutes{3};
 
 enum class fence_wait : std::uint8_t {
   under_way,       // an attempt is open
@@ -86,7 +89,7 @@ enum class fence_wait : std::uint8_t {
   dead_but_held,   // its boot is proved dead, by what not all of its resources accept
   queued,          // until another attempt has ended, or a vote is available
   costs_quorum,    // the node would stay off, and quorum depends on it
-  draining,        // its resources are moved away before a power cycle
+  draining,        // its resources are moved away before a power cycle or a fence test
 };
 
 struct fence_standing {
@@ -100,6 +103,7 @@ struct fence_plants {
   bool ignores_conflicts = false;
   bool skips_power_cycle = false;
   bool keeps_executor = false;
+  bool skips_drain = false;
 };
 
 class fence_plan {
@@ -147,6 +151,10 @@ private:
     bool proved_by_leader = false; // in an even split
     bool target_acts = false; // at the last look, an action was running that began after the last attempt
     instant idle_since{};     // the end of that attempt or action
+    bool drains = false;      // at the last look, the drain for a test was in progress
+    std::optional<instant> drained_at{}; // when that ended
+    instant test_ready{};                // since then the test could have made an attempt
+    std::string test_failure{};          // not empty: the test is over, and its end is proposed
   };
   struct view { // one target in this look
     const cluster::state& s;
@@ -169,6 +177,9 @@ private:
   void consider_watchdog(const view& v, instant now, std::vector<command::command>& out);
   void consider_open(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_order(const view& v, pace& p, instant now, std::vector<command::command>& out);
+  void carry_out_order(const view& v, pace& p, instant now, std::vector<command::command>& out);
+  void consider_test(const view& v, pace& p, instant now, std::vector<command::command>& out);
+  bool waits_for_drain(const view& v, pace& p, instant now);
   void consider_attempt(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_assumption(const view& v, pace& p, instant now, std::vector<command::command>& out);
   void consider_power_cycle(const view& v, instant now, std::vector<command::command>& out);

@@ -25,7 +25,10 @@ namespace troupe::sim {
 [[nodiscard]] const config::resource* configured_resource(const config::cluster& c, const std::string& resource);
 [[nodiscard]] bool ignores_failures(const config::resource& r); // a monitor has on-fail = "ignore"
 
+// Also while it is drained for a fence test.
 inline bool in_standby(const cluster::state& s, const node_name& n) {
+  const auto* fence = s.find(cluster::directive_key{command::directive_kind::fence, n.text});
+  if (fence != nullptr && fence->value.test_from.value_or(stamp{}) != stamp{}) return true;
   return s.find(cluster::directive_key{command::directive_kind::standby, n.text}) != nullptr;
 }
 // Something could not be stopped there: it is about to be switched off.

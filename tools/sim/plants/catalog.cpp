@@ -104,6 +104,8 @@ static constexpr auto plant_rows = std::to_array<plant_row>({
      {}, "swapped-plugs"},
     {plant::keep_executor, "keep-executor", "I8", "one node makes all attempts to fence a target", 3, {},
      "silent-devices"},
+    {plant::skip_test_drain, "skip-test-drain", "I17", "a fence test does not wait for the drain of its node", 3, {},
+     "drained-fence-test"},
     {plant::wait_out_silence, "wait-out-silence", "I8", "a silent fence device gets its whole timeout", 3, {},
      "silent-devices"},
     {plant::hurry_last_resort, "hurry-last-resort", "I9", "a slow fence device is passed over for a last resort", 3, {},

@@ -154,6 +154,7 @@ const std::vector<row>& rows() {
       aimed(unfit_survivor_draw, 0, cut_link_of_unfit_node),
       aimed("tested-plugs", 0, test_plugs, 3),
       aimed("failed-fence-test", 0, fail_fence_test),
+      aimed("drained-fence-test", 0, run_fence_test),
       aimed("last-resort", 0, reach_last_resort),
       aimed("watchdog-close", 0, kill_guarding_daemon),
       aimed("watchdog-no-magic-close", 0, kill_guarding_daemon),

@@ -22,6 +22,7 @@ struct options : talk_options {
   console::fence what;
   bool confirmed = false;
   bool take_back = false;
+  bool force = false;
 };
 
 // The operator's word is the one proof that nothing checks: he is shown what it does, and types the node's name.
@@ -105,7 +106,7 @@ int run(const options& o) {
         "Fencing request for " + node.text + " cancelled. If it already powered off the node, power will be restored");
   if (!asks_for_confirmation(o)) return order(o);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    auto question = s.cluster ? shot_text(*s.cluster, node) : std::string();
+    auto question = s.cluster ? shot_text(*s.cluster, node, o.what.mode) : std::string();
     if (!question.empty()) warn_before_confirmation(o, {o.what});
     if (!question.empty() && !typed(question, node.text)) return fail_unconfirmed(o);
     return order(o);
@@ -117,13 +118,16 @@ int run(const options& o) {
 void add_fence(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "fence", "Fence a node (STONITH), or confirm that it is off",
                       "  troupe fence n1\n"
+                      "  troupe fence n1 --force\n"
                       "  troupe fence n1 --confirmed-off --reason 'pulled both power cords'\n"
                       "  troupe fence berlin --confirmed-off --reason 'the site has no power'\n"
                       "  troupe fence n1 --take-back\n\n"
-                      "Fencing powers off the node through its fence devices (such as a BMC), without\n"
-                      "stopping its resources first. The request stays active until the node is fenced,\n"
-                      "the node reboots, or you cancel it. On a terminal, fencing an online node asks\n"
-                      "for confirmation. --dry-run shows whether quorum or a resource would be lost.\n\n"
+                      "Fencing powers off the node through its fence devices (such as a BMC). An online\n"
+                      "node is drained first, unless you add --force, and the request ends when each\n"
+                      "device has failed once. For an offline node, it stays active until the node is\n"
+                      "fenced, the node reboots, or you cancel it. On a terminal, fencing an online\n"
+                      "node asks for confirmation. --dry-run shows whether quorum or a resource would\n"
+                      "be lost.\n\n"
                       "Use --confirmed-off for an unclean node that no device can fence. Its resources\n"
                       "then start on other nodes. Make sure that the node is off first: a wrong\n"
                       "confirmation causes split brain and can corrupt data. You must type the node's\n"
@@ -139,10 +143,12 @@ void add_fence(CLI::App& troupe, work& chosen) {
             return text.size() <= command::max_note ? std::string() : std::string("must be at most 1024 bytes long");
           });
   off->needs(reason);
-  sub.add_flag("--take-back", o->take_back, "Cancel a fencing request")->excludes(off);
+  auto* cancel = sub.add_flag("--take-back", o->take_back, "Cancel a fencing request")->excludes(off);
+  sub.add_flag("--force", o->force, "Do not drain an online node first")->excludes(off)->excludes(cancel);
   add_request_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
+      o->what.mode = o->force ? command::fence_mode::forced_test : command::fence_mode::test;
       command::directive request{command::directive_kind::fence, o->what.target.text, o->take_back};
       return with_settle(*o, {.requests = {request}, .confirms_off = o->confirmed}, [&] { return fence_detail::run(*o); });
     };

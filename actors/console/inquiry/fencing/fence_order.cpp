@@ -39,7 +39,8 @@ std::vector<log_index> grounds(const state& s, const node_name& target) {
   return {s.version_of(cluster::member_key{target})};
 }
 
-result<fence_order> attempt(const state& s, const node_name& target, const member& m, const node_name& self) {
+result<fence_order> attempt(const state& s, const fence& asked, const member& m, const node_name& self) {
+  const auto& target = asked.target;
   if (cluster::is_past_fencing(s, target)) return failure(target.text + " is already fenced");
   auto level = cluster::is_guest(s, target) ? cluster::by_its_machine : first_level(s, target);
   if (!level && !config::storage_devices_of(s.config().value, target).empty())
@@ -58,9 +59,9 @@ result<fence_order> attempt(const state& s, const node_name& target, const membe
                                last->value.id.value));
   auto by = executor_for(s, target, self);
   if (!by) return failure("no other node is online to fence " + target.text);
-  if (s.has(feature::fence_and_shutdown_requests)) // the leader goes on with it until that boot is dead
-    return fence_order{command::directive{.kind = command::directive_kind::fence, .subject = target.text, .boot = m.boot},
-                       {m.boot}};
+  command::directive request{.kind = command::directive_kind::fence, .subject = target.text, .boot = m.boot};
+  if (s.has(feature::single_fence_tests)) request.mode = asked.mode;
+  if (s.has(feature::fence_and_shutdown_requests)) return fence_order{std::move(request), {m.boot}};
   return fence_order{command::fence_attempt{target, m.boot, *by, *cluster::acting_session(s, *by), *level},
                      grounds(s, target)};
 }
@@ -94,7 +95,7 @@ result<fence_order> order_fence(const cluster::state& s, const fence& asked, con
                                asked.target.text));
   if (!m) return failure("there is no node " + asked.target.text + " in this cluster. Run `troupe status` to list "
                                                                    "the nodes.");
-  return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked.target, *m, self);
+  return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked, *m, self);
 }
 
 refusal_cause fence_refusal_cause(const cluster::state& s, const fence& asked) {

@@ -33,15 +33,16 @@ std::string seconds(duration d) {
 
 using namespace danger_detail;
 
-std::string shot_text(const console::cluster_status& c, const node_name& node) {
+std::string shot_text(const console::cluster_status& c, const node_name& node, command::fence_mode mode) {
   auto m = std::find_if(c.members.begin(), c.members.end(), [&](auto& each) { return each.node == node; });
   if (m == c.members.end() || m->here != console::presence::joined) return {};
   auto held = join_names(running(c, &node));
-  return fmt::format("{0} is online. {1}\n"
-                     "Fencing powers it off without stopping its resources first.\n"
-                     "To move the resources gracefully, run `troupe standby {0}` instead.\n"
-                     "Type the node's name to fence it: ",
-                     node.text, held.empty() ? "It runs no resources." : "It runs " + held + ".");
+  const bool drains = mode == command::fence_mode::test && has(c.level, feature::single_fence_tests);
+  return fmt::format("{0} is online. {1}\n{2}\nType the node's name to fence it: ", node.text,
+                     held.empty() ? "It runs no resources." : "It runs " + held + ".",
+                     drains ? "Fencing drains it, and then powers it off."
+                            : "Fencing powers it off without stopping its resources first.\n"
+                              "To move the resources gracefully, run `troupe standby " + node.text + "` instead.");
 }
 
 std::string losses_text(const console::plan_answer& p) {

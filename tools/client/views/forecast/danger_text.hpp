@@ -11,7 +11,7 @@ namespace troupe::cli {
 inline constexpr std::size_t max_dangers = 20; // lines that a reader takes in
 
 // `troupe fence` of a node that talks to the cluster; empty: it does not, and there is nothing to lose.
-std::string shot_text(const console::cluster_status& c, const node_name& node);
+std::string shot_text(const console::cluster_status& c, const node_name& node, command::fence_mode mode);
 
 // What a new configuration removes, and which running services it stops, a line each; empty: nothing.
 std::string losses_text(const console::plan_answer& p);

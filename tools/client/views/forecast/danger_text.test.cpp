@@ -28,12 +28,12 @@ console::node_status three() {
 
 TEST_CASE("who is well is asked for before it is shot") {
   auto c = *three().cluster;
-  CHECK(shot_text(c, n2) == R"(n2 is online. It runs db.
+  CHECK(shot_text(c, n2, command::fence_mode::forced_test) == R"(n2 is online. It runs db.
 Fencing powers it off without stopping its resources first.
 To move the resources gracefully, run `troupe standby n2` instead.
 Type the node's name to fence it: )");
-  CHECK(shot_text(c, n3).empty());
-  CHECK(shot_text(c, node_name{"n9"}).empty());
+  CHECK(shot_text(c, n3, command::fence_mode::forced_test).empty());
+  CHECK(shot_text(c, node_name{"n9"}, command::fence_mode::forced_test).empty());
 }
 
 TEST_CASE("what a configuration takes away") {

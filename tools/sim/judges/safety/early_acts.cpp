@@ -2,7 +2,7 @@
 // told may land late. Measured from the last word of the device, by the world's clock: the cluster closes the attempt
 // later, so it can only be later still. What switches the machine on again may land whenever it likes; and the end of
 // an instance that the system has started beside the cluster need not wait. Nobody can keep a call to its time
-// on a machine that is paused.
+// on a machine that is paused. A fence test delays nothing for the resources that were placed on its node.
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "tools/sim/judges/judges.hpp"
@@ -60,7 +60,10 @@ private:
       auto* m = cluster::member_of(after, act->at.node);
       cluster::holder_key key{act->at.resource, act->at.ordinal, act->at.node, m ? m->boot : log_index{}};
       if (cluster::is_stray(after, key) || cluster::is_retryable_stop(after, key)) exempt_.insert(after.index());
+      if (const auto test = tested_.find(act->at.node); test != tested_.end() && test->second.contains(key.resource))
+        exempt_.insert(after.index());
     }
+    if (const auto* attempt = std::get_if<command::fence_attempt>(&c.what)) note_attempt(attempt->target, after);
     for (auto& [key, found] : after.all<cluster::attempt_key>()) {
       auto& a = found.value;
       auto said = last_word_.find(a.id);
@@ -70,6 +73,17 @@ private:
     }
   }
 
+  void note_attempt(const node_name& target, const cluster::state& s) {
+    const auto* request = s.find(cluster::directive_key{command::directive_kind::fence, target.text});
+    if (request == nullptr || !request->value.test_from) return void(tested_.erase(target));
+    auto& placed = tested_[target];
+    for (const auto& [key, found] : s.all<cluster::holder_key>())
+      if (key.node == target) placed.insert(key.resource);
+    for (const auto& [key, found] : s.all<cluster::assignment_key>())
+      if (std::ranges::count(found.value.places, target, &command::placement::node) > 0) placed.insert(key.resource);
+  }
+
+  std::map<node_name, std::set<resource_name>> tested_; // the latest attempt on the node was a test
   std::map<log_index, instant> last_word_; // of the devices, by attempt
   std::map<log_index, machine_index> called_from_;
   std::set<log_index> paused_;

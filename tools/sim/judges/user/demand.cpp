@@ -21,6 +21,8 @@ bool names(const situation& w, const std::string& subject, const std::string& re
 
 bool takes_resources(const situation& w, const config::node& n) {
   const auto* evacuation = w.log().find(cluster::evacuation_key{n.name});
+  const auto* fence = w.log().directive(directive_kind::fence, n.name.text);
+  if (fence != nullptr && fence->test_from.value_or(stamp{}) != stamp{}) return false; // it is drained for a test
   return w.quorum().contains(n.name) && !n.witness && n.runs_in.empty() && !is_gated(w, n.name) &&
          w.log().directive(directive_kind::standby, n.name.text) == nullptr &&
          w.log().directive(directive_kind::maintenance, n.name.text) == nullptr &&

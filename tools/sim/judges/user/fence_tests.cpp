@@ -1,5 +1,9 @@
 // I17: a healthy node keeps its resources until its requested fencing succeeds, because the attempt may fail or be
 // cancelled. A case needs a cluster in which nothing else could have stopped them.
+//
+// A test that is not forced does the opposite: no `off` is sent while the node is stopping resources. No test uses a
+// route twice under one leader.
+#include "tools/sim/judges/restraints.hpp"
 #include "tools/sim/judges/user/assurance_judge.hpp"
 
 #include <fmt/format.h>
@@ -36,6 +40,7 @@ public:
   }
 
   void operation(const operation_event& op) override {
+    if (op.began() && op.action == "off" && drained_ && drained_->text == op.target) judge_off(op.at);
     if (!op.began() || (op.action != "stop" && op.action != "demote" && op.action != "migrate_to")) return;
     if (tested_ && *tested_ == name_of(op.machine))
       report(op.at, "I17",
@@ -50,6 +55,7 @@ public:
 
 private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
+    follow_tests(at, what, after);
     const auto* request = fence_request_in(what);
     auto inputs = placement_inputs(after);
     const bool is_other_request = what.from.by.user && request == nullptr && !is_harmless_request(what.what);
@@ -58,7 +64,39 @@ private:
     const node_name node{request->subject};
     if (tested_ || at < disturbed_at_ + node_reports_within || !world_.quorum().contains(node)) return disturbed(at);
     count_case();
-    tested_ = node;
+    if (request->mode != command::fence_mode::test) tested_ = node;
+  }
+
+  void follow_tests(instant at, const command::command& what, const cluster::state& after) {
+    const auto test_of = [&](const node_name& node) {
+      const auto* found = after.find(cluster::directive_key{command::directive_kind::fence, node.text});
+      return found != nullptr && found->value.test_from && found->value.other_claims.empty() ? found : nullptr;
+    };
+    if (const auto* request = fence_request_in(what); request != nullptr && !request->lifted)
+      drained_ = request->mode == command::fence_mode::test ? std::optional(node_name{request->subject}) : std::nullopt;
+    if (drained_ && (test_of(*drained_) == nullptr || !world_.quorum().contains(*drained_))) drained_.reset();
+    if (std::holds_alternative<command::config_set>(what.what) || std::holds_alternative<command::node_joined>(what.what) ||
+        std::holds_alternative<command::node_lost>(what.what))
+      routes_.clear();
+    const auto* attempt = std::get_if<command::fence_attempt>(&what.what);
+    const auto* test = attempt != nullptr ? test_of(attempt->target) : nullptr;
+    if (test == nullptr) return;
+    if (!routes_.insert({test->version, what.from.by.node, attempt->executor, attempt->level}).second)
+      report(at, "I17", fmt::format("the fence test of {} begins a second round", attempt->target.text));
+    const bool is_first = std::exchange(attempted_, test->version) != test->version;
+    const auto boot = after.find(cluster::member_key{attempt->target})->value.boot;
+    left_running_.clear();
+    for (const auto& [key, found] : after.all<cluster::holder_key>()) {
+      if (key.node != attempt->target || key.boot != boot) continue;
+      if (std::holds_alternative<cluster::stop_failed>(found.value.now)) return left_running_.clear();
+      if (is_first && after.now() < test->value.test_from && !is_hands_off(after, key.resource.text, key.node))
+        left_running_ = key.resource.text;
+    }
+  }
+
+  void judge_off(instant at) {
+    if (left_running_.empty()) return;
+    report(at, "I17", fmt::format("the fence test powers {} off under {}", drained_->text, left_running_));
   }
 
   void disturbed(instant at) {
@@ -69,6 +107,10 @@ private:
   instant disturbed_at_{};
   std::optional<node_name> tested_;
   std::vector<log_index> inputs_;
+  std::optional<node_name> drained_; // by the latest request
+  log_index attempted_{};            // the test of the latest attempt
+  std::string left_running_;         // when that attempt began
+  std::set<std::tuple<log_index, node_name, node_name, std::uint32_t>> routes_; // test, leader, executor, level
 };
 
 } // namespace fence_test_judge

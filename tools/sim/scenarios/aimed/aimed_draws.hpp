@@ -35,6 +35,7 @@ void cut_link_of_unfit_node(stage& s); // it has just lost its carrier, or is be
 // fence_tests.cpp
 void test_plugs(stage& s);
 void fail_fence_test(stage& s);
+void run_fence_test(stage& s);
 void reach_last_resort(stage& s);
 
 // reconfigurations.cpp

@@ -6,10 +6,28 @@ namespace troupe::sim {
 
 using namespace std::chrono_literals;
 
-static void request_fence_test(stage& s, const node_name& node, bool lifted = false) {
+using command::fence_mode;
+
+static void request_fence_test(stage& s, const node_name& node, bool lifted = false, fence_mode mode = {}) {
   if (const auto* member = s.log().find(cluster::member_key{node}))
-    s.request(command::directive{
-        .kind = command::directive_kind::fence, .subject = node.text, .lifted = lifted, .boot = member->boot});
+    s.request(command::directive{.kind = command::directive_kind::fence,
+                                 .subject = node.text,
+                                 .lifted = lifted,
+                                 .boot = member->boot,
+                                 .mode = mode});
+}
+
+// The node is drained or not, its devices work or fail, and nobody cancels the request.
+void run_fence_test(stage& s) {
+  s.after(s.between(10s, 15s), [&s] {
+    const auto resource = pick(s.random(), s.log().config().resources).name.text;
+    const auto node = s.host_of(resource);
+    const bool is_forced = one_in(s.random(), 3);
+    if (one_in(s.random(), 2)) s.inject(70s, faults::fence_fails{.target = {node}, .silent = one_in(s.random(), 3)});
+    request_fence_test(s, node, false, is_forced ? fence_mode::forced_test : fence_mode::test);
+    if (is_forced)
+      s.after(s.between(1s, 10s), [&s, node, resource] { s.inject(1ms, faults::service_dies{node, resource}); });
+  });
 }
 
 // The tested node later loses its power. Another one is cut off for less than `tolerate`, while its plug reads off.
