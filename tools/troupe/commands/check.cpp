@@ -14,11 +14,11 @@
 #include "tools/troupe/configured_pair.hpp"
 #include "tools/troupe/container_check.hpp"
 #include "tools/troupe/path_check.hpp"
+#include "tools/troupe/virtual_machine.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <cstdio>
-#include <fstream>
 #include <memory>
 
 namespace troupe::cli {
@@ -75,14 +75,6 @@ void print_json(const std::string& file, const conf::checked& answer, const agen
   out["agents"] = {{"compared", asked.checked}, {"not_compared", asked.not_checked}};
   // A file's name need not be UTF-8, JSON must be.
   std::printf("%s\n", printable_json(out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace)).c_str());
-}
-
-// As Linux tells its processors' flags. Its host can pause it, and its watchdog with it.
-bool is_virtual_machine() {
-  std::ifstream info("/proc/cpuinfo");
-  for (std::string line; std::getline(info, line);)
-    if (line.starts_with("flags")) return (line + " ").find(" hypervisor ") != std::string::npos;
-  return false;
 }
 
 void check_watchdog(const std::string& text, conf::diagnostics& found) {

@@ -8,6 +8,7 @@
 #include "tools/troupe/setup/node_files.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/takeover/guard.hpp"
+#include "tools/troupe/virtual_machine.hpp"
 
 #include <fmt/format.h>
 
@@ -16,6 +17,7 @@ namespace troupe::cli {
 namespace setup::setup_command {
 
 constexpr const char* default_cluster_name = "troupe";
+constexpr duration virtual_machine_tolerate = std::chrono::seconds{10}; // a snapshot pauses it for seconds
 
 struct options : node_options {
   std::string cluster;
@@ -35,6 +37,7 @@ result<void> check_is_new(const options& o, const local_node& node) {
 result<void> form(const options& o, const local_node& node, const public_key& key) {
   config::cluster c;
   c.name = o.cluster.empty() ? default_cluster_name : o.cluster;
+  if (is_virtual_machine()) c.tolerate = virtual_machine_tolerate;
   auto& self = c.nodes.emplace_back();
   self.name = node.settings.name;
   self.key = key;
@@ -72,6 +75,13 @@ result<void> create_cluster(const options& o, local_node& node) {
       });
 }
 
+std::string tolerate_text() {
+  if (!is_virtual_machine()) return {};
+  return fmt::format("This is a virtual machine, so `tolerate` is {0}: a node may pause for that long, as during a\n"
+                     "snapshot, and a failover begins after {0}. Change it with `troupe set cluster.tolerate TIME`.\n",
+                     conf::text_of(virtual_machine_tolerate));
+}
+
 int report(const options& o, const local_node& node, const console::node_status& status, const config::cluster& c,
            bool changed) {
   const auto* self = config::find_node(c, status.node);
@@ -86,11 +96,13 @@ int report(const options& o, const local_node& node, const console::node_status&
   if (auto conflict = conf::join_conflict(*self, wanted); !conflict.empty())
     return fail(o, because(refusal_kind::conflict), conflict);
   auto out = node_json(node, c.name, *self, changed);
+  out["tolerate_ms"] = std::chrono::duration_cast<std::chrono::milliseconds>(c.tolerate).count();
   out["token"] = nullptr;
   out["join_command"] = nullptr;
   auto text =
       fmt::format("Cluster {} {}. Node {} is online at {}.\n", c.name, node.is_member() ? "already exists" : "created",
                   self->name.text, conf::text_of(self->addresses.front()));
+  if (!node.is_member()) text += tolerate_text();
   if (o.dry_run) return end_dry_run(o, changed, out);
   if (!o.no_token) {
     auto token = create_token(node.daemon, status, {}, o.lifetime);
@@ -114,9 +126,9 @@ int preview(const options& o, const local_node& node) {
   if (!o.json && node.is_member())
     fmt::print("trouped would be started as node {} of cluster {}.\n", name, node.cluster);
   else if (!o.json)
-    fmt::print("Cluster {} would be created, with node {} at {}.\n",
+    fmt::print("Cluster {} would be created, with node {} at {}.\n{}",
                o.cluster.empty() ? std::string(default_cluster_name) : o.cluster, name,
-               conf::text_of(node.addresses.at(0)));
+               conf::text_of(node.addresses.at(0)), tolerate_text());
   return end_dry_run(o, true, {{"node", name}});
 }
 
@@ -140,7 +152,9 @@ void add_setup(CLI::App& troupe, work& chosen) {
                       "  troupe setup --cluster shop --name n1 --address 10.0.0.1 --address 10.1.0.1\n\n"
                       "The command creates the key and node.toml, starts trouped, and prints the\n"
                       "`troupe join` command for the other nodes. Open port 5410 between the nodes, for\n"
-                      "UDP and TCP. It is safe to run the command again.");
+                      "UDP and TCP. It is safe to run the command again.\n\n"
+                      "On a virtual machine, `tolerate` is set to 10s, so that a snapshot causes no\n"
+                      "failover.");
   auto o = std::make_shared<setup::setup_command::options>();
   setup::add_name_option(sub, "--cluster", o->cluster, "The cluster's name (default: troupe)");
   auto* lifetime = setup::add_ttl_option(sub, o->lifetime);
