@@ -1,5 +1,7 @@
 #include "conf/membership/without_node.hpp"
 
+#include "messages/config/node_kinds.hpp"
+
 #include <algorithm>
 
 namespace troupe::conf {
@@ -25,6 +27,25 @@ reduced_cluster without_node(config::cluster c, const node_name& name) {
   std::erase_if(c.devices, [](const config::fence_device& d) { return d.targets.empty(); });
   if (c.devices.empty() && c.fencing == config::fencing_policy::devices) c.fencing = config::fencing_policy::none;
   return {std::move(c), std::move(references)};
+}
+
+config::cluster with_nodes_of(config::cluster earlier, const config::cluster& active) {
+  const auto has_resource = [](const config::cluster& c, const resource_name& r) {
+    return std::ranges::count(c.resources, r, &config::resource::name) > 0;
+  };
+  for (const auto& n : std::vector(earlier.nodes))
+    if (config::find_node(active, n.name) == nullptr && (n.runs_in.empty() || has_resource(active, n.runs_in)))
+      earlier = without_node(std::move(earlier), n.name).configuration;
+  for (const auto& n : active.nodes) {
+    if (!n.runs_in.empty() && !has_resource(earlier, n.runs_in)) continue;
+    const auto was = std::ranges::find(earlier.nodes, n.name, &config::node::name);
+    if (was == earlier.nodes.end())
+      earlier.nodes.push_back(n);
+    else if (was->key != n.key)
+      *was = n;
+  }
+  std::ranges::sort(earlier.nodes, {}, &config::node::name);
+  return earlier;
 }
 
 } // namespace troupe::conf

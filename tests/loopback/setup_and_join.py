@@ -131,6 +131,32 @@ def grow(first, *others):
     return token
 
 
+@pytest.mark.skipif(bool(missing()), reason="needs root with namespaces")
+@pytest.mark.parametrize("flags, tolerate_ms", [("fpu hypervisor", 10_000), ("fpu", 2_000)])
+def test_a_virtual_machine_may_pause_for_longer(machines, flags, tolerate_ms):
+    m, = machines("n1")
+    (m.home / "cpuinfo").write_text(f"flags : {flags}\n")
+    line = (f"mount --bind {m.home}/cpuinfo /proc/cpuinfo && "
+            f"{TROUPE} setup --directory {m.home} --name n1 --address localhost:{m.port}")
+    said = subprocess.run(["unshare", "--mount", "sh", "-c", line], capture_output=True, text=True, check=True).stdout
+    assert ("`tolerate` is 10s" in said, m.setup()["tolerate_ms"]) == (tolerate_ms == 10_000, tolerate_ms)
+
+
+def test_a_rollback_keeps_the_nodes(machines):
+    n1, n2, n3 = machines("n1", "n2", "n3")
+    token = grow(n1, n2)
+    earlier = n1.json("config")["version"]
+    n1.json("set", "cluster.stickiness", "7")
+    n3.join(token)
+    n1.wait_for_voters("n1", "n2", "n3")
+    n3.troupe("leave", "--settle")
+    assert n1.json("rollback", earlier)["changed"]
+    assert set(n1.nodes()) == {"n1", "n2", "n3"}
+    n1.json("node", "remove", "n3")
+    n1.json("rollback")
+    assert set(n1.nodes()) == {"n1", "n2"}
+
+
 def test_three_commands_make_three_voters_and_can_be_repeated(machines):
     c, b, a = machines("c", "b", "a")  # the single vote of two nodes moves to the first by name
     created = c.setup("--cluster", "shop")

@@ -1,4 +1,6 @@
 // troupe rollback [VERSION]: a configuration that was in force is so again.
+#include "conf/cluster/rebase.hpp"
+#include "conf/membership/without_node.hpp"
 #include "tools/client/views/rollback_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
@@ -15,23 +17,26 @@ struct options : change_options {
 };
 
 // Earlier levels keep the requests of a removed resource, so a rollback has nothing to restore.
-int show_returning_resources(const options& o, const console::config_answer& old) {
+int show_returning_resources(const options& o, const config::cluster& active, const console::config_answer& old) {
   if (o.json) return good;
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
     if (!s.cluster || !has(s.cluster->level, feature::orphan_removal)) return good;
-    return with_configuration(o, {}, [&](const console::config_answer& present) {
-      if (auto text = returning_resources_text(present.configuration, old); !text.empty()) std::puts(text.c_str());
-      return good;
-    });
+    if (auto text = returning_resources_text(active, old); !text.empty()) std::puts(text.c_str());
+    return good;
   });
 }
 
 int to(options o, std::uint64_t version, std::uint64_t present) {
   if (o.note.empty()) o.note = fmt::format("rollback to version {}", version);
   return with_configuration(o, version, [&](const console::config_answer& old) {
-    if (auto status = show_returning_resources(o, old); status != good) return status;
-    o.restored = old.restored;
-    return change_to(o, present, old.configuration, {});
+    return with_configuration(o, present, [&](const console::config_answer& active) {
+      if (auto status = show_returning_resources(o, active.configuration, old); status != good) return status;
+      auto next = conf::with_nodes_of(old.configuration, active.configuration);
+      if (!o.json && !conf::changed_keys(old.configuration, next).empty())
+        std::puts("Nodes that have joined, or were replaced or removed since that version, stay as they are.");
+      o.restored = old.restored;
+      return change_to(o, present, std::move(next), {});
+    });
   });
 }
 
@@ -63,7 +68,8 @@ void add_rollback(CLI::App& troupe, work& chosen) {
                       "  troupe rollback 44 -m 'the new port is blocked'\n\n"
                       "Run `troupe history --versions` to list the stored versions. The command shows\n"
                       "the plan, and asks for confirmation on a terminal. A rollback creates a new\n"
-                      "version, so a second `troupe rollback` undoes the first.\n\n"
+                      "version, so a second `troupe rollback` undoes the first. It neither removes\n"
+                      "a node that has joined, nor adds one that was removed.\n\n"
                       "A removed resource comes back with its stop request, bans and maintenance, but\n"
                       "without its start and move requests, failures, promotion scores and tickets.");
   auto o = std::make_shared<rollback_command::options>();
