@@ -26,7 +26,9 @@ std::optional<std::uint64_t> number_in(std::string_view text) {
   return wrong == std::errc{} && rest == end ? std::optional(number) : std::nullopt;
 }
 
-// Files that were written by versions up to level 9 have only this line.
+constexpr const char* comments_note = "Comments from the applied file are not stored.";
+
+// Files that were written by versions up to level 9 have only this line, and no `comments_note`.
 std::optional<std::uint64_t> released_version_in(std::string_view line) {
   constexpr std::string_view before = ": version ";
   const auto at = line.rfind(before);
@@ -48,7 +50,7 @@ std::string config_text(const console::config_answer& a) {
   auto& name = a.configuration.name;
   auto out = conf::toml_comment(fmt::format("The configuration of cluster {}: version {}.", name, a.version.value));
   out += conf::toml_comment(config_detail::origin_of(a));
-  out += conf::toml_comment("Comments from the applied file are not stored.");
+  out += conf::toml_comment(config_detail::comments_note);
   out += conf::toml_comment(
       a.past ? fmt::format("This version is not active. Run `troupe rollback {}` to restore it.", a.version.value)
              : fmt::format("To change it, edit this file and run `troupe apply FILE --version "
@@ -69,7 +71,7 @@ std::optional<std::uint64_t> base_version_of(std::string_view text) {
       if (const auto version = config_detail::number_in(line.substr(config_detail::version_mark.size()))) return version;
     if (!released) released = config_detail::released_version_in(line);
   }
-  return released;
+  return text.find(config_detail::comments_note) == text.npos ? released : std::nullopt; // or the mark was deleted
 }
 
 nlohmann::ordered_json config_json(const console::config_answer& a) {

@@ -2,8 +2,8 @@
 //
 // A file that was cut off is a sound configuration without the rest, and one that was made from an old version undoes
 // what others have changed. So a person is shown what goes, and asked; if the version that `troupe config` wrote into
-// the file is no longer active, the whole plan is shown. A script that names no version replaces the present one, as it
-// always did, with a warning.
+// the file is no longer active, the whole plan is shown. If nobody can be asked, such a file is refused.
+#include "conf/cluster/rebase.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/added_sections.hpp"
@@ -48,25 +48,27 @@ bool wanted(const options& o, std::uint64_t version, const config::cluster& next
 }
 
 int replace(const options& o, std::uint64_t present, cluster_file file) {
-  const bool is_outdated = !o.version && file.based_on && *file.based_on != present;
-  if (is_outdated) {
-    const auto state =
-        fmt::format("{} is based on version {}, but version {} is active.", o.file, *file.based_on, present);
-    if (on_terminal() && (o.yes || o.json))
-      return fail(o, because(refusal_kind::conflict),
-                  fmt::format("refused: {} Add --version {} to replace it. To review the difference first, run the "
-                              "command without --yes and --json.",
-                              state, present));
-    fail(on_terminal()
-             ? "warning: " + state + " Check that the changes below undo nothing that you want to keep."
-             : fmt::format("warning: {} Applying it undoes the later changes. Use --version {} to prevent this.", state,
-                           *file.based_on));
-  }
   const auto version = o.version.value_or(present);
-  if (o.dry_run || (is_outdated && on_terminal())) return change_to(o, version, std::move(*file.cluster), file.found);
+  if (o.dry_run) return change_to(o, version, std::move(*file.cluster), file.found);
   // One that is not the present one is refused: nothing is lost.
   if (version == present && !wanted(o, version, *file.cluster)) return fail_unconfirmed(o);
   return give_configuration(o, version, std::move(*file.cluster), o.note, file.found);
+}
+
+// The file names another version than this node had. The node may only have been behind.
+int replace_newer(const options& o, const console::config_answer& active, cluster_file file) {
+  const auto present = active.version.value;
+  if (file.based_on == present || conf::changed_keys(active.configuration, *file.cluster).empty())
+    return replace(o, present, std::move(file));
+  const auto state =
+      fmt::format("{} is based on version {}, but version {} is active.", o.file, file.based_on.value(), present);
+  if (!on_terminal() || o.yes || o.json)
+    return fail(o, because(refusal_kind::conflict),
+                fmt::format("refused: {0} Review the difference with `troupe diff {1} {2}`. Add --version {1} to "
+                            "replace it. If the file is your master copy, delete its line `#:troupe-version`.",
+                            state, present, o.file));
+  fail("warning: " + state + " Check that the changes below undo nothing that you want to keep.");
+  return change_to(o, present, std::move(*file.cluster), file.found);
 }
 
 int run(const options& o) {
@@ -75,7 +77,9 @@ int run(const options& o) {
   if (!file.cluster) return refuse(o, file);
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
-    return replace(o, s.cluster->configuration.value, std::move(file));
+    const auto present = s.cluster->configuration.value;
+    if (o.version || file.based_on.value_or(present) == present) return replace(o, present, std::move(file));
+    return with_current_configuration(o, [&](const auto& active) { return replace_newer(o, active, std::move(file)); });
   });
 }
 
@@ -91,8 +95,8 @@ void add_apply(CLI::App& troupe, work& chosen) {
                       "confirmation on a terminal. With --dry-run, it shows the whole plan.\n\n"
                       "The file replaces the active version, including any changes that others have\n"
                       "made. If it came from `troupe config` and another version is active by now, a\n"
-                      "terminal shows the difference and asks. With --version, the change is refused\n"
-                      "if another version is active.\n\n"
+                      "terminal shows the difference and asks. A script, --yes and --json are refused\n"
+                      "then. --version replaces the version that the file names.\n\n"
                       "Parameters are checked against the agents on this machine, as in `troupe check`.");
   auto o = std::make_shared<apply_detail::options>();
   sub.add_option("FILE", o->file, "The cluster.toml")->required();
