@@ -1,5 +1,6 @@
 #include "actors/node/root.hpp"
 
+#include "actors/cluster/trust/secret_holders.hpp"
 #include "actors/history/history.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "actors/node/root_fork.hpp"
@@ -194,6 +195,10 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
         begin_founding(self, order, self->make_response_promise());
         rearm(self);
         return caf::delegated<formed_cluster>{};
+      },
+      [=](const cluster::reseal_secret& r) { // also without a cluster, which a restore may be about to create
+        const cluster::secret_holders own(self->state.options.name, conf::identity(self->state.options.identity_seed));
+        return cluster::resealed_secret{own.reseal(r.what.name, r.what.sealed, r.what.recipient)};
       },
       [=](const ask_parts& asked) -> caf::result<node_parts> {
         auto& s = self->state;

@@ -13,9 +13,9 @@ namespace backup_detail {
 
 constexpr std::size_t max_sealed_copies = 4; // for each input, because public-key operations are slow
 
-std::string with_checksum(std::string_view input) {
+std::string with_checksum(std::string_view input, const std::string& version = "1") {
   const auto body = std::string(input.substr(0, input.find_last_not_of(" \t\n") + 1)) + "\n";
-  return "troupe-backup 1 " + to_hex(digest_of({view_of(body)})) + "\n" + body;
+  return "troupe-backup " + version + " " + to_hex(digest_of({view_of(body)})) + "\n" + body;
 }
 
 // Each copy is a damaged box, and then the value in an intact one.
@@ -49,7 +49,8 @@ void check_restore(const backup::contents& saved, const console::backup_data& li
 }
 
 bool check_file(std::string_view text) {
-  const auto saved = backup::parse_file(std::string(text));
+  const auto any_key = [](const backup::sealed_secrets&, const std::string&) { return result<std::string>("key"); };
+  const auto saved = backup::parse_file(std::string(text), any_key);
   if (!saved) {
     TROUPE_ASSERT(!saved.error().text.empty(), "the refusal has no message");
     return false;
@@ -74,7 +75,8 @@ bool check_file(std::string_view text) {
 } // namespace backup_detail
 
 bool any_backup(std::string_view input) {
-  return backup_detail::check_file(input) || backup_detail::check_file(backup_detail::with_checksum(input));
+  using namespace backup_detail;
+  return check_file(input) || check_file(with_checksum(input)) || check_file(with_checksum(input, "2"));
 }
 
 } // namespace troupe::fuzz

@@ -160,6 +160,7 @@ def test_backup_restores_on_new_machines(needs_lab, release, shape):
     with lab_in(shape=shape) as c:
         c.form(c.config("", tolerate="3s"))
         c["n1"].order("restore", DATA / release / f"{shape}.backup", "--yes", *passphrase_option(c))
+        c["n1"].order("maintenance", "off")
         c["n1"].troupe("ticket", "grant", "site")
         wait_for_resources(c)
         status = json.dumps(c["n1"].says())

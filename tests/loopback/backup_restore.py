@@ -29,7 +29,7 @@ def backup(c):
     assert (saved["directives"], saved["attributes"], saved["secrets"], saved["passphrase"]) == (3, 1, 1, True)
     assert_documented("backup", saved)
     assert path.stat().st_mode & 0o777 == 0o600
-    assert VALUE not in path.read_text()
+    assert VALUE not in path.read_text() and "[resource.db]" not in path.read_text()
     return path
 
 
@@ -43,11 +43,13 @@ def wipe(c):
         shutil.rmtree(node.folder / "data")
 
 
-def restore_and_check(c, backup, *options):
+def restore_and_check(c, backup, *options, on_new_machines=False):
     n1 = c["n1"]
     for node in c:
         (node.folder / "calls").write_text("")
     assert succeeds(n1, "restore", backup, "--json", "--settle", *options).json["applied"]
+    assert ("maintenance" in directives(c)) == on_new_machines
+    succeeds(n1, "maintenance", "off", "--if-needed", "--settle")
     assert set(directives(c)) == {"target role", "standby", "ban"}
     assert 3_000_000 < directives(c)["ban"]["left_ms"] < 3_610_000
     assert ("rack", "7") in [(a["name"], a["value"]) for a in n1.troupe("attributes", "--json").json["attributes"]]
@@ -74,7 +76,7 @@ def test_into_the_running_cluster(c, backup):
 def test_members_of_a_stopped_group_stay_stopped(c, backup):
     n1 = c["n1"]
     succeeds(n1, "start", "db")
-    succeeds(n1, "backup", backup, "--force")
+    succeeds(n1, "backup", backup, "--force", "--no-passphrase")
     apply(c, DB + '[group.newer]\nmembers = ["db"]\n')
     succeeds(n1, "start", "db", "--as-configured")
     succeeds(n1, "stop", "newer", "--settle")
@@ -93,7 +95,31 @@ def test_onto_new_machines(c, backup):
     assert c["n1"].troupe("restore", backup, "--passphrase-file", c.folder / "wrong").status == 1
     succeeds(c["n1"], "restore", backup, "--identity", c.folder / "old.key", "--dry-run")
     assert c["n1"].version() == 0
-    restore_and_check(c, backup, "--passphrase-file", c.folder / "passphrase")
+    restore_and_check(c, backup, "--passphrase-file", c.folder / "passphrase", on_new_machines=True)
+
+
+def test_other_machines_start_nothing_until_the_maintenance_ends(c, backup):
+    n1 = c["n1"]
+    succeeds(n1, "start", "db", "--settle")
+    succeeds(n1, "backup", backup, "--force", "--passphrase-file", c.folder / "passphrase")
+    succeeds(n1, "stop", "db")
+    wipe(c)
+    for node in c:
+        node.new_machine()
+    form(c)
+    for options in (["--settle"], ["--exact", "--settle"]):
+        restored = succeeds(n1, "restore", backup, "--passphrase-file", c.folder / "passphrase", "--json", *options)
+        assert restored.json["maintenance"] and n1.status()["cluster"]["holders"] == []
+    succeeds(n1, "maintenance", "off", "--settle")
+    assert [h["resource"] for h in n1.status()["cluster"]["holders"]] == ["db"]
+
+
+def test_secrets_that_depend_on_the_node_keys_are_no_success(c, backup):
+    path = c.folder / "plain.backup"
+    answer = c["n1"].troupe("backup", path, "--json")
+    assert (answer.status, answer.json["kind"], answer.json["secrets"]) == (1, "invalid-backup", 1)
+    succeeds(c["n1"], "restore", path, "--dry-run")
+    succeeds(c["n1"], "backup", path, "--force", "--no-passphrase")
 
 
 @pytest.mark.slow
@@ -110,7 +136,8 @@ def test_bad_input_changes_nothing(c, backup):
     succeeds(n1, "unstandby", "n2")
     assert n1.troupe("backup", backup).status == 1
     assert backup.read_text() == text
-    for bad in ("", text[:-20], text.replace('"7"', '"8"'), text.replace(" 1 ", " 2 ", 1), n1.troupe("config").out):
+    for bad in ("", text[:-20], text.replace('"data"', '"date"'), text.replace(" 2 ", " 3 ", 1),
+                n1.troupe("config").out):
         (c.folder / "bad").write_text(bad)
         answer = n1.troupe("restore", c.folder / "bad", "--json")
         assert answer.status == 1 and answer.json["error"], answer
@@ -125,5 +152,5 @@ def test_bad_input_changes_nothing(c, backup):
     assert n1.troupe("restore", backup).status == 1
     assert "standby" not in directives(c)
     succeeds(n1, "restore", backup, "--other-cluster")
-    succeeds(n1, "backup", backup, "--force")
+    succeeds(n1, "backup", backup, "--force", "--no-passphrase")
     assert backup.read_text() != text

@@ -191,9 +191,6 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
         void_orders(self, self->state.desk->close(c.lane, name_when_lapsed(self->state.content)));
         then();
       },
-      [=](const reseal_secret& r) {
-        return resealed_secret{self->state.secrets->reseal(r.what.name, r.what.sealed, r.what.recipient)};
-      },
       [=](const read_state& r) -> caf::result<state_read> {
         try {
           return state_read{r.read(self->state.content, time_now(self)), self->state.halted};

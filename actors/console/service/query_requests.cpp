@@ -166,10 +166,8 @@ void carry_out(caller_actor* self, const ask_backup&) {
 }
 
 void carry_out(caller_actor* self, const reseal& asked) {
-  with_state(self, [self, asked](const cluster::state_ptr&, const node::node_parts& parts) {
-    self->request(parts.ledger, part_patience, cluster::reseal_secret{asked})
-        .then([self](const cluster::resealed_secret& done) { reply(self, attribute_value{done.sealed}); }, fail(self));
-  });
+  self->request(self->state.set.root, part_patience, cluster::reseal_secret{asked})
+      .then([self](const cluster::resealed_secret& done) { reply(self, attribute_value{done.sealed}); }, fail(self));
 }
 
 void carry_out(caller_actor* self, const ask_tokens&) {

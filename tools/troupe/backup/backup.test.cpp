@@ -1,6 +1,7 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/rebase.hpp"
 #include "conf/keys.hpp"
+#include "conf/sealed.hpp"
 #include "messages/types/digest.hpp"
 #include "tools/troupe/backup/merge.hpp"
 
@@ -43,6 +44,33 @@ TEST_CASE("backup: the file holds everything, and any truncation or changed byte
     REQUIRE_FALSE(parse_file(changed));
     REQUIRE(parse_file(text.substr(0, at)).has_value() == (at + 1 == text.size())); // only the last newline is missing
   }
+}
+
+TEST_CASE("backup: an encrypted file shows nothing, and only its key opens it") {
+  const auto seed = digest_of({view_of("reader")});
+  const conf::identity reader(seed);
+  const auto text = encrypted_file_text(sample(), "the key", {reader.public_key()});
+  for (const auto* word : {"Dummy", "10.0.0.1", "rack", "the key"}) CHECK(text.find(word) == std::string::npos);
+  const auto by_reader = [&](const sealed_secrets& key, const std::string&) -> result<std::string> {
+    return conf::open_sealed(reader, key.begin()->first, key.begin()->second.at(0)).value();
+  };
+  CHECK(parse_file(text, by_reader).value() == sample());
+  CHECK_FALSE(parse_file(text, [](const auto&, const auto&) { return result<std::string>("another key"); }));
+  CHECK_FALSE(parse_file(text));
+}
+
+TEST_CASE("restore: other machines get the resources only in maintenance, which a repeated restore keeps") {
+  const auto saved = sample();
+  console::backup_data live{.configuration = empty_cluster(saved.configuration)};
+  CHECK_FALSE(merge(saved, live, {}, now)->awaits_old_machines);
+  live.configuration.nodes[0].key.bytes[0] = std::byte{2};
+  CHECK_FALSE(merge(saved, live, {.same_lineage = true}, now)->awaits_old_machines);
+  const auto first = merge(saved, live, {}, now).value();
+  REQUIRE(first.set.back().kind == kind::maintenance);
+  live.configuration = first.configuration;
+  CHECK_FALSE(merge(saved, live, {}, now)->awaits_old_machines); // an operator has ended it
+  live.of_operators.directives = first.set;
+  CHECK(merge(saved, live, {.exact = true}, now)->lifted.empty());
 }
 
 TEST_CASE("backup: another encoding, other line ends and surrounding blank lines change nothing") {

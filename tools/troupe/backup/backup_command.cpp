@@ -14,14 +14,18 @@ namespace troupe::backup::saving {
 
 struct options : cli::talk_options {
   std::string file, passphrase_file;
-  bool force = false;
+  bool force = false, no_passphrase = false;
 };
+
+bool asks_for_passphrase(const options& o, const contents& saved) {
+  return o.passphrase_file.empty() && !o.no_passphrase && !saved.secrets.empty() && cli::on_terminal();
+}
 
 // Empty: the backup has no passphrase.
 result<std::string> new_passphrase(const options& o, const contents& saved) {
-  const bool asks = o.passphrase_file.empty();
-  if (asks && (saved.secrets.empty() || !cli::on_terminal())) return std::string{};
-  auto passphrase = read_passphrase(o.passphrase_file, "Passphrase for the secrets (empty: use only the node keys): ")
+  const bool asks = asks_for_passphrase(o, saved);
+  if (!asks && o.passphrase_file.empty()) return std::string{};
+  auto passphrase = read_passphrase(o.passphrase_file, "Passphrase for the backup (empty: use only the node keys): ")
                         .map([](const passphrase_input& read) { return read.text; });
   if (!passphrase || (asks && passphrase->empty())) return passphrase;
   if (passphrase->size() < min_passphrase)
@@ -30,10 +34,25 @@ result<std::string> new_passphrase(const options& o, const contents& saved) {
   return passphrase;
 }
 
-result<void> add_passphrase(const options& o, const node_name& here, contents& saved) {
+// The file is read again before it is written, so that an unusable backup is noticed now.
+result<std::string> checked_text(std::string text, const std::string& key = {}) {
+  const auto known_key = [&](const sealed_secrets&, const std::string&) { return result<std::string>(key); };
+  return parse_file(text, known_key).map([&](const contents&) { return std::move(text); });
+}
+
+result<std::string> encrypted_text(const contents& saved, const public_key& of_passphrase) {
+  std::vector readers{of_passphrase};
+  for (const auto& n : saved.configuration.nodes)
+    if (!n.restricted && !n.witness && conf::can_seal_for(n.key)) readers.push_back(n.key);
+  const auto key = new_salt();
+  return checked_text(encrypted_file_text(saved, key, readers), key);
+}
+
+// With a passphrase, this adds its salt and its copies of the secrets to `saved`.
+result<std::string> protected_text(const options& o, const node_name& here, contents& saved) {
   const auto passphrase = new_passphrase(o, saved);
   if (!passphrase) return tl::unexpected(passphrase.error());
-  if (passphrase->empty()) return {};
+  if (passphrase->empty()) return checked_text(file_text(saved));
   const auto values = open_with_daemon(o, key_of(saved.configuration, here), saved.secrets);
   if (const auto names = unopened(saved.secrets, values); !names.empty())
     return failure(
@@ -43,13 +62,12 @@ result<void> add_passphrase(const options& o, const node_name& here, contents& s
   const auto key = key_from_passphrase(*passphrase, saved.salt);
   if (!key) return tl::unexpected(key.error());
   for (const auto& [name, value] : values) saved.secrets[name].push_back(conf::seal(key->public_key(), name, value));
-  return {};
+  return encrypted_text(saved, key->public_key());
 }
 
 // An existing backup is replaced only by a complete one.
 result<void> write_file(const options& o, const std::string& text) {
   namespace fs = std::filesystem;
-  if (const auto read_back = parse_file(text); !read_back) return tl::unexpected(read_back.error());
   std::error_code problem;
   const auto present = fs::symlink_status(o.file, problem);
   const bool replaces = fs::exists(present);
@@ -65,26 +83,31 @@ result<void> write_file(const options& o, const std::string& text) {
   return failure(o.file + " cannot be replaced: " + why);
 }
 
-void report(const options& o, const contents& saved, bool current) {
+int report(const options& o, const contents& saved, bool current) {
   const auto& c = saved.configuration;
   const auto directives = saved.of_operators.directives.size();
   const auto attributes = saved.of_operators.attributes.size() + saved.of_agents.size();
+  nlohmann::ordered_json out{{"file", o.file},
+                             {"cluster", c.name},
+                             {"resources", c.resources.size()},
+                             {"directives", directives},
+                             {"attributes", attributes},
+                             {"secrets", saved.secrets.size()},
+                             {"passphrase", !saved.salt.empty()},
+                             {"quorum", current}};
+  const bool is_accepted = o.no_passphrase || asks_for_passphrase(o, saved); // with an empty answer
+  const bool is_complete = !saved.salt.empty() || saved.secrets.empty() || is_accepted;
+  const auto why = o.file + " was written, but its secrets cannot be restored on new machines: only the current node "
+                            "keys decrypt them. Add --passphrase-file FILE. If you keep a copy of a node's key, add "
+                            "--no-passphrase instead.";
   if (o.json)
-    cli::print({{"file", o.file},
-                {"cluster", c.name},
-                {"resources", c.resources.size()},
-                {"directives", directives},
-                {"attributes", attributes},
-                {"secrets", saved.secrets.size()},
-                {"passphrase", !saved.salt.empty()},
-                {"quorum", current}});
+    cli::print(is_complete ? out : cli::error_json(why, console::because(console::refusal_kind::invalid_backup), out));
   else
     fmt::print("Saved cluster {} to {}. Resources: {}, requests: {}, attributes: {}, secrets: {}.\n", c.name, o.file,
                c.resources.size(), directives, attributes, saved.secrets.size());
   if (!current) fmt::print(stderr, "troupe: warning: this node has no quorum, so the backup may be out of date.\n");
-  if (saved.salt.empty() && !saved.secrets.empty())
-    fmt::print(stderr, "troupe: warning: only the current node keys can decrypt the secrets. To restore them on new "
-                       "machines, use --passphrase-file.\n");
+  if (!is_complete) return cli::fail(why);
+  return cli::good;
 }
 
 int run(const options& o) {
@@ -92,11 +115,11 @@ int run(const options& o) {
     return with_live_state(o, status, [&](const console::backup_data& live) -> int {
       contents saved{env::posix_calendar{}.now(), live.configuration,   live.of_operators, live.of_agents,
                      live.granted_tickets,        by_name(live.secrets)};
-      auto done = add_passphrase(o, status.node, saved);
-      if (done) done = write_file(o, file_text(saved));
+      saved.lineage = lineage_of(status);
+      const auto done =
+          protected_text(o, status.node, saved).and_then([&](const std::string& text) { return write_file(o, text); });
       if (!done) return cli::fail(o, "no backup was written: " + done.error().text);
-      report(o, saved, status.session && !status.unled);
-      return cli::good;
+      return report(o, saved, status.session && !status.unled);
     });
   });
 }
@@ -108,11 +131,16 @@ void troupe::cli::add_backup(CLI::App& troupe, work& chosen) {
                       "  troupe backup cluster.backup\n"
                       "  troupe backup cluster.backup --force --passphrase-file /root/passphrase\n\n"
                       "Operator requests come from stop, start, standby, maintenance, move and ban.\n"
-                      "Secrets stay encrypted. With a passphrase they can also be restored on new\n"
-                      "machines. The file has mode 0600. It contains no node keys and no service data.");
+                      "A passphrase encrypts the whole file. Without one, only the secrets are\n"
+                      "encrypted, and they are lost with the node keys: a script then gets exit status\n"
+                      "1, unless it adds --no-passphrase. The file has mode 0600. It contains no node\n"
+                      "keys and no service data.");
   auto o = std::make_shared<backup::saving::options>();
   sub.add_option("FILE", o->file, "The file to create")->required();
-  sub.add_option("--passphrase-file", o->passphrase_file, "Read the passphrase from this file")->type_name("FILE");
+  auto* passphrase =
+      sub.add_option("--passphrase-file", o->passphrase_file, "Read the passphrase from this file")->type_name("FILE");
+  sub.add_flag("--no-passphrase", o->no_passphrase, "Accept that only the node keys decrypt the secrets")
+      ->excludes(passphrase);
   sub.add_flag("--force", o->force, "Replace an existing file");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] { chosen = [o] { return backup::saving::run(*o); }; });

@@ -57,7 +57,8 @@ nlohmann::ordered_json changes_json(const changes& c, const std::vector<std::str
           {"attributes_skipped", json_of(c.outdated_attributes)},
           {"secrets_set", secrets},
           {"tickets_skipped", c.tickets},
-          {"protections_kept", c.protections}};
+          {"protections_kept", c.protections},
+          {"maintenance", c.awaits_old_machines}};
 }
 
 } // namespace troupe::backup

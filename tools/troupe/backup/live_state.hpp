@@ -16,6 +16,10 @@ int with_live_state(const cli::talk_options& o, const console::node_status& stat
   return cli::ask_for<console::backup_data>(o, console::ask_backup{}, use);
 }
 
+inline std::string lineage_of(const console::node_status& status) {
+  return status.cluster ? to_hex(status.cluster->lineage.bytes) : std::string();
+}
+
 inline public_key key_of(const config::cluster& c, const node_name& name) {
   const auto* node = config::find_node(c, name);
   return node != nullptr ? node->key : public_key{};

@@ -130,6 +130,22 @@ void merge_attributes(changes& out, const contents& saved, const console::backup
       out.attributes.push_back({key.first, command::lifetime::forever, key.second, {}});
 }
 
+// The backup is of a cluster with other machines. Nothing here shows whether they are off.
+bool has_other_machines(const contents& saved, const config::cluster& live, const merge_options& o) {
+  return !o.same_lineage && std::ranges::any_of(saved.configuration.nodes, [&](const config::node& n) {
+    return std::ranges::count(live.nodes, n.key, &config::node::key) == 0;
+  });
+}
+
+// The maintenance of the whole cluster that such a restore needs. A repeated restore keeps it, even if it is exact.
+std::optional<command::directive> maintenance_for(const config::cluster& next, const console::backup_data& live) {
+  const command::directive own{.kind = command::directive_kind::maintenance,
+                               .note = "restored from a backup: make sure that the old machines are off"};
+  const auto* present = counterpart(live.of_operators.directives, own);
+  if (present != nullptr && !present->expires) return *present;
+  return next.resources == live.configuration.resources ? std::nullopt : std::optional(own);
+}
+
 } // namespace merge_detail
 
 result<changes> merge(const contents& saved, const console::backup_data& live, const merge_options& o, stamp now) {
@@ -147,7 +163,14 @@ result<changes> merge(const contents& saved, const console::backup_data& live, c
   if (!protected_next) return tl::unexpected(protected_next.error());
   changes out{std::move(*protected_next)};
   out.protections = conf::changed_keys(*next, out.configuration);
-  merge_directives(out, saved.of_operators.directives, live.of_operators.directives, o.exact, now);
+  auto directives = saved.of_operators.directives;
+  if (const auto pause = maintenance_for(out.configuration, live);
+      pause && has_other_machines(saved, live.configuration, o)) {
+    if (const auto* of_backup = counterpart(directives, *pause)) std::erase(directives, command::directive(*of_backup));
+    directives.push_back(*pause);
+    out.awaits_old_machines = true;
+  }
+  merge_directives(out, directives, live.of_operators.directives, o.exact, now);
   if (!o.exact) protect_members(out, live);
   merge_attributes(out, saved, live, o.exact);
   for (const auto& ticket : saved.granted_tickets)

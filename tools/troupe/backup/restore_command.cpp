@@ -37,6 +37,7 @@ struct options : cli::talk_options {
   std::string file, passphrase_file, identity, note;
   merge_options merging;
   bool no_secrets = false, allow_conflicts = false;
+  mutable std::optional<passphrase_input> passphrase;
 };
 
 using console::refusal_kind;
@@ -49,28 +50,47 @@ int refuse(const options& o, refusal_kind kind, const std::string& why) {
   return refuse(o, console::because(kind), why);
 }
 
-result<secret_values> open_by_passphrase(const options& o, const contents& saved) {
-  const auto passphrase = read_passphrase(o.passphrase_file, "Passphrase of the backup: ");
-  if (!passphrase) return tl::unexpected(passphrase.error());
-  for (const auto& candidate : std::set{passphrase->text, passphrase->as_saved}) {
-    const auto key = key_from_passphrase(candidate, saved.salt);
+// The passphrase is read only once, because it may be typed or come from a pipe.
+result<secret_values> open_by_passphrase(const options& o, const sealed_secrets& sealed, const std::string& salt) {
+  if (!o.passphrase) {
+    const auto read = read_passphrase(o.passphrase_file, "Passphrase of the backup: ");
+    if (!read) return tl::unexpected(read.error());
+    o.passphrase = *read;
+  }
+  for (const auto& candidate : std::set{o.passphrase->text, o.passphrase->as_saved}) {
+    const auto key = key_from_passphrase(candidate, salt);
     if (!key) return tl::unexpected(key.error());
-    if (auto values = open_with(*key, saved.secrets); !values.empty()) return values;
+    if (auto values = open_with(*key, sealed); !values.empty()) return values;
   }
   return failure("the passphrase is wrong");
 }
 
-result<secret_values> open_secrets(const options& o, const contents& saved, const public_key& here) {
-  if (o.no_secrets || saved.secrets.empty()) return secret_values{};
-  auto values = open_with_daemon(o, here, saved.secrets);
+// Returns those that it can open.
+result<secret_values> open_sealed(const options& o, const sealed_secrets& sealed, const std::string& salt,
+                                  const std::optional<public_key>& here) {
+  if (!salt.empty() && !o.passphrase_file.empty()) return open_by_passphrase(o, sealed, salt);
+  auto values = open_with_daemon(o, here, sealed);
   if (!o.identity.empty()) {
     const auto key = conf::read_identity(o.identity);
     if (!key) return tl::unexpected(key.error());
-    values.merge(open_with(*key, saved.secrets));
+    values.merge(open_with(*key, sealed));
   }
-  const auto names = unopened(saved.secrets, values);
-  if (!saved.salt.empty() && (!o.passphrase_file.empty() || (!names.empty() && cli::on_terminal())))
-    return open_by_passphrase(o, saved);
+  const bool asks = !salt.empty() && values.size() < sealed.size() && cli::on_terminal();
+  return asks ? open_by_passphrase(o, sealed, salt) : values;
+}
+
+result<std::string> open_file_key(const options& o, const sealed_secrets& key, const std::string& salt) {
+  const auto values = open_sealed(o, key, salt, std::nullopt);
+  if (!values) return tl::unexpected(values.error());
+  if (!values->empty()) return values->begin()->second;
+  return failure("this node cannot decrypt the backup. Use --passphrase-file, or --identity with the key file of an "
+                 "original node");
+}
+
+result<secret_values> open_secrets(const options& o, const contents& saved, const public_key& here) {
+  if (o.no_secrets || saved.secrets.empty()) return secret_values{};
+  auto values = open_sealed(o, saved.secrets, saved.salt, here);
+  const auto names = values ? unopened(saved.secrets, *values) : std::string();
   if (names.empty()) return values;
   return failure(fmt::format("this node cannot decrypt these secrets: {}. Use {}--identity with the key file of an "
                              "original node. Or set them with `troupe secret set`, and use --no-secrets",
@@ -143,6 +163,18 @@ result<void> resolve_conflicts(const options& o, config::cluster& next, const co
   return {};
 }
 
+constexpr const char* maintenance_notice =
+    "warning: the cluster is in maintenance, and starts no resource. The backup is from other machines, which may "
+    "still "
+    "run the resources. Make sure that they are off, then run `troupe maintenance off`.";
+
+cli::settle::goal goal_of(const changes& c) {
+  cli::settle::goal out;
+  if (c.awaits_old_machines)
+    for (const auto& r : c.configuration.resources) out.may_stop.insert(r.name);
+  return out;
+}
+
 int restore_into(const options& o, const contents& saved, const console::backup_data& live, const node_name& here) {
   const auto now = env::posix_calendar{}.now();
   auto merged = merge(saved, live, o.merging, now);
@@ -183,18 +215,21 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     if (o.dry_run) return finish(o, report, differs, "Dry run: nothing was changed.");
     if (!cli::confirmed(o, "Type yes to restore the backup: "))
       return refuse(o, refusal_kind::not_confirmed, "not confirmed");
-    return cli::with_settle(o, {}, [&] {
+    return cli::with_settle(o, goal_of(*merged), [&] {
       if (!is_preview_current(o, saved, live, o.merging, now))
         return refuse(o, refusal_kind::conflict,
                       "operator requests or attributes have changed since the preview. Run the restore again.");
       if (auto why = set_one_by_one(o, live.configuration, set_before); !why.empty())
         return refuse(o, refusal_kind::failed, why);
-      return submit(o, order, report);
+      const int status = submit(o, order, report);
+      if (status == cli::good && merged->awaits_old_machines) cli::fail(maintenance_notice);
+      return status;
     });
   });
 }
 
-int restore(const options& o, const contents& saved, const console::node_status& status) {
+int restore(options o, const contents& saved, const console::node_status& status) {
+  o.merging.same_lineage = !saved.lineage.empty() && saved.lineage == lineage_of(status);
   return with_live_state(o, status,
                          [&](const console::backup_data& live) { return restore_into(o, saved, live, status.node); });
 }
@@ -237,7 +272,9 @@ std::string lost_journals(const options& o, console::node_status status) {
 int run(const options& o) {
   auto file = conf::read_file(o.file, max_file, check_start);
   if (!file) return refuse(o, refusal_kind::invalid_backup, file.error().text);
-  const auto saved = parse_file(std::move(file->text));
+  const auto saved = parse_file(std::move(file->text), [&](const sealed_secrets& key, const std::string& salt) {
+    return open_file_key(o, key, salt);
+  });
   if (!saved) return refuse(o, refusal_kind::invalid_backup, o.file + ": " + saved.error().text);
   if (!o.json) fmt::print("Backup of cluster {} from {}\n\n", saved->configuration.name, date_text(saved->created));
   return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
@@ -262,14 +299,13 @@ void troupe::cli::add_restore(CLI::App& troupe, work& chosen) {
                       "resource that was stopped never starts. Nodes keep their keys and addresses,\n"
                       "and newer protections such as fence devices and revoked rights stay.\n"
                       "On new machines, run `troupe setup` and `troupe join` first, with the original\n"
-                      "node names.");
+                      "node names. The cluster then begins in maintenance, because the old machines may\n"
+                      "still run. When they are off, run `troupe maintenance off`.");
   auto o = std::make_shared<backup::restoring::options>();
   sub.add_option("FILE", o->file, "A file from `troupe backup`")->required();
-  auto* passphrase =
-      sub.add_option("--passphrase-file", o->passphrase_file, "Read the passphrase from this file")->type_name("FILE");
-  auto* identity =
-      sub.add_option("--identity", o->identity, "Decrypt with the key file of an original node")->type_name("FILE");
-  sub.add_flag("--no-secrets", o->no_secrets, "Keep the current secrets")->excludes(passphrase, identity);
+  sub.add_option("--passphrase-file", o->passphrase_file, "Read the passphrase from this file")->type_name("FILE");
+  sub.add_option("--identity", o->identity, "Decrypt with the key file of an original node")->type_name("FILE");
+  sub.add_flag("--no-secrets", o->no_secrets, "Keep the current secrets");
   sub.add_flag("--exact", o->merging.exact, "Also undo newer requests, attributes, devices and rights");
   sub.add_flag("--add-nodes", o->merging.add_nodes, "Add missing nodes with their saved keys");
   sub.add_flag("--other-cluster", o->merging.other_cluster, "Accept a backup with another cluster name");

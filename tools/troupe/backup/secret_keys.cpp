@@ -64,12 +64,13 @@ secret_values open_with(const conf::identity& key, const sealed_secrets& all) {
 }
 
 // The daemon seals each value for a temporary key, so that no message of its actors contains the plain text.
-secret_values open_with_daemon(const cli::talk_options& o, const public_key& node, const sealed_secrets& all) {
+secret_values open_with_daemon(const cli::talk_options& o, const std::optional<public_key>& node,
+                               const sealed_secrets& all) {
   const conf::identity temporary(random_seed());
   sealed_secrets resealed;
   for (const auto& [name, copies] : all)
     for (const auto& copy : copies) {
-      if (!conf::is_sealed_for(node, copy)) continue;
+      if (resealed.contains(name) || (node && !conf::is_sealed_for(*node, copy))) continue;
       const auto heard = cli::ask(o, console::reseal{name, copy, temporary.public_key()});
       const auto* done = std::get_if<console::attribute_value>(std::get_if<console::answer>(&heard));
       if (done != nullptr && done->value) resealed[name].push_back(*done->value);

@@ -25,7 +25,9 @@ result<conf::identity> key_from_passphrase(const std::string& passphrase, const 
 
 // Both return only the secrets that they can open.
 secret_values open_with(const conf::identity& key, const sealed_secrets& all);
-secret_values open_with_daemon(const cli::talk_options& o, const public_key& node, const sealed_secrets& all);
+// Without the key of the daemon's node, each copy is tried.
+secret_values open_with_daemon(const cli::talk_options& o, const std::optional<public_key>& node,
+                               const sealed_secrets& all);
 
 // The names of the others, separated by commas.
 std::string unopened(const sealed_secrets& all, const secret_values& opened);
