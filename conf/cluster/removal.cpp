@@ -1,6 +1,7 @@
 #include "conf/cluster/removal.hpp"
 
 #include "conf/toml/nearest.hpp"
+#include "messages/config/model.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/numbered.hpp"
 
@@ -53,7 +54,35 @@ void prune_constraints(removal& out, const name_set& gone) {
                 [&](const auto& t) { return drop_if(gone.contains(t.what), "ticket", t.name + " for " + t.what); });
 }
 
+bool raises(config::action what) {
+  return what == config::action::start || what == config::action::promote;
+}
+
+// The resources in `down`, and those that cannot start without them.
+std::set<resource_name> held_down(const config::model& m, const std::set<resource_name>& down) {
+  const auto is_up = [&](const config::subject* s) {
+    return std::ranges::none_of(s->members, [&](const auto* each) { return down.contains(each->as_resource->name); });
+  };
+  const auto binds = [&](const config::resolved_order& o) {
+    return o.is_mandatory() && raises(o.rule.first_action) && raises(o.rule.then_action) &&
+           (!o.has_alternatives() || std::ranges::none_of(o.firsts, is_up));
+  };
+  return config::with_dependents(
+      m, down, {.order = binds, .colocation = [](const config::colocation& k) { return k.weight.must(); }});
+}
+
 } // namespace removal_detail
+
+std::set<resource_name> abandoned_dependents(const config::cluster& c, const std::set<resource_name>& gone,
+                                             const std::set<resource_name>& stopped) {
+  const config::model m(c);
+  auto out = removal_detail::held_down(m, gone);
+  std::erase_if(out, [&](const resource_name& r) { return gone.contains(r); });
+  auto holding = stopped;
+  std::erase_if(holding, [&](const resource_name& r) { return !out.contains(r); });
+  for (const auto& r : removal_detail::held_down(m, holding)) out.erase(r);
+  return out;
+}
 
 result<std::vector<resource_name>> resources_named(const config::cluster& c, const std::string& name) {
   std::vector<std::string> known;

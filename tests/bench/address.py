@@ -78,7 +78,7 @@ def inflict(fault, contender, holder):
     elif fault == "stop":
         send(holder, contender.process, signal.SIGTERM)
     elif fault == "move":
-        holder.order("move", "vip", next(node.name for node in c if node is not holder))
+        holder.order("move", "vip", next(node.name for node in c if node is not holder), "--no-settle")
     elif fault == "cut":
         address_client.partition(c, holder.name)
         return lambda: address_client.heal(c)

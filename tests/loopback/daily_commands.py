@@ -62,7 +62,7 @@ def test_restart_follows_groups_and_orders(c, agent):
 def test_a_removed_group_stops_in_reverse_order(c, agent):
     form(c, agent, resource("fs", prefers="n1") + resource("app") + '[group.web]\nmembers = ["fs", "app"]\n')
     agent.hold("stop app n1")
-    run(c, "resource", "remove", "web", "--no-agents")
+    run(c, "resource", "remove", "web", "--no-agents", "--no-settle")
     c.wait("app is stopping", lambda: agent.is_held("stop app n1"))
     assert actions(c["n1"], "stop", "fs") == []
     agent.release()
@@ -187,7 +187,7 @@ def test_settle_fails_with_the_reason(c, agent):
     run(c, "wait", "other")
     run(c, "wait", "nothing", status=1)
     run(c, "wait", "--timeout", "soon", status=2)
-    run(c, "stop", "db", "--timeout", "5", status=2)
+    run(c, "start", "db", "--timeout", "5", status=2)
 
 
 def test_settle_waits_for_recovery_after_maintenance(c, agent):
@@ -315,7 +315,7 @@ def test_a_terminal_shows_the_progress_until_the_result(c, agent):
         client.send_signal(signal.SIGINT)
     os.close(keyboard)
     assert [d["subject"] for d in directives(c)] == ["db"]
-    for option in ("--no-settle", "--json", "--dry-run"):
+    for option in ("--no-settle", "--dry-run"):
         assert at_terminal(c["n1"], "stop", "db", option)[0] == 0
     assert agent.nodes("db") == ["n1"]
     agent.release()
@@ -328,7 +328,7 @@ def test_a_terminal_shows_the_progress_until_the_result(c, agent):
     assert_documented("wait.incidents", started["incidents"][0])
     assert run(c, "maintenance", "on", "db", "--settle")["incidents"] == []
     status, seen = at_terminal(c["n1"], "stop", "db")
-    assert status == 0 and "not settled" in seen, seen
+    assert status == 1 and "not settled" in seen, seen
 
 
 def test_history_by_name_and_time(c, agent):

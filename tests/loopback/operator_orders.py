@@ -74,10 +74,6 @@ def test_apply_at_a_terminal(c):
         mine.write_text(re.sub(r'tolerate = ".*"', f'tolerate = "{tolerate}"', mine.read_text()))
         assert at_terminal(n2, "apply", mine, types="yes\n")[0] == 0
         assert f'tolerate = "{tolerate}"' in n2.troupe("config").out
-    # A script goes on as it always did, and is warned.
-    done = n2.troupe("apply", mine)
-    assert done.status == 0
-    assert f"is based on version {before}, but " in done.err, done
     done = n2.troupe("apply", cut)
     assert done.status == 0
     assert "removes resource note" in done.err, done
@@ -201,6 +197,6 @@ def test_a_request_does_not_read_as_finished(c):
     assert n1.troupe("apply", with_note(c), "--no-agents").status == 0
     assert n1.troupe("maintenance", "on", "note").status == 0
     assert n1.troupe("standby", "n3").out.startswith("Standby requested for n3")
-    moved = n1.troupe("move", "note", "n2")
+    moved = n1.troupe("move", "note", "n2", "--no-settle")
     assert moved.status == 0 and "Cannot move note yet: note is in maintenance" in moved.out, moved
     assert "move" in [d["kind"] for d in n1.status()["cluster"]["directives"]]

@@ -125,7 +125,7 @@ def test_a_hanging_hook_is_killed_with_its_children_and_delays_no_move(c):
     n1, n2, _ = form(c, address(hook(f"trap '' TERM; sleep 600 & echo $! >>/run/children; {NOTE}; wait", timeout="1h")))
     expect(n1, "active")
     expect(n2, "backup")
-    n1.order("standby", "n1")
+    n1.order("standby", "n1", "--no-settle")
     await_holder(c, "n2")
     moved = time.monotonic()
     expect(n2, "backup", "active")

@@ -247,7 +247,7 @@ def test_a_group_stops_in_reverse_order_after_the_lease_of_its_middle_member_exp
     c.wait("the group runs", lambda: c.holders() == dict.fromkeys(("fs", "vip", "db"), [holder]))
     with killed(c[holder]):
         c.wait("the address is released", lambda: events(witness, "address_released", resource="vip"))
-        witness.order("stop", "shop")
+        witness.order("stop", "shop", "--no-settle")
     c.wait("fs is stopping", lambda: actions(witness, "stop", "fs"))
     db_stopped = indexes(witness, "action_result", action="stop", resource="db")
     assert db_stopped and db_stopped[0] < actions(witness, "stop", "fs")[0]

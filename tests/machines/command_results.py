@@ -15,6 +15,20 @@ def db_on(lab, node):
             f'[[location]]\nresource = "db"\nnode = "{node}"\nscore = 100\n')
 
 
+def test_a_script_waits_until_the_node_is_fenced(make_lab):
+    lab = make_lab()
+    lab.form(lab.config(db_on(lab, "n3")))
+    lab.wait("db runs", lambda: lab.holders() == {"db": ["n3"]})
+    lab.power.broken.add("n3")
+    lab["n3"].machine.crash()
+    lab.wait("fencing fails", lambda: events(lab["n1"], "fence_failed", node="n3"))
+    answer = lab["n1"].troupe("fence", "n3", "--json")
+    assert (answer.status, answer.json.get("result")) == (1, "blocked"), answer
+    lab.power.broken.clear()
+    lab["n1"].order("fence", "n3", "--if-needed")
+    assert events(lab["n1"], "fenced", node="n3")
+
+
 def test_a_confirmation_succeeds_after_many_failed_attempts(make_lab):
     lab = make_lab()
     lab.form(lab.config(db_on(lab, "n3")))

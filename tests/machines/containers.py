@@ -77,7 +77,7 @@ def test_a_script_that_calls_docker_run_does_not_run_twice(make_lab):
     c.run("n1", f"troupe resource add server --command {script} --set stop.timeout=8s --settle")
     old, = c.lab.wait("it runs", lambda: serving(c))
     new = "n2" if old == "n1" else "n1"
-    c.try_run(new, f"troupe move server {new}")
+    c.try_run(new, f"troupe move server {new} --no-settle")
     c.lab.wait("it has moved", lambda: events(c.lab[new], "action_result", node=new, resource="server", action="start"))
     assert c.fenced() == [old] and "is still running" in c.run(new, "troupe history")
 

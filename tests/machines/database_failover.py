@@ -70,18 +70,18 @@ def power(t, primary, current):
 
 
 def reboot(t, primary, current):
-    primary.order("leave")
+    primary.order("leave", "--no-settle")
     wait("its server has ended", lambda: not machines.processes(primary, t.service.program))
     primary.machine.crash(silently=False)
 
 
 def standby(t, primary, current):
-    primary.order("standby", primary.name)
+    primary.order("standby", primary.name, "--no-settle")
     return "unstandby", primary.name
 
 
 def move(t, primary, current):
-    primary.order("move", t.service.resource, current.name)
+    primary.order("move", t.service.resource, current.name, "--no-settle")
     return "unmove", t.service.resource
 
 
@@ -112,7 +112,7 @@ def test_a_move_to_a_replica_that_lags_loses_nothing(kind):
         primary, stale, _ = roles(t)
         with t.service.disconnected(stale, primary):
             await_backlog(t, stale, primary)
-            primary.order("move", t.service.resource, stale.name)
+            primary.order("move", t.service.resource, stale.name, "--no-settle")
             t.writes()
             assert t.serving() is not stale
         await_primary(t, stale)

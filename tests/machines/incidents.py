@@ -132,7 +132,7 @@ def test_a_stop_fails(make_lab):
     form(c, resources(c, agent="troupe-test:stubborn"), fencing="")
     refusal = c["n3"].machine.path("/run/refuse-stop")
     refusal.touch()
-    c["n1"].order("standby", "n3")
+    c["n1"].order("standby", "n3", "--no-settle")
     status = expect(c["n1"], "stop-failed", "db failed to stop on n3", "it will not stop", "troupe cleanup db")
     assert [f["operation"] for f in status["cluster"]["failures"]] == ["stop"]
     refusal.unlink()

@@ -107,7 +107,7 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
     c = form(resource("db", prefers="n3"))
     for name in ("n1", "n2"):
         agent.fail(f"start db {name}")
-    number = c["n3"].troupe("leave", "--json").json["operation"]  # it may have failed already
+    number = c["n3"].troupe("leave", "--json", "--no-settle").json["operation"]  # it may have failed already
     assert refusal(c["n1"], "operation", "wait", number)[0] == "start-failed"
     c.wait("db is back", lambda: agent.nodes("db") == ["n3"])
     assert c["n1"].findings("operation-failed", node="n3")
@@ -122,7 +122,7 @@ def test_a_node_stays_if_its_resource_cannot_start_elsewhere(form, agent):
 @pytest.mark.parametrize("monitor", ['monitor.interval = "1h"', pytest.param("", marks=pytest.mark.slow)])
 def test_a_node_stays_until_its_successor_is_stable(form, agent, monitor):
     c = form(resource("db", monitor, prefers="n3"))
-    number = c["n3"].order("leave", "--json").json["operation"]
+    number = c["n3"].order("leave", "--json", "--no-settle").json["operation"]
     c.wait("the operation watches db", lambda: (operations(c["n1"])[0]["cause"] or {}).get("kind") == "stabilizing")
     [successor] = agent.nodes("db")
     agent.crash(f"db {successor}")

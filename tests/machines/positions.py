@@ -61,12 +61,12 @@ def test_without_a_complete_replica_only_an_operator_promotes(db):
     assert "has a primary" in n2.troupe("promote", "db", "n2", "--lose-data").err
     db.has(n1=20, n2=15, n3=10)
     (db.dir / "n3.restarted").touch()
-    n2.order("standby", "n3")
+    n2.order("standby", "n3", "--no-settle")
     (db.dir / "members").write_text("n1\n")
     db.wait_for("n1", ["n1"])
     assert n2.findings("primary-alone", node="n1")
     n2.order("unstandby", "n3")
-    n2.order("standby", "n1")
+    n2.order("standby", "n1", "--no-settle")
     found = db.unproven()
     assert (found["nodes"], found["command"]) == (["n1"], "troupe promote db n2 --lose-data"), found
     assert n2.troupe("promote", "db", "n2").status == 2
@@ -82,7 +82,7 @@ def test_a_replica_that_has_lost_its_data_since_its_answer_is_not_promoted(db):
     n2.order("ban", "db", "n2", "--promoted", "--yes")
     db.c["n1"].machine.crash()
     db.c.wait("n2 has answered", lambda: db.record()["instances"][1]["position"] == 20)
-    n2.order("standby", "n2", "--yes")
+    n2.order("standby", "n2", "--yes", "--no-settle")
     db.c.wait("n2 has stopped", lambda: "n2 (in standby)" in db.unproven()["cause"])
     db.has(n2=0)
     (db.dir / "n2.restarted").touch()

@@ -120,6 +120,6 @@ def test_a_node_that_cannot_be_let_in_holds_nobody_up(c: Cluster, disk: Disk) ->
 def test_what_cannot_be_stopped_loses_its_disk(c: Cluster, disk: Disk) -> None:
     start(c, disk)
     c["n1"].machine.path("/run/refuse-stop").touch()
-    c["n2"].order("standby", "n1")
+    c["n2"].order("standby", "n1", "--no-settle")
     c.wait("n2 writes, and n1 tries in vain", lambda: "n2" in disk.writers() and ("n1", "refused") in disk.story())
     assert disk.writers() == ["n1", "n2"], disk.story()

@@ -49,7 +49,7 @@ def test_a_node_in_standby_is_fenced_by_its_peer(pair):
     c = pair
     start(c, on="n1", agent=STUBBORN)
     c["n1"].machine.path("/run/hold-stop").touch()
-    c["n1"].order("standby", "n1")
+    c["n1"].order("standby", "n1", "--no-settle")
     c.wait("both know of the stop", lambda: all(is_stopping(n) for n in c))
     c["n2"].cable.cut()
     c.wait("a node is fenced", lambda: shots(c))

@@ -262,7 +262,7 @@ def test_the_shot_lands_after_the_link_is_back(c, boots_late):
         c.wait("n1 shoots", asked.is_set)
         c["n2"].cable.mend()
         c.wait("status says so", lambda: c["n2"].findings("late-fencing-possible", node="n2"))
-        c["n1"].order("leave")
+        c["n1"].order("leave", "--no-settle")
         c.wait("n1 leaves", lambda: c["n2"].findings("node-leaving", node="n1"))
         before = words()
         c.wait("for longer than late-margin", lambda: words() > before + 3)
@@ -277,7 +277,7 @@ def test_the_shot_lands_after_the_link_is_back(c, boots_late):
         assert c.run_log.starts("db") == ["n1"], leave_failed()
         c.wait("n1 serves again, and n2 votes", lambda: where(c, c["n1"]) == ["n1"] and voters(c["n1"]) == {"n1", "n2"})
         c.wait("n1 can leave", lambda: c["n1"].troupe("leave", "--dry-run").status == 0)
-        c["n1"].troupe("leave", "--wait", "1")
+        c["n1"].troupe("leave", "--wait", "1", "--no-settle")
     c.wait("n2 is back, and has it all", n2_has_all)
 
 

@@ -7,6 +7,7 @@ import re
 
 import pytest
 
+from project import TROUPE
 from systemd_cluster import SystemdCluster
 
 DAEMON = "[Service]\nExecStart=/bin/sleep infinity\n"
@@ -227,3 +228,11 @@ def test_a_unit_that_follows_the_daemon_through_another_forms_no_cycle(make_lab)
     added = c.run("n1", ADD.format("late systemd:late") + " 2>&1")
     assert "late.service is ordered after cloud-final.service" in added
     assert "trouped" not in c.run("n1", "systemctl show --property=Before late")
+
+
+def test_a_unit_does_not_wait_for_its_own_stop(make_lab):
+    stop = f"ExecStop=/bin/sh -c '{TROUPE} standby n1 && RECORD accepted'\n"
+    c = SystemdCluster(make_lab, {"app.service": DAEMON + stop}, names=("n1",))
+    c.run("n1", ADD.format("app systemd:app"))
+    c.run("n1", "troupe stop app")
+    assert c.records() == ["accepted"]

@@ -101,7 +101,7 @@ def test_stop_for_a_dead_node_keeps_the_proof(c):
     node, leader = follower_and_leader(c)
     run_guarded_db(c, node)
     node.machine.crash()
-    leader.order("move", "db", leader.name)
+    leader.order("move", "db", leader.name, "--no-settle")
     c.wait("db fails over", lambda: c.run_log.starts("db")[1:], limit=3 * LEASE)
 
 
@@ -111,7 +111,7 @@ def test_shutdown_in_maintenance_withdraws_the_lease(c):
     others = [n for n in c if n is not leader]
     run_guarded_db(c, leader)
     leader.order("maintenance", "on")
-    leader.order("shutdown", "--all", "--force")
+    leader.order("shutdown", "--all", "--force", "--no-settle")
     for n in c:
         n.machine.expect("ended")
     for n in others:

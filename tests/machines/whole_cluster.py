@@ -260,7 +260,7 @@ def test_failed_stop_is_fenced(c):
     start(c)
     gone = where(c)
     c[gone].machine.path("/run/refuse-stop").touch()
-    c[gone].order("standby", gone)
+    c[gone].order("standby", gone, "--no-settle")
     c.wait("db runs elsewhere", lambda: c.run_log.running().get("db", [gone]) != [gone])
     assert shots(c) == [gone]
     c.wait("it is on again", c[gone].machine.on)
@@ -382,7 +382,7 @@ def test_leaves_although_its_standby_is_lifted(c):
     other = c[rest[0]]
     hold = c[node].machine.path("/run/hold-stop")
     hold.touch()
-    other.order("standby", node)
+    other.order("standby", node, "--no-settle")
 
     c.wait("its stop is under way", lambda: other.findings("action-running", resource="db", node=node, action="stop"))
     c[node].machine.tell(str(int(signal.SIGTERM)))
@@ -530,7 +530,7 @@ def test_broken_configuration(c):
     assert len(shots(c)) == 1
     stopped = next(p["node"] for p in leader.says()["cluster"]["holders"] if p["resource"] == "broken")
     assert "is not fenced for it" in leader.troupe("why", stopped).out, (spared, leader.troupe("why", stopped))
-    leader.order("fence", stopped)  # an operator may
+    leader.order("fence", stopped, "--no-settle")  # an operator may
     c.wait("it was fenced", lambda: shots(c)[1:] == [stopped])
 
 

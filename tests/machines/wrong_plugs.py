@@ -74,7 +74,7 @@ def test_a_node_that_answers_after_its_power_off_is_not_fenced(form):
             return 0, "Success"
         return (2, "Status: OFF") if calls[-1:] == ["off"] else (0, "Status: ON")
     intercept(lab, other_machine)
-    lab["n1"].order("fence", "n3")
+    lab["n1"].order("fence", "n3", "--no-settle")
     wait_for_finding(lab, "plug-not-connected", "n3")
     lab.wait("no attempt follows", lambda: "known to be wrong" in lab["n1"].troupe("why", "n3").out)
     lab.wait("the other machine has power", lambda: calls == ["off", "on"])
@@ -83,7 +83,7 @@ def test_a_node_that_answers_after_its_power_off_is_not_fenced(form):
     assert len(events(lab["n1"], "fence_started")) == 1
 
     miswired.clear()
-    lab.wait("a new request is accepted", lambda: lab["n1"].troupe("fence", "n3").status == 0)
+    lab.wait("a new request is accepted", lambda: lab["n1"].troupe("fence", "n3", "--no-settle").status == 0)
     lab.wait("the plug is trusted", lambda: not lab["n1"].findings("plug-not-connected"))
     assert switched(lab, "off") == ["n3"]
 
@@ -96,7 +96,7 @@ def test_both_of_two_swapped_plugs_are_distrusted(form):
     act = lab.power.act
     lab.power.act = lambda action, plug: act(action, {tested: other, other: tested}.get(plug, plug))
     asked, boots = lab[lab.leader()], lab[other].machine.boots
-    asked.order("fence", tested)
+    asked.order("fence", tested, "--no-settle")
     lab.wait("the other node has rebooted", lambda: lab[other].machine.boots > boots and lab[other].machine.on())
     lab.wait("its plug is distrusted", lambda: asked.findings("plug-swapped", node=other), 60)
     assert asked.findings("plug-not-connected", node=tested)

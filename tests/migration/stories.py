@@ -30,7 +30,7 @@ def unreachable(c: Cluster) -> None:
 def power(c: Cluster) -> None:
     vm = Counter(c, "vm", ballast=64)
     form(c, resource(vm, ", migration_speed = 1"), "vm", vm)  # MiB a second
-    c["n3"].order("move", "vm", "n2")
+    c["n3"].order("move", "vm", "n2", "--no-settle")
     c.wait("its memory is on the way", lambda: "Memory processed" in str(hosts.virsh(c["n1"], "domjobinfo", "vm")),
            PATIENCE)
     assert hosts.virsh(c["n2"], "domstate", "vm") == ["paused"]

@@ -179,7 +179,7 @@ def missing(t: Trial, node: Any) -> float:
         return t.mend() or t.service.go_on_without(t.c, t.status(), other, stale)
 
     wait("two have a leader", lambda: t.c.leader_now([stale, other]))
-    stale.order("fence", node.name)  # by itself the cluster does that after `boot-grace`
+    stale.order("fence", node.name, "--no-settle")  # by itself the cluster does that after `boot-grace`
     t.writes(operate)
     return since
 

@@ -67,7 +67,7 @@ class Troupe(Manager):
         return advice.Status(answer.get("findings", []), (answer.get("cluster") or {}).get("failures", []))
 
     def standby(self, node: Any, on: bool) -> None:
-        node.order("standby" if on else "unstandby", node.name)
+        node.order("standby" if on else "unstandby", node.name, "--no-settle")
 
     def cleanup(self, node: Any, resource: str) -> None:
         node.order("cleanup", resource)

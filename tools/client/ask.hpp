@@ -29,8 +29,9 @@ struct talk_options {
   bool if_needed = false;
   bool verbose = false;
   // See tools/troupe/settling.hpp.
-  bool may_follow = false;    // on a terminal, wait for the result even without --settle
-  bool wait_is_given = false; // --wait was on the command line
+  bool may_follow = false;       // the command may wait even without --settle
+  bool wait_is_given = false;    // --wait was on the command line
+  bool timeout_is_given = false; // likewise --timeout
 };
 
 struct no_answer {

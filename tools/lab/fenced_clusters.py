@@ -43,7 +43,7 @@ def troupe(build: pathlib.Path, names: Sequence[str], tolerate: int = TOLERATE,
         c.quiet(1, on=names[-1])
         if tested:
             wait_for_voters(c)
-            c[names[0]].order("fence", names[-1])
+            c[names[0]].order("fence", names[-1], "--no-settle")
             c.wait("the node is fenced", lambda: events(c[names[0]], "fenced", node=names[-1]))
             c[names[-1]].machine.boot()
             c.wait("the node has rejoined", lambda: len(events(c[names[0]], "node_joined", node=names[-1])) > 1)

@@ -115,6 +115,7 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
 int give_configuration(const change_options& o, std::uint64_t replaces, config::cluster next, const std::string& note,
                        const conf::diagnostics& found) {
   auto wanted = goal_of_configuration(o, next);
+  wanted.stops = o.stops;
   return with_settle(o, std::move(wanted),
                      [&] { return submit_configuration(o, replaces, std::move(next), note, found); });
 }

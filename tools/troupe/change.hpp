@@ -13,7 +13,8 @@ struct change_options : file_options {
   std::string note; // why
   // What the change was made from, if it depends only on the keys that it writes. Unset: on the whole version.
   std::optional<config::cluster> basis;
-  command::restored_state restored; // is set together with the configuration
+  command::restored_state restored;      // is set together with the configuration
+  std::vector<command::directive> stops; // see settle::goal
 };
 void add_change_options(CLI::App& sub, change_options& o); // with add_request_options()
 

@@ -87,5 +87,5 @@ operation_command_sources += files(
   'commands/restart.cpp',
 )
 command_sources += [manual_sources, simulate_options]
-command_core_sources += files('container_check.cpp', 'run_briefly.cpp')
+command_core_sources += files('container_check.cpp', 'managed_caller.cpp', 'run_briefly.cpp')
 unit_tests += [['tools', files('container_check.test.cpp')]]

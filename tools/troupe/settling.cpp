@@ -1,10 +1,15 @@
 #include "tools/troupe/settling.hpp"
 
 #include "messages/types/printable.hpp"
+#include "tools/client/screens/errand_runner.hpp"
+#include "tools/client/settle/ending.hpp"
 #include "tools/troupe/incidents.hpp"
+#include "tools/troupe/managed_caller.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <algorithm>
+#include <cstdlib>
+#include <unistd.h>
 
 namespace troupe::cli {
 
@@ -32,6 +37,12 @@ verdict monitored_since(const talk_options& o, const console::holder_line& was, 
   return {result_kind::pending, "monitor " + was.resource.text + " on " + was.node.text};
 }
 
+talk_options with_time_left(talk_options o, settle::clock_time began) {
+  o.settle_timeout -=
+      std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
+  return o;
+}
+
 verdict wait_after_change(talk_options o, const console::settle_question& wanted,
                           const std::vector<console::holder_line>& earlier_holders) {
   const auto changed = settle::clock_now();
@@ -45,8 +56,7 @@ verdict wait_after_change(talk_options o, const console::settle_question& wanted
       return verdict{};
     };
     if (auto v = settle::poll_until(o.settle_timeout, monitored, progress_printer(o)); !v.reached()) return v;
-    o.settle_timeout -=
-        std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - changed));
+    o = with_time_left(o, changed);
   }
   return settle::wait_for_answer(o, wanted, progress_printer(o));
 }
@@ -57,26 +67,28 @@ verdict fenced_as_requested(const talk_options& o, const std::vector<command::di
   for (const auto& d : requests) {
     const auto was = std::ranges::find(earlier_members, node_name{d.subject}, &console::member_line::node);
     if (d.kind != command::directive_kind::fence || d.lifted || was == earlier_members.end()) continue;
-    const auto s = settle::quorate_status(o);
+    const auto s = settle::judged_status(o, settle::question_for({.requests = {d}}));
     if (!s) return s.error();
     const auto is_untouched = [&](const console::member_line& m) {
       return m.node == was->node && m.boot == was->boot && m.here == console::presence::joined && !m.shut_out;
     };
-    if (std::ranges::any_of(s->cluster->members, is_untouched))
-      return {result_kind::blocked, d.subject + " was not fenced: the request was cancelled. Check `troupe history`."};
+    if (s->cluster && std::ranges::none_of(s->cluster->members, is_untouched)) continue;
+    if (s->settling->verdict.kind == result_kind::blocked) return s->settling->verdict;
+    return {result_kind::blocked, d.subject + " was not fenced: the request was cancelled. Check `troupe history`."};
   }
   return {};
 }
 
 constexpr unsigned max_quorum_check = 3; // seconds
 
+bool has_quorum(talk_options o) {
+  o.wait = std::min(o.wait, max_quorum_check);
+  return settle::quorate_status(o).has_value();
+}
+
 // Without quorum, the command may be the first of several that restore it. So only --settle waits then.
 bool waits_now(const talk_options& o) {
-  if (!waits_for_result(o)) return false;
-  if (o.settle) return true;
-  auto link = o;
-  link.wait = std::min(o.wait, max_quorum_check);
-  return settle::quorate_status(link).has_value();
+  return waits_for_result(o) && (o.settle || has_quorum(o));
 }
 
 int without_wait(const talk_options& o, const work& change) {
@@ -87,60 +99,120 @@ int without_wait(const talk_options& o, const work& change) {
   return status;
 }
 
-int report_result(const talk_options& o, nlohmann::ordered_json out, const verdict& v, std::chrono::milliseconds waited,
-                  const std::vector<incident>& incidents) {
-  out["settled"] = v.reached();
-  out["result"] = settle::result_name(v.kind);
-  out["waited_ms"] = waited.count();
-  out["incidents"] = incidents_json(incidents);
+// Either step may be unset.
+struct wait_steps {
+  std::function<verdict()> until_ended{};
+  std::function<verdict(const talk_options&)> until_settled{}; // for --settle and for a terminal
+  std::vector<command::directive> requests{};                  // the fencing of a node that they name is no incident
+  bool may_restore_quorum = false;                             // the change is a fencing without quorum
+};
+
+struct wait_outcome {
+  verdict result{};
+  bool sets_status = false; // the exit status must not depend on the terminal
+  std::chrono::milliseconds waited{};
+  std::vector<incident> incidents{};
+};
+
+int report_result(const talk_options& o, nlohmann::ordered_json out, const wait_outcome& outcome) {
+  const auto& v = outcome.result;
+  if (o.settle || !v.reached()) {
+    out["settled"] = v.reached();
+    out["result"] = settle::result_name(v.kind);
+    out["waited_ms"] = outcome.waited.count();
+    out["incidents"] = incidents_json(outcome.incidents);
+  }
   if (!v.reached())
     out = error_json(
         v.reason, because(v.kind == result_kind::unreachable ? refusal_kind::unreachable : refusal_kind::not_settled),
         std::move(out));
-  for (const auto& each : incidents) fail("warning: " + printable(each.text));
+  for (const auto& each : outcome.incidents) fail("warning: " + printable(each.text));
   if (o.json)
     print(out);
   else if (v.reached())
-    std::printf("Settled after %.1f s%s.\n", static_cast<double>(waited.count()) / 1000,
-                incidents.empty() ? "" : ", but with the warnings above. Run `troupe status`");
+    std::printf("%s after %.1f s%s.\n", waits_for_result(o) ? "Settled" : "Done",
+                static_cast<double>(outcome.waited.count()) / 1000,
+                outcome.incidents.empty() ? "" : ", but with the warnings above. Run `troupe status`");
   if (v.reached()) return good;
   fail("not settled: " + v.reason);
-  if (!o.settle) return good; // the exit status must not depend on the terminal
+  if (!outcome.sets_status) return good;
   return v.kind == result_kind::unreachable ? unreachable : bad;
 }
 
-// The fencing of a node that `requests` name is no incident.
-int change_and_wait(const talk_options& o, const work& change, const std::function<verdict()>& wait,
-                    const std::vector<command::directive>& requests) {
+wait_outcome wait_in_steps(const talk_options& o, const wait_steps& steps) {
+  const auto began = settle::clock_now();
+  wait_outcome out{steps.until_ended ? steps.until_ended() : verdict{}};
+  out.sets_status = o.settle || (!out.result.reached() && waits_until_ended(o));
+  if (out.result.reached() && steps.until_settled)
+    out.result = steps.until_settled(o.timeout_is_given ? with_time_left(o, began) : o);
+  out.waited = std::chrono::duration_cast<std::chrono::milliseconds>(settle::clock_now() - began);
+  return out;
+}
+
+int change_and_wait(const talk_options& o, const work& change, const wait_steps& steps) {
+  if (o.timeout_is_given && !o.settle && !steps.until_ended && !o.dry_run)
+    return fail(o, "--timeout requires --settle", usage);
+  if (!steps.until_ended && !steps.until_settled) return without_wait(o, change);
   const auto earlier_entry = end_of_history(o);
   nlohmann::ordered_json out;
   const int status = with_json_held(out, change);
-  if (status != good || out.is_array()) { // a list: nothing was changed
+  if (status != good || out.is_array() || (steps.may_restore_quorum && !has_quorum(o))) { // a list: nothing was changed
     if (!out.is_null()) print(out);
     return status;
   }
   std::fflush(stdout);
-  if (!o.settle) std::fputs("Waiting for the result. Ctrl-C ends only the wait.\n", stderr);
-  const auto began = settle::clock_now();
-  const auto v = wait();
-  const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(settle::clock_now() - began);
-  auto incidents = earlier_entry ? incidents_after(o, *earlier_entry) : std::vector<incident>{};
-  for (const auto& d : requests)
+  if (!o.settle && waits_for_result(o)) std::fputs("Waiting for the result. Ctrl-C ends only the wait.\n", stderr);
+  auto outcome = wait_in_steps(o, steps);
+  if (earlier_entry) outcome.incidents = incidents_after(o, *earlier_entry);
+  for (const auto& d : steps.requests)
     if (d.kind == command::directive_kind::fence && !d.lifted)
-      std::erase_if(incidents,
+      std::erase_if(outcome.incidents,
                     [&](const incident& each) { return each.resource.empty() && each.node.text == d.subject; });
-  return report_result(o, std::move(out), v, waited, incidents);
+  return report_result(o, std::move(out), outcome);
+}
+
+void add_wait_until_ended(const talk_options& o, const settle::goal& wanted, wait_steps& steps) {
+  auto ends = wanted.stops;
+  std::ranges::copy_if(wanted.requests, std::back_inserter(ends), settle::ends_something);
+  if (ends.empty() || wanted.confirms_off) return;
+  std::vector<console::member_line> members;
+  if (std::ranges::count(ends, command::directive_kind::fence, &command::directive::kind) > 0) {
+    steps.may_restore_quorum = !o.settle && !o.timeout_is_given && !has_quorum(o);
+    const console::ask_status nodes{.scope = console::status_scope::nodes};
+    if (auto s = settle::query<console::node_status>(o, nodes); s && s->cluster)
+      members = std::move(s->cluster->members);
+  }
+  steps.until_ended = [&o, ends, members] {
+    const auto v = settle::wait_for_ending(o, ends, progress_printer(o));
+    return v.reached() ? fenced_as_requested(o, ends, members) : v;
+  };
+}
+
+void add_wait_until_settled(const talk_options& o, settle::goal wanted, wait_steps& steps) {
+  wanted.before.reset();
+  auto question = settle::question_for(wanted);
+  question.with_baseline = true;
+  std::vector<console::holder_line> holders;
+  if (auto s = settle::judged_status(o, question); s && s->cluster) {
+    question.after_change = true;
+    question.before = std::move(s->settling->baseline.resources);
+    holders = std::move(s->cluster->holders);
+  }
+  steps.until_settled = [question, holders](const talk_options& rest) {
+    return wait_after_change(rest, question, holders);
+  };
 }
 
 } // namespace settling_detail
 
 void add_settle_options(CLI::App& sub, talk_options& o) {
-  auto* flag = sub.add_flag("--settle", o.settle, "Return only when the result is reached");
-  add_duration_option(sub, "--timeout", o.settle_timeout, "Limit for --settle (default: 10m)")->needs(flag);
+  auto* flag = sub.add_flag("--settle", o.settle, "Return only when the whole result is reached");
+  auto* timeout = add_duration_option(sub, "--timeout", o.settle_timeout, "Limit for the wait (default: 10m)");
+  timeout->each([&o](const std::string&) { o.timeout_is_given = true; });
   o.may_follow = true;
   sub.add_flag_callback(
-         "--no-settle", [&o] { o.may_follow = false; }, "Do not wait for the result on a terminal")
-      ->excludes(flag);
+         "--no-settle", [&o] { o.may_follow = false; }, "Return when the request is accepted")
+      ->excludes(flag, timeout);
 }
 
 CLI::Option* add_default_settle_flag(CLI::App& sub) {
@@ -151,56 +223,67 @@ bool waits_for_result(const talk_options& o) {
   return !o.dry_run && (o.settle || (o.may_follow && !o.json && on_terminal() && lines_of_output() > 0));
 }
 
+bool waits_until_ended(const talk_options& o) {
+  if (o.dry_run) return false;
+  if (o.settle || o.timeout_is_given) return true;
+  return o.may_follow && std::getenv(screens::errand_variable) == nullptr && !is_managed_caller();
+}
+
+// A script that waits by default gets no progress, because cron would mail it.
 settle::progress_callback progress_printer(const talk_options& o) {
-  if (o.json) return {};
+  if (o.json || (o.may_follow && !o.settle && !on_terminal())) return {};
   return [](const std::string& reason) { std::fprintf(stderr, "  waiting: %s\n", reason.c_str()); };
 }
 
 int with_wait(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait) {
   using namespace settling_detail;
-  return waits_now(o) ? change_and_wait(o, change, wait, {}) : without_wait(o, change);
+  wait_steps steps;
+  if (waits_now(o)) steps.until_settled = [&](const talk_options&) { return wait(); };
+  return change_and_wait(o, change, steps);
+}
+
+int with_wait_until_ended(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait) {
+  using namespace settling_detail;
+  return waits_until_ended(o) ? change_and_wait(o, change, {.until_ended = wait}) : with_wait(o, change, wait);
 }
 
 int with_settle(const talk_options& o, settle::goal wanted, const work& change) {
   using namespace settling_detail;
-  if (!waits_now(o)) return without_wait(o, change);
-  wanted.before.reset();
-  auto question = settle::question_for(wanted);
-  question.with_baseline = true;
-  std::vector<console::holder_line> holders;
-  std::vector<console::member_line> members;
-  if (auto s = settle::judged_status(o, question); s && s->cluster) {
-    question.after_change = true;
-    question.before = std::move(s->settling->baseline.resources);
-    holders = std::move(s->cluster->holders);
-    members = std::move(s->cluster->members);
-  }
-  const auto wait = [&] {
-    const auto v = wait_after_change(o, question, holders);
-    return v.reached() && !wanted.confirms_off ? fenced_as_requested(o, wanted.requests, members) : v;
-  };
-  return change_and_wait(o, change, wait, wanted.requests);
+  wait_steps steps{.requests = wanted.requests};
+  const bool settles = waits_now(o);
+  if (settles || waits_until_ended(o)) add_wait_until_ended(o, wanted, steps);
+  if (settles) add_wait_until_settled(o, std::move(wanted), steps);
+  return change_and_wait(o, change, steps);
 }
 
-settle::verdict wait_for_daemon_exit(const talk_options& o) {
+std::function<bool()> while_ending(const talk_options& o, const command::directive& request) {
+  if (o.timeout_is_given) return {};
+  return [o, request] {
+    const auto s = settle::query<console::node_status>(o, console::ask_status{});
+    return s && s->cluster && settle::is_ending(*s->cluster, {request});
+  };
+}
+
+settle::verdict wait_for_daemon_exit(const talk_options& o, const command::directive& request,
+                                     const console::cluster_status& before) {
   using namespace settling_detail;
-  verdict at_exit;
+  auto at_exit = settle::assess_leftovers(before, request);
   const auto check = [&]() -> verdict {
     const auto s = settle::query<console::node_status>(o, console::ask_status{});
-    if (!s) return s.error().kind == result_kind::unreachable ? at_exit : s.error();
-    std::string reason = "trouped is still running on " + s->node.text;
-    if (!s->cluster) return {result_kind::pending, reason};
-    at_exit = {};
-    for (const auto& h : s->cluster->holders) {
-      if (h.node != s->node) continue;
-      reason = h.resource.text + " is still active on " + h.node.text;
-      if (h.now == console::phase::stop_failed)
-        at_exit = {result_kind::blocked,
-                   h.resource.text + " failed to stop on " + h.node.text + ". Run `troupe status` on another node."};
-    }
-    return {result_kind::pending, reason};
+    if (!s) return s.error().kind == result_kind::unreachable ? verdict{at_exit.kind, at_exit.reason} : s.error();
+    if (!s->cluster) return {result_kind::pending, "trouped is still running on " + s->node.text};
+    at_exit = settle::assess_leftovers(*s->cluster, request);
+    const auto active = settle::assess_ending(*s->cluster, {request}, {result_kind::pending});
+    return {result_kind::pending,
+            active.reason.empty() ? "trouped is still running on " + s->node.text : active.reason};
   };
-  return settle::poll_until(o.settle_timeout, check, progress_printer(o));
+  return settle::poll_until(o.settle_timeout, check, progress_printer(o), while_ending(o, request));
+}
+
+settle::verdict confirm_graceful_exit(const talk_options& o) {
+  if (settle::holds_within(settle::usual_patience, [&] { return ::access(o.socket.c_str(), F_OK) != 0; })) return {};
+  return {settle::result_kind::blocked,
+          "trouped ended unexpectedly, and resources may still run here. Run `troupe status` on another node."};
 }
 
 settle::goal goal_of_configuration(const talk_options& o, const config::cluster& next) {

@@ -117,6 +117,7 @@ result<command_line> command_line_of(const route& r, const route_input& in, cons
   const bool settles = given.settle && !given.dry_run;
   if (given.dry_run) out.emplace_back("--dry-run");
   if (settles) out.emplace_back("--settle");
+  if (r.changes() && !r.waits && !settles && !given.dry_run) out.emplace_back("--no-settle");
   if (settles || r.waits)
     out.push_back(fmt::format("--timeout={}s", (settles ? longest_settle : longest_route_wait).count()));
   out.insert(out.end(), given.options.begin(), given.options.end());

@@ -30,6 +30,8 @@ TEST_CASE("a client's words are arguments after -- or values of fixed options") 
         "history|--json|--socket=s|--wait=10s|--outages|--since=2h|--|db|n1");
   CHECK(line_of("/v1/history", "since=2027-01-31T14:00:00.250Z").ends_with("|--since=2027-01-31T14:00:00.250Z"));
   CHECK(line_of("/v1/history", "since=--all").starts_with("parameter `since`: use an age"));
+  CHECK(line_of("/v1/commands/stop", "", R"({"arguments": ["db"]})") ==
+        "stop|--json|--socket=s|--wait=10s|--no-settle|--|db");
   CHECK(line_of("/v1/commands/stop", "", R"({"arguments": ["cl:0"], "settle": true})") ==
         "stop|--json|--socket=s|--wait=10s|--settle|--timeout=600s|--|cl:0");
   CHECK(line_of("/v1/commands/stop", "", R"({"arguments": ["db"], "settle": true, "dry_run": true})") ==

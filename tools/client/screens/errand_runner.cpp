@@ -20,6 +20,7 @@ std::string errand_runner::start(const errand& e, const std::string& socket) {
   auto arguments = e.arguments;
   arguments.insert(arguments.begin(), "troupe");
   ::setenv("TROUPE_SOCKET", socket.c_str(), 1);
+  ::setenv(errand_variable, "1", 1);
   auto child = cli::spawn_child({.arguments = std::move(arguments),
                                  .program = "/proc/self/exe",
                                  .input = e.input,

@@ -10,6 +10,9 @@ namespace troupe::screens {
 
 inline constexpr std::size_t max_errand_output = std::size_t{1} << 20; // bytes; what is beyond is dropped
 
+// Set for an errand. It then does not wait for a stop by default, so the operator can give the next command.
+inline constexpr const char* errand_variable = "TROUPE_CONSOLE_ERRAND";
+
 class errand_runner {
 public:
   errand_runner() = default;

@@ -19,7 +19,15 @@ struct goal {
   bool repairs_all = false;           // older problems count too
   std::set<resource_name> may_stop{}; // it is no failure if these cannot run
   bool confirms_off = false;          // a fence request is an operator's confirmation, which no device acts on
+  // The stops that a change implies, such as a removal. They are awaited like those among `requests`.
+  std::vector<command::directive> stops{};
 };
+
+// The request that would stop the resource or group, or only its promoted role.
+inline command::directive stop_of(const std::string& subject, bool only_promoted = false) {
+  if (only_promoted) return {.kind = command::directive_kind::ban, .subject = subject, .role = config::role::promoted};
+  return {.kind = command::directive_kind::target_role, .subject = subject, .role = config::role::stopped};
+}
 
 console::settle_question question_for(const goal& wanted);
 

@@ -25,9 +25,10 @@ clock_time clock_now() {
   return std::chrono::steady_clock::now();
 }
 
-verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress) {
+verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress,
+                   const std::function<bool()>& postpones) {
   const auto began = clock_now();
-  auto last_hope = began;
+  auto last_hope = began, counts_from = began;
   std::string shown;
   for (;;) {
     const auto asked = clock_now();
@@ -36,7 +37,8 @@ verdict poll_until(duration timeout, const std::function<verdict()>& check, cons
     if (v.kind != result_kind::blocked) last_hope = now;
     if (v.reached() || (v.kind == result_kind::blocked && std::max<duration>(asked - last_hope, {}) >= v.patience))
       return v;
-    if (now - began >= timeout) {
+    if (postpones && postpones()) counts_from = now;
+    if (now - counts_from >= timeout) {
       if (v.kind == result_kind::pending)
         v = {result_kind::timeout, "timed out after " + conf::text_of(timeout) + ": " + v.reason};
       return v;
@@ -46,7 +48,7 @@ verdict poll_until(duration timeout, const std::function<verdict()>& check, cons
     // The plan of a large cluster is expensive, so the daemon gets as much time for other queries.
     const auto pause =
         std::max<duration>(std::clamp<duration>((now - began) / 10, shortest_poll, longest_poll), now - asked);
-    std::this_thread::sleep_for(std::min<duration>(pause, began + timeout - now));
+    std::this_thread::sleep_for(std::min<duration>(pause, counts_from + timeout - now));
   }
 }
 

@@ -17,8 +17,9 @@ clock_time clock_now(); // for commands that wait
 
 using progress_callback = std::function<void(const std::string&)>; // called when the reason for waiting changes
 
-// Calls check() at least once, and never returns `pending`.
-verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress);
+// Calls check() at least once, and never returns `pending`. The timeout begins again whenever postpones() is true.
+verdict poll_until(duration timeout, const std::function<verdict()>& check, const progress_callback& progress,
+                   const std::function<bool()>& postpones = {});
 // False if the time ran out.
 bool holds_within(duration timeout, const std::function<bool()>& condition);
 

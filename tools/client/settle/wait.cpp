@@ -1,5 +1,7 @@
 #include "tools/client/settle/wait.hpp"
 
+#include "tools/client/settle/ending.hpp"
+
 #include <algorithm>
 
 namespace troupe::cli::settle {
@@ -47,28 +49,68 @@ tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
   return status;
 }
 
+// Asks one question again and again, and passes on what the daemon has returned for that.
+class repeated_question {
+public:
+  explicit repeated_question(console::settle_question question)
+    : question_(std::move(question)) {
+    question_.with_baseline = true;
+  }
+
+  // The status of a node with quorum.
+  tl::expected<console::node_status, verdict> ask(const talk_options& link) {
+    if (!std::exchange(current_, false))
+      if (auto s = quorate_status(link, true); !s) return s;
+    auto s = judged_status(link, question_, tally_);
+    if (!s) return s;
+    if (auto v = assess_quorum(*s); !v.reached()) return tl::unexpected(v);
+    current_ = true;
+    if (s->tally) tally_ = std::move(*s->tally);
+    if (std::exchange(question_.with_baseline, false)) question_.known_failures = s->settling->baseline.failures;
+    return s;
+  }
+
+  [[nodiscard]] const console::settle_question& question() const { return question_; }
+
+private:
+  console::settle_question question_;
+  console::failure_tally tally_;
+  bool current_ = false; // this node has what was committed through other nodes
+};
+
+static talk_options answering_by(talk_options o, clock_time deadline) {
+  const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - clock_now()).count();
+  o.wait = static_cast<unsigned>(std::min<std::int64_t>(std::max<std::int64_t>(left, 2), o.wait));
+  return o;
+}
+
+verdict wait_for_ending(const talk_options& o, const std::vector<command::directive>& requests,
+                        const progress_callback& progress) {
+  const auto deadline = clock_now() + o.settle_timeout;
+  auto question = question_for({.requests = requests});
+  question.requests.resize(std::min(requests.size(), console::max_rows));
+  repeated_question repeated(std::move(question));
+  bool has_time = false;
+  const auto check = [&]() -> verdict {
+    const auto s = repeated.ask(o.timeout_is_given ? answering_by(o, deadline) : o);
+    has_time = s && !o.timeout_is_given && is_ending(*s->cluster, requests);
+    return s ? assess_ending(*s->cluster, requests, s->settling->verdict) : s.error();
+  };
+  return poll_until(o.settle_timeout, check, progress, [&] { return has_time; });
+}
+
 verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress) {
   const auto deadline = clock_now() + o.settle_timeout;
-  bool current = false; // this node has what was committed through other nodes
   std::optional<clock_time> first_silence;
-  question.with_baseline = true;
-  console::failure_tally tally;
+  repeated_question repeated(std::move(question));
   const auto check = [&]() -> verdict {
-    auto link = o;
-    const auto left = std::chrono::ceil<std::chrono::seconds>(deadline - clock_now()).count();
-    link.wait = static_cast<unsigned>(std::min<std::int64_t>(std::max<std::int64_t>(left, 2), o.wait));
-    if (!std::exchange(current, false))
-      if (auto s = quorate_status(link, true); !s) return s.error();
-    auto s = judged_status(link, question, tally);
+    const auto link = answering_by(o, deadline);
+    auto s = repeated.ask(link);
     if (!s) return s.error();
-    if (auto v = assess_quorum(*s); !v.reached()) return v;
-    current = true;
-    if (s->tally) tally = std::move(*s->tally);
-    if (std::exchange(question.with_baseline, false)) question.known_failures = s->settling->baseline.failures;
     if (!s->settling->verdict.reached()) return s->settling->verdict;
     // By now the cluster would have noticed a failure. A daemon of the first release never answers.
     if (first_silence && clock_now() - *first_silence > 2 * s->cluster->limits.tolerate + detection_margin) return {};
-    auto doubting = question;
+    auto doubting = repeated.question();
     doubting.silent = silent_nodes(o);
     if (!first_silence) first_silence = clock_now();
     if (!doubting.silent.empty()) s = judged_status(link, doubting);

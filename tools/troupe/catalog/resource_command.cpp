@@ -7,11 +7,14 @@
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/config/numbered.hpp"
+#include "messages/types/text.hpp"
+#include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/advice.hpp"
 #include "tools/troupe/catalog/key_arguments.hpp"
 #include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/commands.hpp"
+#include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>
 
@@ -103,27 +106,61 @@ int add(const options& o, const amendment& amend) {
   });
 }
 
+static std::set<resource_name> stopped_on_request(const console::cluster_status& c) {
+  std::set<resource_name> out;
+  for (const auto& s : c.services)
+    if (s.wanted == config::role::stopped) out.insert(s.resource);
+  return out;
+}
+
+// The removal also removes the constraints, so a service would go on without its filesystem, for example.
+static int check_dependents(const options& o, const config::cluster& c, const std::set<resource_name>& gone) {
+  if (c.on_removal == config::removal_policy::release || conf::abandoned_dependents(c, gone, {}).empty()) return good;
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
+    if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
+    const auto left = conf::abandoned_dependents(c, gone, stopped_on_request(*s.cluster));
+    if (left.empty()) return good;
+    const auto names = texts_of(std::vector(left.begin(), left.end()));
+    return fail(
+        o, because(refusal_kind::in_use, {{"resource", o.name}}),
+        fmt::format("refused: {0} would run without {1}. Run `troupe stop {2}` first, or remove {0} too. If {0} "
+                    "can run without {1}, first end the dependency with `troupe constraint remove` or `troupe "
+                    "group detach`.",
+                    fmt::join(names, ", "), fmt::join(o.names(), ", "), fmt::join(names, " ")));
+  });
+}
+
+static int remove_from(options o, const console::config_answer& now) {
+  std::vector<std::string> names;
+  std::set<resource_name> gone;
+  for (const auto& name : o.names()) {
+    const auto known = conf::resources_named(now.configuration, name);
+    if (!known && !o.if_needed)
+      return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}), known.error().text);
+    if (known) {
+      names.push_back(name);
+      gone.insert(known->begin(), known->end());
+    } else {
+      o.stops.push_back(settle::stop_of(name)); // an earlier removal may not be complete
+    }
+  }
+  if (names.empty()) return with_settle(o, {.stops = o.stops}, [&] { return nothing_to_remove(o); });
+  auto next = conf::without_resources(now.configuration, names);
+  if (!next) return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}), next.error().text);
+  if (const int status = check_dependents(o, now.configuration, gone); status != good) return status;
+  for (const auto& r : gone) o.stops.push_back(settle::stop_of(r.text));
+  std::vector<conf::finding> notes;
+  for (const auto& item : next->cleanup)
+    notes.push_back({conf::severity::warning,
+                     {item.section},
+                     fmt::format("This also {} {} {}", item.removed ? "removes" : "changes", item.section, item.text),
+                     "`troupe rollback` restores it"});
+  return submit_sections(o, now, conf::sections_of(next->rest), notes);
+}
+
 int remove(const options& o) {
   if (o.name.empty()) return fail(o, "name the resource or group to remove", usage);
-  return with_current_configuration(o, [&](const console::config_answer& now) {
-    std::vector<std::string> names;
-    for (const auto& name : o.names()) {
-      if (auto known = conf::resources_named(now.configuration, name))
-        names.push_back(name);
-      else if (!o.if_needed)
-        return fail(o, because(refusal_kind::unknown_resource, {{"resource", name}}), known.error().text);
-    }
-    if (names.empty()) return nothing_to_remove(o);
-    auto next = conf::without_resources(now.configuration, names);
-    if (!next) return fail(o, because(refusal_kind::invalid_argument, {{"resource", o.name}}), next.error().text);
-    std::vector<conf::finding> notes;
-    for (const auto& item : next->cleanup)
-      notes.push_back({conf::severity::warning,
-                       {item.section},
-                       fmt::format("This also {} {} {}", item.removed ? "removes" : "changes", item.section, item.text),
-                       "`troupe rollback` restores it"});
-    return submit_sections(o, now, conf::sections_of(next->rest), notes);
-  });
+  return with_current_configuration(o, [&](const console::config_answer& now) { return remove_from(o, now); });
 }
 
 void declare_group_options(CLI::App& sub, options& o) {
@@ -235,8 +272,9 @@ void add_resource(CLI::App& troupe, work& chosen) {
                       "  troupe resource remove site\n\n"
                       "`add` checks the parameters, takes monitors and timeouts from the agent's\n"
                       "metadata, and sets the clone options that the agent needs. `remove` also removes\n"
-                      "the resource's constraints, and the members of a group. Both show the plan and,\n"
-                      "on a terminal, ask for confirmation.\n"
+                      "the resource's constraints, and the members of a group. It is refused while a\n"
+                      "dependent resource should run, and returns when the resource has stopped. Both\n"
+                      "show the plan and, on a terminal, ask for confirmation.\n"
                       "`troupe rollback` undoes the change.");
   auto o = std::make_shared<impl::command_options>();
   auto guesses = catalog::resource_guesses();

@@ -1,6 +1,7 @@
 // Directives of operators, which stand beside the configuration until they are lifted or expire: standby, unstandby,
 // maintenance, start, stop, move, unmove, ban, unban. Each has an owner and a reason, and shows in `troupe status`.
 #include "actors/env/posix_basics.hpp"
+#include "tools/client/settle/ending.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
@@ -124,6 +125,7 @@ int record(const options& given, const requests& all) {
 int request(const options& given, const requests& all) {
   auto status = record(given, all);
   if (status != good || given.json || waits_for_result(given) || given.dry_run) return status;
+  if (settle::ends_something(directive_in(all.front())) && waits_until_ended(given)) return status;
   const auto now = status_after(given);
   if (!now) return std::puts(follow_progress), status;
   for (const auto& each : all) std::puts(progress_text(*now, directive_in(each)).c_str());
@@ -233,8 +235,9 @@ void add_standby(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "standby", "Drain a node: move its resources to other nodes",
                       "  troupe standby n2 --reason 'new disk' --settle\n\n"
                       "The node stays online and keeps its quorum vote. Resources that cannot run\n"
-                      "elsewhere are stopped. With --settle, the command returns when the resources\n"
-                      "have moved. If a resource would stay down, it warns, and asks on a terminal.");
+                      "elsewhere are stopped. The command returns when the node is empty, and with\n"
+                      "--settle when its resources have moved. If a resource would stay down, it warns,\n"
+                      "and asks on a terminal.");
   auto o = std::make_shared<directive_detail::options>();
   add_names(sub, "NODE", o->subjects, "The nodes or sites")->required();
   directive_detail::finish(sub, o, chosen, [](const auto& given) {
@@ -301,9 +304,9 @@ void add_stop(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "stop", "Stop a resource or group",
                       "  troupe stop db --reason 'schema change'\n"
                       "  troupe stop app site --dry-run\n\n"
-                      "The resource stays stopped until you run `troupe start`. In a script, add\n"
-                      "--settle to wait until the resource has stopped. To stop and start a resource,\n"
-                      "use `troupe restart`.");
+                      "The resource stays stopped until you run `troupe start`. The command returns\n"
+                      "when the resource has stopped. To stop and start a resource, use\n"
+                      "`troupe restart`.");
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
@@ -320,7 +323,8 @@ void add_move(CLI::App& troupe, work& chosen) {
                       "fails, db fails over to another node, and moves back when n2 returns.\n\n"
                       "For a promotable resource, the promoted role moves. A resource with `migrate`\n"
                       "moves by live migration. For a permanent node affinity, configure a\n"
-                      "[[location]]. Add --settle to wait until the resource has moved.\n\n"
+                      "[[location]]. The command returns when the resource has left its node, and with\n"
+                      "--settle when it has moved.\n\n"
                       "The command only warns if n2 fails a check or its replica has a low score. A\n"
                       "replica that is known to lag is promoted only after it has caught up. For a\n"
                       "planned move that refuses in these cases, use `troupe switchover`.");
@@ -357,7 +361,8 @@ void add_ban(CLI::App& troupe, work& chosen) {
                       "  troupe ban db n1 --reason 'slow disk' --expires 2h\n"
                       "  troupe ban redis n3 --promoted\n\n"
                       "The resource does not run on that node, even if no other node is left, until the\n"
-                      "ban expires or you run `troupe unban`. `troupe status` lists all bans.");
+                      "ban expires or you run `troupe unban`. The command returns when the resource has\n"
+                      "left the node. `troupe status` lists all bans.");
   auto o = std::make_shared<directive_detail::options>();
   sub.add_flag_callback(
       "--promoted", [o] { o->what.role = config::role::promoted; }, "Ban only the promoted role");

@@ -9,8 +9,6 @@
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 
-#include <unistd.h>
-
 namespace troupe::cli {
 
 namespace leave_detail {
@@ -51,7 +49,7 @@ bool has_failed(const or_error<operation_view>& seen) {
 
 // The daemon exits during the operation, possibly before the first answer.
 verdict await_step(const options& o, log_index id, operations::leave_step step, duration timeout,
-                   or_error<operation_view>& seen) {
+                   or_error<operation_view>& seen, const std::function<bool()>& postpones = {}) {
   const auto check = [&]() -> verdict {
     seen = read_operation(o, id);
     if (!seen && seen.error().status == unreachable) return {};
@@ -61,7 +59,8 @@ verdict await_step(const options& o, log_index id, operations::leave_step step, 
     if (seen->line.ended || reached) return {};
     return {result_kind::pending, progress_line(seen->line)};
   };
-  return settle::poll_until(timeout, check, step == operations::leave_step::check ? nullptr : progress_printer(o));
+  return settle::poll_until(timeout, check, step == operations::leave_step::check ? nullptr : progress_printer(o),
+                            postpones);
 }
 
 int request_operation(const options& o, const console::node_status& s, std::optional<log_index>& begun) {
@@ -103,9 +102,10 @@ void warn_of_forced_leave(const options& o, const node_name& node) {
   report_warnings(preview->judged.warnings);
 }
 
-int request(const options& o, std::optional<log_index>& begun) {
+int request(const options& o, console::node_status& before, std::optional<log_index>& begun) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
+    before = s;
     if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
     if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force)
       return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
@@ -119,31 +119,33 @@ int request(const options& o, std::optional<log_index>& begun) {
   });
 }
 
-// A daemon that is killed leaves its socket behind, and its successor knows the result.
-verdict confirm_graceful_exit(const options& o, log_index id) {
-  if (settle::holds_within(settle::usual_patience, [&] { return ::access(o.socket.c_str(), F_OK) != 0; })) return {};
-  const auto seen = read_operation(o, id);
+// The successor of a daemon that was killed knows the result.
+verdict confirm_result(const options& o, std::optional<log_index> id) {
+  const auto exited = confirm_graceful_exit(o);
+  if (exited.reached() || !id) return exited;
+  const auto seen = read_operation(o, *id);
   if (seen && has_succeeded(seen->line)) return {};
-  if (has_failed(seen)) return {result_kind::blocked, seen->line.why.value().text};
-  return {result_kind::blocked,
-          "trouped ended unexpectedly, and resources may still run here. Run `troupe status` on another node."};
+  return has_failed(seen) ? verdict{result_kind::blocked, seen->line.why.value().text} : exited;
 }
 
-verdict await_exit(options o, std::optional<log_index> id) {
-  if (!id) return wait_for_daemon_exit(o);
+verdict await_exit(options o, const console::node_status& before, std::optional<log_index> id) {
+  const command::directive drain{.kind = command::directive_kind::standby, .subject = before.node.text};
   const auto began = settle::clock_now();
   or_error<operation_view> seen;
-  if (auto v = await_step(o, *id, operations::leave_step::shut_down, o.settle_timeout, seen); !v.reached()) return v;
-  o.settle_timeout -=
-      std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
-  const auto v = wait_for_daemon_exit(o);
-  return v.reached() ? confirm_graceful_exit(o, *id) : v;
+  auto v = id ? await_step(o, *id, operations::leave_step::shut_down, o.settle_timeout, seen, while_ending(o, drain))
+              : verdict{};
+  if (o.timeout_is_given)
+    o.settle_timeout -=
+        std::min<duration>(o.settle_timeout, std::chrono::floor<std::chrono::seconds>(settle::clock_now() - began));
+  if (v.reached()) v = wait_for_daemon_exit(o, drain, before.cluster.value());
+  return v.reached() ? confirm_result(o, id) : v;
 }
 
 int run(const options& o) {
+  console::node_status before;
   std::optional<log_index> begun;
-  return with_wait(
-      o, [&] { return request(o, begun); }, [&] { return await_exit(o, begun); });
+  return with_wait_until_ended(
+      o, [&] { return request(o, before, begun); }, [&] { return await_exit(o, before, begun); });
 }
 
 } // namespace leave_detail
@@ -153,7 +155,8 @@ void add_leave(CLI::App& troupe, work& chosen) {
                       "  troupe leave\n\n"
                       "The node's resources are moved first. The command is refused if the remaining\n"
                       "nodes would lose quorum, or cannot take over a resource now. If a resource fails\n"
-                      "to start elsewhere, the node stays. Start trouped again to rejoin the cluster.");
+                      "to start elsewhere, the node stays. The command returns when trouped has exited.\n"
+                      "Start trouped again to rejoin the cluster.");
   auto o = std::make_shared<leave_detail::options>();
   sub.add_flag("--force", o->force, "Leave even if resources stop or quorum is lost");
   add_reason_option(sub, o->note);

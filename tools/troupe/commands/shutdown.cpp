@@ -16,9 +16,10 @@ struct options : talk_options {
   std::string reason;
 };
 
-int run(const options& o) {
+int request(const options& o, console::cluster_status& before) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
+    before = *s.cluster;
     auto text = shutdown_text(s);
     auto& name = s.cluster->name;
     if (!o.yes && !o.dry_run && !on_terminal())
@@ -31,12 +32,23 @@ int run(const options& o) {
   });
 }
 
+int run(const options& o) {
+  console::cluster_status before;
+  const auto wait = [&] {
+    const auto v = wait_for_daemon_exit(o, {.kind = command::directive_kind::shutdown}, before);
+    return v.reached() ? confirm_graceful_exit(o) : v;
+  };
+  return with_wait_until_ended(
+      o, [&] { return request(o, before); }, wait);
+}
+
 } // namespace shutdown_detail
 
 void add_shutdown(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "shutdown", "Stop all resources gracefully, then stop all daemons",
                       "  troupe shutdown --all --reason 'power cut at 18:00'\n\n"
                       "No resource is moved and no node is fenced. The machines stay powered on.\n"
+                      "The command returns when the resources have stopped and trouped has exited here.\n"
                       "Resources start again when trouped runs on enough nodes for quorum. To stop only\n"
                       "this node, use `troupe leave`.");
   auto o = std::make_shared<shutdown_detail::options>();
@@ -47,12 +59,7 @@ void add_shutdown(CLI::App& troupe, work& chosen) {
     return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });
   add_request_options(sub, *o);
-  sub.callback([o, &chosen] {
-    chosen = [o] {
-      return with_wait(
-          *o, [&] { return shutdown_detail::run(*o); }, [&] { return wait_for_daemon_exit(*o); });
-    };
-  });
+  sub.callback([o, &chosen] { chosen = [o] { return shutdown_detail::run(*o); }; });
 }
 
 } // namespace troupe::cli

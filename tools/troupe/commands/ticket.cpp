@@ -84,7 +84,7 @@ int try_revocation(const options& o) {
   return show_preview(o, *preview, fields);
 }
 
-// Returns when the fencing is requested. `troupe operation wait` waits for its result.
+// Returns when the fencing is requested.
 int revoke(const options& o) {
   if (o.dry_run) return try_revocation(o);
   const bool was_revoked = is_revoked(o);
@@ -148,6 +148,27 @@ int show(const options& o, const std::vector<config::ticket>& all) {
       });
 }
 
+int change(const options& o, const std::vector<config::ticket>& needed) {
+  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
+    if (!s.cluster)
+      return fail(o, because(refusal_kind::no_cluster),
+                  "this node is not in a cluster yet. Run `troupe init` to create one.");
+    if (o.what == "revoke") return has_operations(s) ? revoke(o) : ticket_compat::revoke(o, needed, *s.cluster);
+    const auto state = o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby;
+    if (o.dry_run) return give_order(o, command::ticket_set{o.name, state}, {});
+    return has_operations(s) ? grant_or_standby(o, state, *s.cluster) : ticket_compat::thaw(o, state, *s.cluster);
+  });
+}
+
+// `on-loss = "freeze"` asks that a revocation stops nothing.
+std::vector<command::directive> stops_of(const options& o, const std::vector<config::ticket>& needed) {
+  std::vector<command::directive> out;
+  for (const auto& t : needed)
+    if (o.what == "standby" || (o.what == "revoke" && t.on_loss != config::ticket_loss::freeze))
+      out.push_back(settle::stop_of(t.what, t.promoted));
+  return out;
+}
+
 int run(const options& o) {
   return ask_for<console::config_answer>(o, console::ask_config{}, [&](const console::config_answer& a) -> int {
     auto needed = tickets_of(a.configuration, o.name);
@@ -161,15 +182,7 @@ int run(const options& o) {
       return fail(o, because(refusal_kind::unknown_name, {{"name", o.name}}),
                   "there is no ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
     }
-    return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
-      if (!s.cluster)
-        return fail(o, because(refusal_kind::no_cluster),
-                    "this node is not in a cluster yet. Run `troupe init` to create one.");
-      if (o.what == "revoke") return has_operations(s) ? revoke(o) : ticket_compat::revoke(o, needed, *s.cluster);
-      const auto state = o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby;
-      if (o.dry_run) return give_order(o, command::ticket_set{o.name, state}, {});
-      return has_operations(s) ? grant_or_standby(o, state, *s.cluster) : ticket_compat::thaw(o, state, *s.cluster);
-    });
+    return with_settle(o, {.stops = stops_of(o, needed)}, [&] { return change(o, needed); });
   });
 }
 
@@ -184,16 +197,14 @@ void add_ticket(CLI::App& troupe, work& chosen) {
                       "Resources that depend on a ticket run only while it is granted. Before you grant\n"
                       "a ticket, make sure that no other cluster holds it: Troupe does not check this.\n"
                       "`standby` stops the resources gracefully. `revoke` applies the `on-loss` policy\n"
-                      "of each [[ticket]].");
+                      "of each [[ticket]]. Both return when the resources have stopped, except for\n"
+                      "those that `revoke` freezes.");
   auto o = std::make_shared<ticket_detail::options>();
   sub.add_option("WHAT", o->what, "list, grant, standby or revoke")
       ->check(CLI::IsMember({"list", "grant", "standby", "revoke"}));
   sub.add_option("NAME", o->name, "The ticket")->type_name("TICKET");
   add_request_options(sub, *o);
-  sub.callback([o, &chosen] {
-    if (o->what.empty() || o->what == "list") o->may_follow = false;
-    chosen = [o] { return with_settle(*o, {}, [&] { return ticket_detail::run(*o); }); };
-  });
+  sub.callback([o, &chosen] { chosen = [o] { return ticket_detail::run(*o); }; });
 }
 
 } // namespace troupe::cli
