@@ -1,10 +1,12 @@
 """MariaDB with Galera: three primaries, and an address where one of them is."""
 import contextlib
+import socket
 import subprocess
 from typing import Any, Iterator
 
 from . import advice, machines
 from .mysql import CLIENT, SOCKET, Mysql
+from .service import ADDRESS
 from .trial import wait
 
 
@@ -15,6 +17,12 @@ class Galera(Mysql):
         options = 'wsrep_provider_options = "'
         self.files[0] = self.files[0].replace(options, f"{options}gcache.size=32M;")
         self.install(c)
+
+    def admits_strangers(self) -> bool:
+        """A member greets each address that may join."""
+        with contextlib.suppress(ConnectionError), socket.create_connection((ADDRESS, 4567), 10) as line:
+            return line.recv(1) != b""
+        return False
 
     def is_whole(self, nodes: list[Any]) -> bool:
         wanted = {f"wsrep_cluster_size\t{len(nodes)}", "wsrep_local_state\t4", "wsrep_cluster_status\tPrimary"}

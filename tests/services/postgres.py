@@ -5,7 +5,7 @@ import shutil
 from typing import Any, Iterator
 
 from . import machines, manual, writer
-from .service import ADDRESS, Service
+from .service import ADDRESS, PASSWORD, Service
 from .trial import wait
 
 BIN = max(glob.glob("/usr/lib/postgresql/*/bin"), default="/usr/lib/postgresql/15/bin")
@@ -14,7 +14,8 @@ AS_OWNER = ["setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups"]
 PSQL = [f"{BIN}/psql", "--no-psqlrc", "--tuples-only", "--no-align"]
 TIMELINE = "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int"
 FOLLOWED = "SELECT received_tli FROM pg_stat_wal_receiver WHERE status = 'streaming'"
-TABLE = "CREATE USER client; CREATE TABLE written (number bigint PRIMARY KEY); GRANT INSERT ON written TO client;"
+TABLE = (f"CREATE USER client PASSWORD '{PASSWORD}'; CREATE TABLE written (number bigint PRIMARY KEY); "
+         "GRANT INSERT ON written TO client;")
 SMALL = "shared_buffers = 16MB\nlogging_collector = on\n"
 
 
@@ -33,18 +34,22 @@ class Postgres(Service):
         """Copies of one database cluster. `scripts`: SQL for each database."""
         first, *others = (machines.disk(n, f"{HOME}/data") for n in c)
         machines.say(*AS_OWNER, f"{BIN}/initdb", "--no-sync", "--locale=C", "--wal-segsize=1", str(first))
-        for database, sql in [("postgres", TABLE), *scripts.items()]:
+        _, _, access, _, replica, passwords = manual.blocks("postgresql")
+        for database, sql in [("postgres", TABLE + replica), *scripts.items()]:
             machines.say(*AS_OWNER, f"{BIN}/postgres", "--single", "-j", "-c", "exit_on_error=on", "-D", str(first),
                          database, text=sql)
-        (first / "pg_hba.conf").write_text(manual.blocks("postgresql")[2])
+        (first / "pg_hba.conf").write_text(access)
         (first / "postgresql.conf").write_text(self.files[0] + SMALL)
         for other in others:
             machines.say("cp", "-a", str(first), str(other))
+        for n in c:
+            machines.say("install", "--owner=postgres", "--mode=600", "/dev/stdin",
+                         str(machines.disk(n, f"{HOME}/.pgpass")), text=passwords)
 
     def copy_anew(self, node: Any) -> bool:
         """From who has the address. False: nobody serves yet."""
         data, fresh = machines.disk(node, f"{HOME}/data"), machines.disk(node, f"{HOME}/fresh")
-        source = f"--dbname=host={ADDRESS} user=postgres connect_timeout=2"
+        source = f"--dbname=host={ADDRESS} user=replica password={PASSWORD} connect_timeout=2"
         if machines.answer(*AS_OWNER, f"{BIN}/pg_basebackup", source,
                            "--checkpoint=fast", "--no-sync", f"--pgdata={fresh}", patience=120) is None:
             shutil.rmtree(fresh, ignore_errors=True)
@@ -55,13 +60,20 @@ class Postgres(Service):
         return True
 
     def write(self, number: int) -> bool:
-        where = f"host={ADDRESS} user=client dbname=postgres sslmode=disable gssencmode=disable tcp_user_timeout=1000"
+        where = (f"host={ADDRESS} user=client password={PASSWORD} dbname=postgres sslmode=disable gssencmode=disable "
+                 "tcp_user_timeout=1000")
         return machines.answer(*PSQL, where, f"--command=INSERT INTO written VALUES ({number})",
                                patience=writer.PATIENCE) is not None
 
     def ask(self, node: Any, question: str, patience: float = 10.0) -> list[str] | None:
-        where = f"host={node.machine.path('/run/postgresql')} user=postgres"
-        return machines.answer(*PSQL, where, f"--command={question}", patience=patience)
+        inside = "nsenter", "-t", str(node.machine.first), "--mount"
+        return machines.answer(*inside, *AS_OWNER, *PSQL, "host=/run/postgresql", f"--command={question}",
+                               patience=patience)
+
+    def admits_strangers(self) -> bool:
+        logins = "user=postgres", "user=postgres replication=true", "user=replica replication=true"
+        return any(machines.answer(*PSQL, "--no-password", f"host={ADDRESS} {login}", "--command=SHOW port")
+                   for login in logins)
 
     @contextlib.contextmanager
     def setting(self, node: Any, name: str, value: str) -> Iterator[None]:

@@ -4,7 +4,7 @@ from typing import Any
 
 from . import advice, machines, writer
 from .by_position import ByPosition
-from .service import ADDRESS
+from .service import ADDRESS, PASSWORD
 
 
 class Redis(ByPosition):
@@ -21,14 +21,19 @@ class Redis(ByPosition):
         try:
             with socket.create_connection((ADDRESS, 6379), 1.0) as line, line.makefile("rb") as answers:
                 line.settimeout(writer.PATIENCE)
-                line.sendall(f"SADD written {number}\r\nWAIT 1 2000\r\n".encode())
-                return answers.readline() == b":1\r\n" and answers.readline() in (b":1\r\n", b":2\r\n")
+                line.sendall(f"AUTH {PASSWORD}\r\nSADD written {number}\r\nWAIT 1 2000\r\n".encode())
+                return (answers.readline() == b"+OK\r\n" and answers.readline() == b":1\r\n"
+                        and answers.readline() in (b":1\r\n", b":2\r\n"))
         except OSError:
             return False
 
     def ask(self, node: Any, *words: str, patience: float = 10.0) -> list[str]:
         door = node.machine.path("/run/redis/redis.sock")
-        return machines.answer("redis-cli", "-s", str(door), *words, patience=patience) or []
+        client = "env", f"REDISCLI_AUTH={PASSWORD}", "redis-cli", "-s", str(door)
+        return machines.answer(*client, *words, patience=patience) or []
+
+    def admits_strangers(self) -> bool:
+        return machines.answer("redis-cli", "-h", ADDRESS, "PING") == ["PONG"]
 
     def is_only_primary(self, node: Any) -> bool:
         return self.ask(node, "ROLE", patience=1.0)[:1] == ["master"]

@@ -9,6 +9,7 @@ from . import advice, machines, manual
 from .manager import Manager
 
 ADDRESS = network.Switch.PREFIX + "200"  # where its clients find it
+PASSWORD = "CHANGE-ME"                   # as the recipes print it
 
 
 class Service(abc.ABC):
@@ -41,6 +42,10 @@ class Service(abc.ABC):
     @abc.abstractmethod
     def write(self, number: int) -> bool:
         """Through the address. True: the service has acknowledged it."""
+
+    def admits_strangers(self) -> bool:
+        """A machine outside the cluster gets data without a password."""
+        return False
 
     def write_alone(self, node: Any) -> None:
         """One that is cut off gets a write which nobody else hears of, as by chance it may."""

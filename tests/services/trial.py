@@ -154,6 +154,7 @@ def of(service: Service, kind: type[Manager], programs: pathlib.Path) -> Iterato
     with configured(service, kind, programs) as c:
         with contextlib.closing(Trial(c, service)) as t:
             t.become_whole()
+            assert not service.admits_strangers(), "the recipe's service answers without a password"
             if isinstance(service.manager, Troupe):
                 t.check_readiness(service.manager)
             yield t
