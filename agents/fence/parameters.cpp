@@ -1,6 +1,7 @@
 #include "agents/fence/parameters.hpp"
 
 #include "agents/fence/protocol.hpp"
+#include "conf/password_patterns.hpp"
 #include "messages/types/text.hpp"
 
 #include <fmt/format.h>
@@ -35,17 +36,20 @@ bool must_be_omitted(const std::string& name, const std::string& value, const me
   return !has_metadata && canonical_value(value) != "0" && std::ranges::count(known_values, canonical) == 0;
 }
 
-// `ssl_insecure = false` asks for a verified certificate. Without any of these flags, agents use plain HTTP.
-bool would_lose_tls(const config::parameters& params, const metadata* described) {
-  if (value_of(params, "ssl") != nullptr) return false;
-  if (described != nullptr && described_as(described, "ssl") == nullptr) return false;
+// Without any of these flags, agents use plain HTTP. Only `ssl = false` may select that for a password.
+// `ssl_insecure = false` asks for a verified certificate.
+bool must_turn_tls_on(const config::parameters& params, const metadata* described) {
+  if (const auto* ssl = value_of(params, "ssl"); ssl != nullptr && flag_value(*ssl).has_value()) return false;
+  const auto* flag = described_as(described, "ssl");
+  if (described != nullptr && flag == nullptr) return false;
   bool any_false = false;
   for (const char* name : {"ssl_insecure", "ssl_secure"}) {
     const auto* value = value_of(params, name);
     if (value != nullptr && flag_value(*value) == true) return false;
     any_false = any_false || (value != nullptr && flag_value(*value) == false);
   }
-  return any_false;
+  const auto is_password = [](const auto& each) { return conf::is_secret_name(each.first); };
+  return any_false || (flag != nullptr && !is_on_by_default(*flag) && std::ranges::any_of(params, is_password));
 }
 
 } // namespace parameter_detail
@@ -89,10 +93,10 @@ bool is_on_by_default(const parameter& p) {
 }
 
 void omit_false_flags(config::parameters& params, const metadata* described) {
-  const bool keep_tls = parameter_detail::would_lose_tls(params, described);
+  const bool adds_tls = parameter_detail::must_turn_tls_on(params, described);
   std::erase_if(
       params, [&](const auto& each) { return parameter_detail::must_be_omitted(each.first, each.second, described); });
-  if (keep_tls) params["ssl"] = "1";
+  if (adds_tls) params["ssl"] = "1";
 }
 
 std::string unfit_flag(std::string_view agent, const config::parameters& params) {

@@ -80,6 +80,14 @@ TEST_CASE("a false ssl_insecure verifies the certificate, and does not turn TLS 
   CHECK(sent({{"ssl_insecure", "false"}, {"ssl", "false"}}, &described()) == "");
 }
 
+TEST_CASE("a password is sent over TLS, unless ssl is false") {
+  CHECK(sent({{"password", "x"}}, &described()) == "password=x\nssl=1\n");
+  CHECK(sent({{"passwd_script", "/x"}}, &described()) == "passwd_script=/x\nssl=1\n");
+  CHECK(sent({{"password", "x"}, {"ssl", "ja"}}, &described()) == "password=x\nssl=1\n");
+  CHECK(sent({{"password", "x"}, {"ssl_insecure", "true"}}, &described()) == "password=x\nssl_insecure=true\n");
+  CHECK(sent({{"password", "x"}, {"ssl", "false"}}, &described()) == "password=x\n");
+}
+
 TEST_CASE("each parameter without its effect is reported") {
   CHECK(reported(
             {{"method", "onoff"}, {"lanplus", "0"}, {"missing_as_off", "no"}, {"action", "reboot"}, {"delay", "9"}}) ==
