@@ -225,6 +225,24 @@ def test_witness_and_light_node_are_restricted_and_can_be_removed(machines):
     assert list(n1.nodes()) == ["n1", "n2"]
 
 
+def test_a_light_node_gets_only_the_secrets_of_assigned_resources(machines):
+    n1, x = machines("n1", "x")
+    token = grow(n1)
+    for name in ("app", "db"):
+        assert n1.troupe("secret", "set", name, stdin="hunter22\n").status == 0
+        n1.extend(f'[resource.{name}]\nagent = "ocf:test:note"\ntarget = "stopped"\n'
+                  f'params = {{ password = {{ secret = "{name}" }} }}\n')
+    x.join(token, "--light")
+    n1.json("constraint", "add", "location", "db", "x", "score=0")
+
+    def copies():
+        return [a["name"] for a in n1.json("attributes")["attributes"]
+                if a["node"] == "x" and a["name"].startswith("secret/")]
+
+    wait_for("x has the secret of db", lambda: "secret/db" in copies())  # copies are made in the order of their names
+    assert copies() == ["secret/db"]
+
+
 def test_a_new_node_gets_the_secrets_and_replaces_the_only_voter(machines, folder):
     n1, n2 = machines("n1", "n2")
     token = grow(n1)

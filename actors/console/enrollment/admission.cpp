@@ -24,6 +24,7 @@ config::node node_of(const applicant& who) {
   n.witness = who.role == node_role::witness;
   n.light = who.role == node_role::light;
   n.restricted = who.role != node_role::full;
+  n.opt_in = n.light; // or it would get the secrets of every resource
   n.site = who.site;
   return n;
 }

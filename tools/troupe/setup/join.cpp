@@ -154,6 +154,10 @@ int report_online(const options& o, const local_node& node, bool changed) {
   }
   fmt::print("Node {} {} cluster {} and is online at {}.\n", self->name.text, changed ? "joined" : "is already in",
              c.name, conf::text_of(self->addresses.front()));
+  if (changed && self->opt_in)
+    fmt::print("{0} runs only the resources that a location assigns to it. On a full node, run `troupe constraint add "
+               "location RESOURCE {0} score=0`.\n",
+               self->name.text);
   print_fencing_advice(c, *self, changed && !node.is_member());
   return good;
 }
