@@ -71,6 +71,10 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   if (v.good && brings_up(j.action)) action_time_ = {c.until - c.call.call.timeout, c.until};
   if (j.action == config::action::start && !c.launched && host_fault_in(how) && !wanted_.arrives)
     return started_nothing(j, v, out);
+  if (c.hands_over && !v.good && has(wanted_.level, feature::kept_guests)) {
+    if (v.exit_code == 0) v.exit_code = exit_generic; // 0 would mean that it was withdrawn
+    return act_is_done(j, act_end::not_run, v, out);  // the stop has not run, so the guest may still be healthy
+  }
   // If the target was fenced meanwhile, the kernel would take a failed migration for a failed stop.
   if (c.hands_over && wanted_.how && (v.good || wanted_.to.empty())) return stop_what_has_left(j, now, out);
   if (v.good && stop) return empty(j, 0, out);

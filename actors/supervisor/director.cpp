@@ -184,8 +184,8 @@ void send_advice(director_actor* self, std::vector<advice> all) {
     }
     std::map<node_name, past_failures> past;
     for (auto& s : a.steps)
-      if (auto* f = seen(self).find(cluster::failure_key{a.resource, s.at.node}))
-        past[s.at.node] = {f->value.in_a_row(), happened_at(self, f->value.last)};
+      if (auto* f = seen(self).find(cluster::failure_key{a.resource, pacing::paced_by(s)}))
+        past[pacing::paced_by(s)] = {f->value.in_a_row(), happened_at(self, f->value.last)};
     self->send(supervisor_of(self, a.resource), advised{std::move(a.steps), std::move(past)});
   }
 }

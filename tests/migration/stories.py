@@ -22,9 +22,10 @@ def unreachable(c: Cluster) -> None:
     hosts.listen(c["n2"], "127.0.0.1")
     form(c, resource(vm), "vm", vm)
     c["n3"].order("move", "vm", "n2")
-    run_on(c, "n2", vm, boots=2)
-    called(c, {"n1 migrate_to vm 1"}, {"n1 stop vm 0", "n2 stop vm 0"}, {"n2 start vm 0"})
-    assert any("live migration to n2 failed" in f["note"] for f in c["n2"].says()["cluster"]["failures"])
+    failure, = c.wait("the migration has failed", lambda: c["n2"].says()["cluster"]["failures"], PATIENCE)
+    assert failure["node"] == "n2" and "live migration from n1 failed" in failure["note"], failure
+    run_on(c, "n1", vm, boots=1)
+    called(c, {"n1 migrate_to vm 1"}, {"n2 stop vm 0"})
 
 
 def power(c: Cluster) -> None:

@@ -17,6 +17,7 @@
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/command/released_notes.hpp"
+#include "messages/console/limits.hpp"
 
 #include <algorithm>
 #include <set>
@@ -81,6 +82,26 @@ void note_whether_usable(transaction& t, const command::probed& p, const node_na
   if (f.failed_starts == 0 && f.failed_promotes == 0 && !f.died_with_it) t.erase(key);
 }
 
+// `migrate_to` has failed, and no stop has followed it. A probe shows whether the guest is still healthy at its source.
+// The target may have a part of it, which is stopped. The failure counts as a failed start there, so the placement
+// avoids that node. It never bans the node: the exit code is not from there.
+void keep_guest(transaction& t, const holder_key& source, const command::act_done& done) {
+  constexpr auto generic = static_cast<std::int32_t>(agents::ocf::code::generic);
+  const bool must_leave = leaves_alone(t.now(), source.node); // a shutdown does not wait for further attempts
+  t.update(source, [&](holder& h) {
+    h.open.reset();
+    if (must_leave) h.now = failed{generic};
+  });
+  if (!must_leave) request_probes(t, source.node, {source.resource});
+  const auto target = arrival_of(t.now(), source.resource);
+  if (!target) return; // it was fenced
+  t.update(*target, [&](holder& h) { h.now = failed{generic}; });
+  if (must_leave) return;
+  const auto note = "live migration from " + source.node.text + " failed" + (done.note.empty() ? "" : ": " + done.note);
+  rules::count_failure(t, {source.resource, target->node},
+                       {failed_operation::start, generic, console::cut(note, command::max_note), done.call.output});
+}
+
 void item(reading& in, const command::act_done& done) {
   auto& t = in.t;
   const auto& r = in.r;
@@ -93,6 +114,9 @@ void item(reading& in, const command::act_done& done) {
   using config::action;
   using command::act_end;
   if (end_stop_retry(t, key, done)) return;
+  if (action == action::stop && done.end == act_end::not_run && done.exit_code != 0 && !arrives(*open) &&
+      t.now().has(feature::kept_guests))
+    return keep_guest(t, key, done);
 
   // What arrives may be there whatever its agent says.
   bool arriving = arrives(*open);

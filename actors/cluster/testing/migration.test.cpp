@@ -102,6 +102,44 @@ TEST_CASE("a migration that fails leaves it anywhere: it is to be stopped on bot
   }
 }
 
+TEST_CASE("after a failed migrate_to, a probe decides whether the guest stays") {
+  moving c;
+  c.move("n1", "n2");
+  REQUIRE(c.done("db", "n1", act_end::not_run, 5) == refusal::none);
+  CHECK(c.places() == "n1 n2! ");
+  CHECK(c.s.find(failure_key{db, node_name{"n1"}}) == nullptr);
+  const auto& counted = c.s.find(failure_key{db, node_name{"n2"}})->value;
+  CHECK(counted.failed_starts == 1);
+  CHECK(counted.exit_code == 1); // 5 would ban the target
+  CHECK(c.stop("db", "n1") == refusal::not_inventoried);
+  SUBCASE("it runs") {
+    c.probe("n1", "db", command::finding::started);
+    CHECK(c.places() == "n1 n2! ");
+  }
+  SUBCASE("it has failed") {
+    c.probe("n1", "db", command::finding::failed);
+    CHECK(c.places() == "n1! n2! ");
+  }
+  SUBCASE("it has left") {
+    c.probe("n1", "db");
+    CHECK(c.places() == "n2! ");
+    CHECK(c.start("db", "n1") == refusal::would_run_twice);
+  }
+}
+
+TEST_CASE("a target that is fenced during a migration costs neither the guest nor its node") {
+  moving c;
+  c.move("n1", "n2");
+  c.lose("n2");
+  c.attempt("n2", "n1");
+  c.prove("n2", "n1");
+  REQUIRE(c.places() == "n1 ");
+  c.done("db", "n1", act_end::not_run, 1);
+  c.probe("n1", "db", command::finding::started);
+  CHECK(c.places() == "n1 ");
+  CHECK_FALSE(needs_proof(c.s, node_name{"n1"}));
+}
+
 TEST_CASE("what does not migrate is not handed over, nor to whom nothing may be given") {
   CHECK(moving(0min).move("n1", "n2") == refusal::wrong_phase);
   moving c;

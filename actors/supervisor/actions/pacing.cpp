@@ -8,12 +8,17 @@ namespace troupe::supervisor {
 
 namespace {
 
-bool is_start(const step& s) {
+bool is_start(const step& s) { // a live migration is a start on its target
   auto* act = std::get_if<command::act>(&s.what);
-  return act && act->action == config::action::start;
+  return act && (act->action == config::action::start || act->migrate_to);
 }
 
 } // namespace
+
+const node_name& pacing::paced_by(const step& s) {
+  auto* act = std::get_if<command::act>(&s.what);
+  return act && act->migrate_to ? *act->migrate_to : s.at.node;
+}
 
 std::optional<stamp> pacing::paused_until(const step& s, const cluster::failures& past, stamp now) {
   auto until = past.last + std::chrono::ceil<stamp::duration>(cluster::restart_pause(past.in_a_row()));
@@ -28,7 +33,7 @@ void pacing::advised(std::vector<step> steps, const std::map<node_name, past_fai
     // Its outcome brings new advice. An act and a turn of its round of notices were each advised without the other.
     if (on_its_way_.contains(s.at) || std::ranges::any_of(on_its_way_, crosses)) continue;
     auto due = now;
-    if (auto failed = past.find(s.at.node); is_start(s) && failed != past.end()) {
+    if (auto failed = past.find(paced_by(s)); is_start(s) && failed != past.end()) {
       due = std::max(now, failed->second.last + cluster::restart_pause(failed->second.count));
       // When the calendar was set back the failure seems to be as young as before.
       auto before = waiting_.find(s.at);

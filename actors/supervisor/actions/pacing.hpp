@@ -29,6 +29,8 @@ public:
   static constexpr duration first_pause = cluster::first_restart_pause;
   static constexpr duration longest = cluster::longest_restart_pause;
 
+  // The node whose failures delay the step.
+  static const node_name& paced_by(const step& s);
   // The same as a time of the calendar, if the step is a start and that lies ahead; for people.
   static std::optional<stamp> paused_until(const step& s, const cluster::failures& past, stamp now);
 

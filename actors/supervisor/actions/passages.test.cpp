@@ -99,6 +99,22 @@ TEST_CASE("a convoy: none passes what has to be stopped") {
   }
 }
 
+TEST_CASE("a convoy: when migrate_to of the first one fails, all keep running") {
+  for (bool grouped : {true, false}) {
+    convoy c("abc", grouped);
+    REQUIRE(c.go() == lines{"stop a n1"});
+    c.end("a", "n1", command::act_end::not_run, 1);
+    CHECK(c.go() == lines{"stop a n2"});
+    for (const auto* r : {"a", "b", "c"}) {
+      c.assign(r, {"n1"});
+    }
+    CHECK(c.go().empty());
+    c.probe("n1", "a", command::finding::started);
+    c.note();
+    CHECK(c.settle().empty());
+  }
+}
+
 TEST_CASE("a convoy: when the first one fails, all are stopped in order and started there") {
   for (bool grouped : {true, false}) {
     convoy c("abc", grouped);

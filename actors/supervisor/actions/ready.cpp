@@ -158,6 +158,7 @@ private:
       return out_.waits.push_back(*w);
     }
     if (auto w = destination_waits(at, h); w && !stray) return out_.waits.push_back(*w);
+    if (auto w = leftover_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     if (auto w = sees_.position_waits(at, action::stop); w && !stray) return out_.waits.push_back(*w);
     if (auto w = round_waits(at, h); w && !stray) return out_.waits.push_back(*w);
     auto to = demote || stray ? std::nullopt : sees_.bound_for(at);
@@ -196,6 +197,16 @@ private:
       if (sees_.lease_waits({r_, p.ordinal, p.node})) return wait{at, hold::lease_expired, {}, p.node};
       if (cluster::waits_for_storage(s_, r_, p.node)) return wait{at, hold::not_let_in, {}, p.node};
     }
+    return std::nullopt;
+  }
+
+  // After a failed migration, the guest runs on until the old target is empty. It cannot start elsewhere before that.
+  [[nodiscard]] std::optional<wait> leftover_waits(const cell& at, const cluster::holder& h) const {
+    if (!s_.has(feature::kept_guests) || !moves_in_health(at, h) || sees_.places(r_).empty()) return std::nullopt;
+    if (!cluster::can_migrate(s_, {r_, 0, at.node, cluster::member_of(s_, at.node)->boot})) return std::nullopt;
+    for (auto& n : sees_.held_on(r_))
+      if (auto* other = sees_.holder(r_, n); n != at.node && !(other && works(*other)))
+        return wait{at, hold::active_elsewhere, {}, n};
     return std::nullopt;
   }
 

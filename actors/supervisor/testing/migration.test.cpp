@@ -32,6 +32,18 @@ TEST_CASE("a migration: it leaves, and when it has left the other node looks whe
     c.note();
     CHECK(c.go() == lines{"start vm n2"});
   }
+  SUBCASE("migrate_to fails: the guest runs on while the target is cleared, and migrates again") {
+    c.end("vm", "n1", command::act_end::not_run, 1);
+    CHECK(c.go() == lines{"stop vm n2"});
+    c.probe("n1", "vm", command::finding::started);
+    c.note();
+    CHECK(c.go().empty());
+    c.assign("vm", {"n3"});
+    CHECK(c.go().empty());
+    c.end("vm", "n2");
+    CHECK(c.go() == lines{"stop vm n1"});
+    CHECK(cluster::arrival_of(c.s, resource_name{"vm"}).value().node == node_name{"n3"});
+  }
   SUBCASE("it fails: it is stopped on both, and started anew") {
     c.end("vm", "n1", command::act_end::failed, 1);
     auto all = c.settle();

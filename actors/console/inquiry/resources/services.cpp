@@ -146,7 +146,7 @@ private:
   [[nodiscard]] std::optional<stamp> paused_until(const std::vector<supervisor::step>& steps) const {
     std::optional<stamp> first;
     for (auto& step : steps) {
-      auto* past = s_.find(cluster::failure_key{step.at.resource, step.at.node});
+      auto* past = s_.find(cluster::failure_key{step.at.resource, supervisor::pacing::paced_by(step)});
       auto until = past ? supervisor::pacing::paused_until(step, past->value, now_) : std::nullopt;
       if (auto* act = std::get_if<command::act>(&step.what))
         if (auto end = cluster::lost_start_pause(s_, step.at, act->action); end > now_) until = std::max(until, end);
