@@ -67,7 +67,7 @@ def test_a_viewer_looks_and_changes_nothing(c):
         assert answer.status in (0, 1) and answer.out, (question, answer)
     assert "hunter2" in n1.troupe("config").out
     told = as_nobody(n1, "config").out
-    assert 'password = "(secret)"' in told and told.count("hunter2") == 1, told  # `fake` is not called like a password
+    assert 'password = "(secret)"' in told and "hunter2" not in told, told
 
     version = n1.version()
     for order, right in ((["standby", "n2"], "standby"), (["cleanup"], "cleanup"), (["fence", "n2"], "fence"),
@@ -92,7 +92,7 @@ def test_a_viewer_sees_no_password_of_the_past(c):
     assert c["n1"].troupe("apply", path, "--no-agents", "-m", "it was hunter2").status == 0
     for question, shown in ((["history"], "it was (secret)"), (["history", "--versions"], "url changed"),
                             (["history", "--json"], "it was (secret)"), (["config"], "127.0.0.1:1/(secret)")):
-        told = as_nobody(c["n1"], *question).out.replace('fake = "hunter2"', "")
+        told = as_nobody(c["n1"], *question).out
         assert shown in told and not any(word in told for word in ("hunter2", "Z-9", "Q-7")), told
     tried = as_nobody(c["n1"], "alert", "test")
     assert tried.status == 1 and "chat: not sent" in tried.out, tried

@@ -50,7 +50,8 @@ static void frame_for_caller(caller_actor* self, answer given, const std::functi
   with_configurations(self, [self, a, use](cluster::configurations_are known) {
     const auto& set = self->state.set;
     self->request(set.masking, caf::infinite,
-                  mask_answer{std::move(*a), std::move(known.all), set.local_secrets ? set.local_secrets() : nullptr})
+                  mask_answer{std::move(*a), std::move(known.all), set.local_secrets ? set.local_secrets() : nullptr,
+                              self->state.sees_values})
         .then([use](framed_answer& framed) { use(framed); }, [self](const caf::error& e) { self->quit(e); });
   });
 }
@@ -126,7 +127,8 @@ static void take_request(caller_actor* self, result<call>& read) {
   state.until.reset();
   state.wait = read->wait;
   if (read->api_token) state.token = transport::enrollment::key_of_api_token(*read->api_token);
-  if (read->read_only || state.token) state.may_all = false; // for the rest of the connection
+  state.publishes = state.publishes || read->read_only;
+  if (state.publishes || state.token) state.may_all = false; // for the rest of the connection
   if (!state.may_all) self->give_way();
   if (read->wait.count() > 0) state.until = env::now_of(self) + read->wait;
   auto asked = std::make_shared<request>(std::move(read->what));

@@ -35,6 +35,8 @@ struct caller_state {
   transport::caller_id id;
   transport::caller_credentials who;
   bool may_all = false;    // root, or the daemon's own user
+  bool publishes = false;  // it passes the answers on to others (call::read_only)
+  bool sees_values = false; // it had the right `values` when it sent its present request
   std::string user;        // "alice (1000)"; of others than those: once an order was judged
   std::optional<public_key> token; // of the API token that replaces `who`
   std::size_t unwritten = 0; // answers of its watch that are being masked

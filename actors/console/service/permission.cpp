@@ -30,13 +30,50 @@ void with_token_permission(caller_actor* self, const need& needed, const std::st
   with_valid_token(self, [=](const checked_token& token) {
     if (!token) return then(token.error());
     self->state.user = user_of_token(*token);
-    if (std::holds_alternative<may_look>(needed)) return then({});
     with_configurations(self, [=, name = token->grant.api](const cluster::configurations_are& configured) {
-      if (token_has_right(name, needed, granted(configured, needed))) return then({});
+      const auto has_right = [&](const need& right) {
+        return token_has_right(name, right, granted(configured, right));
+      };
+      self->state.sees_values = has_right(config::right::values);
+      if (std::holds_alternative<may_look>(needed) || has_right(needed)) return then({});
       self->send(self->state.set.console, refused_order{self->state.user, what, true});
       then(denial(token_refusal_of(self->state.user, needed)));
     });
   });
+}
+
+// A failed lookup of the user only hides the values.
+void with_value_access(caller_actor* self, const cluster::configurations_are& configured,
+                       const std::function<void()>& then) {
+  auto& state = self->state;
+  auto users = granted(configured, config::right::values);
+  if (users.empty() || state.publishes) return then();
+  self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, std::move(users)})
+      .then(
+          [self, then](const caller_known& known) {
+            self->state.sees_values = known.granted;
+            then();
+          },
+          [then](const caf::error&) { then(); });
+}
+
+void with_user_permission(caller_actor* self, const cluster::configurations_are& configured, const need& needed,
+                          const std::string& what, const answer_to& then) {
+  if (std::holds_alternative<may_look>(needed)) return then({});
+  auto& state = self->state;
+  const bool kept = has(configured.level, feature::denied_requests); // the history can record a refusal
+  self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, granted(configured, needed)})
+      .then(
+          [self, needed, what, then, kept](const caller_known& known) {
+            self->state.user = known.name;
+            if (known.granted) return then({});
+            self->send(self->state.set.console, refused_order{known.name, what, kept});
+            then(denial(refusal_of(known.name, needed)));
+          },
+          [then](const caf::error&) {
+            then(denial("cannot check your permissions: the user and group lookup is not responding. Run the "
+                        "command as root."));
+          });
 }
 
 } // namespace
@@ -56,24 +93,12 @@ void with_configurations(caller_actor* self, const std::function<void(cluster::c
 
 void with_permission(caller_actor* self, const request& asked, answer_to then) {
   auto needed = need_of(asked);
+  self->state.sees_values = false;
   if (self->state.token) return with_token_permission(self, needed, told(asked), then);
-  if (self->state.may_all || std::holds_alternative<may_look>(needed)) return then({});
+  if (self->state.may_all) return then({});
   with_configurations(
       self, [self, needed, what = told(asked), then = std::move(then)](const cluster::configurations_are& configured) {
-        auto& state = self->state;
-        const bool kept = has(configured.level, feature::denied_requests); // the history can record a refusal
-        self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, granted(configured, needed)})
-            .then(
-                [self, needed, what, then, kept](const caller_known& known) {
-                  self->state.user = known.name;
-                  if (known.granted) return then({});
-                  self->send(self->state.set.console, refused_order{known.name, what, kept});
-                  then(denial(refusal_of(known.name, needed)));
-                },
-                [then](const caf::error&) {
-                  then(denial("cannot check your permissions: the user and group lookup is not responding. Run the "
-                              "command as root."));
-                });
+        with_value_access(self, configured, [=] { with_user_permission(self, configured, needed, what, then); });
       });
 }
 

@@ -13,6 +13,7 @@
 #include "actors/console/service/peers.hpp"
 #include "actors/history/messages.hpp"
 #include "actors/threads/offload.hpp"
+#include "conf/reader_view.hpp"
 #include "conf/secrets.hpp"
 #include "messages/causes/kinds.hpp"
 
@@ -133,8 +134,9 @@ void carry_out(caller_actor* self, ask_plan& received) {
           });
         };
         if (!asked->configuration || self->state.may_all) return inquire_now();
-        auto hide_guesses = [asked, active = s.whole->shared_config()] {
-          asked->configuration = conf::with_active_secrets(std::move(*asked->configuration), *active);
+        const auto with_active = self->state.sees_values ? conf::with_active_secrets : conf::with_active_values;
+        auto hide_guesses = [asked, with_active, active = s.whole->shared_config()] {
+          asked->configuration = with_active(std::move(*asked->configuration), *active);
         };
         threads::offload_query(self, hide_guesses, inquire_now);
       };

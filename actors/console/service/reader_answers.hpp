@@ -13,6 +13,7 @@ struct mask_answer { // answered with framed_answer
   answer what;
   cluster::configuration_list configurations; // at least as new as `what`
   std::shared_ptr<const conf::secrets> local;
+  bool with_values = false; // the reader has the right `values`
 };
 struct framed_answer {
   byte_buffer bytes; // of an error, if the answer is too large

@@ -1,6 +1,8 @@
 #include "actors/console/service/veil.hpp"
 
 #include "actors/cluster/reports/known_secrets.hpp"
+#include "conf/reader_view.hpp"
+#include "messages/config/numbered.hpp"
 
 namespace troupe::console {
 
@@ -9,17 +11,50 @@ namespace {
 // Masking by value would confirm a guess, so a text that repeats the reader's own words is masked only by its form.
 const conf::secrets no_values;
 
+// Where texts repeat the values that conf::reader_view() hides.
+class value_filter {
+public:
+  explicit value_filter(const config::cluster& active)
+    : active_(active) {
+    for (const auto& r : active.resources)
+      for (const auto& t : r.tracks) // a track is named by its URL without the query
+        if (const auto url = t.http.substr(0, t.http.find('?')); conf::public_part_of_url(url) != url)
+          track_urls_.learn_value(url, conf::public_part_of_url(url));
+  }
+
+  [[nodiscard]] std::string in_text(const std::string& text) const { return track_urls_.masked_values_in(text); }
+
+  // `subject` is that of a conf::change.
+  std::string in_change(const std::string& subject, const std::string& details) {
+    if (agents_.empty())
+      for (const auto& r : active_.resources) agents_["resource " + config::written_name(r)] = r.agent;
+    return conf::without_hidden_changes(details, agents_[subject]);
+  }
+
+private:
+  const config::cluster& active_;
+  conf::secrets track_urls_;
+  std::map<std::string, config::agent_ref> agents_;
+};
+
 // Each kind of answer has its line: one that is forgotten does not compile.
 struct veil {
   const conf::secrets& known;
+  value_filter* values = nullptr; // null: only passwords are hidden
 
   void hide(std::string& text) const {
     auto room = std::max(text.size(), max_noted); // the mask can be longer than a password
+    if (values != nullptr) text = values->in_text(text);
     text = cut(known.masked(text), room > max_noted ? std::max(room, max_shown) : room);
   }
   void hide_value(std::string& of_attribute) const {
     of_attribute =
         cut(known.masked_values_in(of_attribute), std::max(of_attribute.size(), command::max_attribute_value));
+  }
+  void hide(std::vector<change_line>& changes) const {
+    if (values == nullptr) return;
+    for (auto& change : changes)
+      for (auto& detail : change.details) detail = cut(values->in_change(change.subject, detail), max_noted);
   }
   void hide(finding& f) const {
     hide(f.result);
@@ -36,6 +71,10 @@ struct veil {
   void hide_texts(event& e) const {
     bool masked = false;
     for (auto& part : e.parts) {
+      if (values != nullptr && part.kind == event_kind::config_changed) {
+        const auto keys = values->in_change(part.name, part.cause);
+        masked |= std::exchange(part.cause, keys) != keys;
+      }
       if (part.value.empty() || part.kind == event_kind::config_changed) continue;
       auto shown = cut(cluster::masked_attribute(part.name, part.value), std::max(part.value.size(), max_noted));
       masked |= std::exchange(part.value, shown) != shown;
@@ -85,6 +124,7 @@ struct veil {
   // Its other texts consist of names, and of changes that leave out passwords by themselves.
   void operator()(plan_answer& a) const {
     veil{no_values}.hide(a.refused);
+    hide(a.changes);
     for (auto& each : a.tried) (*this)(each);
   }
   void operator()(attribute_value& a) const { // its name is not known here: see attribute_requests.cpp
@@ -107,14 +147,17 @@ struct veil {
     for (auto& e : a.items) hide(e.problem);
   }
   void operator()(version_list& a) const { // changes leave out passwords and addresses by themselves
-    for (auto& v : a.versions) hide(v.note);
+    for (auto& v : a.versions) {
+      hide(v.note);
+      hide(v.changes);
+    }
   }
   void operator()(attribute_list& a) const {
     for (auto& item : a.items)
       if (item.value) hide_value(item.value.emplace(cluster::masked_attribute(item.name, *item.value)));
   }
   void operator()(config_answer& a) const {
-    a.configuration = conf::without_secrets(std::move(a.configuration));
+    a.configuration = (values != nullptr ? conf::reader_view : conf::without_secrets)(std::move(a.configuration));
     if (a.applied) hide(*a.applied);
     for (auto& d : a.restored.directives) hide(d.note);
   }
@@ -172,6 +215,11 @@ struct veil {
 
 void hide_secrets(answer& a, const conf::secrets& known) {
   std::visit(veil{known}, a);
+}
+
+void hide_values(answer& a, const conf::secrets& known, const config::cluster& active) {
+  value_filter values(active);
+  std::visit(veil{known, &values}, a);
 }
 
 } // namespace troupe::console

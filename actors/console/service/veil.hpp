@@ -9,5 +9,7 @@ namespace troupe::console {
 
 // `known`: see cluster::known_secrets.
 void hide_secrets(answer& a, const conf::secrets& known);
+// Also hides the values of conf/reader_view.hpp, for a reader without the right `values`.
+void hide_values(answer& a, const conf::secrets& known, const config::cluster& active);
 
 } // namespace troupe::console

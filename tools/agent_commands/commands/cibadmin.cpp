@@ -1,4 +1,5 @@
 // cibadmin --query, and crm_verify.
+#include "conf/password_patterns.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/agent_commands/dispatch.hpp"
 #include "tools/agent_commands/views/cib.hpp"
@@ -66,6 +67,8 @@ call cibadmin(const word_list& words, const surroundings&) {
       for (auto e : found) s.print(path_of(e));
       return;
     }
+    const std::string_view value = found.size() == 1 ? found.front().attribute("value").value() : "";
+    if (value.find(conf::mask) != std::string_view::npos) throw command_error(not_permitted, "the value is secret");
     auto parent = found.size() == 1 ? answer.root() : answer.append_child("xpath-query");
     for (auto e : found)
       if (auto copy = parent.append_copy(e); shallow) copy.remove_children();

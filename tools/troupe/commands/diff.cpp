@@ -1,5 +1,6 @@
 // troupe diff [OLD] [NEW]: what is different between two configurations.
 #include "conf/cluster/difference.hpp"
+#include "conf/reader_view.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
@@ -57,14 +58,18 @@ std::vector<console::change_line> lines_of(const std::vector<conf::change>& chan
 }
 
 int compare(const options& o, const side& before, const side& after) {
-  auto changes = lines_of(conf::difference(before.configuration, after.configuration));
+  const bool is_partial = conf::has_hidden_values(before.configuration) || conf::has_hidden_values(after.configuration);
+  const auto visible = [&](const side& s) { return is_partial ? conf::reader_view(s.configuration) : s.configuration; };
+  auto changes = lines_of(conf::difference(visible(before), visible(after)));
   if (o.json)
     print({{"from", before.name}, {"to", after.name}, {"changes", changes_json(changes)}});
   else if (changes.empty())
-    std::printf("%s and %s are the same\n", before.name.c_str(), after.name.c_str());
+    std::printf("%s and %s %s\n", before.name.c_str(), after.name.c_str(),
+                is_partial ? "have no visible difference" : "are the same");
   else
     std::printf("from %s to %s\n%s", before.name.c_str(), after.name.c_str(), changes_text(changes).c_str());
-  return changes.empty() ? good : bad;
+  if (is_partial) fail("values that are hidden from read-only users were not compared. Run the command as root.");
+  return changes.empty() && !is_partial ? good : bad;
 }
 
 // The newest that is in force no more.

@@ -1,4 +1,5 @@
 // troupe plan [FILE]: what would change, and what the cluster would do. Nothing happens.
+#include "conf/reader_view.hpp"
 #include "messages/config/sites.hpp"
 #include "tools/client/views/status/sites.hpp"
 #include "tools/troupe/change.hpp"
@@ -33,6 +34,9 @@ int run(const options& o) {
   if (!o.file.empty()) {
     file = read_to_run(o);
     if (!file.cluster) return refuse(o, file);
+    const auto active = answer_to<console::config_answer>(o, console::ask_config{});
+    if (active && conf::has_hidden_values(active->configuration))
+      fail("warning: this plan ignores changes of values that are hidden from read-only users. Run it as root.");
     asked = plan_question(o, std::move(*file.cluster));
   }
   for (auto& n : o.standby) asked.standby.push_back(node_name{n});

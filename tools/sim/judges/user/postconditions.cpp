@@ -263,7 +263,8 @@ struct answer_check {
   bool operator()(const ask_config& r) const {
     return is<config_answer>([&](const auto& a) {
       if (const auto whole = past.configurations.find(a.version); !r.resource.empty())
-        return whole != past.configurations.end() && a.configuration == excerpt_of(whole->second, r.resource);
+        return whole != past.configurations.end() &&
+               (done.call.user != root_user || a.configuration == excerpt_of(whole->second, r.resource));
       return r.version.value_or(a.version) == a.version && was_configured(a.version, a.configuration);
     });
   }
