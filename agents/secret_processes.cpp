@@ -1,8 +1,10 @@
 #include "agents/secret_processes.hpp"
 
+#include "agents/alert/call.hpp"
 #include "agents/alert/run_as.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "agents/ocf/operation.hpp"
+#include "agents/text.hpp"
 #include "conf/secrets.hpp"
 #include "messages/config/secret_reference.hpp"
 
@@ -44,6 +46,20 @@ void reveal_input(command& run, const secret_processes::finder& find, revealed& 
     auto value = find(name);
     if (!value) out.missing = name;
     run.input.replace(at + 1, end - at - 1, value.value_or(""));
+    if (value) out.values.push_back(std::move(*value));
+  }
+}
+
+// In curl's configuration, a reference is the end of a quoted word.
+void reveal_curl_input(command& run, const secret_processes::finder& find, revealed& out) {
+  for (auto at = run.input.find(config::secret_mark); at != std::string::npos;
+       at = run.input.find(config::secret_mark, at + 1)) {
+    const auto begin = at + config::secret_mark.size(), end = std::min(run.input.find('"', at), run.input.size());
+    const auto name = run.input.substr(begin, end - begin);
+    auto value = find(name);
+    if (!value) out.missing = name;
+    const auto word = curl_word(value.value_or(""));
+    run.input.replace(at, end - at, word, 1, word.size() - 2);
     if (value) out.values.push_back(std::move(*value));
   }
 }
@@ -130,9 +146,13 @@ void secret_processes::run(const scope_name& scope, command run, done on_end) {
   revealed all;
   const bool describes = prints_metadata(run);
   reveal_environment(run, find_, all);
-  reveal_input(run, describes ? [](const std::string&) { return std::optional<std::string>(""); } : find_, all);
-  if (!all.missing.empty() && begins_something(run)) {
-    auto prefix = run.input.empty() ? std::string(ocf::exit_reason_prefix) : std::string();
+  const bool is_alert = scope.slice.starts_with(alert::slices);
+  if (is_alert)
+    reveal_curl_input(run, find_, all);
+  else
+    reveal_input(run, describes ? [](const std::string&) { return std::optional<std::string>(""); } : find_, all);
+  if (!all.missing.empty() && (is_alert || begins_something(run))) {
+    auto prefix = run.input.empty() && !is_alert ? std::string(ocf::exit_reason_prefix) : std::string();
     return on_end(exited{static_cast<int>(ocf::code::configured),
                          false,
                          {},

@@ -106,6 +106,7 @@ command hook_call(const config::alert& a, const std::string& recipient, event e,
     out.input += "header = \"Content-Type: application/json\"\n";
   // Without capath, Debian's curl would also trust the system's directory of certificates.
   if (!a.ca_file.empty()) out.input += "cacert = " + curl_word(a.ca_file) + "\ncapath = \"/dev/null\"\n";
+  out.input += "proto-default = https\n"; // for a URL from a secret, which no validation has seen
   if (!a.proxy.empty()) out.input += "proxy = " + curl_word(a.proxy) + "\n";
   out.input += "write-out = \"%{http_code}\"\n";
   for (const auto& [name, value] : a.params)

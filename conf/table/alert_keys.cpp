@@ -1,8 +1,31 @@
 // The keys of [alert.NAME].
 #include "conf/cluster/defaults.hpp"
 #include "conf/table/sections.hpp"
+#include "messages/config/secret_reference.hpp"
 
 namespace troupe::conf::rows {
+
+static format<std::string> url_or_secret(const char* example) {
+  const auto plain = text(config::max_url, {example});
+  const auto secret = name({"chat"});
+  auto read = [plain, secret](const slot& s) -> std::optional<std::string> {
+    if (!std::holds_alternative<table>(s.held.content)) {
+      auto url = plain.read(s);
+      if (url && !config::secret_in(*url).empty()) return s.wrong("begins with a control character", "remove \\u0001");
+      return url;
+    }
+    table_reader in(s);
+    std::string called;
+    in.require("secret", called, secret.read, R"(write { secret = "chat" }, and run `troupe secret set chat`)");
+    in.finish();
+    return called.empty() ? std::nullopt : std::optional(config::secret_reference(called));
+  };
+  auto write = [plain](const std::string& url) {
+    const std::string called(config::secret_in(url));
+    return called.empty() ? plain.write(url) : tagged_value("secret", called);
+  };
+  return {plain_or_tagged(plain.type, {"secret"}, secret.type), read, write};
+}
 
 section_spec alert_section() {
   using config::alert;
@@ -17,10 +40,11 @@ section_spec alert_section() {
       key("program", &alert::program, path("/usr/local/bin/alert"),
           "Program to run for each event, with Pacemaker's `CRM_alert_*` variables. It runs as the daemon's user and "
           "must exist on every node except light nodes. Set either `program` or `url`."),
-      key("url", &alert::url, text(config::max_url, {"https://chat.example.com/hook"}),
+      key("url", &alert::url, url_or_secret("https://chat.example.com/hook"),
           "Webhook that receives a POST with one JSON object. A redirect counts as a failure. Needs `curl` on every "
           "node except light nodes.")
-          .sensitive(),
+          .sensitive()
+          .since(feature::alert_secrets, is_tagged("secret")),
       key("recipients", &alert::recipients,
           list_of(text(config::max_url, {"admin@example.com"}), 1, config::max_recipients),
           "Each recipient is notified separately, and is passed as `CRM_alert_recipient` or as `recipient` in the JSON "
@@ -28,9 +52,9 @@ section_spec alert_section() {
           .sensitive(),
       key("events", &alert::events, events, "Kinds of events to send.")
           .by_default(events.write({usual_events.begin(), usual_events.end()})),
-      key("params", &alert::params, parameters(),
-          "Environment variables for `program`, or HTTP headers for `url`. Secrets are not supported.")
-          .sensitive(),
+      key("params", &alert::params, parameters(), "Environment variables for `program`, or HTTP headers for `url`.")
+          .sensitive()
+          .since(feature::alert_secrets, has_secret),
       key("timestamp-format", &alert::timestamp_format, text(config::max_time_format, {"%H:%M"}),
           "Format of `CRM_alert_timestamp`, as for `date`.")
           .if_unset(R"(`"%H:%M:%S.%6N"`)"),
@@ -50,10 +74,11 @@ section_spec alert_section() {
           "PEM file with the certificate authorities to trust for `url`.")
           .if_unset("the system's")
           .since(feature::alert_options),
-      key("proxy", &alert::proxy, text(config::max_url, {"http://proxy.example.com:3128"}),
+      key("proxy", &alert::proxy, url_or_secret("http://proxy.example.com:3128"),
           "Proxy for `url`, such as `http://proxy:3128`.")
           .sensitive()
-          .since(feature::alert_options),
+          .since(feature::alert_options)
+          .since(feature::alert_secrets, is_tagged("secret")),
       key("format", &alert::format, one_of<body>({{"json", body::json}, {"slack", body::slack}}),
           "Body of the webhook. `json` has all fields. `slack` has only `text`.")
           .since(feature::alert_options),

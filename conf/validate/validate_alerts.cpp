@@ -17,7 +17,8 @@ void check_user_name(subject& s, const key_path& at, const std::string& user) {
 }
 
 static void check_webhook(subject& s, const key_path& at, const config::alert& a) {
-  if (!a.url.starts_with("https://") && !a.url.starts_with("http://"))
+  const auto is_plain = [](const std::string& url) { return !url.empty() && config::secret_in(url).empty(); };
+  if (is_plain(a.url) && !a.url.starts_with("https://") && !a.url.starts_with("http://"))
     s.error(at / "url", "not an HTTP URL", "start it with https:// or http://");
   if (!a.timestamp_format.empty())
     s.error(at / "timestamp-format", "applies only to programs; a webhook gets milliseconds since 1970", "remove it");
@@ -25,7 +26,7 @@ static void check_webhook(subject& s, const key_path& at, const config::alert& a
     s.error(at / "ca-file", "has no effect on an http:// URL", "use https://, or remove ca-file");
   constexpr std::array<std::string_view, 4> schemes{"http://", "https://", "socks5://", "socks5h://"};
   auto has_scheme = [&](std::string_view scheme) { return a.proxy.starts_with(scheme) && a.proxy != scheme; };
-  if (!a.proxy.empty() && !(std::ranges::any_of(schemes, has_scheme) && is_one_word(a.proxy)))
+  if (is_plain(a.proxy) && !(std::ranges::any_of(schemes, has_scheme) && is_one_word(a.proxy)))
     s.error(at / "proxy", "not a proxy URL", "use http://HOST:PORT, or https://, socks5:// or socks5h://");
 }
 
@@ -47,8 +48,6 @@ static void check_alert(subject& s, const config::alert& a) {
     if (a.recipients[i].empty() || !recipients.insert(a.recipients[i]).second)
       s.error((at / "recipients")[i], a.recipients[i].empty() ? "is empty" : "duplicate recipient", "remove it");
   for (const auto& [name, value] : a.params) {
-    if (!config::secret_in(value).empty())
-      s.error(at / "params" / name, "alerts cannot use secrets", "let the program read a file that only root can read");
     if (!a.url.empty() && (name + value).find_first_of("\r\n") != std::string::npos)
       s.error(at / "params" / name, "an HTTP header cannot contain a line break", "use one line");
     if (!a.program.empty() && name.find('=') != std::string::npos)

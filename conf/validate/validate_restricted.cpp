@@ -1,5 +1,6 @@
 // Restricted nodes: every quorum must include a node that can lead, and plain passwords are not hidden from them.
 #include "conf/password_patterns.hpp"
+#include "conf/reader_view.hpp"
 #include "conf/validate/validation.hpp"
 #include "messages/config/numbered.hpp"
 #include "messages/config/secret_reference.hpp"
@@ -28,10 +29,23 @@ static void check_plain_passwords(subject& s, const key_path& at, const config::
                 "store it with `troupe secret set NAME`, and write { secret = \"NAME\" } here");
 }
 
+// Only a light node sends no alerts, so only from it can a secret keep these values.
+static void check_plain_alerts(subject& s) {
+  const auto reader = std::ranges::find_if(s.c.nodes, [](const config::node& n) { return n.restricted && n.light; });
+  if (reader == s.c.nodes.end()) return;
+  for (const auto& a : s.c.alerts) {
+    check_plain_passwords(s, {"alert", a.name.text}, a.params, reader->name);
+    if (public_part_of_url(a.url) != a.url)
+      s.warning({"alert", a.name.text, "url"}, "restricted node " + reader->name.text + " can read this value",
+                "store it with `troupe secret set NAME`, and write { secret = \"NAME\" } here");
+  }
+}
+
 void check_restricted_nodes(subject& s) {
   const auto first = std::ranges::find(s.c.nodes, true, &config::node::restricted);
   if (first == s.c.nodes.end()) return;
   check_restricted_voters(s);
+  check_plain_alerts(s);
   for (const auto& d : s.c.devices) check_plain_passwords(s, {"fence", d.name.text}, d.params, first->name);
   for (const auto& r : s.c.resources)
     if (!r.numbered || r.numbered->number == 0)

@@ -66,6 +66,12 @@ std::set<std::string> secrets_in(const parameters& params) {
   return out;
 }
 
+std::set<std::string> secrets_in(const alert& a) {
+  auto out = secrets_in(a.params);
+  out.merge(secrets_in(parameters{{"url", a.url}, {"proxy", a.proxy}}));
+  return out;
+}
+
 std::set<resource_name> withheld_from(const cluster& c, const node& n) {
   if (!n.restricted || std::ranges::none_of(c.resources, trust_detail::uses_secret)) return {};
   const model m(c);
@@ -80,7 +86,10 @@ std::set<resource_name> withheld_from(const cluster& c, const node& n) {
 
 entitlement::entitlement(const cluster& c, const node& n)
   : all_(!n.restricted && !n.witness) {
-  if (all_ || n.witness) return;
+  if (all_) return;
+  if (!n.light) // it sends its own quorum alerts
+    for (const auto& a : c.alerts) names_.merge(secrets_in(a));
+  if (n.witness) return;
   const auto withheld = withheld_from(c, n);
   for (const auto& r : c.resources)
     if (!withheld.contains(r.name)) names_.merge(secrets_in(r.params));

@@ -14,6 +14,7 @@ bool uses_device(const cluster& c, const node_name& name, const fence_device& d)
 
 // The names of the secrets that the parameters refer to.
 std::set<std::string> secrets_in(const parameters& params);
+std::set<std::string> secrets_in(const alert& a); // also those of its URL and its proxy
 
 // The resources that cannot run on a restricted node, because it does not get their secrets. Empty for other nodes.
 std::set<resource_name> withheld_from(const cluster& c, const node& n);

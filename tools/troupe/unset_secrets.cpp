@@ -12,12 +12,15 @@ static bool uses_secret(const config::cluster& c, const std::string& name) {
   const auto uses = [&](const auto& section) {
     return std::ranges::count(config::secrets_in(section.params), name) > 0;
   };
-  return std::ranges::any_of(c.resources, uses) || std::ranges::any_of(c.devices, uses);
+  return std::ranges::any_of(c.resources, uses) || std::ranges::any_of(c.devices, uses) ||
+         std::ranges::any_of(c.alerts, [&](const auto& a) { return config::secrets_in(a).contains(name); });
 }
 
 void warn_of_unset_secrets(const talk_options& o, const config::cluster& applied, std::uint64_t replaced) {
   auto has_secret = [](const auto& section) { return !config::secrets_in(section.params).empty(); };
-  if (std::ranges::none_of(applied.resources, has_secret) && std::ranges::none_of(applied.devices, has_secret)) return;
+  if (std::ranges::none_of(applied.resources, has_secret) && std::ranges::none_of(applied.devices, has_secret) &&
+      std::ranges::all_of(applied.alerts, [](const auto& a) { return config::secrets_in(a).empty(); }))
+    return;
   const auto heard = ask(o, console::ask_status{});
   const auto* status = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
   if (status == nullptr || !status->cluster) return; // the change was applied; only the warning is skipped

@@ -45,7 +45,10 @@ std::set<std::string> names_in(const config::cluster& c, std::string_view kind) 
   if (kind != "secrets") return out;
   for (const auto& r : c.resources) add_secrets(out, r.params);
   for (const auto& d : c.devices) add_secrets(out, d.params);
-  for (const auto& a : c.alerts) add_secrets(out, a.params);
+  for (const auto& a : c.alerts) {
+    add_secrets(out, a.params);
+    add_secrets(out, {{"url", a.url}, {"proxy", a.proxy}});
+  }
   return out;
 }
 

@@ -143,6 +143,9 @@ void keep_cluster_limits(cluster& c, const cluster& active) {
     if (const auto* now = named(active.alerts, a.name)) {
       if (a.user.empty() && !a.program.empty()) a.user = now->user;
       keep_secret_references(a.params, now->params);
+      for (const auto url : {&config::alert::url, &config::alert::proxy})
+        if (!(a.*url).empty() && config::secret_in(a.*url).empty() && !config::secret_in(now->*url).empty())
+          a.*url = now->*url;
     }
   keep_tickets(c, active);
   keep_revoked_rights(c.access, active.access);
@@ -157,7 +160,7 @@ std::set<std::string> gained_secrets(const cluster& c, const cluster& active, co
   std::set<std::string> used;
   for (const auto& r : active.resources) used.merge(config::secrets_in(r.params));
   for (const auto& d : active.devices) used.merge(config::secrets_in(d.params));
-  for (const auto& a : active.alerts) used.merge(config::secrets_in(a.params));
+  for (const auto& a : active.alerts) used.merge(config::secrets_in(a));
   const config::entitlement before(active, n), after(c, *config::find_node(c, n.name));
   std::erase_if(used, [&](const auto& secret) { return before.includes(secret) || !after.includes(secret); });
   return used;

@@ -67,13 +67,14 @@ int run(const section_options& o) {
 void add_alert(CLI::App& troupe, work& chosen) {
   auto& sub = declare(troupe, "alert", "Add, list, remove or test an alert (program or webhook)",
                       "  troupe alert add mail program=/usr/local/bin/mail.sh recipients=ops@example.com\n"
-                      "  troupe alert add chat url=https://chat.example.com/hook events=node,fencing\n"
+                      "  troupe alert add chat url=secret:chat-url events=node,fencing\n"
                       "  troupe alert list\n"
                       "  troupe alert show mail\n"
                       "  troupe alert test\n"
                       "  troupe alert test mail\n"
                       "  troupe alert remove chat\n\n"
                       "`add` takes the keys of [alert.NAME] in cluster.toml(5), and lists with commas.\n"
+                      "`secret:NAME` is a URL that you have stored with `troupe secret set NAME`.\n"
                       "`add` and `remove` show the plan and, on a terminal, ask for confirmation.\n\n"
                       "The test is sent from this node. Any node except a light node may have to send\n"
                       "real alerts, so run the test on each of them. The exit status is 1 if a delivery\n"

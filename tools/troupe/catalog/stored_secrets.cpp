@@ -14,6 +14,8 @@ std::map<std::string, secret_users> secret_users_in(const config::cluster& c) {
     for (const auto& secret : config::secrets_in(r.params)) out[secret].resources.insert(config::written_name(r));
   for (const auto& d : c.devices)
     for (const auto& secret : config::secrets_in(d.params)) out[secret].devices.insert(d.name.text);
+  for (const auto& a : c.alerts)
+    for (const auto& secret : config::secrets_in(a)) out[secret].alerts.insert(a.name.text);
   return out;
 }
 

@@ -9,7 +9,7 @@
 namespace troupe::cli::catalog {
 
 struct secret_users {
-  std::set<std::string> resources{}, devices{};
+  std::set<std::string> resources{}, devices{}, alerts{};
 };
 std::map<std::string, secret_users> secret_users_in(const config::cluster& c);
 

@@ -80,6 +80,7 @@ std::string users_text(const catalog::secret_users& users) {
   std::vector<std::string> out;
   for (const auto& name : users.resources) out.push_back("resource " + name);
   for (const auto& name : users.devices) out.push_back("fence device " + name);
+  for (const auto& name : users.alerts) out.push_back("alert " + name);
   return out.empty() ? "-" : fmt::format("{}", fmt::join(out, ", "));
 }
 
@@ -130,6 +131,7 @@ int list(const options& o, const config::cluster& c) {
   for (const auto& s : found->secrets) {
     items.push_back(
         {{"name", s.name}, {"set", s.is_set}, {"resources", s.users.resources}, {"devices", s.users.devices}});
+    if (!s.users.alerts.empty()) items.back()["alerts"] = s.users.alerts;
     rows.push_back({s.name, s.is_set ? "set" : "NOT SET", users_text(s.users)});
   }
   if (o.json) {

@@ -27,7 +27,7 @@ std::vector<std::string> users_of(const cluster::state& s, const std::string& se
   for (const auto& d : s.config().value.devices)
     if (uses(d.params)) users.insert("fence device " + d.name.text);
   for (const auto& a : s.config().value.alerts)
-    if (uses(a.params)) users.insert("alert " + a.name.text);
+    if (config::secrets_in(a).contains(secret)) users.insert("alert " + a.name.text);
   for (const auto& [key, definition] : s.all<cluster::definition_key>())
     if (uses(definition.value.params)) users.insert("resource " + config::written_name(definition.value));
   return {users.begin(), users.end()};

@@ -20,6 +20,8 @@ std::map<std::string, device_name> secrets_named_in(const config::cluster& c) {
   };
   for (const auto& d : c.devices) look(d.params, d.name);
   for (const auto& r : c.resources) look(r.params, {});
+  for (const auto& a : c.alerts)
+    for (const auto& secret : config::secrets_in(a)) out.try_emplace(secret);
   return out;
 }
 
