@@ -97,9 +97,9 @@ def test_requested_fencing_keeps_quorum(form):
 
 def test_a_wait_for_fencing_fails_if_the_request_is_cancelled(form):
     lab = form(THREE, [("db", "n2")])
-    lab.power.broken.add("n2")
+    lab.power.delays["n2"] = 15  # of the reading before the `off`
     with ThreadPoolExecutor(1) as pool:
-        waiting = pool.submit(lab["n1"].troupe, "fence", "n2", "--settle", "--timeout", "25s")
+        waiting = pool.submit(lab["n1"].troupe, "fence", "n2", "--force", "--settle", "--timeout", "25s")
         lab.wait("an attempt has begun", lambda: lab["n3"].says()["cluster"]["fence_attempts"])
         lab["n3"].order("fence", "n2", "--take-back")
     assert waiting.result().status == 1 and "cancelled" in waiting.result().err

@@ -25,7 +25,7 @@ def test_a_failing_fence_test_does_not_block_a_recovery(make_lab, names):
     lab = make_lab(names=names)
     form(lab, late_margin="1h")
     lab.power.broken.add(names[-1])
-    lab["n1"].order("fence", names[-1], "--no-settle")
+    lab["n1"].order("fence", names[-1], "--force", "--no-settle")
     lab.wait("fencing fails", lambda: events(lab["n1"], "fence_failed", node=names[-1]))
     machine = lab[names[-1]].machine
     machine.kill_inside(machine.path("/run/troupe-service-db").read_text().split()[0])
@@ -73,9 +73,8 @@ def test_a_fence_test_does_not_use_a_last_resort(make_lab):
     form(lab, f'[fence.hypervisor]\n{device}retries = 0\n[fence.host]\n{device}level = 2\nlast-resort = true\n'
               'plugs = { n1 = "host", n2 = "host", n3 = "host" }\nshared-plugs = true\n')
     lab.power.act = answer
-    lab["n1"].troupe("fence", "n3", "--no-settle")
-    lab.wait("both nodes have tried twice", lambda: "off" in host_calls or len(events(lab["n1"], "fence_failed")) >= 4)
-    assert "off" not in host_calls
+    assert lab["n1"].troupe("fence", "n3").status == 1
+    assert len(events(lab["n1"], "fence_failed")) == 2 and "off" not in host_calls
 
 
 def test_a_node_is_lost_as_soon_as_its_proven_plug_reads_off(make_lab):

@@ -2,6 +2,7 @@
 import pytest
 
 from lab.cluster import toml
+from lab.events import events
 from systemd_cluster import SystemdCluster
 
 DAEMON = "[Service]\nExecStart=/bin/sleep infinity\n"
@@ -33,6 +34,16 @@ def test_a_failed_fence_test_is_over(c):
     answer = c["n2"].troupe("fence", "n1", "--force", "--settle")
     assert answer.status == 1 and "n1 was not fenced" in answer.err and "power" in answer.err, answer
     assert not c["n2"].says()["cluster"]["directives"]
+    assert c.run_log.starts("db") == ["n1"]
+
+
+@pytest.mark.slow
+def test_the_request_of_an_agent_does_not_end_with_a_failed_round(c, monkeypatch):
+    c.power.broken.add("n1")
+    monkeypatch.setenv("OCF_RESOURCE_INSTANCE", "locks")
+    c["n2"].order("fence", "n1")
+    monkeypatch.delenv("OCF_RESOURCE_INSTANCE")
+    c.wait("a second round has failed", lambda: len(events(c["n2"], "fence_failed")) > 2)
     assert c.run_log.starts("db") == ["n1"]
 
 

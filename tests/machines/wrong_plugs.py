@@ -74,9 +74,10 @@ def test_a_node_that_answers_after_its_power_off_is_not_fenced(form):
             return 0, "Success"
         return (2, "Status: OFF") if calls[-1:] == ["off"] else (0, "Status: ON")
     intercept(lab, other_machine)
-    lab["n1"].order("fence", "n3", "--no-settle")
+    answer = lab["n1"].troupe("fence", "n3")
+    assert answer.status == 1 and "n3 was not fenced" in answer.err, answer
     wait_for_finding(lab, "plug-not-connected", "n3")
-    lab.wait("no attempt follows", lambda: "known to be wrong" in lab["n1"].troupe("why", "n3").out)
+    assert not lab["n1"].says()["cluster"]["directives"]
     lab.wait("the other machine has power", lambda: calls == ["off", "on"])
     assert not events(lab["n1"], "fenced")
     lab.wait("db runs on n3", lambda: hosts_of_db(lab) == ["n3"] and lab.holders() == {"db": ["n3"]})

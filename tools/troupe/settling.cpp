@@ -61,7 +61,7 @@ verdict wait_after_change(talk_options o, const console::settle_question& wanted
   return settle::wait_for_answer(o, wanted, progress_printer(o));
 }
 
-// A fence request also ends when it is cancelled. The node is then online with its earlier boot.
+// A fence request also ends when it is cancelled, and a test when it has failed. The node is then online with its earlier boot.
 verdict fenced_as_requested(const talk_options& o, const std::vector<command::directive>& requests,
                             const std::vector<console::member_line>& earlier_members) {
   for (const auto& d : requests) {
@@ -73,6 +73,10 @@ verdict fenced_as_requested(const talk_options& o, const std::vector<command::di
       return m.node == was->node && m.boot == was->boot && m.here == console::presence::joined && !m.shut_out;
     };
     if (s->cluster && std::ranges::none_of(s->cluster->members, is_untouched)) continue;
+    for (const auto& a : s->cluster ? s->cluster->attempts : std::vector<console::attempt_line>{})
+      if (a.target == was->node && a.failed && !a.last_error.empty())
+        return {result_kind::blocked,
+                d.subject + " was not fenced, and the request has ended. Last error: " + a.last_error};
     if (s->settling->verdict.kind == result_kind::blocked) return s->settling->verdict;
     return {result_kind::blocked, d.subject + " was not fenced: the request was cancelled. Check `troupe history`."};
   }

@@ -8,6 +8,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/confirm_site.hpp"
 #include "tools/troupe/daemon_link.hpp"
+#include "tools/troupe/managed_caller.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/terminal.hpp"
@@ -148,7 +149,7 @@ void add_fence(CLI::App& troupe, work& chosen) {
   add_request_options(sub, *o);
   sub.callback([o, &chosen] {
     chosen = [o] {
-      o->what.mode = o->force ? command::fence_mode::forced_test : command::fence_mode::test;
+      if (!is_managed_caller()) o->what.mode = o->force ? command::fence_mode::forced_test : command::fence_mode::test;
       command::directive request{command::directive_kind::fence, o->what.target.text, o->take_back};
       return with_settle(*o, {.requests = {request}, .confirms_off = o->confirmed}, [&] { return fence_detail::run(*o); });
     };
