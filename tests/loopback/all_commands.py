@@ -221,7 +221,7 @@ def form_services(c):
     add(c, "paid", "--stopped")
     append_to_config(c, '[[ticket]]\nname = "billing"\nresource = "paid"\n')
     ok(c, "wait")
-    (c.folder / "next.toml").write_text(ok(c, "config").out.replace('"20s"', '"22s"'))
+    (c.folder / "next.toml").write_text(ok(c, "config").out.replace('"20s"', '"22s"').replace("#:", "# "))
     (c.folder / "more.toml").write_text('[resource.more]\nagent = "ocf:test:store"\nparams = { port = 1 }\n'
                                         '[[location]]\nresource = "more"\nnode = "n1"\nscore = 1\n')
     ok(c, "backup", c.folder / "saved")

@@ -173,11 +173,13 @@ def test_removal_cleans_up(c):
 
     def remove(name):
         return {d["key"] for d in ok(c, "resource", "remove", name, "--json").json["diagnostics"] if d["line"] == 0}
+    ok(c, "stop", "b", "d")
     assert remove("a") == {"group", "location"}
     assert remove("b") == {"group", "colocation", "order"}
     assert configured(c)["order"] == [{"first": {"start": "h"}, "then": {"start": "d"}}]
     assert remove("h") == {"resource", "order"}
     assert set(configured(c)) == {"cluster", "node", "resource"}
+    ok(c, "start", "d")
     c.wait("only d runs", lambda: [name for name in "abcd" if runs_on(c, name)] == ["d"])
 
 

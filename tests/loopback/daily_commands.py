@@ -155,9 +155,10 @@ def test_settle_returns_with_the_result(c, agent):
     assert agent.new_calls() == ["stop app n2", "start app n2"]
 
     agent.hold("stop db n1")
-    early = c["n1"].troupe("standby", "n1", "--wait", "120", "--json")
+    run(c, "standby", "n1", "--no-settle")
+    early = c["n1"].troupe("start", "db", "--wait", "120", "--json")
     assert early.status == 0 and "settled" not in early.json and "add --settle" in early.err, early
-    assert "--settle" not in c["n1"].troupe("standby", "n1").err + c["n1"].troupe("ticket", "--wait", "120").err
+    assert "--settle" not in c["n1"].troupe("start", "db").err + c["n1"].troupe("ticket", "--wait", "120").err
     late = run(c, "wait", "n1", "--timeout", "1", status=1)
     assert late["result"] == "timeout"
     assert_documented("wait", late)

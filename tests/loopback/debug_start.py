@@ -63,7 +63,7 @@ def test_an_interrupted_start_stays_under_control(c):
     with subprocess.Popen([c.troupe, "debug-start", "db", "--socket", c["n2"].control]) as client:
         c.wait("the start has begun", lambda: runs_on(c, "db"))
         client.kill()
-    ok(c, "move", "db", "n3")
+    ok(c, "move", "db", "n3", "--no-settle")
     ok(c, "start", "db")
     assert_refused(c, "db")
     assert starts(c) == 1

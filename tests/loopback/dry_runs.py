@@ -61,7 +61,8 @@ def compare(c, *words, node="n1"):
     if tried.status != 0 or (words[0] == "restart" and tried.json["plan"]["waits"]):
         return None
     with causing(c, tried.json, words):
-        real = c[node].troupe(*words, "--yes", "--json")
+        opt_out = ["--no-settle"] if words[0] in ("stop", "standby", "ban", "move", "ticket") else []
+        real = c[node].troupe(*words, "--yes", "--json", *opt_out)
         assert real.status == 0, (words, real)
     return planned_actions(tried.json)
 

@@ -165,7 +165,7 @@ def test_an_off_ends_with_its_daemon(c):
         f.write('[fence.power]\nagent = "fence_deaf"\ntargets = ["n1", "n2", "n3"]\n')
     done = c["n1"].troupe("apply", config)
     assert done.status == 0, done
-    c["n1"].troupe("fence", "n3", "--wait", "2")
+    c["n1"].troupe("fence", "n3", "--wait", "2", "--no-settle")
     c.wait("somebody shoots", lambda: shots.exists() and shots.read_text().endswith("\n"))
     try:
         assert [c[name].end() for name in ("n1", "n2")] == [0, 0]

@@ -111,7 +111,7 @@ def test_an_exported_file_is_stale_also_below_a_comment(c, n1):
     succeeds(n1, "set", "resource.db.priority", "3", "--no-agents")
     refused = n1.troupe("apply", path, "--no-agents", "--version", str(version), "--json").json
     assert (refused["kind"], refused["subjects"]) == ("conflict", {"changed": "resource.db.priority"})
-    assert f"--version {version}" in succeeds(n1, "apply", path, "--no-agents").err
+    assert n1.troupe("apply", path, "--no-agents", "--json").json["kind"] == "conflict"
 
 
 def test_a_file_without_nodes(c, n1):

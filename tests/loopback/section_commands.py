@@ -26,7 +26,7 @@ def shared():
 @pytest.fixture
 def c(shared):
     yield shared
-    ok(shared, "apply", shared.folder / "first.toml")
+    ok(shared, "apply", shared.folder / "first.toml", "--version", ok(shared, "config", "--json").json["version"])
 
 
 def do(c, line):
