@@ -190,7 +190,9 @@ def test_names_may_be_separated_by_commas(c):
     assert do(c, "drill a,c --node n1,n2 --verbose").out == do(c, "drill a c --node n1 --node n2 --verbose").out
     assert [len(do(c, line + " --json").json[key]) for line, key in
             (("resource show a,b", "resources"), ("node show n1 n2", "nodes"))] == [2, 2]
+    do(c, "stop b")
     assert changed(c, "resource remove a,c --if-needed") and set(configured(c)["resource"]) == {"b", "db"}
+    do(c, "start b")
     assert refusal(c, "node remove n2,n3 --if-needed")[0] == refusal(c, "resource remove a/c --if-needed")[0] == 2
     assert refusal(c, "constraint remove locaton --all --if-needed")[0] == 2
 

@@ -136,7 +136,8 @@ def test_a_peer_behind_a_firewall_is_shown_as_serving(start):
     assert "vip" not in next(line for line in alerts.read_text().splitlines() if "n2 is lost" in line)
     assert n1.troupe("node", "remove", "n2", "--yes", "--json").json["kind"] == "node-unclean"
 
-    assert [each["kind"] for each in n1.order("stop", "vip", "--json").json["warnings"]] == ["peer-misses-change"]
+    stop = n1.troupe("stop", "vip", "--json")
+    assert (stop.status, [each["kind"] for each in stop.json["warnings"]]) == (1, ["peer-misses-change"])
     assert listed(n1) == [("n2", False)]
     n2.order("address", "stand-in", "vip", "off")
     c.wait("nobody serves", lambda: not address_client.holders(c, IP) and listed(n1) == listed(n2) == [(None, False)])
