@@ -18,10 +18,10 @@ config::cluster with_value(const std::string& value) {
   r.name = resource_name{"app"};
   r.agent = {"ocf", "own", "app"};
   r.params = {{"dsn", config::secret_reference("db")}, {"ip", value}};
-  r.check = {.http = "http://localhost/" + value};
-  r.tracks = {{.command = {"/bin/ping", value}}};
-  r.hooks = {{.command = {"/bin/tell", value}}};
-  r.drill = {.command = {"/bin/try", value}};
+  r.check.emplace().http = "http://localhost/" + value;
+  r.tracks.emplace_back().command = {"/bin/ping", value};
+  r.hooks.emplace_back().command = {"/bin/tell", value};
+  r.drill.emplace().command = {"/bin/try", value};
   c.devices.emplace_back().params = {{"ip", "10.0.9.1"}, {"login", value}};
   auto& alert = c.alerts.emplace_back();
   alert.params = {{"X-Team", value}};

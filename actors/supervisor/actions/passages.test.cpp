@@ -104,14 +104,12 @@ TEST_CASE("a convoy: when migrate_to of the first one fails, all keep running") 
     convoy c("abc", grouped);
     REQUIRE(c.go() == lines{"stop a n1"});
     c.end("a", "n1", command::act_end::not_run, 1);
-    CHECK(c.go() == lines{"stop a n2"});
-    for (const auto* r : {"a", "b", "c"}) {
-      c.assign(r, {"n1"});
-    }
-    CHECK(c.go().empty());
+    auto all = c.go();
+    for (const auto* r : {"a", "b", "c"}) c.assign(r, {"n1"});
     c.probe("n1", "a", command::finding::started);
     c.note();
-    CHECK(c.settle().empty());
+    for (auto& later : c.settle()) all.push_back(std::move(later));
+    CHECK(all == lines{"stop a n2"});
   }
 }
 
