@@ -12,7 +12,7 @@ AGENTS = pathlib.Path(__file__).resolve().parents[1] / "resource.d"
 class Guest:
     """It runs on n1, and its migrations fail."""
 
-    def __init__(self, c: Any) -> None:
+    def __init__(self, c: Any, more: str = "") -> None:
         self.c, self.file = c, c.folder / "vm"
         self.refusal = c.folder / "vm.refuses"
         self.refusal.touch()
@@ -21,7 +21,8 @@ class Guest:
         c.form()
         path = c.config(tolerate="3s")
         path.write_text(path.read_text() + '[resource.vm]\nagent = "ocf:troupe-test:guest"\n'
-                        f'params.file = "{self.file}"\nmigrate = {{}}\nmonitor.interval = "500ms"\n')
+                        f'params.file = "{self.file}"\nmigrate = {{}}\nmonitor.interval = "500ms"\n'
+                        + more.replace("FOLDER", str(c.folder)))
         succeeds(c["n1"], "apply", path, "--settle")
         assert self.node() == "n1"
 
@@ -57,6 +58,14 @@ def test_a_standby_tries_again_until_the_guest_has_migrated(c: Any) -> None:
     vm.refusal.unlink()
     c.wait("the guest has arrived", lambda: vm.calls("migrate_from"))
     assert vm.calls("start") == ["n1"]
+
+
+def test_retries_do_not_keep_a_dependent_down(c: Any) -> None:
+    vm = Guest(c, '[resource.app]\nagent = "ocf:troupe-test:guest"\nparams.file = "FOLDER/app"\n'
+                  'monitor.interval = "9s"\n[group.both]\nmembers = ["vm", "app"]\n')
+    c["n2"].troupe("standby", "n1", "--no-settle")
+    c.wait("app has started again", lambda: (c.folder / "app.log").read_text().count("start on") == 2)
+    assert vm.calls("migrate_to") == ["n1", "n1"], "each target was tried once"
 
 
 def test_a_node_that_shuts_down_does_not_wait_for_the_migration(c: Any) -> None:

@@ -10,6 +10,21 @@
 
 namespace troupe::supervisor {
 
+// A resource that is ordered after `r`, directly or not, is wanted and runs nowhere.
+static bool has_stopped_dependent(const situation& sees, const resource_name& r) {
+  std::set<resource_name> seen{r};
+  for (std::vector open{r}; !open.empty();) {
+    const auto ahead = std::move(open.back());
+    open.pop_back();
+    for (const auto& e : sees.known().successors(ahead)) {
+      if (!e.mandatory || !seen.insert(e.other).second) continue;
+      if (!sees.places(e.other).empty() && !cluster::is_held(sees.state(), e.other)) return true;
+      open.push_back(e.other);
+    }
+  }
+  return false;
+}
+
 std::optional<node_name> situation::bound_for(const command::cell& at) const {
   const auto& r = at.resource;
   const auto& to = places(r);
@@ -17,6 +32,9 @@ std::optional<node_name> situation::bound_for(const command::cell& at) const {
   if (!h || h->open || to.size() != 1 || holder(r, to[0].node) || !s_.has(feature::live_migration)) return {};
   if (!cluster::can_migrate(s_, {r, 0, at.node, cluster::member_of(s_, at.node)->boot})) return {};
   if (is_shot(r) || !managed(r, at.node) || node_waits(at) || cluster::may_be_active(s_, r).active != 1) return {};
+  // Repeating a migration that has failed would keep its dependents down for as long as it fails.
+  const auto* past = s_.has(feature::kept_guests) ? s_.find(cluster::failure_key{r, to[0].node}) : nullptr;
+  if (past != nullptr && past->value.failed_starts > 0 && has_stopped_dependent(*this, r)) return {};
   return to[0].node;
 }
 
