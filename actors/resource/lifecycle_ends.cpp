@@ -209,7 +209,8 @@ void lifecycle::act_is_done(const act_job& j, act_end end, const verdict& v, eff
   bool withdrawn = end == act_end::not_run && v.exit_code == 0;
   if (!withdrawn) done.call = details_;
   if (end == act_end::ok) done.call.output.clear();
-  if (!withdrawn) served_until_.reset();
+  // After a failed migration, the probe that follows may find that the guest has ended since its last monitor.
+  if (!withdrawn && !(end == act_end::not_run && j.action == config::action::stop)) served_until_.reset();
   out.push_back(tell{std::move(done)});
 }
 
