@@ -74,7 +74,8 @@ TEST_CASE("the nodes of an untested pair never power each other off") {
   const duration most_skew = pair().tolerate / 2 - 1ms;
   for (const auto& [ours, theirs] : {std::pair{0, 1}, {1, 0}, {0, 3}, {1, 3}, {2, 0}, {2, 1}, {2, 3}})
     for (const auto skew : {-most_skew, duration{}, most_skew}) {
-      CAPTURE(std::to_string(ours) + " " + std::to_string(theirs) + " " + std::to_string(skew.count()));
+      const auto situation = std::to_string(ours) + " " + std::to_string(theirs) + " " + std::to_string(skew.count());
+      CAPTURE(situation);
       auto closest = duration::max();
       const auto others = all_first_offs(theirs, false, skew);
       for (const auto a : all_first_offs(ours, true, {}))

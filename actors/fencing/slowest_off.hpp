@@ -2,9 +2,9 @@
 // (precedence.hpp): an order that a device has taken is carried out whatever becomes of who gave it, so both would die.
 //
 // Who has seen an `off` notes its time as an attribute of its target, for ever. An operator may set or unset that.
-// Without the attribute, an `off` may take the device's whole `timeout`. A measurement counts as at least `untried_off`.
-// A shorter time counts if an operator has set it.
-// The slowest of all voters counts: all turns have to be of one length.
+// Without the attribute, an `off` may take the device's whole `timeout`. A measurement counts as at least
+// `untried_off`. A shorter time counts if an operator has set it. The slowest of all voters counts: all turns have to
+// be of one length.
 #pragma once
 
 #include "actors/cluster/attributes/reserved_attributes.hpp"

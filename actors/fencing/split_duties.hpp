@@ -8,8 +8,8 @@
 //   else, when its silence has lasted long enough (shoot_from)  ->  off, off once more if there are several  ->  proof
 //
 // When the link between two living halves is cut, both come here. Who shoots first follows from what runs where
-// (precedence.hpp); the other one waits for as long as an `off` may take there (slowest_off.hpp). So one of them is dead
-// before the other would shoot.
+// (precedence.hpp); the other one waits for as long as an `off` may take there (slowest_off.hpp). So one of them is
+// dead before the other would shoot.
 //
 // Each `off` starts at the beginning of a turn of this half (turn_schedule.hpp). A half that is not ready by then, or
 // whose device has failed, waits for its next turn. Readings need no turn. A device that cannot read the power gets no
@@ -25,8 +25,8 @@
 //
 // After all levels have failed there is a pause. Resources keep running, because the other half cannot start them
 // without fencing this one. Those that it can start otherwise stop when fencing has failed for `serves_for`
-// (messages/config/even_split.hpp). So a primary on the other half may go on accepting writes. Once it has done that for
-// long, only an operator's request powers it off.
+// (messages/config/even_split.hpp). So a primary on the other half may go on accepting writes. Once it has done that
+// for long, only an operator's request powers it off.
 #pragma once
 
 #include "actors/fencing/duties.hpp"
@@ -53,7 +53,7 @@ public:
     std::vector<config::fence_device> devices{}; // that have it among their targets
     std::set<device_name> distrusted{};          // their plug for it is known to be wrong
     std::set<std::uint32_t> failing_levels{};    // see is_known_to_fail()
-    bool holds_primary = false;               // and no operator has asked for its fencing
+    bool holds_primary = false;                  // and no operator has asked for its fencing
   };
   struct round {
     std::uint64_t number = 0; // 0: nothing is sought
@@ -71,7 +71,7 @@ public:
     duration fallback{};              // see turn_schedule
     duration serves_for{};            // after every level has failed
     duration idles_for{};             // a plant
-    bool is_measured = true;             // `turn_lasts` includes a usual reading
+    bool is_measured = true;          // `turn_lasts` includes a usual reading
   };
 
   // --- outputs ---

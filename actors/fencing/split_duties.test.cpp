@@ -132,8 +132,10 @@ TEST_CASE("a primary that has been cut off for five minutes is only read") {
     for (int step = 0; step < 40 && !has_shot; ++step) {
       const auto orders = c.take();
       has_shot = orders == "off:ipmi ";
-      if (orders == "confirm off:ipmi ") c.over("ipmi", false);
-      else if (!has_shot) c.pass(c.mine.next_deadline().value() - c.now);
+      if (orders == "confirm off:ipmi ")
+        c.over("ipmi", false);
+      else if (!has_shot)
+        c.pass(c.mine.next_deadline().value() - c.now);
     }
     CHECK(has_shot != holds_primary);
     if (!holds_primary) continue;

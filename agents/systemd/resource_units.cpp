@@ -51,7 +51,8 @@ std::map<std::string, single_filesystem> single_filesystems(const config::cluste
     followers.add(filesystem);
     followed.add(filesystem);
     auto& users = out.try_emplace(mount, single_filesystem{r.name, {}}).first->second.users;
-    for (const auto* later : walk(walk::to_dependents, {.order = &config::resolved_order::is_mandatory}).add(filesystem))
+    for (const auto* later :
+         walk(walk::to_dependents, {.order = &config::resolved_order::is_mandatory}).add(filesystem))
       if (later->as_resource != nullptr && (followers.has(*later) || followed.has(*later)))
         users.insert(unit_name(later->as_resource->agent.type));
   }

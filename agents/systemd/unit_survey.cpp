@@ -185,9 +185,10 @@ private:
     const auto& s = graph_.find(member);
     for (const auto& line : s.start_commands)
       if (const auto client = plain_command::container_client_in(line); !client.empty() && !s.has_stop_command)
-        return add(obstacle_kind::loose_container, member,
-                   fmt::format("{} runs `{}` and has no ExecStop=, so its container can outlast a stop", member, client),
-                   "add an ExecStop= that stops the container, or use the agent ocf:troupe:container");
+        return add(
+            obstacle_kind::loose_container, member,
+            fmt::format("{} runs `{}` and has no ExecStop=, so its container can outlast a stop", member, client),
+            "add an ExecStop= that stops the container, or use the agent ocf:troupe:container");
   }
 
   void check_services(const std::string& target) {
@@ -267,9 +268,10 @@ void unit_survey::walk() {
 }
 
 obstacle untied_filesystem(const std::string& unit, const std::string& mount, const single_filesystem& of) {
-  return {obstacle_kind::foreign_mount, unit, mount,
-          fmt::format("{} mounts {}, but need not run where the resource {} has mounted it", unit, mount, of.resource.text),
-          fmt::format("put {} before this resource in a group", of.resource.text)};
+  return {
+      obstacle_kind::foreign_mount, unit, mount,
+      fmt::format("{} mounts {}, but need not run where the resource {} has mounted it", unit, mount, of.resource.text),
+      fmt::format("put {} before this resource in a group", of.resource.text)};
 }
 
 std::string text_of(const obstacle& o) {

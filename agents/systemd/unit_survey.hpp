@@ -20,7 +20,7 @@ enum class obstacle_kind : std::uint8_t {
   foreign_mount, // its start mounts a filesystem that nobody unmounts
   loose_service, // a target starts a service, and does not stop it
   loose_container,
-  early_stop,    // see shutdown_order.hpp; the only kind that is not refused
+  early_stop, // see shutdown_order.hpp; the only kind that is not refused
 };
 
 struct obstacle {

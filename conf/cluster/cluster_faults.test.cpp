@@ -206,7 +206,7 @@ TEST_CASE("values: ranges, units, choices") {
        "f:4:38: error: resource.a.params.b: begins with a control character; remove \\u0001\n"},
       {"a URL that looks like a secret",
        "[alert.a]\nurl = { secret = \"x\" }\nproxy = \"\\u0001secret:x\"\n" + with_rest(""),
-       "f:3:1: error: alert.a.proxy: begins with a control character; remove \\u0001\n"},
+       "f:3:9: error: alert.a.proxy: begins with a control character; remove \\u0001\n"},
       {"a huge parameter", with_rest(dummy("a", "params = { a = \"" + std::string(65537, 'x') + "\" }\n")),
        "f:4:16: error: resource.a.params.a: 65537 bytes are too many; at most 65536 are allowed\n"},
       {"agents", with_rest("[resource.a]\nagent = \"ocf:../../bin/sh\"\nmonitor = []\naccepts = [\"silence\"]\n"),

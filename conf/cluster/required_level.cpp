@@ -41,7 +41,8 @@ struct search {
     for (const auto& r : c.resources)
       for (const auto a : {config::action::start, config::action::stop})
         if (raises(feature::unit_timeouts) && config::uses_unit_limit(r, a))
-          highest = {feature::unit_timeouts, (key_path{"resource", r.name.text} / std::string(name_of(a)) / "timeout").text()};
+          highest = {feature::unit_timeouts,
+                     (key_path{"resource", r.name.text} / std::string(name_of(a)) / "timeout").text()};
   }
 
   // This feature is a combination of keys in two sections, so no row can name it.

@@ -54,7 +54,8 @@ json of_keys(const key_specs& keys) {
   auto out = closed_object();
   for (const auto& k : keys) {
     auto one = k.is_table() ? of_keys(k.keys) : of_type(k.type);
-    if (k.max_tables > 1) one = {{"anyOf", json::array({one, array_of(one, k.needs_empty_list != nullptr ? 0 : 1, k.max_tables)})}};
+    if (k.max_tables > 1)
+      one = {{"anyOf", json::array({one, array_of(one, k.needs_empty_list != nullptr ? 0 : 1, k.max_tables)})}};
     auto e = entry_of(k);
     one["description"] = e.description + " Type: " + e.type + (e.required ? "." : ". Default: " + e.fallback + ".");
     if (k.fixed_default) one["default"] = json_of(*k.fixed_default);

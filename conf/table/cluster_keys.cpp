@@ -41,7 +41,8 @@ section_spec cluster_section() {
           "fence agent may still be running, the device's `timeout` is added."),
       key("no-quorum", &cluster::no_quorum, one_of<quorum>({{"stop", quorum::stop}, {"freeze", quorum::freeze}}),
           "What a node without quorum does. `stop`: stop its resources. `freeze`: keep them running and start nothing. "
-          "Exactly half of the voters, and a node that can reach a stalled quorum, keep their resources in both cases."),
+          "Exactly half of the voters, and a node that can reach a stalled quorum, keep their resources in both "
+          "cases."),
       key("mass-loss", &cluster::mass_loss, one_of<loss>({{"wait", loss::wait}, {"fence", loss::fence}}),
           "How to treat further unresponsive nodes after two (in a large cluster, a quarter) were lost within 10 x "
           "`tolerate`. `wait`: no fencing or failover until they respond. `fence`: like any lost node."),

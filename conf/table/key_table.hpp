@@ -31,7 +31,7 @@ struct key_spec {
   std::optional<value> fixed_default;
   bool initialized = true; // the struct's initializer already has the fixed default
   std::function<value(const void* object, const config::cluster&)> derived_default; // "": not set
-  std::string example; // TOML; set for required keys
+  std::string example;                                                              // TOML; set for required keys
   bool required = false;
   bool always_written = false; // `troupe config` also prints the default
   bool sensitive = false;      // `diff` does not print the value

@@ -52,7 +52,7 @@ public:
           {word(), one_of(action::demote), word(), one_of(action::demote), one_of(order_kind::optional), coin()});
     c.devices = named(&generator::make_device);
     c.alerts = named(&generator::make_alert);
-    for (auto n = few(); n > 0; --n) c.access[one_of(last_right)] = {"%" + word(), word()};
+    for (auto n = few(); n > 0; --n) c.access[one_of(right::attributes)] = {"%" + word(), word()};
     return c;
   }
 

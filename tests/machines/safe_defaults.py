@@ -58,6 +58,8 @@ def test_a_machine_that_dies_while_its_daemon_is_down_is_reported(c):
     assert [h["phase"] for h in status["cluster"]["holders"]] == ["unknown"]
     assert not power_offs(c)
     c["n2"].order("fence", "n1")
+    c.wait("status names the next step", lambda: "troupe maintenance off n1" in c["n2"].troupe("status").out)
+    c["n2"].order("maintenance", "off", "n1")
     c.wait("db has failed over", lambda: c.run_log.starts("db")[1:] in (["n2"], ["n3"]))
 
 

@@ -171,7 +171,9 @@ TEST_CASE("shutdown: without quorum, a stop that hangs ends with its timeout") {
   s.begin(faults::agent_hangs{{}, "app", "stop"});
   for (auto m : {n2, n3}) s.machines.power_off(m, "test");
   s.terminate({n1});
-  CHECK(fmt::format("{}", fmt::join(s.await_exit(n1, 2min), " ")) == "app");
+  s.pass(55s);
+  CHECK(s.running.contains("db"));
+  CHECK_FALSE(s.await_exit(n1, 1min).contains("db")); // the stop of app may have done its work before it hung
 }
 
 TEST_CASE("shutdown: a node whose stop is blocked stops by itself, and leaves without being fenced") {

@@ -61,7 +61,8 @@ verdict wait_after_change(talk_options o, const console::settle_question& wanted
   return settle::wait_for_answer(o, wanted, progress_printer(o));
 }
 
-// A fence request also ends when it is cancelled, and a test when it has failed. The node is then online with its earlier boot.
+// A fence request also ends when it is cancelled, and a test when it has failed. The node is then online with its
+// earlier boot.
 verdict fenced_as_requested(const talk_options& o, const std::vector<command::directive>& requests,
                             const std::vector<console::member_line>& earlier_members) {
   for (const auto& d : requests) {

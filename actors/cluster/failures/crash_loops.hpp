@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/cluster/holdings.hpp"
+#include "messages/config/model.hpp"
 
 namespace troupe::cluster {
 

@@ -1,4 +1,5 @@
 // What moves while it runs: both nodes hold it on the way, and never a third.
+#include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>

@@ -17,9 +17,9 @@ namespace troupe::console::checks {
 
 inline constexpr duration max_admission_time = std::chrono::seconds{15};
 
-struct admit_units {                                      // answered with units_admitted
-  std::map<node_name, std::set<std::string>> new_units{}; // empty: there is nothing to ask
-  std::set<std::string> covered{};                        // by the new configuration
+struct admit_units {                                                       // answered with units_admitted
+  std::map<node_name, std::set<std::string>> new_units{};                  // empty: there is nothing to ask
+  std::set<std::string> covered{};                                         // by the new configuration
   std::map<std::string, agents::systemd::single_filesystem> filesystems{}; // likewise
   duration limit = max_admission_time;
 };

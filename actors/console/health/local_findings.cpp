@@ -64,7 +64,8 @@ void add_policy(const cluster_status& c, bool is_half, finding_list& out) {
     return out.push_back({.kind = finding_kind::no_quorum_half, .time = fencing::serves_without_proof});
   config::cluster limits;
   limits.tolerate = c.limits.tolerate;
-  out.push_back({.kind = finding_kind::no_quorum_stop, .resources = exempt, .time = conf::timers_of(limits).no_contact_stop});
+  out.push_back(
+      {.kind = finding_kind::no_quorum_stop, .resources = exempt, .time = conf::timers_of(limits).no_contact_stop});
 }
 
 void add_quorum_risk(const cluster_status& c, quorum_view q, finding_list& out) {

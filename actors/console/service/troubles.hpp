@@ -25,7 +25,17 @@ inline constexpr duration join_check_interval = std::chrono::milliseconds{500};
 // Those that keep the node from using a device, or one of its targets.
 std::vector<finding> device_findings(const node_name& self, const fencing::device_troubles& found);
 
-enum class observer_part : std::uint8_t { host, fencing, replica, history, agents, units, cgroups, hooks, silent_hosts };
+enum class observer_part : std::uint8_t {
+  host,
+  fencing,
+  replica,
+  history,
+  agents,
+  units,
+  cgroups,
+  hooks,
+  silent_hosts
+};
 
 struct troubles_state {
   node_name self;

@@ -1,6 +1,7 @@
 // Polls the daemon until a goal is reached. This outlasts a leader change and a restart of the daemon.
 #pragma once
 
+#include "messages/causes/kinds.hpp"
 #include "messages/types/result.hpp"
 #include "tools/client/ask.hpp"
 #include "tools/client/settle/goal.hpp"

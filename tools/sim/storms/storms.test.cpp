@@ -84,7 +84,8 @@ TEST_CASE("what is cut off runs twice only where nobody fences") {
 }
 
 TEST_CASE("without a monitor what has died stays dead") {
-  auto storm = storm_of<sim::faults::service_dies>(trees(power + "[resource.mail]\nagent = \"lsb:exim\"\nmonitor = []\n"), 0s);
+  auto storm =
+      storm_of<sim::faults::service_dies>(trees(power + "[resource.mail]\nagent = \"lsb:exim\"\nmonitor = []\n"), 0s);
   CHECK_FALSE(of(storm, "mail").back);
   CHECK(of(storm, "mail").away > comes_back_within);
 }

@@ -42,7 +42,8 @@ std::string shot_text(const console::cluster_status& c, const node_name& node, c
                      held.empty() ? "It runs no resources." : "It runs " + held + ".",
                      drains ? "Fencing drains it, and then powers it off."
                             : "Fencing powers it off without stopping its resources first.\n"
-                              "To move the resources gracefully, run `troupe standby " + node.text + "` instead.");
+                              "To move the resources gracefully, run `troupe standby " +
+                                  node.text + "` instead.");
 }
 
 std::string losses_text(const console::plan_answer& p) {

@@ -113,7 +113,8 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   const auto voters = config::electors(c);
   const auto is_lost = [&](const node_name& n) { return std::ranges::count(then.lost, n) > 0; };
   const bool stops = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
-  const bool is_half = c.fencing != config::fencing_policy::off && 2 * std::ranges::count_if(voters, is_lost) == std::ssize(voters);
+  const bool is_half =
+      c.fencing != config::fencing_policy::off && 2 * std::ranges::count_if(voters, is_lost) == std::ssize(voters);
   bool all_stop = stops && !is_half;
   if (planned.leaderless)
     out.why = all_stop ? "no quorum, so every node stops its resources" : "no quorum, so no resource is recovered";
@@ -128,8 +129,7 @@ loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, con
   bool cut_off = planned.leaderless && kind == lost_thing::network;
   auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
   if (stops && is_half)
-    for (const auto& service : config::stopped_in_even_split(config::model(c)))
-      after.erase(service);
+    for (const auto& service : config::stopped_in_even_split(config::model(c))) after.erase(service);
   if (planned.leaderless && !stops && !planned.self_fencing.empty()) {
     out.why += "; nodes with an armed watchdog stop their resources or are reset";
     for (auto& [service, places] : after)

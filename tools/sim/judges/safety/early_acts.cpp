@@ -84,7 +84,7 @@ private:
   }
 
   std::map<node_name, std::set<resource_name>> tested_; // the latest attempt on the node was a test
-  std::map<log_index, instant> last_word_; // of the devices, by attempt
+  std::map<log_index, instant> last_word_;              // of the devices, by attempt
   std::map<log_index, machine_index> called_from_;
   std::set<log_index> paused_;
   std::map<node_name, closed_attempt> closed_;

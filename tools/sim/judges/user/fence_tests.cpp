@@ -75,7 +75,8 @@ private:
     if (const auto* request = fence_request_in(what); request != nullptr && !request->lifted)
       drained_ = request->mode == command::fence_mode::test ? std::optional(node_name{request->subject}) : std::nullopt;
     if (drained_ && (test_of(*drained_) == nullptr || !world_.quorum().contains(*drained_))) drained_.reset();
-    if (std::holds_alternative<command::config_set>(what.what) || std::holds_alternative<command::node_joined>(what.what) ||
+    if (std::holds_alternative<command::config_set>(what.what) ||
+        std::holds_alternative<command::node_joined>(what.what) ||
         std::holds_alternative<command::node_lost>(what.what))
       routes_.clear();
     const auto* attempt = std::get_if<command::fence_attempt>(&what.what);
@@ -107,9 +108,9 @@ private:
   instant disturbed_at_{};
   std::optional<node_name> tested_;
   std::vector<log_index> inputs_;
-  std::optional<node_name> drained_; // by the latest request
-  log_index attempted_{};            // the test of the latest attempt
-  std::string left_running_;         // when that attempt began
+  std::optional<node_name> drained_;                                            // by the latest request
+  log_index attempted_{};                                                       // the test of the latest attempt
+  std::string left_running_;                                                    // when that attempt began
   std::set<std::tuple<log_index, node_name, node_name, std::uint32_t>> routes_; // test, leader, executor, level
 };
 
