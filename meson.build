@@ -5,7 +5,7 @@ project('troupe', 'cpp',
   license: 'Apache-2.0',
   meson_version: '>=1.0',
   default_options: [
-    'cpp_std=c++20', 'warning_level=2',
+    'warning_level=2',
     'optimization=s', 'debug=true', 'b_ndebug=false',
     'default_library=static',
     'unity=on', 'unity_size=200',
@@ -33,6 +33,11 @@ if get_option('built-programs') != ''
 endif
 
 cxx = meson.get_compiler('cpp')
+if not cxx.compiles('#include <version>\n#if _GLIBCXX_RELEASE < 16\n#error\n#endif', name: 'libstdc++ is from GCC 16 or later')
+  error('Troupe needs GCC 16 or later. Put its g++ first in PATH, or name it in CXX, and build again.')
+endif
+# Meson 1.0 does not accept c++23 for cpp_std.
+add_project_arguments('-std=c++23', language: 'cpp')
 # Debian links what it ships so; its compiler makes position-independent programs by itself.
 add_project_link_arguments('-Wl,-z,relro', '-Wl,-z,now', language: 'cpp')
 # The daemon locks what it has read, and it reads its relocations: 0.7 MiB, unless they are packed.
@@ -45,9 +50,8 @@ add_project_arguments('-ffile-prefix-map=' + meson.project_source_root() + '=.',
 if cxx.get_id() == 'gcc'
   # Clang's version of this warning also reports the file-local names of other files in the same unit.
   add_project_arguments('-Wshadow', language: 'cpp')
-  # g++ 12 reports these in its own string and optional when it inlines at -O2 (GCC bugs 105329, 80635 and kin).
-  add_project_arguments('-Wno-restrict', '-Wno-stringop-overread', '-Wno-dangling-pointer',
-    '-Wno-maybe-uninitialized', language: 'cpp')
+  # g++ reports this in its own optional and variant when it inlines them (GCC bug 80635).
+  add_project_arguments('-Wno-maybe-uninitialized', language: 'cpp')
   # It collects its garbage from 128 MB on, which is a twelfth of its time.
   add_project_arguments('--param=ggc-min-heapsize=1000000', language: 'cpp')
 endif
@@ -80,6 +84,9 @@ if not cxx.compiles('#include <caf/config.hpp>\n#if CAF_VERSION != 1706\n#error\
   error('Troupe is written against CAF 0.17.6 (libcaf-dev of Debian 12)')
 endif
 capnp_dep = dependency('capnp', version: '>=0.9.2', include_type: 'system')
+if capnp_dep.version().version_compare('<1.0')
+  add_project_arguments('-include', meson.project_source_root() / 'messages/kj_equality.hpp', language: 'cpp')
+endif
 sodium_dep = dependency('libsodium', version: '>=1.0.18', include_type: 'system')
 toml_dep = dependency('tomlplusplus', include_type: 'system')
 uv_dep = dependency('libuv', version: '>=1.44', include_type: 'system')
@@ -96,7 +103,7 @@ ncurses_dep = dependency('ncursesw', include_type: 'system')
 # For the simulator, a seventh of whose time glibc's malloc takes. The sanitizers bring an allocator of their own.
 tcmalloc_dep = get_option('b_sanitize') == 'none' ? dependency('libtcmalloc_minimal') : declare_dependency()
 
-# tl/expected.hpp (libexpected-dev) and doctest are headers in the default path: nothing to look up.
+# doctest is a header in the default path: nothing to look up.
 
 # A room's headers are included as <room>/<file>.hpp from the root of the tree.
 root_inc = include_directories('.')

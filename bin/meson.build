@@ -7,6 +7,16 @@ reports = meson.project_build_root() / 'sanitizer-reports'
 if sanitized
   run_command('install', '-d', '-m', '1777', reports, check: true) # some tests run as other users
 endif
+# The programs need the C++ library of their compiler, which is newer than that of Debian. It is installed with them, and the
+# build directory has it in the same place.
+runtime_place = 'lib/troupe'
+runtime = ready / '..' / runtime_place / 'libstdc++.so.6'
+if ready == ''
+  runtime = meson.project_build_root() / runtime_place / 'libstdc++.so.6'
+  compilers_runtime = run_command(cxx.cmd_array(), '-print-file-name=libstdc++.so.6', check: true).stdout().strip()
+  run_command('install', '-D', '-C', '-m', '644', compilers_runtime, runtime, check: true)
+endif
+install_data(runtime, install_dir: runtime_place)
 foreach name, needed : programs
   if name not in program_places
     error('program_places in the root meson.build does not say where ' + name + ' is installed')
@@ -25,7 +35,9 @@ foreach name, needed : programs
   foreach library, dep : library_deps
     linked += library in needed ? [dep] : []
   endforeach
-  program = executable(name, dependencies: [linked, sanitizer_dep],
+  search = ['$ORIGIN/..' / runtime_place]
+  search += program_places[name] == own_folder ? ['$ORIGIN/../..' / runtime_place] : []
+  program = executable(name, dependencies: [linked, sanitizer_dep], link_args: '-Wl,-rpath,' + ':'.join(search),
     link_with: name in programs_with_build_name ? [build_name_lib] : [],
     install: true, install_dir: program_places[name])
   built += {name: program}

@@ -26,7 +26,7 @@ private:
   int number_;
 };
 
-tl::unexpected<error> failed(const std::string& path, std::string_view what) {
+std::unexpected<error> failed(const std::string& path, std::string_view what) {
   return failure(path + ": " + std::string(what) + ": " + std::strerror(errno));
 }
 

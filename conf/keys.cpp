@@ -115,11 +115,11 @@ result<identity> parse_identity(std::string_view text) {
 
 result<identity> read_identity(const std::string& path) {
   auto file = read_text_file(path, max_key_file);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   if (auto fault = keys_detail::permission_fault(file->status); !fault.empty()) return failure(path + ": " + fault);
   auto who = parse_identity(file->text);
   sodium_memzero(file->text.data(), file->text.size());
-  return who.map_error([&](const error& e) { return error{path + ": " + e.text}; });
+  return who.transform_error([&](const error& e) { return error{path + ": " + e.text}; });
 }
 
 } // namespace troupe::conf

@@ -68,7 +68,7 @@ auto decode_message(byte_view bytes, const decode_limits& limits, Convert&& conv
     if (reader.getEnd() != words.end()) throw malformed{"bytes after its end"};
     value.emplace(convert(reader.template getRoot<Root>()));
   });
-  if (refused) return tl::unexpected(std::move(*refused));
+  if (refused) return std::unexpected(std::move(*refused));
   return std::move(*value);
 }
 

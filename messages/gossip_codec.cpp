@@ -151,7 +151,7 @@ result<datagram> decode_datagram(byte_view bytes) {
   if (bytes.size() > max_encoded_datagram)
     return failure("malformed message: " + std::to_string(bytes.size()) + " bytes of gossip");
   auto flat = unpack(bytes, max_flat_datagram);
-  if (!flat) return tl::unexpected(flat.error());
+  if (!flat) return std::unexpected(flat.error());
   return decode_message<codec::schema::Datagram>(*flat, {.max_bytes = max_flat_datagram}, codec::datagram_from);
 }
 
@@ -171,8 +171,8 @@ result<message> from_wire(byte_view bytes) {
   if (bytes.empty()) return failure("malformed message: no bytes of gossip");
   auto rest = bytes.subspan(wire_head);
   auto as_message = [](auto&& read) { return message{std::forward<decltype(read)>(read)}; };
-  if (bytes[0] == codec::is_datagram) return decode_datagram(rest).map(as_message);
-  if (bytes[0] == codec::is_push_pull) return decode_push_pull(rest).map(as_message);
+  if (bytes[0] == codec::is_datagram) return decode_datagram(rest).transform(as_message);
+  if (bytes[0] == codec::is_push_pull) return decode_push_pull(rest).transform(as_message);
   return failure("malformed message: unknown form of gossip " + std::to_string(std::to_integer<unsigned>(bytes[0])));
 }
 

@@ -120,7 +120,7 @@ private:
       to.set(at, value);
     } else if constexpr (std::is_enum_v<Value> || std::is_same_v<Value, stamp>) {
       to.set(at, to_wire(value));
-    } else if constexpr (requires(wire_fields & w) { fields(w, value); }) {
+    } else if constexpr (requires(wire_fields& w) { fields(w, value); }) {
       wire_fields inner(struct_in(to, at));
       fields(inner, value);
     } else if constexpr (requires { value.push_back(value.back()); }) {
@@ -160,7 +160,7 @@ private:
       value = enum_from(from.as<std::uint8_t>(), last_of(*this, value), name);
     } else if constexpr (std::is_same_v<Value, stamp>) {
       value = stamp_from(from.as<std::int64_t>());
-    } else if constexpr (requires(wire_fields & w) { fields(w, value); }) {
+    } else if constexpr (requires(wire_fields& w) { fields(w, value); }) {
       wire_fields inner(from.as<capnp::DynamicStruct>(), usual_);
       fields(inner, value);
     } else if constexpr (requires { value.push_back(value.back()); }) {

@@ -9,7 +9,8 @@
 namespace troupe {
 
 template <class Enum>
-requires std::is_enum_v<Enum> std::uint8_t to_wire(Enum value) {
+  requires std::is_enum_v<Enum>
+std::uint8_t to_wire(Enum value) {
   return static_cast<std::uint8_t>(value);
 }
 inline std::int64_t to_wire(stamp at) {

@@ -184,7 +184,7 @@ void datagram_link::prefer(const moment& m, const session& candidate, effects& o
 std::optional<byte_buffer> datagram_link::on_sealed(const moment& m, byte_view datagram, const endpoint& from,
                                                     effects& out) {
   auto* s = find(channel_of(datagram));
-  auto text = s != nullptr ? s->seal.open(datagram) : tl::unexpected(refusal::unexpected);
+  auto text = s != nullptr ? s->seal.open(datagram) : std::unexpected(refusal::unexpected);
   if (!text) {
     turn_away(text.error(), from, out);
     return std::nullopt;

@@ -36,7 +36,7 @@ result<endpoint> parse_endpoint(std::string_view text) {
   if (colon == std::string_view::npos)
     return failure("'" + std::string(text) + "' has no port: write 10.0.0.1:5410 or [fd00::1]:5410");
   auto port = parse_port(text.substr(colon + 1));
-  if (!port) return tl::unexpected(port.error());
+  if (!port) return std::unexpected(port.error());
   auto host = text.substr(0, colon);
   bool bracketed = host.size() >= 2 && host.front() == '[' && host.back() == ']';
   if (bracketed) host = host.substr(1, host.size() - 2);

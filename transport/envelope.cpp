@@ -18,12 +18,12 @@ byte_buffer wrap(const envelope& head, byte_view payload) {
 }
 
 admitted<unwrapped> unwrap(byte_view text) {
-  if (text.size() < envelope_size) return tl::unexpected(refusal::malformed);
-  if (get_le<std::uint8_t>(text, 0) != envelope_version) return tl::unexpected(refusal::wrong_version);
+  if (text.size() < envelope_size) return std::unexpected(refusal::malformed);
+  if (get_le<std::uint8_t>(text, 0) != envelope_version) return std::unexpected(refusal::wrong_version);
   auto kind = get_le<std::uint8_t>(text, 1);
   bool known = kind >= static_cast<std::uint8_t>(message_kind::gossip) &&
                kind <= static_cast<std::uint8_t>(message_kind::lease);
-  if (!known || get_le<std::uint16_t>(text, 2) != 0) return tl::unexpected(refusal::malformed);
+  if (!known || get_le<std::uint16_t>(text, 2) != 0) return std::unexpected(refusal::malformed);
   unwrapped out;
   out.head.kind = static_cast<message_kind>(kind);
   out.head.level = get_le<std::uint32_t>(text, 4);

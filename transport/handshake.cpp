@@ -49,13 +49,13 @@ bool same_cluster(const lineage_id& a, const lineage_id& b) {
 
 admitted<pinned_node> recognize(const hello& from, const identity& me, const directory_of_keys& directory,
                                 const terms& ours) {
-  if (from.from_key == me.key() || from.from == me.name()) return tl::unexpected(refusal::self_connect);
-  if (from.to_key != me.key()) return tl::unexpected(refusal::not_for_us);
-  if (directory.revoked.contains(from.from_key)) return tl::unexpected(refusal::revoked);
+  if (from.from_key == me.key() || from.from == me.name()) return std::unexpected(refusal::self_connect);
+  if (from.to_key != me.key()) return std::unexpected(refusal::not_for_us);
+  if (directory.revoked.contains(from.from_key)) return std::unexpected(refusal::revoked);
   auto known = directory.nodes.find(from.from);
-  if (known == directory.nodes.end()) return tl::unexpected(refusal::unknown_node);
-  if (known->second.key != from.from_key) return tl::unexpected(refusal::wrong_key);
-  if (!same_cluster(from.lineage, ours.lineage)) return tl::unexpected(refusal::wrong_lineage);
+  if (known == directory.nodes.end()) return std::unexpected(refusal::unknown_node);
+  if (known->second.key != from.from_key) return std::unexpected(refusal::wrong_key);
+  if (!same_cluster(from.lineage, ours.lineage)) return std::unexpected(refusal::wrong_lineage);
   return known->second;
 }
 
@@ -84,15 +84,15 @@ initiator::initiator(const identity& me, const pinned_node& peer, const terms& o
 }
 
 admitted<agreed_session> initiator::on_welcome(const welcome& answer) {
-  if (answer.what != hello_.what) return tl::unexpected(refusal::wrong_purpose);
-  if (answer.to != hello_.channel) return tl::unexpected(refusal::unexpected);
-  if (!same_cluster(answer.lineage, hello_.lineage)) return tl::unexpected(refusal::wrong_lineage);
+  if (answer.what != hello_.what) return std::unexpected(refusal::wrong_purpose);
+  if (answer.to != hello_.channel) return std::unexpected(refusal::unexpected);
+  if (!same_cluster(answer.lineage, hello_.lineage)) return std::unexpected(refusal::wrong_lineage);
   auto hash = transcript(hello_, answer);
   if (!verify(peer_key_, signed_text(as_responder, hash), answer.signature))
-    return tl::unexpected(refusal::bad_signature);
+    return std::unexpected(refusal::bad_signature);
   agreed_session made{hello_.what, peer_, {answer.lineage, answer.level}, hello_.channel, answer.channel, true, {}, {}};
   if (!derive(made, crypto_kx_client_session_keys, hello_.ephemeral, ephemeral_, answer.ephemeral, hash))
-    return tl::unexpected(refusal::weak_key);
+    return std::unexpected(refusal::weak_key);
   finish_ = {hello_.what, answer.channel, me_->sign(signed_text(as_initiator, hash))};
   return made;
 }
@@ -117,15 +117,15 @@ bool responder::answers(const hello& again) const {
 }
 
 admitted<agreed_session> responder::on_finish(const finish& answer) const {
-  if (answer.what != hello_.what) return tl::unexpected(refusal::wrong_purpose);
-  if (answer.to != welcome_.channel) return tl::unexpected(refusal::unexpected);
+  if (answer.what != hello_.what) return std::unexpected(refusal::wrong_purpose);
+  if (answer.to != welcome_.channel) return std::unexpected(refusal::unexpected);
   auto hash = transcript(hello_, welcome_);
   if (!verify(peer_.key, signed_text(as_initiator, hash), answer.signature))
-    return tl::unexpected(refusal::bad_signature);
+    return std::unexpected(refusal::bad_signature);
   agreed_session made{hello_.what, peer_.name, {hello_.lineage, hello_.level}, welcome_.channel, hello_.channel, false,
                       {},          {}};
   if (!derive(made, crypto_kx_server_session_keys, welcome_.ephemeral, ephemeral_, hello_.ephemeral, hash))
-    return tl::unexpected(refusal::weak_key);
+    return std::unexpected(refusal::weak_key);
   return made;
 }
 

@@ -30,20 +30,20 @@ struct pair_of_nodes {
     auto m1 = i.hello_message();
     on_the_wire(1, m1);
     auto first = parse_hello(m1);
-    if (!first) return tl::unexpected(first.error());
+    if (!first) return std::unexpected(first.error());
     auto known = recognize(*first, b, directory, ours);
-    if (!known) return tl::unexpected(known.error());
+    if (!known) return std::unexpected(known.error());
     auto r = responder(b, *known, ours, *first, channel_id{0x20002}, test_seed(2));
     auto m2 = r.welcome_message();
     on_the_wire(2, m2);
     auto second = parse_welcome(m2);
-    if (!second) return tl::unexpected(second.error());
+    if (!second) return std::unexpected(second.error());
     auto at_i = i.on_welcome(*second);
-    if (!at_i) return tl::unexpected(at_i.error());
+    if (!at_i) return std::unexpected(at_i.error());
     auto m3 = i.finish_message();
     on_the_wire(3, m3);
     auto third = parse_finish(m3);
-    if (!third) return tl::unexpected(third.error());
+    if (!third) return std::unexpected(third.error());
     return r.on_finish(*third);
   }
 };

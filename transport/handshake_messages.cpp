@@ -68,10 +68,10 @@ private:
 
 admitted<purpose> check_preamble(byte_view data, message_type wanted) {
   auto type = type_of(data);
-  if (!type) return tl::unexpected(type.error());
-  if (*type != wanted || data.size() != size_of(wanted)) return tl::unexpected(refusal::malformed);
+  if (!type) return std::unexpected(type.error());
+  if (*type != wanted || data.size() != size_of(wanted)) return std::unexpected(refusal::malformed);
   auto what = get_le<std::uint8_t>(data, purpose_at);
-  if (what != 1 && what != 2) return tl::unexpected(refusal::malformed);
+  if (what != 1 && what != 2) return std::unexpected(refusal::malformed);
   return static_cast<purpose>(what);
 }
 
@@ -92,10 +92,10 @@ bool is_handshake(byte_view data) {
 }
 
 admitted<message_type> type_of(byte_view data) {
-  if (data.size() < preamble_size || !is_handshake(data)) return tl::unexpected(refusal::malformed);
-  if (get_le<std::uint8_t>(data, version_at) != handshake_version) return tl::unexpected(refusal::wrong_version);
+  if (data.size() < preamble_size || !is_handshake(data)) return std::unexpected(refusal::malformed);
+  if (get_le<std::uint8_t>(data, version_at) != handshake_version) return std::unexpected(refusal::wrong_version);
   auto type = get_le<std::uint8_t>(data, type_at);
-  if (type < 1 || type > 4 || data[zero_at] != std::byte{0}) return tl::unexpected(refusal::malformed);
+  if (type < 1 || type > 4 || data[zero_at] != std::byte{0}) return std::unexpected(refusal::malformed);
   return static_cast<message_type>(type);
 }
 
@@ -140,7 +140,7 @@ byte_buffer encode(const finish& message) {
 admitted<hello> parse_hello(byte_view data) {
   hello parsed;
   auto what = check_preamble(data, message_type::hello);
-  if (!what) return tl::unexpected(what.error());
+  if (!what) return std::unexpected(what.error());
   parsed.what = *what;
   field_reader in(data);
   in.take(parsed.level);
@@ -151,14 +151,14 @@ admitted<hello> parse_hello(byte_view data) {
   in.take(parsed.to_key.bytes);
   in.take(parsed.ephemeral);
   in.take(parsed.cookie);
-  if (!named || parsed.channel == channel_id{}) return tl::unexpected(refusal::malformed);
+  if (!named || parsed.channel == channel_id{}) return std::unexpected(refusal::malformed);
   return parsed;
 }
 
 admitted<challenge> parse_challenge(byte_view data) {
   challenge parsed;
   auto what = check_preamble(data, message_type::challenge);
-  if (!what) return tl::unexpected(what.error());
+  if (!what) return std::unexpected(what.error());
   parsed.what = *what;
   field_reader in(data);
   in.take(parsed.to);
@@ -169,7 +169,7 @@ admitted<challenge> parse_challenge(byte_view data) {
 admitted<welcome> parse_welcome(byte_view data) {
   welcome parsed;
   auto what = check_preamble(data, message_type::welcome);
-  if (!what) return tl::unexpected(what.error());
+  if (!what) return std::unexpected(what.error());
   parsed.what = *what;
   field_reader in(data);
   in.take(parsed.level);
@@ -178,14 +178,14 @@ admitted<welcome> parse_welcome(byte_view data) {
   in.take(parsed.channel);
   in.take(parsed.ephemeral);
   in.take(parsed.signature);
-  if (parsed.channel == channel_id{}) return tl::unexpected(refusal::malformed);
+  if (parsed.channel == channel_id{}) return std::unexpected(refusal::malformed);
   return parsed;
 }
 
 admitted<finish> parse_finish(byte_view data) {
   finish parsed;
   auto what = check_preamble(data, message_type::finish);
-  if (!what) return tl::unexpected(what.error());
+  if (!what) return std::unexpected(what.error());
   parsed.what = *what;
   field_reader in(data);
   in.take(parsed.to);

@@ -41,7 +41,7 @@ void peer_link::receive(route via, byte_view text, effects& out) {
   auto& counted = via == route::datagram ? counters_.datagrams_received : counters_.stream_received;
   auto message = unwrap(text);
   if (message && !same_cluster(message->head.lineage, context_.ours.lineage))
-    message = tl::unexpected(refusal::wrong_lineage);
+    message = std::unexpected(refusal::wrong_lineage);
   if (!message)
     return out.push_back(turned_away{message.error(),
                                      context_.peer.addresses.empty() ? endpoint{} : context_.peer.addresses.front(),

@@ -8,8 +8,7 @@
 #include "messages/types/time.hpp"
 #include "transport/network.hpp"
 
-#include <tl/expected.hpp>
-
+#include <expected>
 #include <optional>
 #include <string_view>
 
@@ -39,7 +38,7 @@ inline constexpr std::size_t refusal_kinds = 17;
 std::string_view to_text(refusal why);
 
 template <class T>
-using admitted = tl::expected<T, refusal>;
+using admitted = std::expected<T, refusal>;
 
 class refusal_log {
 public:

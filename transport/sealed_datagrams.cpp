@@ -40,17 +40,17 @@ byte_buffer sealed_datagrams::seal(byte_view text) {
 }
 
 admitted<byte_buffer> sealed_datagrams::open(byte_view datagram) {
-  if (datagram.size() < datagram_overhead || datagram.size() > max_datagram) return tl::unexpected(refusal::malformed);
-  if (channel_of(datagram) != keys_.our_channel) return tl::unexpected(refusal::unexpected);
+  if (datagram.size() < datagram_overhead || datagram.size() > max_datagram) return std::unexpected(refusal::malformed);
+  if (channel_of(datagram) != keys_.our_channel) return std::unexpected(refusal::unexpected);
   auto counter = get_le<std::uint64_t>(datagram, counter_at);
-  if (counter >= last_counter) return tl::unexpected(refusal::malformed);
-  if (!seen_.fresh(counter)) return tl::unexpected(refusal::replayed);
+  if (counter >= last_counter) return std::unexpected(refusal::malformed);
+  if (!seen_.fresh(counter)) return std::unexpected(refusal::replayed);
   byte_buffer text(datagram.size() - datagram_overhead);
   auto nonce = nonce_of(counter);
   if (crypto_aead_chacha20poly1305_ietf_decrypt(
           raw(text.data()), nullptr, nullptr, raw(datagram.data() + sealed_header), datagram.size() - sealed_header,
           raw(datagram.data()), sealed_header, nonce.data(), keys_.open_key.data()) != 0)
-    return tl::unexpected(refusal::forged);
+    return std::unexpected(refusal::forged);
   seen_.mark(counter);
   return text;
 }

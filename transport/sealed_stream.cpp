@@ -65,7 +65,7 @@ byte_buffer stream_sealer::finish() {
 
 admitted<stream_opener::progress> stream_opener::feed(byte_view data, std::vector<byte_buffer>& into) {
   while (!data.empty()) {
-    if (finished_) return tl::unexpected(refusal::malformed); // something behind the end
+    if (finished_) return std::unexpected(refusal::malformed); // something behind the end
     std::size_t wanted = length_prefix;
     if (partial_.size() >= length_prefix) wanted += get_le<std::uint32_t>(partial_, 0);
     auto taken = std::min(wanted - partial_.size(), data.size());
@@ -73,7 +73,7 @@ admitted<stream_opener::progress> stream_opener::feed(byte_view data, std::vecto
     data = data.subspan(taken);
     if (partial_.size() < wanted) break;
     auto length = get_le<std::uint32_t>(partial_, 0);
-    if (length < frame_overhead || length > max_frame) return tl::unexpected(refusal::malformed);
+    if (length < frame_overhead || length > max_frame) return std::unexpected(refusal::malformed);
     if (partial_.size() < length_prefix + length) continue;
     if (auto opened = open_frame(into); !opened) return opened;
   }
@@ -91,7 +91,7 @@ admitted<stream_opener::progress> stream_opener::open_frame(std::vector<byte_buf
   unsigned char tag = 0;
   if (crypto_secretstream_xchacha20poly1305_pull(cipher_.state(), raw(text.data()), nullptr, &tag, raw(sealed.data()),
                                                  sealed.size(), nullptr, 0) != 0)
-    return tl::unexpected(refusal::forged);
+    return std::unexpected(refusal::forged);
   ++opened_;
   if (partial_.capacity() > kept_capacity)
     partial_ = {};

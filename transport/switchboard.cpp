@@ -216,7 +216,7 @@ static std::optional<node_name> claimed(const admitted<hello>& first) {
 void switchboard::on_hello(const moment& m, const datagram_received& event, effects& out) {
   byte_view data = event.data;
   auto first = parse_hello(is_padded_probe(data) ? data.first(hello_size) : data);
-  if (first && first->what != purpose::datagrams) first = tl::unexpected(refusal::wrong_purpose);
+  if (first && first->what != purpose::datagrams) first = std::unexpected(refusal::wrong_purpose);
   auto who = first.and_then([&](const hello& h) { return recognize(h, me_, directory_, ours_); });
   if (!who) return out.push_back(turned_away{who.error(), event.from, claimed(first)});
   if (!doorman_.admit(*first, event.from, m.now, out)) return;
@@ -238,7 +238,7 @@ void switchboard::on(const moment& m, stream_data& event, effects& out) {
 
 void switchboard::introduce(const moment& m, stream_id stream, const doorman::introduction& introduced, effects& out) {
   auto first = parse_hello(introduced.first);
-  if (first && first->what != purpose::messages) first = tl::unexpected(refusal::wrong_purpose);
+  if (first && first->what != purpose::messages) first = std::unexpected(refusal::wrong_purpose);
   auto who = first.and_then([&](const hello& h) { return recognize(h, me_, directory_, ours_); });
   if (who) {
     if (auto* link = link_for(m, who->name, false))

@@ -178,7 +178,7 @@ void holder::inspected(const result<agents::address::survey>& found, instant now
 }
 
 void holder::gates_read(const result<agents::address::survey>& found, instant now) {
-  firewall_done(found.map([](const auto&) {}), now);
+  firewall_done(found.transform([](const auto&) {}), now);
   if (!found) return;
   gates_ = found->installed;
   firewall_error_.clear();

@@ -20,8 +20,8 @@ struct pair_address {
   config::virtual_ip ip{};
   resource_name first{}; // of the addresses that must run together; this node asks only for that one
   bool ignores_arp = false;
-  std::string interface {}; // empty: nobody can be asked there
-  std::string peer_mac{};   // empty: not known
+  std::string interface{}; // empty: nobody can be asked there
+  std::string peer_mac{};  // empty: not known
   obstacle forbidden = obstacle::none;
   obstacle unfit = obstacle::none;
   logged here = logged::no;

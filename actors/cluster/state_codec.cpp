@@ -28,7 +28,7 @@ result<state> decode_snapshot(byte_view bytes) {
   };
   auto decode_entries = has_canonical_marker(bytes) ? canonical::decode_entries : legacy::decode_entries;
   auto header = decode_entries(bytes, restore);
-  if (!header) return tl::unexpected(header.error());
+  if (!header) return std::unexpected(header.error());
   auto s = into.finish(header->index, header->now);
   if (s.content() != header->content) return failure("malformed message: the digest does not match the records");
   if (!s.find(configuration_key{}) || !s.find(charter_key{}))

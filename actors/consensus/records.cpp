@@ -112,7 +112,7 @@ journal_record snapshot_record(slot_number slot, const configuration& voters, co
   return r;
 }
 
-static tl::unexpected<error> damaged(const journal_record& r, const char* what) {
+static std::unexpected<error> damaged(const journal_record& r, const char* what) {
   return failure("journal: " + std::string(what) + " (slot " + std::to_string(r.slot.value) + ")");
 }
 

@@ -64,7 +64,7 @@ result<store::seen> store::look(const std::vector<std::string>& names, const std
     return failure("its journal cannot be trusted: " + doubtful->why);
   auto& journal = std::get<recovered_journal>(found);
   auto start = start_from(journal, files, names);
-  if (!start) return tl::unexpected(start.error());
+  if (!start) return std::unexpected(start.error());
   return seen{*whose, std::move(*start), journal.torn ? "journal repaired: " + *journal.torn : ""};
 }
 

@@ -82,7 +82,7 @@ private:
 
 // A behavior with a timeout keeps CAF's class.
 template <class... Handlers>
-requires troupe::env::any_local_handler<Handlers...>
+  requires troupe::env::any_local_handler<Handlers...>
 class detail::default_behavior_impl<std::tuple<trivial_match_case<Handlers>...>> final
   : public behavior_impl,
     troupe::env::stored_case<Handlers>... {

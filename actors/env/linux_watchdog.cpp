@@ -18,7 +18,7 @@ result<void> linux_watchdog::open() {
 }
 
 result<std::chrono::seconds> linux_watchdog::arm(std::chrono::seconds timeout) {
-  if (auto opened = open(); !opened) return tl::unexpected(opened.error());
+  if (auto opened = open(); !opened) return std::unexpected(opened.error());
   if (!skips_driver_check_ && !device_.has_magic_close())
     return failure("the driver lacks WDIOF_MAGICCLOSE, so the watchdog would stop if trouped crashed. "
                    "Use another device, such as softdog.");

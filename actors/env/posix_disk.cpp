@@ -6,7 +6,7 @@
 namespace troupe::env {
 
 result<std::unique_ptr<posix_disk>> posix_disk::open(const std::string& path) {
-  return posix_folder::open(path).map(
+  return posix_folder::open(path).transform(
       [](auto folder) { return std::unique_ptr<posix_disk>(new posix_disk(std::move(folder))); });
 }
 

@@ -9,7 +9,7 @@ namespace troupe::env {
 namespace disk_space_detail {
 
 std::optional<disk_space> measure(const std::string& directory) {
-  struct statvfs found {};
+  struct statvfs found{};
   if (::statvfs(directory.c_str(), &found) != 0 || found.f_blocks == 0) return std::nullopt;
   disk_space space{found.f_blocks * found.f_frsize, found.f_bavail * found.f_frsize};
   if (found.f_files != 0) space.free_inodes = found.f_favail;

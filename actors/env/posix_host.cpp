@@ -85,14 +85,14 @@ static bool proc_is_ours() {
 
 result<host_identity> read_host(const std::string& machine_id_file) {
   auto kernel = read_small("/proc/sys/kernel/random/boot_id");
-  if (!kernel) return tl::unexpected(kernel.error());
+  if (!kernel) return std::unexpected(kernel.error());
   if (!proc_is_ours()) return failure("/proc is not mounted, or belongs to another PID namespace");
   auto stat = read_small("/proc/1/stat");
-  if (!stat) return tl::unexpected(stat.error());
+  if (!stat) return std::unexpected(stat.error());
   auto boot = boot_of(*kernel, *stat);
-  if (!boot) return tl::unexpected(boot.error());
+  if (!boot) return std::unexpected(boot.error());
   auto content = read_small(machine_id_file);
-  if (!content) return tl::unexpected(content.error());
+  if (!content) return std::unexpected(content.error());
   auto machine = machine_of(*content);
   if (!machine)
     return failure(fmt::format("{}: {}. Run `systemd-machine-id-setup`, or set `machine-id` in node.toml",

@@ -109,7 +109,7 @@ void on_disk(root_actor* self, root_disk_said& said) {
 void on_delivered(root_actor* self, const links::delivered& d) {
   auto whole = self->state.arriving.add(d.from, d.payload);
   if (whole && !*whole) return;
-  auto read = whole ? formation::decode(**whole) : tl::unexpected(whole.error());
+  auto read = whole ? formation::decode(**whole) : std::unexpected(whole.error());
   // A recovered cluster replaces this node's whole state, so a restricted node cannot offer one.
   const bool offers = read && (std::holds_alternative<formation::form>(*read) ||
                                std::holds_alternative<formation::genesis_part>(*read));

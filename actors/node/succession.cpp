@@ -26,7 +26,7 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
   const auto& formed = *charter.formed;
   if (auto why = cluster::why_not(formed); !why.empty()) return failure(std::move(why));
   auto seen = consensus::store::look(names, files);
-  if (!seen) return tl::unexpected(seen.error());
+  if (!seen) return std::unexpected(seen.error());
   if (seen->whose.lineage != formed.lineage) {
     bool waits = formed.recovered && std::ranges::count(formed.recovered->after, seen->whose.lineage) > 0;
     return failure(waits ? "the cluster has already been recovered. Start trouped."
@@ -38,7 +38,7 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
   std::optional<cluster::state> from;
   if (log.snapshot()) {
     auto read = cluster::decode_snapshot(*log.snapshot());
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     from = std::move(*read);
   }
   cluster::fold all(from ? std::move(*from) : cluster::form(formed));

@@ -170,13 +170,12 @@ void find_warnings(actor* self, const inquiry_ptr& q, const std::function<warnin
   const auto found = std::make_shared<warning_list>();
   const think task{[found, core] { *found = core(); }};
   const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
-  ask_part<thought>(
-      self, q, worker, task, [found, then](const thought&) { then(std::move(*found)); }, patience);
+  ask_part<thought>(self, q, worker, task, [found, then](const thought&) { then(std::move(*found)); }, patience);
 }
 
 template <class Value>
 inquiry_ptr new_inquiry(const evaluator_parts& parts, std::uint64_t run, const reply_to<Value>& then) {
-  return std::make_shared<inquiry>(inquiry{parts, run, [then](error e) { then(tl::unexpected(std::move(e))); }});
+  return std::make_shared<inquiry>(inquiry{parts, run, [then](error e) { then(std::unexpected(std::move(e))); }});
 }
 
 // Below level 10, nodes that leave at the same time put themselves in an order with these marks.

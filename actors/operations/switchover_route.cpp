@@ -91,7 +91,7 @@ static or_cause<resource_name> numbered_instance(const cluster::state& s, const 
     all.merge(nodes);
   }
   if (matching.size() == 1) return matching.front();
-  return tl::unexpected(
+  return std::unexpected(
       located(matching.empty() ? cause_kind::not_on_source : cause_kind::source_ambiguous, what, all));
 }
 
@@ -100,7 +100,7 @@ or_cause<switchover_route> route_of(const cluster::state& s, const switchover& w
   auto route = subject_of(s, what, members);
   if (route.subject.empty()) {
     const auto instance = numbered_instance(s, what, members);
-    if (!instance) return tl::unexpected(instance.error());
+    if (!instance) return std::unexpected(instance.error());
     route.subject = instance->text;
     members = {*instance};
   }
@@ -110,13 +110,14 @@ or_cause<switchover_route> route_of(const cluster::state& s, const switchover& w
   route.promoted = primary != members.end();
   route.resource = route.promoted ? *primary : members.front();
   if (!is_managed_and_wanted(s, route.resource))
-    return tl::unexpected(cause{.kind = name_of(cause_kind::not_managed), .resource = route.resource});
+    return std::unexpected(cause{.kind = name_of(cause_kind::not_managed), .resource = route.resource});
   const auto nodes = holding_nodes(s, route.resource, route.promoted);
   if (what.from.empty() ? nodes.empty() : !nodes.contains(what.from))
-    return tl::unexpected(located(cause_kind::not_on_source, what, nodes));
+    return std::unexpected(located(cause_kind::not_on_source, what, nodes));
   if (nodes.contains(what.to))
-    return tl::unexpected(cause{.kind = name_of(cause_kind::already_on_target), .node = what.to, .name = what.subject});
-  if (what.from.empty() && nodes.size() > 1) return tl::unexpected(located(cause_kind::source_ambiguous, what, nodes));
+    return std::unexpected(
+        cause{.kind = name_of(cause_kind::already_on_target), .node = what.to, .name = what.subject});
+  if (what.from.empty() && nodes.size() > 1) return std::unexpected(located(cause_kind::source_ambiguous, what, nodes));
   route.from = what.from.empty() ? *nodes.begin() : what.from;
   route.several = nodes.size() > 1;
   return route;

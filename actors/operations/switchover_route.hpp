@@ -7,7 +7,7 @@ namespace troupe::operations::switching {
 
 using node_set = std::set<node_name>;
 template <class Value>
-using or_cause = tl::expected<Value, cause>;
+using or_cause = std::expected<Value, cause>;
 
 // `promoted`: only instances in that role count.
 node_set holding_nodes(const cluster::state& s, const resource_name& r, bool promoted);

@@ -23,7 +23,7 @@ inline constexpr std::size_t max_duplicate_questions = 2; // in one round
 struct own_network { // an interface with a carrier
   address::condition_id link{};
   std::string ip{}; // of the address
-  std::string interface {};
+  std::string interface{};
   std::string own_ip{}, own_mac{};
   bool operator==(const own_network&) const = default;
 };

@@ -22,8 +22,7 @@ struct node {
   }
 
   // Calls `each` after each round.
-  void pass(
-      duration time, const std::function<void()>& each = [] {}) {
+  void pass(duration time, const std::function<void()>& each = [] {}) {
     for (const auto end = now + time;
          (now = std::min(std::max(now, watch.next_deadline().value_or(end)), end)) < end;) {
       agents::address::neighbour_answers answers;

@@ -171,9 +171,8 @@ guard::outputs guard::renewed(instant now, bool taken) {
 guard::outputs guard::stopped(instant now, const std::set<instance>& by_itself) {
   auto all = held();
   // A stop on the target of a live migration proves nothing: the resource can land afterwards.
-  bool may_land = std::ranges::any_of(incoming_, [&](const auto& key) {
-    return all.contains({key.resource, key.ordinal});
-  });
+  bool may_land =
+      std::ranges::any_of(incoming_, [&](const auto& key) { return all.contains({key.resource, key.ordinal}); });
   gone_ = gone_ || (!may_land && std::ranges::includes(by_itself, all));
   return consider(now);
 }

@@ -62,9 +62,8 @@ TEST_CASE("addresses: the same IP address on another interface is neither adopte
       const auto before = net.holder.run(fmt::format("ip addr show to {}", f.vip));
       CHECK_FALSE(net.has(address));
       net.start_timer(60s);
-      network::require(network::wait_for([&](auto done) {
-        net.subject->set_gates({{f.vip, gate::leased}}, {address}, true, done);
-      }));
+      network::require(network::wait_for(
+          [&](auto done) { net.subject->set_gates({{f.vip, gate::leased}}, {address}, true, done); }));
       net.add(address);
       CHECK(net.holder.prints("ip addr show dev eth0", f.vip));
       network::require(network::wait_for([&](auto done) { net.subject->remove(address, done); }));

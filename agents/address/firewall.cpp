@@ -57,7 +57,7 @@ void add_difference(set_changes& changes, const gate_map& before, const gate_map
   }
 }
 
-tl::unexpected<error> cannot_use_nftables(int error_number) {
+std::unexpected<error> cannot_use_nftables(int error_number) {
   if (error_number == EPROTONOSUPPORT || error_number == EOPNOTSUPP || error_number == EINVAL)
     return failure("cannot use nftables: this kernel does not have it. Run `modprobe nf_tables`, or use a kernel with "
                    "CONFIG_NF_TABLES");
@@ -65,7 +65,7 @@ tl::unexpected<error> cannot_use_nftables(int error_number) {
 }
 
 // Linux has no distinct error number for a missing family or expression: it is ENOENT or EOPNOTSUPP.
-tl::unexpected<error> cannot_install(const std::string& table, int error_number) {
+std::unexpected<error> cannot_install(const std::string& table, int error_number) {
   return failure(
       fmt::format("cannot install the nftables tables {}: {}. Check that the kernel has nftables for inet and "
                   "arp, and the module nft_fib_inet",
@@ -93,7 +93,7 @@ or_errno<void> firewall::adopt(gate_tables& from) {
     return found.value_or(std::vector<gate_tables::element>{});
   };
   const auto boots = read(gate_rules::boot_set);
-  if (failed != 0) return tl::unexpected(failed);
+  if (failed != 0) return std::unexpected(failed);
   const auto is_this_boot = [&](const auto& one) { return netlink::value_of<std::uint32_t>(one.key) == boot_; };
   if (std::none_of(boots.begin(), boots.end(), is_this_boot)) return {};
   // The tables of released versions lack this set.
@@ -121,7 +121,7 @@ or_errno<void> firewall::adopt(gate_tables& from) {
   }
   const auto before = loop::event_loop::now();
   const auto renewed = read(gate_rules::renewed_set);
-  if (failed != 0) return tl::unexpected(failed);
+  if (failed != 0) return std::unexpected(failed);
   gates_ = std::move(found);
   // A saved ruleset that was loaded over the tables has started its timers again. They prove no lease.
   if (!std::all_of(flags.begin(), flags.end(), is_one)) return {};

@@ -41,9 +41,9 @@ void set_changes::erase(const char* set, bytes key) {
 
 or_errno<gate_tables> gate_tables::open(const std::string& name) {
   auto requests = netlink::socket::open(NETLINK_NETFILTER);
-  if (!requests) return tl::unexpected(requests.error());
+  if (!requests) return std::unexpected(requests.error());
   auto notifications = netlink::socket::open(NETLINK_NETFILTER, {NFNLGRP_NFTABLES});
-  if (!notifications) return tl::unexpected(notifications.error());
+  if (!notifications) return std::unexpected(notifications.error());
   gate_tables out;
   out.name_ = name;
   out.requests_ = std::move(*requests);
@@ -57,7 +57,7 @@ or_errno<std::vector<gate_tables::element>> gate_tables::read(const char* set) {
   what.put_text(NFTA_SET_ELEM_LIST_TABLE, name_).put_text(NFTA_SET_ELEM_LIST_SET, set);
   std::vector<element> out;
   const auto asked = requests_.ask(std::move(what), [&](const nlmsghdr& reply) { read_elements(reply, out); });
-  if (!asked && asked.error() != ENOENT) return tl::unexpected(asked.error());
+  if (!asked && asked.error() != ENOENT) return std::unexpected(asked.error());
   return out;
 }
 

@@ -293,9 +293,8 @@ TEST_CASE("address gates: two daemons in one namespace and a foreign table cause
   const auto handles = [&] { return net.holder.run("nft --handle list chain inet troupe_test gates"); };
   const auto before = handles();
   const auto other = net.make_host("troupe_test_2");
-  network::require(network::wait_for([&](auto done) {
-    other->set_gates({{"10.0.0.201", gate::closed}}, {}, false, done);
-  }));
+  network::require(
+      network::wait_for([&](auto done) { other->set_gates({{"10.0.0.201", gate::closed}}, {}, false, done); }));
   network::require(network::wait_for([&](auto done) { other->set_gates({}, {}, false, done); }));
   net.holder.run("nft add table inet user");
   net.renew(ipv4, 60s);

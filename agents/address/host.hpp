@@ -29,7 +29,7 @@ using gates = std::map<std::string, gate>; // by config::virtual_ip::ip; other a
 enum class link_state : std::uint8_t { up, no_carrier, missing }; // no_carrier includes an interface that is set down
 
 struct link_status {
-  std::string interface {}; // empty: none was named, and none is in the address's network
+  std::string interface{}; // empty: none was named, and none is in the address's network
   link_state state = link_state::missing;
   bool operator==(const link_status&) const = default;
 };

@@ -124,7 +124,7 @@ std::optional<assigned_address> address_in(const nlmsghdr& message) {
 or_errno<void> interfaces::ask(netlink::request what, const netlink::socket::reader& on_reply) {
   if (!socket_) {
     auto opened = netlink::socket::open(NETLINK_ROUTE);
-    if (!opened) return tl::unexpected(opened.error());
+    if (!opened) return std::unexpected(opened.error());
     socket_ = std::move(*opened);
   }
   return socket_->ask(std::move(what), on_reply);
@@ -241,7 +241,7 @@ result<void> interfaces::add(const link& on, const ip_address& ip, std::uint32_t
 
 result<void> interfaces::remove(const ip_address& ip, const selector& is_ours) {
   const auto all = addresses();
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   for (const auto& one : *all) {
     if (one.ip != ip || !is_ours(one, *all)) continue;
     if (const auto erased = erase(one, *all); !erased) return cannot("remove " + ip.text(), erased.error());
@@ -254,7 +254,7 @@ result<void> interfaces::remove(const ip_address& ip, const selector& is_ours) {
 result<void> interfaces::set_lifetimes(const std::map<ip_address, lifetime>& wanted, const selector& is_ours) {
   if (wanted.empty()) return {};
   const auto before = addresses();
-  if (!before) return tl::unexpected(before.error());
+  if (!before) return std::unexpected(before.error());
   result<void> outcome;
   assigned_addresses written;
   for (const auto& one : *before) {
@@ -266,7 +266,7 @@ result<void> interfaces::set_lifetimes(const std::map<ip_address, lifetime>& wan
   }
   if (written.empty()) return outcome;
   const auto after = addresses();
-  if (!after) return tl::unexpected(after.error());
+  if (!after) return std::unexpected(after.error());
   for (const auto& one : *after) {
     const auto is_predecessor = [&](const auto& old) { return is_same_entry(old, one) && old.created != one.created; };
     if (std::none_of(written.begin(), written.end(), is_predecessor)) continue;

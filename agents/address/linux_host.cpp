@@ -61,7 +61,7 @@ public:
   void ask(std::vector<neighbour_question> questions, duration wait, neighbours::callback on_answers) override {
     const auto queued =
         enqueue([this, wait, on_answers, asked = std::move(questions)] { neighbours_.ask(asked, wait, on_answers); });
-    if (!queued) on_answers(tl::unexpected(queued.error()));
+    if (!queued) on_answers(std::unexpected(queued.error()));
   }
   // A watcher cannot be refused. If the worker does not start now, the next call tries again.
   void watch(std::function<bool()> on_change) override {
@@ -77,14 +77,14 @@ private:
   template <class Callback, class Work>
   void submit(const Callback& callback, Work work) {
     if (auto queued = enqueue([callback, work] { callback(work()); }); !queued)
-      callback(tl::unexpected(queued.error()));
+      callback(std::unexpected(queued.error()));
   }
 
   result<void> enqueue(std::function<void()> call) {
     const std::lock_guard lock(mutex_);
     if (calls_.size() >= max_queued_calls)
       return failure(fmt::format("{} network changes are waiting for Linux. Check `dmesg`", max_queued_calls));
-    return wake_worker().map([&] { calls_.push_back(std::move(call)); });
+    return wake_worker().transform([&] { calls_.push_back(std::move(call)); });
   }
 
   result<void> wake_worker() { // with the mutex held
@@ -179,8 +179,7 @@ private:
 
 std::string table_name(std::string_view node, const std::string& data_directory) {
   std::string readable(node.substr(0, max_node_name_in_table));
-  std::replace_if(
-      readable.begin(), readable.end(), [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
+  std::replace_if(readable.begin(), readable.end(), [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
   std::error_code ignored;
   const auto directory = (std::filesystem::absolute(data_directory, ignored) / "").lexically_normal().string();
   // FNV-1a. An upgraded daemon must find the tables of the old one, so this must not change.

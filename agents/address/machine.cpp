@@ -76,7 +76,7 @@ result<void> machine::set_gates(const gates& all, const std::vector<config::virt
   gate_map wanted;
   for (const auto& [text, kind] : all) {
     const auto ip = ip_address::parse(text);
-    if (!ip) return tl::unexpected(ip.error());
+    if (!ip) return std::unexpected(ip.error());
     wanted[*ip] = kind;
   }
   if (auto opened = firewall_.open(); !opened) return opened;
@@ -134,12 +134,12 @@ interfaces::selector machine::entries_of(const std::vector<config::virtual_ip>& 
 
 result<void> machine::add(const config::virtual_ip& address) {
   const auto ip = ip_address::parse(address.ip);
-  if (!ip) return tl::unexpected(ip.error());
+  if (!ip) return std::unexpected(ip.error());
   if (auto ready = open_and_repair().and_then([&] { return announcer_.prepare(*ip); }); !ready) return ready;
   const auto all = interfaces_.addresses();
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   const auto on = link_for(address, *ip, *all);
-  if (!on) return tl::unexpected(on.error());
+  if (!on) return std::unexpected(on.error());
   if (auto usable = check_link(address, *on); !usable) return usable;
   const auto valid = firewall_.installed().contains(*ip) ? lifetime(gated_lifetime()) : std::nullopt;
   if (is_on(*on, *ip, *all)) return interfaces_.set_lifetimes({{*ip, valid}}, entries_of({address}));
@@ -164,16 +164,16 @@ void machine::announce(const config::virtual_ip& address) {
 result<survey> machine::inspect(const question& what) {
   survey out;
   if (what.with_gates) {
-    if (auto ready = open_and_repair(); !ready) return tl::unexpected(ready.error());
+    if (auto ready = open_and_repair(); !ready) return std::unexpected(ready.error());
     for (const auto& [ip, kind] : firewall_.installed()) out.installed[ip.text()] = kind;
   }
   const auto all = what.addresses.empty() ? assigned_addresses{} : interfaces_.addresses();
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   for (const auto& address : what.addresses) {
     const auto ip = ip_address::parse(address.ip);
-    if (!ip) return tl::unexpected(ip.error());
+    if (!ip) return std::unexpected(ip.error());
     const auto on = link_for(address, *ip, *all);
-    if (!on) return tl::unexpected(on.error());
+    if (!on) return std::unexpected(on.error());
     auto& found = out.addresses.emplace_back(address_status{is_on(*on, *ip, *all), status_of(*on, address.interface)});
     if (!*on || !(*on)->has_neighbours) continue;
     found.mac = mac_text((*on)->hardware_address);
@@ -181,7 +181,7 @@ result<survey> machine::inspect(const question& what) {
   }
   for (const auto& name : what.interfaces) {
     const auto found = interfaces_.find(name);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     out.interfaces.push_back({name, status_of(*found, name).state});
   }
   return out;

@@ -131,9 +131,9 @@ result<neighbours::open_question> neighbours::prepare(const neighbour_question& 
                                                       const assigned_addresses& all) {
   const auto ip = ip_address::parse(question.ip);
   const auto on = interfaces_.find(question.interface);
-  if (!on) return tl::unexpected(on.error());
+  if (!on) return std::unexpected(on.error());
   if (!ip || !*on || !(*on)->has_neighbours) return open_question{};
-  if (auto opened = open(ip->is_v6); !opened) return tl::unexpected(opened.error());
+  if (auto opened = open(ip->is_v6); !opened) return std::unexpected(opened.error());
   open_question out{.on = **on, .is_for_peer = !question.mac.empty()};
   if (!ip->is_v6) out.sender = sender_for(out.on, *ip, out.is_for_peer, all);
   if (!out.is_for_peer)
@@ -167,11 +167,11 @@ void neighbours::ask(const std::vector<neighbour_question>& questions, duration 
     return on_answers(failure("too many questions to the neighbours are open"));
   read_replies(); // they are older than this round
   const auto all = interfaces_.addresses();
-  if (!all) return on_answers(tl::unexpected(all.error()));
+  if (!all) return on_answers(std::unexpected(all.error()));
   std::vector<open_question> prepared;
   for (const auto& question : questions) {
     auto one = prepare(question, *all);
-    if (!one) return on_answers(tl::unexpected(one.error()));
+    if (!one) return on_answers(std::unexpected(one.error()));
     prepared.push_back(std::move(*one));
   }
   rounds_.push_back({std::move(prepared), wait, std::move(on_answers)});

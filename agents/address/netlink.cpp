@@ -32,7 +32,7 @@ std::uint32_t port_of(int fd) {
 
 } // namespace
 
-tl::unexpected<error> cannot(const std::string& action, int error_number) {
+std::unexpected<error> cannot(const std::string& action, int error_number) {
   const auto cause = "cannot " + action + ": " + std::generic_category().message(error_number);
   if (error_number != EPERM) return failure(cause);
   return failure(cause + ". Run trouped as root, or give it CAP_NET_ADMIN and CAP_NET_RAW");
@@ -106,22 +106,22 @@ or_errno<socket> socket::open(int protocol, std::initializer_list<int> groups) {
   out.fd_ = descriptor(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, protocol));
   sockaddr_nl name{};
   name.nl_family = AF_NETLINK;
-  if (!out.fd_ || ::bind(out.fd(), reinterpret_cast<sockaddr*>(&name), sizeof name) != 0) return tl::unexpected(errno);
+  if (!out.fd_ || ::bind(out.fd(), reinterpret_cast<sockaddr*>(&name), sizeof name) != 0) return std::unexpected(errno);
   out.port_ = port_of(out.fd());
   for (const auto& [forced, capped] : {std::pair{SO_RCVBUFFORCE, SO_RCVBUF}, std::pair{SO_SNDBUFFORCE, SO_SNDBUF}})
     if (::setsockopt(out.fd(), SOL_SOCKET, forced, &max_queued_bytes, sizeof max_queued_bytes) != 0)
       ::setsockopt(out.fd(), SOL_SOCKET, capped, &max_queued_bytes, sizeof max_queued_bytes);
   for (const int group : groups)
     if (::setsockopt(out.fd(), SOL_NETLINK, NETLINK_ADD_MEMBERSHIP, &group, sizeof group) != 0)
-      return tl::unexpected(errno);
+      return std::unexpected(errno);
   return out;
 }
 
 or_errno<void> socket::receive(const reader& on_message) {
   alignas(nlmsghdr) std::array<std::uint8_t, max_datagram> buffer;
   const auto size = ::recv(fd(), buffer.data(), buffer.size(), MSG_TRUNC);
-  if (size < 0) return tl::unexpected(errno);
-  if (static_cast<std::size_t>(size) > buffer.size()) return tl::unexpected(EMSGSIZE);
+  if (size < 0) return std::unexpected(errno);
+  if (static_cast<std::size_t>(size) > buffer.size()) return std::unexpected(EMSGSIZE);
   auto left = static_cast<int>(size);
   for (const auto* one = reinterpret_cast<const nlmsghdr*>(buffer.data()); mnl_nlmsg_ok(one, left);
        one = mnl_nlmsg_next(one, &left))
@@ -132,7 +132,7 @@ or_errno<void> socket::receive(const reader& on_message) {
 or_errno<void> socket::ask(request what, const reader& on_reply) {
   ++sequence_;
   for (const auto start : what.starts_) reinterpret_cast<nlmsghdr*>(what.buffer_.data() + start)->nlmsg_seq = sequence_;
-  if (::send(fd(), what.buffer_.data(), what.buffer_.size(), 0) < 0) return tl::unexpected(errno);
+  if (::send(fd(), what.buffer_.data(), what.buffer_.size(), 0) < 0) return std::unexpected(errno);
   int first_error = 0;
   const reader on_message = [&](const nlmsghdr& one) {
     if (one.nlmsg_seq != sequence_) return;
@@ -144,7 +144,7 @@ or_errno<void> socket::ask(request what, const reader& on_reply) {
   while ((read = receive(on_message)) || read.error() == EMSGSIZE)
     if (!read) first_error = EMSGSIZE;
   if (first_error == 0 && read.error() != EAGAIN) first_error = read.error();
-  if (first_error != 0) return tl::unexpected(first_error);
+  if (first_error != 0) return std::unexpected(first_error);
   return {};
 }
 

@@ -14,10 +14,10 @@
 namespace troupe::agents::address::netlink {
 
 template <class T>
-using or_errno = tl::expected<T, int>;
+using or_errno = std::expected<T, int>;
 
 // "cannot ACTION: CAUSE", with the fix where the cause has one.
-tl::unexpected<error> cannot(const std::string& action, int error_number);
+std::unexpected<error> cannot(const std::string& action, int error_number);
 
 template <class T>
 bytes bytes_of(const T& value) {

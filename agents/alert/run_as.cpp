@@ -44,7 +44,7 @@ std::vector<std::string> environment_of(const passwd& user) {
 // names, such as `wheel`: that one has rights outside Troupe.
 std::optional<gid_t> control_group() {
   const char* control = std::getenv((std::string(variable_prefix) + "TROUPE_CONTROL").c_str());
-  struct stat file {};
+  struct stat file{};
   if (control == nullptr || ::stat(control, &file) != 0) return std::nullopt;
   const group* viewers = ::getgrnam(viewers_group);
   if (viewers == nullptr || viewers->gr_gid != file.st_gid) return std::nullopt;

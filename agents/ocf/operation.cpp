@@ -139,7 +139,7 @@ result<std::vector<std::string>> candidates(const installation& where, const con
 
 result<std::string> find(const installation& where, const config::agent_ref& agent) {
   auto paths = candidates(where, agent);
-  if (!paths) return tl::unexpected(paths.error());
+  if (!paths) return std::unexpected(paths.error());
   std::string tried;
   for (const auto& path : *paths) {
     if (::access(path.c_str(), X_OK) == 0) return path;
@@ -151,7 +151,7 @@ result<std::string> find(const installation& where, const config::agent_ref& age
 
 result<command> call(const installation& where, const operation& op, duration grace) {
   auto path = find(where, op.agent);
-  if (!path) return tl::unexpected(path.error());
+  if (!path) return std::unexpected(path.error());
   return command{{*path, op.action}, environment(where, op), {}, op.timeout, grace};
 }
 

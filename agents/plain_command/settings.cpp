@@ -10,8 +10,8 @@ namespace troupe::agents::plain_command {
 
 namespace settings_detail {
 
-tl::unexpected<parameter_fault> fault(std::string parameter, std::string what, std::string fix) {
-  return tl::unexpected(parameter_fault{std::move(parameter), std::move(what), std::move(fix)});
+std::unexpected<parameter_fault> fault(std::string parameter, std::string what, std::string fix) {
+  return std::unexpected(parameter_fault{std::move(parameter), std::move(what), std::move(fix)});
 }
 
 bool is_variable_name(std::string_view name) {
@@ -37,7 +37,7 @@ bool take_quoted(std::string_view& rest, char quote, std::string& word) {
 }
 
 // The quoting of a POSIX shell. Operators are refused: as arguments they would silently do something else.
-tl::expected<std::vector<std::string>, parameter_fault> split_words(std::string_view rest) {
+std::expected<std::vector<std::string>, parameter_fault> split_words(std::string_view rest) {
   constexpr std::string_view operators = "|&;<>$`";
   std::vector<std::string> words;
   bool in_word = false;
@@ -66,7 +66,7 @@ tl::expected<std::vector<std::string>, parameter_fault> split_words(std::string_
   return words;
 }
 
-tl::expected<std::vector<std::string>, parameter_fault> read_arguments(std::string_view line) {
+std::expected<std::vector<std::string>, parameter_fault> read_arguments(std::string_view line) {
   auto words = split_words(line);
   if (!words) return words;
   if (words->empty() || words->front().empty())
@@ -100,12 +100,12 @@ std::optional<parameter_fault> check_shared_parameter(const std::string& name, c
                          "use letters, digits and '_', and do not begin with a digit"};
 }
 
-tl::expected<settings, parameter_fault> read_settings(const config::parameters& given) {
+std::expected<settings, parameter_fault> read_settings(const config::parameters& given) {
   using namespace settings_detail;
   settings out;
   std::string line;
   for (const auto& [name, value] : given) {
-    if (auto wrong = check_shared_parameter(name, value)) return tl::unexpected(std::move(*wrong));
+    if (auto wrong = check_shared_parameter(name, value)) return std::unexpected(std::move(*wrong));
     if (name.starts_with(variable_prefix)) {
       out.variables[name.substr(variable_prefix.size())] = value;
       continue;
@@ -121,7 +121,7 @@ tl::expected<settings, parameter_fault> read_settings(const config::parameters& 
   if (!out.directory.starts_with('/'))
     return fault("directory", "the directory is not an absolute path", "write a path that begins with '/'");
   auto arguments = read_arguments(line);
-  if (!arguments) return tl::unexpected(std::move(arguments.error()));
+  if (!arguments) return std::unexpected(std::move(arguments.error()));
   out.arguments = std::move(*arguments);
   return out;
 }

@@ -25,6 +25,6 @@ struct parameter_fault {
 std::optional<parameter_fault> check_shared_parameter(const std::string& name, const std::string& value);
 
 // A secret is given as its reference. It is refused where other users could read its value.
-tl::expected<settings, parameter_fault> read_settings(const config::parameters& given);
+std::expected<settings, parameter_fault> read_settings(const config::parameters& given);
 
 } // namespace troupe::agents::plain_command

@@ -64,7 +64,7 @@ descriptor open_folder(const std::string& path) {
 result<std::vector<std::string>> tree_of(const std::string& top) {
   std::vector<std::string> found;
   auto below = folders_in(top);
-  if (!below) return tl::unexpected(std::move(below.error()));
+  if (!below) return std::unexpected(std::move(below.error()));
   if (!*below) return found;
   for (const auto& name : **below) {
     auto deeper = tree_of(top + "/" + name);
@@ -100,7 +100,7 @@ result<descriptor> cgroups::enter(const scope_name& scope) {
 result<bool> cgroups::occupied(const place& where) const {
   auto file = path(where) + "/cgroup.events";
   auto events = read_small_file(file);
-  if (!events) return tl::unexpected(std::move(events.error()));
+  if (!events) return std::unexpected(std::move(events.error()));
   if (!*events) return false;
   if ((*events)->find("populated 0") != std::string::npos) return false;
   if ((*events)->find("populated 1") != std::string::npos) return true;
@@ -145,13 +145,13 @@ void cgroups::clear(const place& where) {
 result<std::vector<std::string>> cgroups::occupied_slices() const {
   std::vector<std::string> found;
   auto folders = folders_in(base_);
-  if (!folders) return tl::unexpected(std::move(folders.error()));
+  if (!folders) return std::unexpected(std::move(folders.error()));
   if (!*folders) return found;
   for (const auto& folder : **folders) {
     auto slice = name_of_folder(folder, slice_suffix);
     if (!slice) continue;
     auto lives = occupied({*slice, std::nullopt});
-    if (!lives) return tl::unexpected(std::move(lives.error()));
+    if (!lives) return std::unexpected(std::move(lives.error()));
     if (*lives) found.push_back(std::move(*slice));
   }
   return found;
@@ -162,14 +162,14 @@ result<std::vector<std::string>> cgroups::occupied_slices() const {
 result<std::vector<process_stat>> members_of_cgroup(const std::string& path) {
   std::vector<process_stat> found;
   auto tree = tree_of(path);
-  if (!tree) return tl::unexpected(std::move(tree.error()));
+  if (!tree) return std::unexpected(std::move(tree.error()));
   for (const auto& each : *tree) {
     auto numbers = numbers_in(each);
-    if (!numbers) return tl::unexpected(std::move(numbers.error()));
+    if (!numbers) return std::unexpected(std::move(numbers.error()));
     for (int pid : *numbers) {
       if (pid == 0) continue; // of another PID namespace
       auto one = stat_of(pid);
-      if (!one) return tl::unexpected(std::move(one.error()));
+      if (!one) return std::unexpected(std::move(one.error()));
       if (*one) found.push_back(std::move(**one));
     }
   }

@@ -10,9 +10,9 @@
 
 namespace troupe::agents {
 
-tl::expected<descriptor, not_claimed> claim_folder(const std::string& path) {
+std::expected<descriptor, not_claimed> claim_folder(const std::string& path) {
   auto refuse = [&](const char* what, int number) {
-    return tl::unexpected(
+    return std::unexpected(
         not_claimed{number, fmt::format("cannot {} the directory {}: {}", what, path, std::strerror(number))});
   };
   std::error_code failed;
@@ -22,7 +22,7 @@ tl::expected<descriptor, not_claimed> claim_folder(const std::string& path) {
   if (!folder) return refuse("open", errno);
   if (::flock(folder.get(), LOCK_EX | LOCK_NB) == 0) return folder;
   if (errno != EWOULDBLOCK) return refuse("lock", errno);
-  return tl::unexpected(not_claimed{
+  return std::unexpected(not_claimed{
       EWOULDBLOCK, path + " is in use by another daemon; configure a separate one for each daemon"});
 }
 

@@ -7,8 +7,7 @@
 
 #include "agents/runner/descriptor.hpp"
 
-#include <tl/expected.hpp>
-
+#include <expected>
 #include <string>
 
 namespace troupe::agents {
@@ -19,6 +18,6 @@ struct not_claimed {
 };
 
 // Held as long as the descriptor is open; the folder is made where it is missing. Who is not given it must not use it.
-tl::expected<descriptor, not_claimed> claim_folder(const std::string& path);
+std::expected<descriptor, not_claimed> claim_folder(const std::string& path);
 
 } // namespace troupe::agents

@@ -42,7 +42,7 @@ std::optional<process_stat> parse_stat(std::string_view text) {
 result<std::optional<process_stat>> stat_of(int pid) {
   auto path = "/proc/" + std::to_string(pid) + "/stat";
   auto text = read_small_file(path);
-  if (!text) return tl::unexpected(std::move(text.error()));
+  if (!text) return std::unexpected(std::move(text.error()));
   if (!*text) return std::nullopt;
   if (auto found = parse_stat(**text)) return found;
   return failure(path + ": unexpected format");
@@ -50,14 +50,14 @@ result<std::optional<process_stat>> stat_of(int pid) {
 
 result<std::vector<process_stat>> all_processes() {
   auto names = folders_in("/proc");
-  if (!names) return tl::unexpected(std::move(names.error()));
+  if (!names) return std::unexpected(std::move(names.error()));
   if (!*names) return failure("/proc: is not mounted");
   std::vector<process_stat> found;
   for (const auto& name : **names) {
     int pid = 0;
     if (!proc_stat_detail::to_number(name, pid)) continue;
     auto one = stat_of(pid);
-    if (!one) return tl::unexpected(std::move(one.error()));
+    if (!one) return std::unexpected(std::move(one.error()));
     if (*one) found.push_back(std::move(**one));
   }
   return found;
@@ -66,7 +66,7 @@ result<std::vector<process_stat>> all_processes() {
 result<std::string> kernel_boot_id() {
   const std::string path = "/proc/sys/kernel/random/boot_id";
   auto text = read_small_file(path);
-  if (!text) return tl::unexpected(std::move(text.error()));
+  if (!text) return std::unexpected(std::move(text.error()));
   auto id = text->value_or("");
   while (!id.empty() && id.back() == '\n') id.pop_back();
   if (id.empty()) return failure(path + ": the kernel has no boot id");

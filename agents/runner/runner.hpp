@@ -122,8 +122,8 @@ private:
   void launch_next();
   void launch_all_in(const place& where);
   bool start(queued_launch& wanted); // true: a launch has begun
-  tl::expected<operation, not_started> begin_launch(const scope_name& scope, command call);
-  void launched(const scope_name& scope, tl::expected<child, not_started> result);
+  std::expected<operation, not_started> begin_launch(const scope_name& scope, command call);
+  void launched(const scope_name& scope, std::expected<child, not_started> result);
   [[nodiscard]] std::vector<scope_name> launches_in(const place& where) const;
   [[nodiscard]] result<bool> occupied(const place& where) const; // also by an open launch
   void program_ended(const scope_name& scope);

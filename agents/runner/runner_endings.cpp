@@ -143,10 +143,10 @@ void process_runner::look_around() {
 // The program of an operation of an earlier life.
 result<bool> process_runner::program_lives(const scope_name& scope) const {
   auto recorded = files_.process(scope);
-  if (!recorded) return tl::unexpected(std::move(recorded.error()));
+  if (!recorded) return std::unexpected(std::move(recorded.error()));
   if (!*recorded) return false;
   auto now = stat_of((*recorded)->pid);
-  if (!now) return tl::unexpected(std::move(now.error()));
+  if (!now) return std::unexpected(std::move(now.error()));
   return *now && (*now)->same_process(**recorded) && (*now)->alive();
 }
 
@@ -156,13 +156,13 @@ void process_runner::list(std::function<void(result<living>)> on_list) {
 
 result<living> process_runner::now_living() const {
   auto slices = enclosure_->occupied_slices();
-  if (!slices) return tl::unexpected(std::move(slices.error()));
+  if (!slices) return std::unexpected(std::move(slices.error()));
   living found{{}, std::move(*slices)};
   auto scopes = files_.scopes();
-  if (!scopes) return tl::unexpected(std::move(scopes.error()));
+  if (!scopes) return std::unexpected(std::move(scopes.error()));
   for (const auto& scope : *scopes) {
     auto lives = running_.contains(scope) ? result<bool>{true} : program_lives(scope);
-    if (!lives) return tl::unexpected(std::move(lives.error()));
+    if (!lives) return std::unexpected(std::move(lives.error()));
     if (*lives) found.operations.push_back(scope);
   }
   for (const auto& b : queued_)

@@ -19,7 +19,7 @@ struct process_runner::launch {
   std::string oom_score;
   std::uint64_t open_files = 0;
   std::uint32_t umask = 0;
-  tl::expected<child, not_started> result{};
+  std::expected<child, not_started> result{};
 
   void run() {
     const auto& output = call.merges_output ? files.error_output : files.output;
@@ -32,7 +32,7 @@ struct process_runner::launch {
 namespace launching {
 
 // From memory, because it may hold passwords; and not through a pipe, which would have to be fed.
-tl::expected<descriptor, not_started> input_of(const std::string& text) {
+std::expected<descriptor, not_started> input_of(const std::string& text) {
   descriptor file{text.empty() ? ::open("/dev/null", O_RDONLY | O_CLOEXEC) : ::memfd_create("input", MFD_CLOEXEC)};
   std::size_t sent = 0;
   while (file && sent < text.size()) {
@@ -41,7 +41,7 @@ tl::expected<descriptor, not_started> input_of(const std::string& text) {
     sent += static_cast<std::size_t>(n);
   }
   if (!file || sent < text.size() || (!text.empty() && ::lseek(file.get(), 0, SEEK_SET) != 0))
-    return tl::unexpected(not_started{errno, std::string("cannot buffer standard input: ") + std::strerror(errno)});
+    return std::unexpected(not_started{errno, std::string("cannot buffer standard input: ") + std::strerror(errno)});
   return file;
 }
 
@@ -103,10 +103,10 @@ bool process_runner::start(queued_launch& wanted) {
   return true;
 }
 
-tl::expected<process_runner::operation, not_started> process_runner::begin_launch(const scope_name& scope,
-                                                                                  command call) {
+std::expected<process_runner::operation, not_started> process_runner::begin_launch(const scope_name& scope,
+                                                                                   command call) {
   const auto refuse = [](int error_number, std::string why) {
-    return tl::unexpected(not_started{error_number, std::move(why)});
+    return std::unexpected(not_started{error_number, std::move(why)});
   };
   if (call.arguments.empty()) return refuse(EINVAL, "no program was specified");
   const place where{scope.slice, scope.scope};
@@ -114,7 +114,7 @@ tl::expected<process_runner::operation, not_started> process_runner::begin_launc
   if (!lives) return refuse(EAGAIN, not_known(where, lives.error()).what);
   if (*lives) return refuse(EBUSY, survivors(where).what + ", left over from an earlier operation");
   auto input = launching::input_of(call.input);
-  if (!input) return tl::unexpected(std::move(input.error()));
+  if (!input) return std::unexpected(std::move(input.error()));
   auto files = files_.make(scope);
   if (!files) return refuse(EIO, std::move(files.error().text));
   auto cgroup = enclosure_->enter(scope);
@@ -133,7 +133,7 @@ tl::expected<process_runner::operation, not_started> process_runner::begin_launc
   return op;
 }
 
-void process_runner::launched(const scope_name& scope, tl::expected<child, not_started> result) {
+void process_runner::launched(const scope_name& scope, std::expected<child, not_started> result) {
   launching_.erase(scope);
   const auto found = running_.find(scope);
   if (found == running_.end()) { // it was reported as stuck

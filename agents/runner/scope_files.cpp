@@ -33,7 +33,7 @@ descriptor open_new(const std::string& path) {
 result<std::vector<std::string>> names_in(const std::string& folder, const std::string& suffix) {
   std::vector<std::string> names;
   auto found = folders_in(folder);
-  if (!found) return tl::unexpected(std::move(found.error()));
+  if (!found) return std::unexpected(std::move(found.error()));
   if (!*found) return names;
   for (const auto& each : **found)
     if (auto name = name_of_folder(each, suffix)) names.push_back(std::move(*name));
@@ -81,7 +81,7 @@ result<scope_files::opened> scope_files::make(const scope_name& scope) {
     if (part.empty() || folder_name(part, "").size() > max_scope_name)
       return failure(fmt::format("'{}' is not a valid scope name: use 1 to {} bytes", part, max_scope_name));
   auto boot = kernel_boot_id();
-  if (!boot) return tl::unexpected(std::move(boot.error()));
+  if (!boot) return std::unexpected(std::move(boot.error()));
   *boot += "\n";
   auto where = path(scope);
   std::error_code failed;
@@ -97,7 +97,7 @@ result<scope_files::opened> scope_files::make(const scope_name& scope) {
 result<std::vector<scope_name>> scope_files::scopes_of(const std::string& slice) const {
   std::vector<scope_name> found;
   auto names = names_in(slice_path(slice), scope_suffix);
-  if (!names) return tl::unexpected(std::move(names.error()));
+  if (!names) return std::unexpected(std::move(names.error()));
   for (auto& scope : *names) found.push_back({slice, std::move(scope)});
   std::sort(found.begin(), found.end());
   return found;
@@ -106,7 +106,7 @@ result<std::vector<scope_name>> scope_files::scopes_of(const std::string& slice)
 result<std::vector<scope_name>> scope_files::scopes() const {
   std::vector<scope_name> found;
   auto slices = names_in(folder_, slice_suffix);
-  if (!slices) return tl::unexpected(std::move(slices.error()));
+  if (!slices) return std::unexpected(std::move(slices.error()));
   for (const auto& slice : *slices) {
     auto of_slice = scopes_of(slice);
     if (!of_slice) return of_slice;
@@ -121,11 +121,11 @@ result<std::vector<scope_name>> scope_files::scopes() const {
 result<std::optional<process_stat>> scope_files::process(const scope_name& scope) const {
   auto file = path(scope) + "/" + record_file;
   auto text = read_small_file(file);
-  if (!text) return tl::unexpected(std::move(text.error()));
+  if (!text) return std::unexpected(std::move(text.error()));
   auto end = *text ? (*text)->find('\n') : std::string::npos;
   if (end == std::string::npos) return std::nullopt;
   auto boot = kernel_boot_id();
-  if (!boot) return tl::unexpected(std::move(boot.error()));
+  if (!boot) return std::unexpected(std::move(boot.error()));
   if ((*text)->substr(0, end) != *boot) return std::nullopt;
   auto line = std::string_view(**text).substr(end + 1);
   if (line.empty()) return std::nullopt;

@@ -29,7 +29,7 @@ public:
   [[nodiscard]] bool exact() const override { return false; }
   result<descriptor> enter(const scope_name&) override { return descriptor{}; }
   [[nodiscard]] result<bool> occupied(const place& where) const override {
-    return members(where).map([](const auto& all) { return !all.empty(); });
+    return members(where).transform([](const auto& all) { return !all.empty(); });
   }
   [[nodiscard]] result<std::vector<process_stat>> members(const place& where) const override {
     if (where.scope) return members_of({{where.slice, *where.scope}});
@@ -80,7 +80,7 @@ result<std::vector<process_stat>> sessions::members_of(const std::vector<scope_n
   std::vector<process_stat> leaders, found;
   for (const auto& scope : scopes) {
     auto leader = files_.process(scope);
-    if (!leader) return tl::unexpected(std::move(leader.error()));
+    if (!leader) return std::unexpected(std::move(leader.error()));
     if (*leader) leaders.push_back(std::move(**leader));
   }
   if (leaders.empty()) return found;
@@ -106,11 +106,11 @@ std::unique_ptr<enclosure::watch> sessions::observe(const place&, std::function<
 result<std::vector<std::string>> sessions::occupied_slices() const {
   std::set<std::string> slices;
   auto scopes = files_.scopes();
-  if (!scopes) return tl::unexpected(std::move(scopes.error()));
+  if (!scopes) return std::unexpected(std::move(scopes.error()));
   for (const auto& scope : *scopes) {
     if (slices.contains(scope.slice)) continue;
     auto lives = occupied({scope.slice, scope.scope});
-    if (!lives) return tl::unexpected(std::move(lives.error()));
+    if (!lives) return std::unexpected(std::move(lives.error()));
     if (*lives) slices.insert(scope.slice);
   }
   return std::vector<std::string>{slices.begin(), slices.end()};

@@ -13,7 +13,7 @@ namespace troupe::agents {
 
 namespace small_files_detail {
 
-tl::unexpected<error> unread(const std::string& path, int error_number) {
+std::unexpected<error> unread(const std::string& path, int error_number) {
   return failure(path + ": " + std::strerror(error_number));
 }
 
@@ -23,12 +23,12 @@ struct close_list {
 using open_list = std::unique_ptr<DIR, close_list>;
 
 // An error number, or whether it is a folder. What has just been removed is none.
-tl::expected<bool, int> is_folder(DIR* in, const dirent& entry) {
+std::expected<bool, int> is_folder(DIR* in, const dirent& entry) {
   if (entry.d_type != DT_UNKNOWN) return entry.d_type == DT_DIR;
   struct stat of {};
   if (::fstatat(::dirfd(in), entry.d_name, &of, AT_SYMLINK_NOFOLLOW) == 0) return S_ISDIR(of.st_mode);
   if (means_gone(errno)) return false;
-  return tl::unexpected(errno);
+  return std::unexpected(errno);
 }
 
 } // namespace small_files_detail

@@ -134,7 +134,7 @@ std::string reason_of(const std::string& path, int error_number) {
 
 } // namespace spawn_detail
 
-tl::expected<child, not_started> spawn(const birth& how) {
+std::expected<child, not_started> spawn(const birth& how) {
   using namespace spawn_detail;
   TROUPE_ASSERT(!how.arguments.empty(), "a command without a program");
   TROUPE_ASSERT(std::min({how.input, how.output, how.error_output}) > STDERR_FILENO,
@@ -146,7 +146,7 @@ tl::expected<child, not_started> spawn(const birth& how) {
 
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0)
-    return tl::unexpected(not_started{errno, how.arguments[0] + ": out of file descriptors"});
+    return std::unexpected(not_started{errno, how.arguments[0] + ": out of file descriptors"});
   descriptor reading{ends[0]}, writing{ends[1]};
   wanted as{how, argument_pointers.data(), environment_pointers.data(), writing.get()};
   cloned made;
@@ -158,16 +158,16 @@ tl::expected<child, not_started> spawn(const birth& how) {
   }
   if (made.pid < 0) {
     auto why_not = static_cast<int>(-made.pid);
-    return tl::unexpected(not_started{why_not, std::string("cannot create a process: ") + std::strerror(why_not)});
+    return std::unexpected(not_started{why_not, std::string("cannot create a process: ") + std::strerror(why_not)});
   }
   child born{static_cast<int>(made.pid), descriptor{made.pidfd}};
   child_failure why{};
   if (::read(reading.get(), &why, sizeof why) != sizeof why) return born;
   ::waitpid(born.pid, nullptr, 0);
   if (why.step == child_step::join_cgroup) // EIO, because callers take ENOENT and EACCES for a fault of the agent
-    return tl::unexpected(
+    return std::unexpected(
         not_started{EIO, std::string("cannot move a process into its cgroup: ") + std::strerror(why.error_number)});
-  return tl::unexpected(not_started{why.error_number, reason_of(how.arguments[0], why.error_number)});
+  return std::unexpected(not_started{why.error_number, reason_of(how.arguments[0], why.error_number)});
 }
 
 int try_cgroup(int cgroup) {

@@ -13,7 +13,7 @@
 #include "agents/processes.hpp"
 #include "agents/runner/descriptor.hpp"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace troupe::agents {
 
@@ -34,7 +34,7 @@ struct child {
 };
 
 // The child leads a session of its own, in "/", with default signals, and no other descriptor of ours.
-tl::expected<child, not_started> spawn(const birth& how);
+std::expected<child, not_started> spawn(const birth& how);
 
 // 0, or the error number with which this kernel refuses to make a child in that cgroup.
 int try_cgroup(int cgroup);

@@ -64,7 +64,7 @@ TEST_CASE("without clone3, a child that cannot join its cgroup does not run the 
   const descriptor cgroup{::open(b.folder.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)};
   const descriptor null{::open("/dev/null", O_RDWR | O_CLOEXEC)};
   const auto call = b.script("echo ran > $T/log");
-  tl::expected<child, not_started> launched;
+  std::expected<child, not_started> launched;
   b.loop.call([&] {
     CHECK(try_cgroup(cgroup.get()) == ENOSPC);
     launched = spawn({call.arguments, call.environment, null.get(), null.get(), null.get(), -1, cgroup.get()});

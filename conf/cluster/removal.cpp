@@ -104,7 +104,7 @@ result<removal> without_resources(config::cluster c, const std::vector<std::stri
   auto gone = named;
   for (const auto& name : named) {
     auto members = resources_named(c, name);
-    if (!members) return tl::unexpected(members.error());
+    if (!members) return std::unexpected(members.error());
     for (const auto& member : *members) gone.insert(member.text);
   }
   removal out{std::move(c), {}};

@@ -183,19 +183,19 @@ result<std::string> set_key(std::vector<section>& sections, const key_change& ch
   if (!path) return invalid;
   steps at = path->steps();
   auto spec = settable_section(std::get<std::string>(at.front()));
-  if (!spec) return tl::unexpected(spec.error());
+  if (!spec) return std::unexpected(spec.error());
   std::size_t heading = (*spec)->is == section_spec::form::named ? 2 : 1;
   if (at.size() <= heading)
     return failure("'" + change.key + "' is a whole section; name a key in it, as in resource.site.params.port");
   if (std::holds_alternative<std::size_t>(at[1]) || std::holds_alternative<std::size_t>(at[heading])) return invalid;
 
   auto found = section_in(sections, **spec, heading == 2 ? std::get<std::string>(at[1]) : "");
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   const auto original = (*found)->content;
   auto file_with = [&](std::optional<value> v) {
     (*found)->content = original;
     auto done = editor{change.key, std::move(v)}.in_table((*found)->content, (*spec)->keys, at.subspan(heading));
-    return done.map([&] { return toml_text(sections); });
+    return done.transform([&] { return toml_text(sections); });
   };
   if (!change.value) return file_with(std::nullopt);
   auto meant = readings_of(*change.value);

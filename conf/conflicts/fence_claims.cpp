@@ -124,8 +124,7 @@ void add_target(std::vector<claim>& out, const config::fence_device& d, const no
 void add_sbd_disks(std::vector<claim>& out, const config::fence_device& d) {
   if (d.agent != own_fence_agent || d.targets.empty() || !d.params.contains("devices")) return;
   auto list = d.params.at("devices");
-  std::ranges::replace_if(
-      list, [](char c) { return c == ',' || c == ';'; }, ' ');
+  std::ranges::replace_if(list, [](char c) { return c == ',' || c == ';'; }, ' ');
   std::istringstream words(list);
   for (std::string word; words >> word;) {
     const auto thing = "disk " + spelling::block_device(word);

@@ -12,11 +12,12 @@ namespace troupe::conf {
 result<file_content> read_data_file(const std::string& path, std::size_t max) {
   const int file = ::open(path.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC);
   if (file < 0) return failure(path + ": cannot be opened: " + std::strerror(errno));
-  struct stat status {};
+  struct stat status{};
   const auto pinned = "/proc/self/fd/" + std::to_string(file);
   const auto with_real_path = [&](const error& e) { return error{path + e.text.substr(pinned.size())}; };
   result<file_content> out = failure(path + ": is not a regular file");
-  if (::fstat(file, &status) == 0 && S_ISREG(status.st_mode)) out = read_file(pinned, max).map_error(with_real_path);
+  if (::fstat(file, &status) == 0 && S_ISREG(status.st_mode))
+    out = read_file(pinned, max).transform_error(with_real_path);
   ::close(file);
   return out;
 }
@@ -52,7 +53,7 @@ std::optional<resolved_node_file> parse_with_host_cache(const file_content& file
 result<void> replace_file(const std::string& path, std::string_view content, mode_t mode) {
   auto temporary = path + ".troupe-new";
   ::unlink(temporary.c_str());
-  if (auto made = make_private_file(temporary, content); !made) return tl::unexpected(made.error());
+  if (auto made = make_private_file(temporary, content); !made) return std::unexpected(made.error());
   int directory = ::open(std::filesystem::path(path).parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   bool done = directory >= 0 && ::chmod(temporary.c_str(), mode) == 0 &&
               ::rename(temporary.c_str(), path.c_str()) == 0 && ::fsync(directory) == 0;

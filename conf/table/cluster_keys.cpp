@@ -84,17 +84,13 @@ section_spec cluster_section() {
 
 static format<public_key> node_key() {
   return {string_type("public key", config::max_name, "^troupe-ed25519:[A-Za-z0-9+/]{43}=$", {}), as_public_key(),
-          [](const public_key& k) {
-            return value{{}, text_of(k)};
-          }};
+          [](const public_key& k) { return value{{}, text_of(k)}; }};
 }
 
 static format<config::address> node_address() {
   return {string_type("address", config::max_text,
                       R"(^(([A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]+)?|[0-9A-Fa-f:.]+)$)", {"10.0.0.1:5410"}),
-          as_address(), [](const config::address& a) {
-            return value{{}, text_of(a)};
-          }};
+          as_address(), [](const config::address& a) { return value{{}, text_of(a)}; }};
 }
 
 section_spec node_section() {

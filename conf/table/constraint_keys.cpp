@@ -148,8 +148,8 @@ section_spec ticket_section() {
   return out;
 }
 
-static row<config::colocation> colocated_key(const char* called, std::string config::colocation::*what,
-                                             std::optional<config::role> config::colocation::*role,
+static row<config::colocation> colocated_key(const char* called, std::string config::colocation::* what,
+                                             std::optional<config::role> config::colocation::* role,
                                              const char* description) {
   using enum config::role;
   auto get = [=](const config::colocation& c) { return in_role{c.*what, c.*role}; };

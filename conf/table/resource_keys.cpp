@@ -16,9 +16,8 @@ static format<duration> operation_time() {
 static format<config::agent_ref> resource_agent() {
   return {string_type("string", config::max_text, "^((ocf:[^:]+|systemd|lsb):[^:]+|troupe:address)$",
                       {"ocf:heartbeat:IPaddr2", "ocf:heartbeat:pgsql", "systemd:nginx"}),
-          as_parsed(parse_agent, "invalid agent name"), [](const config::agent_ref& a) {
-            return value{{}, text_of(a)};
-          }};
+          as_parsed(parse_agent, "invalid agent name"),
+          [](const config::agent_ref& a) { return value{{}, text_of(a)}; }};
 }
 
 // A resource that failed to stop may still be running, so only fencing and blocking are safe.
@@ -37,7 +36,7 @@ static format<config::consequence> responses_to(config::action failed) {
 }
 
 template <config::action Action>
-static row<resource> operation_key(duration resource::*timeout, const char* description) {
+static row<resource> operation_key(duration resource::* timeout, const char* description) {
   static constexpr auto a = Action;
   auto by_agent = [](const resource& r, const config::cluster&) {
     const auto usual = default_timeout(r.agent, a);

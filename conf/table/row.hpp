@@ -95,7 +95,7 @@ row<S> computed_key(std::string_view name, Get get, Set set, const format<T>& as
 }
 
 template <class S, class Member, class T>
-row<S> key(std::string_view name, Member S::*member, const format<T>& as, const char* description) {
+row<S> key(std::string_view name, Member S::* member, const format<T>& as, const char* description) {
   static_assert(std::is_same_v<Member, T> || std::is_same_v<Member, std::optional<T>>, "wrong format for this member");
   auto set = [member](S& s, T v) { s.*member = std::move(v); };
   return computed_key<S>(name, member, set, as, description);
@@ -119,7 +119,7 @@ key_specs nested_in(key_specs keys, const std::function<void*(void*)>& inner,
 
 // An optional table. `outer_keys` are written in it but are members of S.
 template <class S, class Inner>
-row<S> key_group(std::string_view name, std::optional<Inner> S::*member, const char* description, row_list<Inner> keys,
+row<S> key_group(std::string_view name, std::optional<Inner> S::* member, const char* description, row_list<Inner> keys,
                  row_list<S> outer_keys = {}) {
   auto inner = [member](void* s) { return &(static_cast<S*>(s)->*member).value(); };
   auto const_inner = [member](const void* s) { return &(static_cast<const S*>(s)->*member).value(); };
@@ -137,7 +137,7 @@ row<S> key_group(std::string_view name, std::optional<Inner> S::*member, const c
 
 // One table, or a list of up to `most`.
 template <class S, class Inner>
-row<S> key_group(std::string_view name, std::vector<Inner> S::*member, std::size_t most, const char* description,
+row<S> key_group(std::string_view name, std::vector<Inner> S::* member, std::size_t most, const char* description,
                  row_list<Inner> keys) {
   auto spec = table_spec(name, description, specs_of<Inner>(keys));
   spec.max_tables = most;
@@ -155,7 +155,7 @@ section_spec single_section(const char* name, const char* description, row_list<
 
 // [[name]]. `check` sees each item after its keys were read.
 template <class S>
-section_spec listed_section(const char* name, std::vector<S> config::cluster::*items, const char* description,
+section_spec listed_section(const char* name, std::vector<S> config::cluster::* items, const char* description,
                             row_list<S> keys, void (*check)(S&, const slot&) = nullptr) {
   section_spec out{name, section_spec::form::listed, config::max_constraints, description, specs_of<S>(keys)};
   out.add = [items, check](config::cluster& c, const std::string&, const slot& s, const section_spec::filler& fill) {
@@ -170,7 +170,7 @@ section_spec listed_section(const char* name, std::vector<S> config::cluster::*i
 
 // [name.NAME]
 template <class S>
-section_spec section_by_name(const char* name, std::vector<S> config::cluster::*items, std::size_t most,
+section_spec section_by_name(const char* name, std::vector<S> config::cluster::* items, std::size_t most,
                              const format<std::string>& names, const char* description, row_list<S> keys) {
   section_spec out{name, section_spec::form::named, most, description, specs_of<S>(keys), names.type};
   out.add = [items](config::cluster& c, const std::string& called, const slot&, const section_spec::filler& fill) {

@@ -51,7 +51,7 @@ enum class severity : std::uint8_t { error, warning };
 struct rule_id {
   std::string_view file{};
   int line = 0;
-  // As a default argument, it gives the place of the call. clang 14 has no std::source_location.
+  // As a default argument, it gives the place of the call.
   static constexpr rule_id here(const char* in = __builtin_FILE(), int at = __builtin_LINE()) { return {in, at}; }
   auto operator<=>(const rule_id&) const = default;
 };

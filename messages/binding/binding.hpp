@@ -41,28 +41,20 @@ template <class T>
 concept time_span = std::is_same_v<T, duration> || std::is_same_v<T, stamp::duration>;
 template <class T>
 concept number = std::is_integral_v<T> || std::is_enum_v<T> || time_span<T> || std::is_same_v<T, stamp> ||
-    std::is_same_v<T, score> || is_ordinal<T>;
+                 std::is_same_v<T, score> || is_ordinal<T>;
 template <class T>
 concept text = std::is_same_v<T, std::string> || requires(T value) {
   value.text;
   value.empty();
 };
 template <class T>
-concept fixed_bytes = requires(T value) {
-  value.bytes.size();
-};
+concept fixed_bytes = requires(T value) { value.bytes.size(); };
 template <class T>
-concept optional = requires(T value) {
-  value.has_value();
-};
+concept optional = requires(T value) { value.has_value(); };
 template <class T>
-concept list = !text<T> && requires(T value) {
-  value.begin();
-};
+concept list = !text<T> && requires(T value) { value.begin(); };
 template <class T>
-concept map = requires {
-  typename T::mapped_type;
-};
+concept map = requires { typename T::mapped_type; };
 
 // One entry of a map, as the schema has it. Specialize it for a map whose entries have other fields.
 template <class Key, class Value>
@@ -273,9 +265,7 @@ void append(T& items, Item item, const field_layout& field) {
     in_order = items.empty() || items.rbegin()->first < item.key;
     items.emplace_hint(items.end(), std::move(item.key), item.take_value());
   } else {
-    bool sorted = field.sorted || requires {
-      typename T::key_type;
-    };
+    bool sorted = field.sorted || requires { typename T::key_type; };
     if (sorted && !items.empty()) {
       if constexpr (requires { item.name; })
         in_order = items.rbegin()->name < item.name;

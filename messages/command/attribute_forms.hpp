@@ -26,9 +26,7 @@ cluster::attribute_key attribute_key_of(const cluster::recovery_key& key);
 std::optional<attribute_record_key> record_key_of(const cluster::attribute_key& key);
 
 template <class Key>
-concept has_attribute_form = requires(const Key& key) {
-  attribute_key_of(key);
-};
+concept has_attribute_form = requires(const Key& key) { attribute_key_of(key); };
 
 std::string attribute_text(const cluster::storage_record& record);
 std::string attribute_text(const cluster::ticket_record& record);

@@ -81,7 +81,7 @@ result<std::optional<byte_buffer>> assembly::add(byte_view piece) {
   forget();
   if (name_of_whole(packed) != name_) return failure("pieces of different commands");
   auto whole = unpack(packed, max_encoded);
-  if (!whole) return tl::unexpected(whole.error());
+  if (!whole) return std::unexpected(whole.error());
   return std::optional<byte_buffer>{std::move(*whole)};
 }
 

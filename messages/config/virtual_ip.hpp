@@ -15,7 +15,7 @@ inline constexpr std::string_view builtin_standard = "troupe";
 struct virtual_ip {
   std::string ip;           // as inet_ntop writes it, so that equal addresses have equal texts
   std::uint32_t prefix = 0; // length in bits
-  std::string interface {}; // empty: the one that has an address of the same network
+  std::string interface{};  // empty: the one that has an address of the same network
   [[nodiscard]] bool is_v6() const { return ip.find(':') != std::string::npos; }
   auto operator<=>(const virtual_ip&) const = default;
 };

@@ -28,9 +28,9 @@ inline constexpr std::chrono::seconds stability_time{10};
 
 struct check_question {
   check_task task{};
-  std::uint64_t run = 0;    // random; questions with the same run, task and subject share one result
-  log_index entry{};        // the node first applies the log up to here; for start_result, the action
-  std::string interface {}; // of new_address; may be empty
+  std::uint64_t run = 0;   // random; questions with the same run, task and subject share one result
+  log_index entry{};       // the node first applies the log up to here; for start_result, the action
+  std::string interface{}; // of new_address; may be empty
   bool operator==(const check_question&) const = default;
 };
 

@@ -217,9 +217,7 @@ void fill(wire_command::Builder b, const denied& c) {
 }
 
 template <class Body>
-requires requires(const Body& typed) {
-  compat::stored_form(typed);
-}
+  requires requires(const Body& typed) { compat::stored_form(typed); }
 void fill(wire_command::Builder b, const Body& c) {
   fill(b, compat::stored_form(c));
 }

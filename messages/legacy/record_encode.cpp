@@ -261,9 +261,10 @@ void fill(wire_entry::Builder, const tracking_key&, const address::tracking_resu
   TROUPE_ASSERT(false, "the record needs feature::addresses");
 }
 template <class Key>
-requires std::is_same_v<Key, outage_key> || std::is_same_v<Key, availability_key> || std::is_same_v<Key, absence_key> ||
-    std::is_same_v<Key, former_findings_key> || std::is_same_v<Key, quorum_gap_key> ||
-    std::is_same_v<Key, sync_set_key> || std::is_same_v<Key, replica_scores_key> || std::is_same_v<Key, double_run_key>
+  requires std::is_same_v<Key, outage_key> || std::is_same_v<Key, availability_key> ||
+           std::is_same_v<Key, absence_key> || std::is_same_v<Key, former_findings_key> ||
+           std::is_same_v<Key, quorum_gap_key> || std::is_same_v<Key, sync_set_key> ||
+           std::is_same_v<Key, replica_scores_key> || std::is_same_v<Key, double_run_key>
 void fill(wire_entry::Builder, const Key&, const record_of_t<Key>&) {
   TROUPE_ASSERT(false, "the record needs level 12 or later");
 }

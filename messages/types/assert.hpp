@@ -15,7 +15,7 @@ public:
   using std::logic_error::logic_error;
 };
 
-// The place is the caller's. Builtins, because clang 14 has no std::source_location.
+// The place is the caller's. std::source_location would add the name of each calling function to the programs.
 [[noreturn]] void assertion_failed(const char* expression, const char* why, const char* file = __builtin_FILE(),
                                    int line = __builtin_LINE());
 

@@ -1,9 +1,8 @@
-// A value or the reason why there is none (tl::expected: std::expected is not in g++ 12). For failures that the
+// A value or the reason why there is none. For failures that the
 // caller must look at; a bug of ours is an assertion, a diagnostic of a file is conf's.
 #pragma once
 
-#include <tl/expected.hpp>
-
+#include <expected>
 #include <string>
 
 namespace troupe {
@@ -14,10 +13,10 @@ struct error {
 };
 
 template <class T>
-using result = tl::expected<T, error>;
+using result = std::expected<T, error>;
 
-inline tl::unexpected<error> failure(std::string text) {
-  return tl::unexpected(error{std::move(text)});
+inline std::unexpected<error> failure(std::string text) {
+  return std::unexpected(error{std::move(text)});
 }
 
 } // namespace troupe

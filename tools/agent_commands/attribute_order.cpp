@@ -188,7 +188,7 @@ result<attribute_order> of_node(const std::vector<given>& all, std::string name,
   if (first_of(all, "NU") == "") return failure("--node needs a node name");
   if (auto said = last_of(all, 'l')) {
     auto read = lifetime_of(*said);
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     out.item.lasts = *read;
   }
   return out;
@@ -198,18 +198,18 @@ result<attribute_order> of_node(const std::vector<given>& all, std::string name,
 
 result<attribute_order> read_crm_attribute(const std::vector<std::string>& words, const surroundings& from) {
   auto all = read_arguments(crm_attribute_options, words);
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   if (has(*all, 'z')) return failure("agents cannot set utilization: set capacity in [node.NAME]");
   auto name = last_of(*all, 'n').value_or("");
   bool score = has(*all, 'p');
   if (score) {
     auto named = promoted(*last_of(*all, 'p'), from);
-    if (!named) return tl::unexpected(named.error());
+    if (!named) return std::unexpected(named.error());
     name = *named;
   }
   for (auto& g : *all) // in Pacemaker, --lifetime and --type are the same option
     if (g.letter == 'l' && !lifetime_of(g.value) && g.value != "crm_config")
-      return tl::unexpected(lifetime_of(g.value).error());
+      return std::unexpected(lifetime_of(g.value).error());
     else if (g.letter == 'l')
       g.letter = 't';
   auto type = last_of(*all, 't').value_or("");
@@ -231,9 +231,9 @@ result<attribute_order> read_crm_attribute(const std::vector<std::string>& words
 
 result<attribute_order> read_crm_master(const std::vector<std::string>& words, const surroundings& from) {
   auto all = read_arguments(crm_master_options, words);
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   auto name = promoted(last_of(*all, 'r').value_or(""), from);
-  if (!name) return tl::unexpected(name.error());
+  if (!name) return std::unexpected(name.error());
   auto out = of_node(*all, *name, command::lifetime::forever, from);
   if (!out) return out;
   out->wanted = wanted_by(*all, "v", 'D', 'G');
@@ -243,7 +243,7 @@ result<attribute_order> read_crm_master(const std::vector<std::string>& words, c
 
 result<attribute_order> read_attrd_updater(const std::vector<std::string>& words, const surroundings& from) {
   auto all = read_arguments(attrd_updater_options, words);
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   attribute_order out;
   out.item = {node_name{last_of(*all, 'N').value_or(from.node)},
               command::lifetime::reboot,

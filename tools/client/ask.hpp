@@ -47,10 +47,10 @@ no_answer error_in(told heard);
 
 // The one typed query. ask_for() and settle::query() only present its error differently.
 template <class Wanted>
-tl::expected<Wanted, no_answer> answer_to(const talk_options& o, const console::request& r) {
+std::expected<Wanted, no_answer> answer_to(const talk_options& o, const console::request& r) {
   auto heard = ask(o, r);
   if (auto* wanted = std::get_if<Wanted>(std::get_if<console::answer>(&heard))) return std::move(*wanted);
-  return tl::unexpected(error_in(std::move(heard)));
+  return std::unexpected(error_in(std::move(heard)));
 }
 
 // The daemon is older than this program, whatever the level of its cluster.

@@ -22,7 +22,7 @@ std::vector<char*> pointers(std::vector<std::string>& texts) {
 // The input is written before the child exists, so the write must not block.
 result<agents::descriptor> pipe_with(const std::string& input) {
   auto ends = make_pipe();
-  if (!ends) return tl::unexpected(ends.error());
+  if (!ends) return std::unexpected(ends.error());
   if (::fcntl(ends->writer.get(), F_SETFL, O_NONBLOCK) != 0) return failure(std::strerror(errno));
   if (::write(ends->writer.get(), input.data(), input.size()) != static_cast<ssize_t>(input.size()))
     return failure("the input is too large");
@@ -51,7 +51,7 @@ result<pid_t> spawn_child(spawn_options options) {
   using namespace child_process_detail;
   TROUPE_ASSERT(!options.arguments.empty(), "a child process has no name");
   auto input = options.input ? pipe_with(*options.input) : result<agents::descriptor>();
-  if (!input) return tl::unexpected(input.error());
+  if (!input) return std::unexpected(input.error());
   const auto& program = options.program.empty() ? options.arguments.front() : options.program;
   auto arguments = pointers(options.arguments);
   auto environment = options.environment ? pointers(*options.environment) : std::vector<char*>();

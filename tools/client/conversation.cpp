@@ -82,7 +82,7 @@ std::vector<console::answer> conversation::read(std::string& ended) {
     }
     reader_.feed(byte_view(room).first(static_cast<std::size_t>(got)));
     for (auto next = reader_.next(); fd_ >= 0 && (!next || *next); next = reader_.next()) {
-      auto read = next ? console::decode_answer(**next) : result<console::answer>(tl::unexpected(next.error()));
+      auto read = next ? console::decode_answer(**next) : result<console::answer>(std::unexpected(next.error()));
       if (!read) {
         end("invalid response from the daemon: " + read.error().text);
         break;

@@ -21,8 +21,7 @@ std::string last_words(const agents::descriptor& file) {
   const auto from = std::max<off_t>(size - max_error_text, 0);
   std::string text(static_cast<std::size_t>(size - from), ' ');
   if (::pread(file.get(), text.data(), text.size(), from) < 0) return {};
-  std::ranges::replace_if(
-      text, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+  std::ranges::replace_if(text, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   text.erase(text.find_last_not_of(" .") + 1);
   return text;
 }

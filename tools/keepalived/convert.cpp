@@ -24,8 +24,7 @@ public:
     const auto is_plain = [](char c) {
       return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     };
-    std::ranges::replace_if(
-        wanted, [&](char c) { return !is_plain(c) && c != '.' && c != '_'; }, '-');
+    std::ranges::replace_if(wanted, [&](char c) { return !is_plain(c) && c != '.' && c != '_'; }, '-');
     if (wanted.empty() || !is_plain(wanted.front())) wanted.insert(0, "vip");
     wanted.resize(std::min(wanted.size(), config::max_name - room_for_number));
     auto name = wanted;

@@ -37,7 +37,7 @@ bool is_user_name(const std::string& name) {
 // Without its states.
 result<config::hook> hook_of(const notify_script& s, const settings& node, notes& found) {
   auto command = command_of(s.command, s.at, s.keyword, found);
-  if (!command) return tl::unexpected(command.error());
+  if (!command) return std::unexpected(command.error());
   const auto user = user_for(s.user, node, s.at, s.keyword, found);
   if (!std::ranges::all_of(user, is_user_name))
     return failure("its user or group is not a valid name. If that word is an argument, quote it with the script");

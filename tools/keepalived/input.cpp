@@ -32,7 +32,7 @@ result<std::vector<node_file>> node_files(const std::vector<std::string>& files,
   std::vector<node_file> out;
   for (const auto& argument : files) {
     auto file = node_file_of(argument);
-    if (!file) return tl::unexpected(file.error());
+    if (!file) return std::unexpected(file.error());
     if (std::ranges::count(out, file->node, &node_file::node) > 0)
       return failure(fmt::format("node {} has two files. Give one NODE=FILE for each node", file->node));
     out.push_back(std::move(*file));

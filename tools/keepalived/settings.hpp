@@ -64,7 +64,7 @@ struct address {
 struct instance {
   place at{};
   std::string name{};
-  std::string interface {};
+  std::string interface{};
   bool tracks_interface = true;
   int router_id = 0;
   int priority = 100;

@@ -31,7 +31,7 @@ bool has_arguments(const fs::path& process, const std::vector<std::string>& want
 
 bool is_copy(const process_stat& p, const launch& how) {
   const fs::path process = "/proc/" + std::to_string(p.pid);
-  struct stat owner {};
+  struct stat owner{};
   std::error_code unreadable;
   return ::stat(process.c_str(), &owner) == 0 && owner.st_uid == how.runs_as.user &&
          has_arguments(process, how.arguments, p.program) &&

@@ -36,20 +36,20 @@ bool switch_to(const account& to) {
 
 // 0, or the error that execve() would give.
 int execute_error(const std::string& file) {
-  struct stat found {};
+  struct stat found{};
   if (::stat(file.c_str(), &found) != 0 || ::access(file.c_str(), X_OK) != 0) return errno;
   return S_ISREG(found.st_mode) ? 0 : EACCES;
 }
 
 // `what`: "program /usr/bin/worker". `verb`: what the user could not do with it.
-tl::unexpected<answer> unusable(const launch& how, const char* verb, const std::string& what, int error_number) {
-  if (error_number == ENOENT) return tl::unexpected(answer{code::installed, what + " does not exist"});
-  return tl::unexpected(
+std::unexpected<answer> unusable(const launch& how, const char* verb, const std::string& what, int error_number) {
+  if (error_number == ENOENT) return std::unexpected(answer{code::installed, what + " does not exist"});
+  return std::unexpected(
       answer{error_number == EACCES ? code::permission : code::generic,
              fmt::format("user {} cannot {} {}: {}", how.runs_as.name, verb, what, std::strerror(error_number))});
 }
 
-tl::expected<std::string, answer> find_program(const launch& how) {
+std::expected<std::string, answer> find_program(const launch& how) {
   const auto& name = how.arguments.front();
   if (name.find('/') != std::string::npos) {
     if (const int error_number = execute_error(name)) return unusable(how, "run", "program " + name, error_number);
@@ -58,7 +58,7 @@ tl::expected<std::string, answer> find_program(const launch& how) {
   std::istringstream path(how.environment.at("PATH"));
   for (std::string directory; std::getline(path, directory, ':');)
     if (auto file = directory + "/" + name; execute_error(file) == 0) return file;
-  return tl::unexpected(answer{code::installed, "program " + name + " is not in PATH; install it, or write its path"});
+  return std::unexpected(answer{code::installed, "program " + name + " is not in PATH; install it, or write its path"});
 }
 
 std::vector<char*> pointers_to(std::vector<std::string>& texts) {
@@ -69,12 +69,12 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
 
 } // namespace launch_detail
 
-tl::expected<launch, answer> prepare_launch(const settings& given, const std::string& path) {
+std::expected<launch, answer> prepare_launch(const settings& given, const std::string& path) {
   const auto found = launch_detail::find_account(given.user);
-  if (!found) return tl::unexpected(answer{code::installed, "user " + given.user + " does not exist"});
+  if (!found) return std::unexpected(answer{code::installed, "user " + given.user + " does not exist"});
   const bool is_root = ::geteuid() == 0;
   if (!is_root && found->user != ::geteuid())
-    return tl::unexpected(
+    return std::unexpected(
         answer{code::permission, "cannot run the program as user " + given.user + ", because the daemon is not root"});
   launch out{given.arguments, given.directory, *found, is_root && !given.user.empty(),
              given.variables, given.open_files};
@@ -83,15 +83,15 @@ tl::expected<launch, answer> prepare_launch(const settings& given, const std::st
   return out;
 }
 
-tl::expected<std::string, answer> enter(const launch& how) {
+std::expected<std::string, answer> enter(const launch& how) {
   using namespace launch_detail;
   if (const rlimit files{how.open_files, how.open_files}; how.open_files > 0 && ::setrlimit(RLIMIT_NOFILE, &files) != 0)
-    return tl::unexpected(answer{
+    return std::unexpected(answer{
         code::permission, fmt::format("this node does not allow {} open files; lower open_files, or raise the sysctl "
                                       "fs.nr_open and LimitNOFILE= of trouped.service",
                                       how.open_files)});
   if (how.switches_user && !switch_to(how.runs_as))
-    return tl::unexpected(
+    return std::unexpected(
         answer{code::permission, "cannot switch to user " + how.runs_as.name + ": " + std::strerror(errno)});
   if (::chdir(how.directory.c_str()) != 0) {
     const int error_number = errno;

@@ -26,10 +26,10 @@ struct launch {
 };
 
 // `path` is the PATH of the program, unless `given` has one.
-tl::expected<launch, answer> prepare_launch(const settings& given, const std::string& path);
+std::expected<launch, answer> prepare_launch(const settings& given, const std::string& path);
 
 // Takes the limit, the user and the directory, and returns the file of the program. The user's own rights decide.
-tl::expected<std::string, answer> enter(const launch& how);
+std::expected<std::string, answer> enter(const launch& how);
 
 // Returns only if the program cannot be run.
 answer execute(launch how);

@@ -57,7 +57,7 @@ std::string search_path() {
   return path.starts_with(commands) ? path.substr(commands.size()) : path;
 }
 
-tl::expected<supervision, answer> read_job(const std::string& resource) {
+std::expected<supervision, answer> read_job(const std::string& resource) {
   auto given = given_parameters();
   std::vector<std::string> secrets;
   std::istringstream secret_names(variable(agents::ocf::secret_parameters_variable));
@@ -66,8 +66,8 @@ tl::expected<supervision, answer> read_job(const std::string& resource) {
     if (!name.starts_with(agents::plain_command::variable_prefix)) given[name] = config::secret_reference(name);
   }
   const auto read = agents::plain_command::read_settings(given);
-  if (!read) return tl::unexpected(answer{code::configured, read.error().what + "; " + read.error().fix});
-  return prepare_launch(*read, search_path()).map([&](launch how) {
+  if (!read) return std::unexpected(answer{code::configured, read.error().what + "; " + read.error().fix});
+  return prepare_launch(*read, search_path()).transform([&](launch how) {
     return supervision{resource, std::move(how), std::move(secrets)};
   });
 }

@@ -15,7 +15,7 @@ namespace troupe::run_command {
 
 namespace record_detail {
 
-tl::unexpected<error> file_failure(const char* verb, const std::string& path) {
+std::unexpected<error> file_failure(const char* verb, const std::string& path) {
   return failure(fmt::format("cannot {} {}: {}", verb, path, std::strerror(errno)));
 }
 
@@ -41,7 +41,7 @@ record::record(std::string directory, const std::string& resource)
 
 // A stop kills the processes that the record names.
 result<void> record::check_owner() const {
-  struct stat found {};
+  struct stat found{};
   if (::lstat(directory_.c_str(), &found) != 0) return record_detail::file_failure("read", directory_);
   if (found.st_uid == ::geteuid()) return {};
   return failure(directory_ + " belongs to another user; remove it");
@@ -69,10 +69,10 @@ result<void> record::write(const program_exit& ended) const {
 
 result<std::optional<processes>> record::read_processes() const {
   const auto text = agents::read_small_file(process_file_);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   if (!*text) return std::nullopt;
   const auto this_boot = check_owner().and_then(agents::kernel_boot_id);
-  if (!this_boot) return tl::unexpected(this_boot.error());
+  if (!this_boot) return std::unexpected(this_boot.error());
   std::istringstream words(**text);
   std::string boot;
   processes out;

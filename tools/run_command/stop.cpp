@@ -53,7 +53,7 @@ result<void> end_processes(const processes& started, instant kill_at) {
   std::vector known{started.supervisor, started.program};
   while (true) {
     auto left = with_descendants(known);
-    if (!left) return tl::unexpected(left.error());
+    if (!left) return std::unexpected(left.error());
     if (left->empty()) return {};
     known = *left;
     const auto now = monotonic_now();

@@ -7,7 +7,5 @@ template <class... F>
 struct overloaded : F... {
   using F::operator()...;
 };
-template <class... F>
-overloaded(F...) -> overloaded<F...>; // clang 14 does not deduce an aggregate's arguments by itself
 
 } // namespace troupe::sim

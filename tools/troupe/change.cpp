@@ -85,8 +85,9 @@ static int submit_configuration(const change_options& o, std::uint64_t replaces,
   std::vector<node_name> kept;
   for (const auto& n : next.nodes) kept.push_back(n.name);
   const auto request = request_for(o, replaces, std::move(next), note);
-  const auto answer = o.dry_run ? try_changes(o, {request}, false).map([](const auto& p) { return p.tried.front(); })
-                                : answer_to<console::ordered>(o, request);
+  const auto answer = o.dry_run
+                          ? try_changes(o, {request}, false).transform([](const auto& p) { return p.tried.front(); })
+                          : answer_to<console::ordered>(o, request);
   if (!answer) return fail(o, answer.error());
   report_warnings(answer->warnings);
   const auto refused = answer->what.refused;

@@ -73,7 +73,7 @@ result<std::string> configuration_fault(const config::resource& r, const console
   std::erase_if(op.params, [](const auto& each) { return !config::secret_in(each.second).empty(); });
   const auto ended =
       agents::ocf::call(where, op, timeout).and_then([&](const auto& call) { return run_to_exit(call, timeout); });
-  if (!ended) return tl::unexpected(ended.error());
+  if (!ended) return std::unexpected(ended.error());
   if (ended->status != static_cast<int>(agents::ocf::code::configured)) return std::string();
   return agents::ocf::read_error_output(ended->error_output).reason;
 }

@@ -55,7 +55,7 @@ int give_orders(const talk_options& o, const std::vector<named_order>& orders);
 int check_orders(const talk_options& o, const std::vector<named_order>& orders);
 
 // The daemon's dry run of these requests. The answer has an outcome for each.
-tl::expected<console::plan_answer, no_answer> try_changes(const talk_options& o,
+std::expected<console::plan_answer, no_answer> try_changes(const talk_options& o,
                                                           std::vector<console::change_request> changes, bool with_plan);
 
 // As give_order(), for a request that is answered with `ordered`.

@@ -20,7 +20,7 @@ std::optional<console::event> matching(const console::event& e, console::event_f
 
 } // namespace history_paging
 
-tl::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query) {
+std::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query) {
   auto& filter = query.filter;
   // The daemon searches its files only for a request with a filter.
   const bool needs_pages = query.last > console::max_history || query.only_requests;
@@ -32,7 +32,7 @@ tl::expected<history_pages, no_answer> read_history(const talk_options& o, histo
   for (;; count = console::max_history) {
     const auto page =
         answer_to<console::event_list>(o, console::ask_history{static_cast<std::uint32_t>(count), filter});
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     for (auto e = page->events.rbegin(); e != page->events.rend() && out.events.size() < query.last; ++e)
       if (auto match = history_paging::matching(*e, filter);
           match && e->index > query.after && !(query.only_requests && e->user.empty()))

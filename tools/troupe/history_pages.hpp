@@ -20,6 +20,6 @@ struct history_pages {
   bool daemon_too_old = false;           // it has older entries, but returns only its newest
 };
 
-tl::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query);
+std::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query);
 
 } // namespace troupe::cli

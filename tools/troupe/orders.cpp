@@ -70,13 +70,13 @@ console::change_request as_change(const console::request& r) {
 }
 
 // The error is the first refusal.
-tl::expected<console::plan_answer, no_answer>
+std::expected<console::plan_answer, no_answer>
 accepted_trial(const talk_options& o, const std::vector<console::change_request>& changes, bool with_plan) {
   auto plan = try_changes(o, changes, with_plan);
   for (std::size_t i = 0; plan && i < changes.size(); ++i) {
     const auto request = as_request(changes[i]);
     if (const auto why = failure_of(o, request, plan->tried[i].what.refused); why != refusal::none)
-      return tl::unexpected(no_answer{bad, "refused: " + outcome_text(o, request, why), cause_of(request, why)});
+      return std::unexpected(no_answer{bad, "refused: " + outcome_text(o, request, why), cause_of(request, why)});
   }
   return plan;
 }
@@ -98,15 +98,15 @@ std::vector<console::change_request> requests_in(const std::vector<named_order>&
   return out;
 }
 
-tl::expected<console::plan_answer, no_answer>
+std::expected<console::plan_answer, no_answer>
 try_changes(const talk_options& o, std::vector<console::change_request> changes, bool with_plan) {
   const auto count = changes.size();
   auto plan =
       answer_to<console::plan_answer>(o, console::ask_plan{.tried = std::move(changes), .only_outcomes = !with_plan});
   if (!plan || plan->tried.size() == count) return plan;
-  return tl::unexpected(no_answer{bad,
-                                  "this node's trouped is too old for --dry-run and for several names. Upgrade it.",
-                                  because(refusal_kind::version_mismatch)});
+  return std::unexpected(no_answer{bad,
+                                   "this node's trouped is too old for --dry-run and for several names. Upgrade it.",
+                                   because(refusal_kind::version_mismatch)});
 }
 
 int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,

@@ -73,12 +73,12 @@ std::string listen(int from, int errors, int ended, int timer, agents::exited& t
 result<agents::exited> run_to_exit(const agents::command& what, duration at_most) {
   using namespace brief_detail;
   auto ends = make_pipe();
-  if (!ends) return tl::unexpected(ends.error());
+  if (!ends) return std::unexpected(ends.error());
   auto errors = make_pipe();
-  if (!errors) return tl::unexpected(errors.error());
+  if (!errors) return std::unexpected(errors.error());
   agents::descriptor from(std::move(ends->reader)), timer(timer_of(at_most));
   auto started = start(what, ends->writer.get(), errors->writer.get());
-  if (!started) return tl::unexpected(started.error());
+  if (!started) return std::unexpected(started.error());
   auto child = *started;
   ends->writer = {};
   errors->writer = {};
@@ -98,7 +98,7 @@ result<agents::exited> run_to_exit(const agents::command& what, duration at_most
 
 result<std::string> run_briefly(const agents::command& what, duration at_most) {
   auto ended = run_to_exit(what, at_most);
-  if (!ended) return tl::unexpected(ended.error());
+  if (!ended) return std::unexpected(ended.error());
   if (ended->status != 0) return failure("exit status " + std::to_string(ended->status));
   return std::move(ended->output);
 }

@@ -51,11 +51,11 @@ result<storms_told> simulate_storms(const std::string& simulator, const config::
   std::vector<std::string> words{simulator, "storms", given.path, "--count", std::to_string(count)};
   if (json) words.emplace_back("--json");
   add_times(words, c, times);
-  auto ended = spawn_child({.arguments = std::move(words), .output = output.descriptor}).map(wait_for_exit);
+  auto ended = spawn_child({.arguments = std::move(words), .output = output.descriptor}).transform(wait_for_exit);
   if (!ended) return failure("cannot start " + simulator + ": " + ended.error().text);
   if (!ended->status || *ended->status > 1) return failure(simulator + " failed: " + ended->text);
   auto verdict = conf::read_file(output.path, conf::max_file);
-  if (!verdict) return tl::unexpected(verdict.error());
+  if (!verdict) return std::unexpected(verdict.error());
   return storms_told{std::move(verdict->text), ended->status == 0};
 }
 

@@ -278,7 +278,7 @@ result<ending> run(settings what, env::posix_log& log) {
   }
   precedence ours;
   auto readers = viewers(what.viewers, log);
-  if (auto isolated = isolate_witness(what, readers, log); !isolated) return tl::unexpected(isolated.error());
+  if (auto isolated = isolate_witness(what, readers, log); !isolated) return std::unexpected(isolated.error());
   // The event loop shares a mutex with each of these threads, so they need its priority.
   env::disk_space_reader data_space;
   env::pacemaker_reader pacemaker;
@@ -291,13 +291,13 @@ result<ending> run(settings what, env::posix_log& log) {
   });
   result<std::unique_ptr<env::posix_disk>> disk = failure("not opened");
   ours.over_others([&] { disk = env::posix_disk::open(what.data); });
-  if (!disk) return tl::unexpected(disk.error());
+  if (!disk) return std::unexpected(disk.error());
   if (!what.new_host_cache.empty()) write_or_warn(conf::host_cache(what.data), what.new_host_cache, log);
   loop::nobody_listens(what.control, sockets_outlive_by);
   auto scopes = std::filesystem::path(what.control).parent_path() / "scopes"; // gone at boot, as the socket is
   make_scratch_folder(log);
   auto claimed = claim(scopes, what.cgroup);
-  if (!claimed) return tl::unexpected(claimed.error());
+  if (!claimed) return std::unexpected(claimed.error());
   loop::event_loop on;
   on.call([&] { ours.raise_this_thread(); });
   caf::actor_system_config config;

@@ -22,7 +22,7 @@ result<std::vector<transport::endpoint>> endpoints_of(const std::vector<config::
   std::vector<transport::endpoint> out;
   for (auto& a : addresses) {
     auto made = transport::make_endpoint(a.host, a.port);
-    if (!made) return tl::unexpected(made.error());
+    if (!made) return std::unexpected(made.error());
     out.push_back(*made);
   }
   return out;
@@ -49,7 +49,7 @@ std::string own_sbd_disks() {
 
 result<settings> read_settings(const std::string& path) {
   auto file = conf::read_text_file(path, conf::max_file);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   conf::diagnostics found;
   auto resolved = conf::parse_with_host_cache(*file, found);
   if (!resolved) return failure("the configuration has errors; nothing was started\n" + found.text(path));
@@ -63,9 +63,9 @@ result<settings> read_settings(const std::string& path) {
   out.watchdog = read->watchdog;
   out.agent_umask = read->agent_umask;
   auto identity = conf::read_identity(read->identity);
-  if (!identity) return tl::unexpected(identity.error());
+  if (!identity) return std::unexpected(identity.error());
   auto host = env::read_host(read->machine_id);
-  if (!host) return tl::unexpected(host.error());
+  if (!host) return std::unexpected(host.error());
   out.host = *host;
 
   out.node.name = read->name;
@@ -83,12 +83,12 @@ result<settings> read_settings(const std::string& path) {
     if (auto mounted = agents::cgroup2_mount()) out.cgroup = *mounted + "/troupe/" + read->name.text;
   std::ranges::copy(identity->seed(), out.node.identity_seed.begin());
   auto listen = endpoints_of(read->listen);
-  if (!listen) return tl::unexpected(listen.error());
+  if (!listen) return std::unexpected(listen.error());
   out.node.listen = std::move(*listen);
   for (auto& seed : read->seeds) {
     if (seed.name == read->name) continue; // one list of seeds may serve all nodes
     auto where = endpoints_of(seed.addresses);
-    if (!where) return tl::unexpected(where.error());
+    if (!where) return std::unexpected(where.error());
     out.node.seeds.push_back({seed.name, seed.key, std::move(*where)});
   }
   return out;

@@ -37,7 +37,7 @@ struct account {
   gid_t group;
 };
 
-tl::unexpected<error> cannot(const std::string& what) {
+std::unexpected<error> cannot(const std::string& what) {
   return failure(fmt::format("cannot {}: {}", what, std::strerror(errno)));
 }
 
@@ -51,7 +51,7 @@ fs::path runtime_directory(const std::string& instance) {
 
 // A full node on the same machine closes the parent directory to other users. Its files have mode 0600.
 result<void> allow_passage(const fs::path& directory) {
-  struct stat status {};
+  struct stat status{};
   if (::stat(directory.c_str(), &status) == 0 &&
       ((status.st_mode & S_IXOTH) != 0 || ::chmod(directory.c_str(), status.st_mode | S_IXOTH) == 0))
     return {};
@@ -67,7 +67,7 @@ result<void> give_directory(const fs::path& directory, uid_t user, gid_t group, 
 // Root has written these files, as an older daemon or with `troupe recover`. If the directory is not root's, a link in
 // it may lead to another cluster's file.
 result<void> give_files(const fs::path& directory, const account& to) {
-  struct stat status {};
+  struct stat status{};
   if (::stat(directory.c_str(), &status) != 0) return cannot("read " + directory.string());
   const bool may_have_foreign_links = status.st_uid != 0;
   std::error_code unreadable;

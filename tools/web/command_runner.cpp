@@ -64,7 +64,7 @@ result<std::string> find_troupe_program() {
 result<std::string> run_with_token(std::vector<std::string> command, const std::string& token,
                                    std::chrono::seconds limit, const std::atomic<bool>& ending) {
   auto ends = cli::make_pipe();
-  if (!ends) return tl::unexpected(ends.error());
+  if (!ends) return std::unexpected(ends.error());
   const auto child = cli::spawn_child({.arguments = std::move(command),
                                        .environment = command_runner::environment_with(token),
                                        .input = "",

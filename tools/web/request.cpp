@@ -107,7 +107,7 @@ result<std::vector<std::pair<std::string, std::string>>> parameters_of(std::stri
 result<wanted_page> place_of(std::string_view query) {
   using namespace request_detail;
   const auto parameters = parameters_of(query);
-  if (!parameters) return tl::unexpected(parameters.error());
+  if (!parameters) return std::unexpected(parameters.error());
   wanted_page out;
   const known_page* found = &pages.front();
   for (const auto& [key, value] : *parameters) {

@@ -34,12 +34,12 @@ result<void> check_time(const std::string& text, std::string_view place) {
 }
 
 result<void> add_argument(words& out, const std::string& text, std::string_view place) {
-  return check_name(text, place).map([&] { out.arguments.push_back(text); });
+  return check_name(text, place).transform([&] { out.arguments.push_back(text); });
 }
 
 result<void> read_query(const route& r, std::string_view query, words& out) {
   const auto parameters = parameters_of(query);
-  if (!parameters) return tl::unexpected(parameters.error());
+  if (!parameters) return std::unexpected(parameters.error());
   if (parameters->size() > max_arguments) return failure(fmt::format("use at most {} parameters", max_arguments));
   for (const auto& [key, value] : *parameters) {
     const auto known = std::ranges::find(r.query, std::string_view(key), &query_parameter::name);
@@ -109,7 +109,7 @@ result<void> read_input(const route& r, const route_input& in, words& out) {
 result<command_line> command_line_of(const route& r, const route_input& in, const std::string& socket) {
   route_command::words given;
   if (!r.action.empty()) given.arguments.emplace_back(r.action);
-  if (auto read = route_command::read_input(r, in, given); !read) return tl::unexpected(read.error());
+  if (auto read = route_command::read_input(r, in, given); !read) return std::unexpected(read.error());
 
   std::vector<std::string> out{std::string(r.command), "--json", "--socket=" + socket,
                                fmt::format("--wait={}s", route_daemon_wait.count())};

@@ -100,8 +100,8 @@ int stream_with_token(mg_connection* to, hub& pages, api& commands, const std::s
   });
 }
 
-tl::expected<std::string, api_response> read_body(mg_connection* from) {
-  const auto too_large = tl::unexpected(
+std::expected<std::string, api_response> read_body(mg_connection* from) {
+  const auto too_large = std::unexpected(
       api_refusal(413, cause_kind::too_large, "the body may have at most " + std::to_string(max_body) + " bytes"));
   const auto announced = ::mg_get_request_info(from)->content_length; // negative: chunked, or none
   if (announced > static_cast<long long>(max_body)) return too_large;
@@ -111,7 +111,7 @@ tl::expected<std::string, api_response> read_body(mg_connection* from) {
   std::string body(max_body + 1, '\0');
   const auto got = ::mg_read(from, body.data(), body.size());
   if (got > static_cast<int>(max_body)) return too_large;
-  if (got < 0 || got < announced) return tl::unexpected(api_refusal(400, cause_kind::usage, "the body is incomplete"));
+  if (got < 0 || got < announced) return std::unexpected(api_refusal(400, cause_kind::usage, "the body is incomplete"));
   body.resize(static_cast<std::size_t>(got));
   return body;
 }

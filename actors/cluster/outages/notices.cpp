@@ -28,12 +28,15 @@ bool makes_progress(const state& s, const record& o) {
   if (o.why.kind == outages::cause_kind::cluster_shutdown &&
       (s.find(directive_key{command::directive_kind::shutdown, ""}) != nullptr || !s.all<inventory_key>().empty()))
     return true;
-  return s.now() < o.active_at + overdue_after || std::ranges::any_of(o.steps, [&](const outages::step& each) {
-           if (each.result != outages::step_result::in_progress) return false;
-           const auto* fencing = s.find(attempt_key{each.node});
-           return each.kind == outages::step_kind::action ||
-                  (fencing != nullptr && fencing->value.ended == attempt::end::open);
-         });
+  return s.now() < o.active_at + overdue_after ||
+         std::ranges::any_of(
+             o.steps,
+             [&](const outages::step& each) {
+               if (each.result != outages::step_result::in_progress) return false;
+               const auto* fencing = s.find(attempt_key{each.node});
+               return each.kind == outages::step_kind::action ||
+                      (fencing != nullptr && fencing->value.ended == attempt::end::open);
+             });
 }
 
 // A resource that has failed must stay up for a while, or each round of a crash loop would send two messages.

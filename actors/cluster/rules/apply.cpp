@@ -64,7 +64,7 @@ refusal check(const state& s, const command::command& c) {
 
 // `refused`: whatever the rules would say.
 // If the effects exceed a size limit, the state stays as it was, and the error is the refusal.
-static tl::expected<applied, refusal> try_apply(state& s, log_index at, const command::command& c,
+static std::expected<applied, refusal> try_apply(state& s, log_index at, const command::command& c,
                                                 std::optional<refusal> refused, log_kind log) {
   const auto size_before = s.bytes();
   auto& from = c.from;
@@ -101,7 +101,7 @@ static tl::expected<applied, refusal> try_apply(state& s, log_index at, const co
     follow_former_findings(t, c);
     if (log == log_kind::real) outage_rules::follow_outages(t, c);
     if (s.has(feature::size_limits))
-      if (auto full = rules::check_growth(t, c, size_before); full != refusal::none) return tl::unexpected(full);
+      if (auto full = rules::check_growth(t, c, size_before); full != refusal::none) return std::unexpected(full);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);
   result.touched = t.commit();

@@ -89,9 +89,8 @@ cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& know
   return corrected(*s, [&](cluster::transaction& t) {
     for (const auto& key : doubted) t.update(key, [](cluster::holder& h) { h.now = cluster::unknown{}; });
     for (const auto& node : nodes) {
-      t.update(cluster::member_key{node}, [&](cluster::member& m) {
-        m.here = cluster::under_suspicion{s->now(), awaited_text(*s)};
-      });
+      t.update(cluster::member_key{node},
+               [&](cluster::member& m) { m.here = cluster::under_suspicion{s->now(), awaited_text(*s)}; });
       cluster::for_each_holder_on(*s, node, [&](const cluster::holder_key& key, const cluster::holder&) {
         t.update(key, [](cluster::holder& h) { h.now = cluster::unknown{}; });
       });

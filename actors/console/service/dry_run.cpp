@@ -93,9 +93,7 @@ void apply_to_copy(caller_actor* self, node::operator_command said,
   const auto effect = std::make_shared<cluster::request_effect>();
   threads::offload(
       self, [copy, c, effect] { *effect = cluster::apply_request(*copy, *c); },
-      [effect, use = std::move(then)] {
-        use({effect->done.answer, effect->unchanged});
-      });
+      [effect, use = std::move(then)] { use({effect->done.answer, effect->unchanged}); });
 }
 
 } // namespace troupe::console::serving

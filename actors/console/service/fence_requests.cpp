@@ -80,11 +80,8 @@ void carry_out(caller_actor* self, const fence& asked) {
                                  because(refusal_kind::no_quorum)});
             };
             self->request(whom, part_patience, std::move(word))
-                .then(
-                    [self, s, no](bool taken) {
-                      taken ? reply(self, ordered{{s->index(), refusal::none}}) : no();
-                    },
-                    [no](const caf::error&) { no(); });
+                .then([self, s, no](bool taken) { taken ? reply(self, ordered{{s->index(), refusal::none}}) : no(); },
+                      [no](const caf::error&) { no(); });
             return;
           }
           auto& here = self->state.set.self;

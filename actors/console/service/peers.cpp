@@ -305,8 +305,7 @@ void on_time(peers_actor* self) {
   for (auto number : over) finish(self, number);
   if (!state.reads_links) { // nobody reads yet what others ask: the node has only begun
     state.alarm.set(self, now + measure_every);
-    return with_parts(
-        self, [] {}, [](const caf::error&) {}); // the alarm repeats the request
+    return with_parts(self, [] {}, [](const caf::error&) {}); // the alarm repeats the request
   }
   if (now > state.measures_until) return state.trips.clear(); // what is old says nothing the next time
   self->request(state.parts.links, part_patience, links::ask_links{})

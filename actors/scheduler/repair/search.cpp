@@ -30,12 +30,14 @@ bool cannot_fit(const limit& l, const grid& domain, const quotas& wanted) {
     spare -= t.weight * needed(t);
     if (needed(t) > 0 && weights.size() < max_weights) weights.insert(t.weight);
   }
-  return spare < 0 || std::ranges::any_of(weights, [&](std::int32_t weight) {
-           std::int64_t slots = 0;
-           for (const auto room : rooms) slots += room / weight;
-           for (const auto& t : l.terms) slots -= t.weight >= weight ? needed(t) : 0;
-           return slots < 0;
-         });
+  return spare < 0 || std::ranges::any_of(
+                          weights,
+                          [&](std::int32_t weight) {
+                            std::int64_t slots = 0;
+                            for (const auto room : rooms) slots += room / weight;
+                            for (const auto& t : l.terms) slots -= t.weight >= weight ? needed(t) : 0;
+                            return slots < 0;
+                          });
 }
 
 class tree {

@@ -39,12 +39,12 @@ using namespace disk_detail;
 
 result<disk> disk::open(const std::string& path) {
   int fd = ::open(path.c_str(), O_RDWR | O_SYNC | O_DIRECT | O_CLOEXEC);
-  if (fd < 0) return tl::unexpected(why("cannot open the disk"));
+  if (fd < 0) return std::unexpected(why("cannot open the disk"));
   disk out(fd);
   auto start = out.get(0, alignment);
-  if (!start) return tl::unexpected(start.error());
+  if (!start) return std::unexpected(start.error());
   auto read = read_header(*start);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   out.form_ = *read;
   return out;
 }
@@ -60,14 +60,14 @@ disk::~disk() {
 result<byte_buffer> disk::get(std::size_t at, std::size_t size) const {
   auto into = aligned(rounded(size));
   auto got = ::pread(fd_, into.get(), size, static_cast<off_t>(at));
-  if (got < 0) return tl::unexpected(why("cannot read the disk"));
+  if (got < 0) return std::unexpected(why("cannot read the disk"));
   if (static_cast<std::size_t>(got) < size) return failure("the disk is too small for SBD");
   return byte_buffer(into.get(), into.get() + size);
 }
 
 result<std::uint32_t> disk::slot_of(std::string_view node) const {
   auto all = get(form_.sector, std::size_t{2} * form_.slots * form_.sector);
-  if (!all) return tl::unexpected(all.error());
+  if (!all) return std::unexpected(all.error());
   for (std::uint32_t slot = 0; slot < form_.slots; ++slot) {
     auto owner = owner_of(byte_view(*all).subspan(slot_at(form_, slot) - form_.sector, form_.sector));
     if (owner && same_node(*owner, node)) return slot;
@@ -77,7 +77,7 @@ result<std::uint32_t> disk::slot_of(std::string_view node) const {
 
 result<message> disk::read(std::uint32_t slot) const {
   auto sector = get(mailbox_at(form_, slot), form_.sector);
-  if (!sector) return tl::unexpected(sector.error());
+  if (!sector) return std::unexpected(sector.error());
   auto found = message_in(*sector);
   if (!found) return failure("the slot contains an unknown message");
   return *found;
@@ -88,7 +88,7 @@ result<message> disk::write(std::uint32_t slot, message what, std::string_view s
   auto from = aligned(rounded(sector.size()));
   std::ranges::copy(sector, from.get());
   auto put = ::pwrite(fd_, from.get(), sector.size(), static_cast<off_t>(mailbox_at(form_, slot)));
-  if (put != static_cast<ssize_t>(sector.size())) return tl::unexpected(why("cannot write to the disk"));
+  if (put != static_cast<ssize_t>(sector.size())) return std::unexpected(why("cannot write to the disk"));
   return read(slot);
 }
 

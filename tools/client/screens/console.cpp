@@ -17,7 +17,7 @@ namespace console_detail {
 volatile std::sig_atomic_t told_to_end = 0;
 
 void end_on(int signal) {
-  struct sigaction how {};
+  struct sigaction how{};
   how.sa_handler = [](int) { told_to_end = 1; };
   ::sigaction(signal, &how, nullptr); // without SA_RESTART: poll() returns
 }

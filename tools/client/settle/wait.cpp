@@ -8,11 +8,11 @@ namespace troupe::cli::settle {
 
 constexpr duration detection_margin = std::chrono::seconds{10};
 
-tl::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date) {
+std::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date) {
   if (up_to_date) // without quorum, that request would expire and leave an entry in the history
     if (auto first = quorate_status(o); !first) return first;
   auto s = query<console::node_status>(o, console::ask_status{.up_to_date = up_to_date});
-  if (auto v = s ? assess_quorum(*s) : verdict{}; !v.reached()) return tl::unexpected(v);
+  if (auto v = s ? assess_quorum(*s) : verdict{}; !v.reached()) return std::unexpected(v);
   return s;
 }
 
@@ -31,11 +31,11 @@ console::settle_question question_for(const goal& wanted) {
   return out;
 }
 
-tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
-                                                          const console::settle_question& question,
-                                                          const std::optional<console::failure_tally>& tally) {
+std::expected<console::node_status, verdict> judged_status(const talk_options& o,
+                                                           const console::settle_question& question,
+                                                           const std::optional<console::failure_tally>& tally) {
   std::optional<verdict> error;
-  const auto or_empty = [&]<class Answer>(tl::expected<Answer, verdict> heard) {
+  const auto or_empty = [&]<class Answer>(std::expected<Answer, verdict> heard) {
     if (!heard && !error) error = heard.error();
     return heard ? std::move(*heard) : Answer{};
   };
@@ -45,7 +45,7 @@ tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
         return error ? console::node_status{} : or_empty(query<console::node_status>(o, asked));
       },
       [&] { return or_empty(query<console::plan_answer>(o, console::ask_plan{})); }, tally);
-  if (error) return tl::unexpected(*error);
+  if (error) return std::unexpected(*error);
   return status;
 }
 
@@ -58,12 +58,12 @@ public:
   }
 
   // The status of a node with quorum.
-  tl::expected<console::node_status, verdict> ask(const talk_options& link) {
+  std::expected<console::node_status, verdict> ask(const talk_options& link) {
     if (!std::exchange(current_, false))
       if (auto s = quorate_status(link, true); !s) return s;
     auto s = judged_status(link, question_, tally_);
     if (!s) return s;
-    if (auto v = assess_quorum(*s); !v.reached()) return tl::unexpected(v);
+    if (auto v = assess_quorum(*s); !v.reached()) return std::unexpected(v);
     current_ = true;
     if (s->tally) tally_ = std::move(*s->tally);
     if (std::exchange(question_.with_baseline, false)) question_.known_failures = s->settling->baseline.failures;

@@ -20,22 +20,22 @@ verdict wait_for_ending(const talk_options& o, const std::vector<command::direct
 // One question. An error is `unreachable` or `pending`, so that poll_until() asks again. Only an invalid
 // token is final.
 template <class Wanted>
-tl::expected<Wanted, verdict> query(const talk_options& o, const console::request& r) {
-  return answer_to<Wanted>(o, r).map_error([](const no_answer& none) {
+std::expected<Wanted, verdict> query(const talk_options& o, const console::request& r) {
+  return answer_to<Wanted>(o, r).transform_error([](const no_answer& none) {
     if (none.cause.is(cause_kind::invalid_token)) return verdict{result_kind::blocked, none.why, usual_patience};
     return verdict{none.status == unreachable ? result_kind::unreachable : result_kind::pending, none.why};
   });
 }
 
 // A status in which `settling` is set.
-tl::expected<console::node_status, verdict> judged_status(const talk_options& o,
-                                                          const console::settle_question& question,
-                                                          const std::optional<console::failure_tally>& tally = {});
+std::expected<console::node_status, verdict> judged_status(const talk_options& o,
+                                                           const console::settle_question& question,
+                                                           const std::optional<console::failure_tally>& tally = {});
 
 // The nodes that do not answer a query now. The status shows a crashed node as online until `tolerate` has passed.
 std::vector<node_name> silent_nodes(const talk_options& o);
 
 // The status of a node with quorum, so it has a cluster.
-tl::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date = false);
+std::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date = false);
 
 } // namespace troupe::cli::settle

@@ -77,7 +77,7 @@ result<imported> importer::run(const state_source& states) {
   // What is assigned first: higher priority, then the order of the configuration.
   std::stable_sort(in_.top.begin(), in_.top.end(),
                    [&](auto a, auto b) { return in_.resources[a].priority > in_.resources[b].priority; });
-  if (auto done = read_status(states); !done) return tl::unexpected(done.error());
+  if (auto done = read_status(states); !done) return std::unexpected(done.error());
   for (auto w = warned; w < cib_.warnings.size(); ++w) warn(cib_.warnings[w]);
   read_health();
   read_constraints();

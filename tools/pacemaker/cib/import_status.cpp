@@ -51,7 +51,7 @@ result<void> importer::read_status(const state_source& states) {
   in_.histories.reserve(std::min(most, in_.nodes.size() * in_.resources.size()));
   for (std::size_t position = 0;; ++position) {
     auto state = states.next();
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     if (!*state) break;
     read_state(**state, position, states);
   }

@@ -24,7 +24,7 @@ result<void> reading::load(byte_range range, std::string& into) {
 result<contents> reading::parse_whole() {
   if (auto large = size_error(size_); !large.empty()) return failure(large);
   std::string whole;
-  if (auto loaded = load({0, size_}, whole); !loaded) return tl::unexpected(loaded.error());
+  if (auto loaded = load({0, size_}, whole); !loaded) return std::unexpected(loaded.error());
   return parse(std::move(whole));
 }
 
@@ -42,7 +42,7 @@ result<std::unique_ptr<reading>> reading::begin(std::unique_ptr<std::istream> so
       return r;
     }
   auto whole = r->parse_whole(); // an error then has its position in the file
-  if (!whole) return tl::unexpected(whole.error());
+  if (!whole) return std::unexpected(whole.error());
   r->head_ = std::move(*whole);
   return r;
 }
@@ -52,11 +52,11 @@ result<const node_state*> reading::next() {
   if (given_ == states_.size()) return nullptr;
   auto state = states_[given_++];
   if (!piece_) piece_ = std::make_unique<document>();
-  if (auto loaded = load(state, piece_->source); !loaded) return tl::unexpected(loaded.error());
+  if (auto loaded = load(state, piece_->source); !loaded) return std::unexpected(loaded.error());
   if (auto wrong = text_fault(piece_->source, state.offset); !wrong.empty()) return failure(wrong);
   auto parsed = piece_->xml.load_buffer_inplace(piece_->source.data(), piece_->source.size());
   if (!parsed || too_deep(piece_->xml.document_element(), 2))
-    if (auto whole = parse_whole(); !whole) return tl::unexpected(whole.error());
+    if (auto whole = parse_whole(); !whole) return std::unexpected(whole.error());
   last_ = reader_->read_node_state(piece_->xml.document_element());
   return &last_;
 }

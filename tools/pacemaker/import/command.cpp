@@ -68,9 +68,9 @@ void note_transient(const cib::node_state& state, std::vector<note>& to) {
 
 result<draft> read(const arguments& args) {
   auto beside = corosync_of(args);
-  if (!beside) return tl::unexpected(beside.error());
+  if (!beside) return std::unexpected(beside.error());
   auto opened = simulate::open_cib(args.cib);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return std::unexpected(opened.error());
   std::vector<note> transient;
   for (;;) {
     auto state = (*opened)->next();

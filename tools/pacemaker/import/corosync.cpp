@@ -150,7 +150,7 @@ duration tolerated_silence(const corosync& c, std::size_t listed_nodes) {
 
 result<corosync> read_corosync(std::string_view saved) {
   const auto normalized = conf::normalized_text(std::string(saved));
-  if (!normalized) return tl::unexpected(normalized.error());
+  if (!normalized) return std::unexpected(normalized.error());
   std::string_view text = *normalized;
   corosync out;
   std::vector<std::string> open; // sections

@@ -162,7 +162,7 @@ void take_status(contents& to, const config::cluster& c, const contents& status)
   std::erase_if(to.nodes, [&](const node& n) {
     return placed.contains(n.uname) && std::ranges::find(status.nodes, n.uname, &node::uname) == status.nodes.end();
   });
-  auto take_those = [&](std::vector<constraint> contents::*list, text whose) {
+  auto take_those = [&](std::vector<constraint> contents::* list, text whose) {
     std::ranges::copy_if(status.*list, std::back_inserter(to.*list),
                          [&](const constraint& l) { return placed.contains(l[whose]); });
   };

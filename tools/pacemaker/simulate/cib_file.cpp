@@ -46,7 +46,7 @@ result<std::string> text_of_cib(const std::string& path) {
                                        regular ? "" : ". Save it in a regular file first"));
   // A growing string would need three times the limit to reject an endless input.
   std::vector<std::string> chunks{next_chunk(file)};
-  if (auto checked = check_first_chunk(path, chunks.front()); !checked) return tl::unexpected(checked.error());
+  if (auto checked = check_first_chunk(path, chunks.front()); !checked) return std::unexpected(checked.error());
   if (file_size > cib::max_bytes) return too_large;
   auto size = chunks.front().size();
   while (file) {
@@ -67,13 +67,13 @@ result<std::unique_ptr<cib::reading>> open_cib(const std::string& path) {
   if (!not_regular && size <= cib::max_read) file->open(path, std::ios::binary);
   result<std::unique_ptr<cib::reading>> opened;
   if (file->is_open()) {
-    if (auto checked = check_first_chunk(path, next_chunk(*file)); !checked) return tl::unexpected(checked.error());
+    if (auto checked = check_first_chunk(path, next_chunk(*file)); !checked) return std::unexpected(checked.error());
     file->clear();
     file->seekg(0);
     opened = cib::reading::begin(std::move(file), size);
   } else { // a pipe cannot be read twice; text_of_cib also explains why a file cannot be read
     auto text = text_of_cib(path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     opened = cib::reading::begin(std::move(*text));
   }
   if (!opened) return failure(fmt::format("{}: {}", path, opened.error().text));

@@ -46,7 +46,7 @@ terms terms_of(const arguments& args) {
 
 result<imported> load_cib(const arguments& args) {
   auto opened = open_cib(args.cib);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return std::unexpected(opened.error());
   auto read = from_cib(**opened, args.clock(), terms_of(args));
   if (!read) return failure(fmt::format("{}: {}", args.cib, read.error().text));
   return read;
@@ -60,7 +60,7 @@ const conf::abilities everything{.standards = {"ocf", "lsb", "systemd", "service
 
 result<imported> load_config(const arguments& args) {
   auto text = conf::read_text_file(args.config, conf::max_file);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   conf::diagnostics found;
   auto root = conf::parse(text->text, found);
   config::cluster c;
@@ -70,7 +70,7 @@ result<imported> load_config(const arguments& args) {
   std::optional<cib::contents> status;
   if (!args.status.empty()) {
     auto judged_in = text_of_cib(args.status);
-    if (!judged_in) return tl::unexpected(judged_in.error());
+    if (!judged_in) return std::unexpected(judged_in.error());
     auto parsed = cib::parse(std::move(*judged_in));
     if (!parsed) return failure(fmt::format("{}: {}", args.status, parsed.error().text));
     status = std::move(*parsed);

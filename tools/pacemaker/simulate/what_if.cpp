@@ -26,7 +26,7 @@ void stop_all_below(input& in, resource_id r) {
 
 result<void> node_lost(input& in, const std::string& name) {
   auto n = node_named(in, name);
-  if (!n) return tl::unexpected(n.error());
+  if (!n) return std::unexpected(n.error());
   auto& node = in.nodes[*n];
   if (node.kind != node_kind::cluster)
     return failure(fmt::format("{} is a remote or guest node: its state depends on its connection resource", name));
@@ -39,7 +39,7 @@ result<void> node_lost(input& in, const std::string& name) {
 
 result<void> node_in_standby(input& in, const std::string& name) {
   auto n = node_named(in, name);
-  if (!n) return tl::unexpected(n.error());
+  if (!n) return std::unexpected(n.error());
   in.nodes[*n].standby = true;
   return {};
 }

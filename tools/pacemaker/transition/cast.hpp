@@ -34,7 +34,7 @@ private:
   template <class T>
   using fields = std::map<std::string, std::function<void(T&, int)>>;
   template <class T, class Owner, class Field>
-  static std::function<void(T&, int)> set(Field Owner::*field) {
+  static std::function<void(T&, int)> set(Field Owner::* field) {
     return [field](T& to, int value) { to.*field = static_cast<Field>(value); };
   }
 
@@ -56,7 +56,9 @@ private:
     if (name == "uses") return void(r.uses = {{0, value}});
     using R = resource;
 #define FIELD(name)                                                                                                    \
-  { #name, set < R>(&R::name) }
+  {                                                                                                                    \
+    #name, set<R>(&R::name)                                                                                            \
+  }
     // clang-format off
     static const fields<R> known{FIELD(target), FIELD(managed), FIELD(maintenance), FIELD(needs), FIELD(stickiness),
         FIELD(allow_migrate), FIELD(migration_threshold), FIELD(orphan), FIELD(fence_device), FIELD(unfences),
@@ -244,9 +246,7 @@ private:
     std::istringstream all{line};
     return {std::istream_iterator<std::string>{all}, {}};
   }
-  static std::size_t number(const std::string& said) {
-    return static_cast<std::size_t>(said.back() - '0');
-  }
+  static std::size_t number(const std::string& said) { return static_cast<std::size_t>(said.back() - '0'); }
 };
 
 } // namespace troupe::pacemaker::fixture

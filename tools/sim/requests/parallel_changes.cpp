@@ -16,9 +16,8 @@ using command::directive_kind;
 
 // Without a delay, both requests pass the checks of their consoles, and only the kernel can tell them apart.
 void send(stage& s, bool may_be_late, const console::order& what) {
-  s.after(may_be_late && one_in(s.random(), 2) ? s.between(0s, 2s) : duration{}, [&s, what] {
-    s.outside().ask({s.outside().inside().find(s.any_host()), what}, {});
-  });
+  s.after(may_be_late && one_in(s.random(), 2) ? s.between(0s, 2s) : duration{},
+          [&s, what] { s.outside().ask({s.outside().inside().find(s.any_host()), what}, {}); });
 }
 
 // As `troupe set` does it. A longer start timeout restarts nothing.

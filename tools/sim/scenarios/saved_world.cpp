@@ -79,7 +79,7 @@ result<world_options> with_saved_run(world_options options, saved_run saved, con
   if (saved.cluster.empty()) return options;
   if (saved_worlds::has_scripted_cluster(options))
     return failure(fmt::format("{}: cluster: the script of this run has its own cluster. Remove the key.\n", file));
-  return saved_worlds::read_cluster(saved, file).map([&](config::cluster c) {
+  return saved_worlds::read_cluster(saved, file).transform([&](config::cluster c) {
     options.given = std::move(c);
     return options;
   });

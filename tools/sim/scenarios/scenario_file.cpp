@@ -231,7 +231,7 @@ saved_run reader::read() {
 } // namespace
 
 result<scenario> parse_scenario(const std::string& text, const std::string& file) {
-  return parse_saved_run(text, file).map([](saved_run run) { return std::move(run.plan); });
+  return parse_saved_run(text, file).transform([](saved_run run) { return std::move(run.plan); });
 }
 
 result<saved_run> parse_saved_run(const std::string& text, const std::string& file) {

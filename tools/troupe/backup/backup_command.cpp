@@ -26,7 +26,7 @@ result<std::string> new_passphrase(const options& o, const contents& saved) {
   const bool asks = asks_for_passphrase(o, saved);
   if (!asks && o.passphrase_file.empty()) return std::string{};
   auto passphrase = read_passphrase(o.passphrase_file, "Passphrase for the backup (empty: use only the node keys): ")
-                        .map([](const passphrase_input& read) { return read.text; });
+                        .transform([](const passphrase_input& read) { return read.text; });
   if (!passphrase || (asks && passphrase->empty())) return passphrase;
   if (passphrase->size() < min_passphrase)
     return failure(fmt::format("the passphrase is too short. Use at least {} characters", min_passphrase));
@@ -37,7 +37,7 @@ result<std::string> new_passphrase(const options& o, const contents& saved) {
 // The file is read again before it is written, so that an unusable backup is noticed now.
 result<std::string> checked_text(std::string text, const std::string& key = {}) {
   const auto known_key = [&](const sealed_secrets&, const std::string&) { return result<std::string>(key); };
-  return parse_file(text, known_key).map([&](const contents&) { return std::move(text); });
+  return parse_file(text, known_key).transform([&](const contents&) { return std::move(text); });
 }
 
 result<std::string> encrypted_text(const contents& saved, const public_key& of_passphrase) {
@@ -51,7 +51,7 @@ result<std::string> encrypted_text(const contents& saved, const public_key& of_p
 // With a passphrase, this adds its salt and its copies of the secrets to `saved`.
 result<std::string> protected_text(const options& o, const node_name& here, contents& saved) {
   const auto passphrase = new_passphrase(o, saved);
-  if (!passphrase) return tl::unexpected(passphrase.error());
+  if (!passphrase) return std::unexpected(passphrase.error());
   if (passphrase->empty()) return checked_text(file_text(saved));
   const auto values = open_with_daemon(o, key_of(saved.configuration, here), saved.secrets);
   if (const auto names = unopened(saved.secrets, values); !names.empty())
@@ -60,7 +60,7 @@ result<std::string> protected_text(const options& o, const node_name& here, cont
                     here.text, names));
   saved.salt = new_salt();
   const auto key = key_from_passphrase(*passphrase, saved.salt);
-  if (!key) return tl::unexpected(key.error());
+  if (!key) return std::unexpected(key.error());
   for (const auto& [name, value] : values) saved.secrets[name].push_back(conf::seal(key->public_key(), name, value));
   return encrypted_text(saved, key->public_key());
 }
@@ -74,7 +74,7 @@ result<void> write_file(const options& o, const std::string& text) {
   if (replaces && !fs::is_regular_file(present)) return failure(o.file + " is not a regular file. Choose another name");
   if (replaces && !o.force) return failure(o.file + " already exists. Choose another name, or use --force");
   const auto written = conf::make_private_file(replaces ? o.file + "." + new_salt().substr(0, 8) : o.file, text);
-  if (!written) return tl::unexpected(written.error());
+  if (!written) return std::unexpected(written.error());
   if (!replaces) return {};
   fs::rename(*written, o.file, problem);
   if (!problem) return {};

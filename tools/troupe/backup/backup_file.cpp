@@ -98,7 +98,7 @@ result<config::cluster> configuration_from(const std::string& text) {
 
 result<contents> contents_from(const json& in) {
   auto configuration = configuration_from(in.at("configuration").get<std::string>());
-  if (!configuration) return tl::unexpected(configuration.error());
+  if (!configuration) return std::unexpected(configuration.error());
   contents out{date_from(in.at("created_ms")), std::move(*configuration)};
   for (const auto& each : in.at("directives")) out.of_operators.directives.push_back(directive_from(each));
   out.of_operators.attributes = attributes_from(in.at("attributes"));

@@ -155,12 +155,12 @@ result<changes> merge(const contents& saved, const console::backup_data& live, c
         fmt::format("the backup is of cluster {}, but this is cluster {}. Use --other-cluster if that is intended",
                     saved.configuration.name, live.configuration.name));
   auto next = with_live_nodes(saved.configuration, live.configuration, o.add_nodes);
-  if (!next) return tl::unexpected(next.error());
+  if (!next) return std::unexpected(next.error());
   std::set<node_name> newer_nodes;
   for (const auto& n : live.configuration.nodes)
     if (config::find_node(saved.configuration, n.name) == nullptr) newer_nodes.insert(n.name);
   auto protected_next = with_active_protections(*next, live.configuration, newer_nodes, o.exact);
-  if (!protected_next) return tl::unexpected(protected_next.error());
+  if (!protected_next) return std::unexpected(protected_next.error());
   changes out{std::move(*protected_next)};
   out.protections = conf::changed_keys(*next, out.configuration);
   auto directives = saved.of_operators.directives;

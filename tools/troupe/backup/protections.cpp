@@ -210,7 +210,7 @@ result<config::cluster> with_active_protections(config::cluster restored, const 
   const bool is_blank = active.resources.empty() && active.access.empty() && !restored.resources.empty();
   if (!exact && !is_blank) keep_cluster_limits(restored, active);
   for (const auto& n : active.nodes) keep_secrets_withheld(restored, active, n);
-  if (auto checked = check_not_weaker(restored, active); !checked) return tl::unexpected(checked.error());
+  if (auto checked = check_not_weaker(restored, active); !checked) return std::unexpected(checked.error());
   return validated(restored);
 }
 

@@ -54,12 +54,12 @@ int refuse(const options& o, refusal_kind kind, const std::string& why) {
 result<secret_values> open_by_passphrase(const options& o, const sealed_secrets& sealed, const std::string& salt) {
   if (!o.passphrase) {
     const auto read = read_passphrase(o.passphrase_file, "Passphrase of the backup: ");
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     o.passphrase = *read;
   }
   for (const auto& candidate : std::set{o.passphrase->text, o.passphrase->as_saved}) {
     const auto key = key_from_passphrase(candidate, salt);
-    if (!key) return tl::unexpected(key.error());
+    if (!key) return std::unexpected(key.error());
     if (auto values = open_with(*key, sealed); !values.empty()) return values;
   }
   return failure("the passphrase is wrong");
@@ -72,7 +72,7 @@ result<secret_values> open_sealed(const options& o, const sealed_secrets& sealed
   auto values = open_with_daemon(o, here, sealed);
   if (!o.identity.empty()) {
     const auto key = conf::read_identity(o.identity);
-    if (!key) return tl::unexpected(key.error());
+    if (!key) return std::unexpected(key.error());
     values.merge(open_with(*key, sealed));
   }
   const bool asks = !salt.empty() && values.size() < sealed.size() && cli::on_terminal();
@@ -81,7 +81,7 @@ result<secret_values> open_sealed(const options& o, const sealed_secrets& sealed
 
 result<std::string> open_file_key(const options& o, const sealed_secrets& key, const std::string& salt) {
   const auto values = open_sealed(o, key, salt, std::nullopt);
-  if (!values) return tl::unexpected(values.error());
+  if (!values) return std::unexpected(values.error());
   if (!values->empty()) return values->begin()->second;
   return failure("this node cannot decrypt the backup. Use --passphrase-file, or --identity with the key file of an "
                  "original node");

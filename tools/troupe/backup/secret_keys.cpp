@@ -35,7 +35,7 @@ result<passphrase_input> read_passphrase(const std::string& path, const std::str
     return passphrase_input{typed, typed};
   }
   const auto file = conf::read_file(path, conf::max_key_file);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   const auto first_line = [](const std::string& text) { return text.substr(0, text.find_first_of("\r\n")); };
   // Random bytes are a valid passphrase too.
   return passphrase_input{first_line(conf::normalized_text(file->text).value_or(file->text)), first_line(file->text)};

@@ -23,7 +23,7 @@ result<conf::section> new_alert(section_options& o) {
   std::set<std::string> seen;
   for (const auto& text : o.arguments) {
     const auto given = split_assignment(text, "KEY=VALUE");
-    if (!given) return tl::unexpected(given.error());
+    if (!given) return std::unexpected(given.error());
     if (!seen.insert(given->first).second) return failure("key '" + given->first + "' is given twice; remove one");
     const auto* key = conf::find_key(conf::find_section(out.kind)->keys, given->first);
     if (key == nullptr || key->type.is == form::map || (key->type.is == form::array && given->second.starts_with('[')))

@@ -12,7 +12,7 @@ struct check_job {
   console::check_task task{};
   std::string subject; // a resource or a device
   duration time_limit{};
-  std::string interface {}; // of check_task::new_address
+  std::string interface{}; // of check_task::new_address
 };
 
 struct check_report {

@@ -40,7 +40,7 @@ result<request> request_of(const options& o) {
     return request{.names = {names.begin(), names.end()}};
   }
   auto keys = constraint_keys(*kind, o.arguments);
-  if (!keys) return tl::unexpected(keys.error());
+  if (!keys) return std::unexpected(keys.error());
   if (needs_one && !identifies_constraint(*kind, *keys))
     return failure(fmt::format("write `troupe constraint {} {}`{}", o.action, constraint_usage(*kind),
                                o.action == "add" ? "" : ", or add --all to remove all that match"));

@@ -119,9 +119,9 @@ result<conf::table> constraint_keys(const conf::section_spec& kind, const std::v
   for (const auto& text : arguments) {
     const bool is_main = text.find('=') == std::string::npos && used < positional.size();
     const auto given = split_assignment(is_main ? positional.at(used++) + "=" + text : text, syntax);
-    if (!given) return tl::unexpected(given.error());
+    if (!given) return std::unexpected(given.error());
     const auto* key = conf::find_key(kind.keys, given->first);
-    if (key == nullptr) return tl::unexpected(constraint_syntax::unknown_key(kind, given->first));
+    if (key == nullptr) return std::unexpected(constraint_syntax::unknown_key(kind, given->first));
     if (conf::find(out, key->name) != nullptr) return failure("'" + key->name + "' is given twice; write " + syntax);
     out.push_back({key->name, {}, argument_value(key->type, given->second)});
   }

@@ -20,7 +20,7 @@ struct options : section_options {
 
 result<config::fence_device> new_device(const options& o) {
   auto params = parameters_to_add(o);
-  if (!params) return tl::unexpected(params.error());
+  if (!params) return std::unexpected(params.error());
   if (o.targets.empty()) return failure("name each node that the device can fence with --target NODE[=PLUG]");
   config::fence_device d;
   d.name.text = o.name;

@@ -18,16 +18,16 @@ struct options : talk_options {
   [[nodiscard]] bool covers(const node_name& n) const { return nodes.empty() || std::ranges::count(nodes, n.text) > 0; }
 };
 
-tl::expected<std::vector<check_job>, no_answer> jobs_for(const options& o, const config::cluster& c) {
+std::expected<std::vector<check_job>, no_answer> jobs_for(const options& o, const config::cluster& c) {
   for (const auto& node : o.nodes)
     if (config::find_node(c, node_name{node}) == nullptr)
-      return tl::unexpected(no_answer{bad, "there is no node '" + node + "'. Run `troupe status` to list the names.",
-                                      because(refusal_kind::unknown_node, {{"node", node}})});
+      return std::unexpected(no_answer{bad, "there is no node '" + node + "'. Run `troupe status` to list the names.",
+                                       because(refusal_kind::unknown_node, {{"node", node}})});
   std::set<resource_name> resources;
   for (const auto& name : o.names) {
     auto named = conf::resources_named(c, name);
     if (!named)
-      return tl::unexpected(
+      return std::unexpected(
           no_answer{bad, named.error().text, because(refusal_kind::unknown_resource, {{"resource", name}})});
     resources.insert(named->begin(), named->end());
   }

@@ -34,9 +34,10 @@ config::group* group_named(config::cluster& c, const std::string& name) {
 }
 
 // The requests that name the group, including those that remain from a removed group of that name.
-tl::expected<std::vector<console::directive_line>, no_answer> requests_for(const options& o, const std::string& group) {
+std::expected<std::vector<console::directive_line>, no_answer> requests_for(const options& o,
+                                                                            const std::string& group) {
   const auto status = answer_to<console::node_status>(o, console::ask_status{});
-  if (!status) return tl::unexpected(status.error());
+  if (!status) return std::unexpected(status.error());
   auto all = status->cluster ? status->cluster->directives : std::vector<console::directive_line>{};
   std::erase_if(all, [&](const console::directive_line& d) { return d.subject != group; });
   return all;

@@ -182,7 +182,7 @@ result<installed_agent> find_agent(const std::string& name, const console::agent
 result<agents::metadata> describe_agent(const installed_agent& agent, const console::agent_folders& folders) {
   if (agent.standard == "fence") return read_metadata(agent.name, folders);
   auto full = conf::parse_agent(agent.name);
-  if (!full) return tl::unexpected(full.error());
+  if (!full) return std::unexpected(full.error());
   if (*full == config::address_agent()) return address_metadata();
   return agent.standard == "ocf" ? read_metadata(*full, folders) : service_metadata(*full);
 }

@@ -47,7 +47,7 @@ result<void> join_group(config::cluster& c, const options& o) {
 result<config::resource> new_resource(const options& o, config::parameters params, config::group* group,
                                       const console::agent_folders& folders) {
   auto agent = agent_to_add(o, folders, false);
-  if (!agent) return tl::unexpected(agent.error());
+  if (!agent) return std::unexpected(agent.error());
   auto full_name = conf::parse_agent(agent->name);
   if (!full_name) return failure("invalid agent name '" + agent->name + "': " + full_name.error().text);
   config::resource r;

@@ -120,7 +120,7 @@ result<config::parameters> parameters_to_add(const section_options& o) {
   for (bool secret : {false, true})
     for (const auto& text : secret ? std::span(o.secrets) : std::span(o.arguments).subspan(1)) {
       auto given = split_assignment(text, secret ? "--secret PARAM=SECRET" : "PARAM=VALUE");
-      if (!given) return tl::unexpected(given.error());
+      if (!given) return std::unexpected(given.error());
       if (auto why = conf::name_fault(given->second); secret && !why.empty())
         return failure("invalid secret name for '" + given->first + "': " + why);
       auto value = secret ? config::secret_reference(given->second) : parameter_value(given->second);

@@ -94,19 +94,19 @@ state_map of_devices(const config::cluster& c, const cli::cluster_view& view, co
 
 } // namespace state_lookup
 
-tl::expected<section_states, no_answer> states_of(const talk_options& o, const config::cluster& c,
-                                                  const std::string& kind) {
+std::expected<section_states, no_answer> states_of(const talk_options& o, const config::cluster& c,
+                                                   const std::string& kind) {
   const bool is_resource = kind == "resource" || kind == "group";
   if (!is_resource && kind != "node" && kind != "fence") return section_states{};
   const auto status = answer_to<console::node_status>(o, console::ask_status{});
-  if (!status) return tl::unexpected(status.error());
+  if (!status) return std::unexpected(status.error());
   if (!status->cluster) return section_states{};
   const auto view = view_of(*status);
   if (is_resource)
     return section_states{state_lookup::of_resources(view, *without_stale_reports(*status).cluster), view.no_quorum};
   if (kind == "node") return section_states{state_lookup::of_nodes(view), view.no_quorum};
   const auto facts = answer_to<console::node_facts>(o, console::ask_node{.what = console::about::devices});
-  if (!facts) return tl::unexpected(facts.error());
+  if (!facts) return std::unexpected(facts.error());
   return section_states{state_lookup::of_devices(c, view, *facts), view.no_quorum};
 }
 

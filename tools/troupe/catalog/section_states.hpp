@@ -23,7 +23,7 @@ struct section_states {
 };
 
 // `kind` is a section of cluster.toml. Kinds without a state give an empty result.
-tl::expected<section_states, no_answer> states_of(const talk_options& o, const config::cluster& c,
-                                                  const std::string& kind);
+std::expected<section_states, no_answer> states_of(const talk_options& o, const config::cluster& c,
+                                                   const std::string& kind);
 
 } // namespace troupe::cli::catalog

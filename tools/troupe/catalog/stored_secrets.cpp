@@ -27,9 +27,9 @@ bool is_secret_set(const talk_options& o, const config::cluster& c, const std::s
   });
 }
 
-tl::expected<secret_list, no_answer> list_secrets(const talk_options& o, const config::cluster& c) {
+std::expected<secret_list, no_answer> list_secrets(const talk_options& o, const config::cluster& c) {
   const auto attributes = answer_to<console::attribute_list>(o, console::ask_attributes{});
-  if (!attributes) return tl::unexpected(attributes.error());
+  if (!attributes) return std::unexpected(attributes.error());
   auto all = secret_users_in(c);
   std::set<std::string> stored;
   for (const auto& a : attributes->items)

@@ -25,6 +25,6 @@ struct secret_list {
   std::vector<secret_line> secrets{}; // set or used, by name
   bool complete = true;               // false: unused ones may be missing
 };
-tl::expected<secret_list, no_answer> list_secrets(const talk_options& o, const config::cluster& c);
+std::expected<secret_list, no_answer> list_secrets(const talk_options& o, const config::cluster& c);
 
 } // namespace troupe::cli::catalog

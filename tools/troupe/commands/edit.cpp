@@ -64,7 +64,7 @@ std::string editor() {
 // Empty, or why it was not edited. The variable may have options in it, as everywhere: so a shell reads it.
 std::string edited(const std::string& path) {
   auto before = std::signal(SIGINT, SIG_IGN); // it is for the editor
-  auto ended = spawn_child({.arguments = {"/bin/sh", "-c", editor() + " \"$1\"", "sh", path}}).map(wait_for_exit);
+  auto ended = spawn_child({.arguments = {"/bin/sh", "-c", editor() + " \"$1\"", "sh", path}}).transform(wait_for_exit);
   std::signal(SIGINT, before);
   if (!ended) return "cannot start the editor: " + ended.error().text;
   return ended->status == 0 ? "" : "the editor (" + editor() + ") failed: " + ended->text;

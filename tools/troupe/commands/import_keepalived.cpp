@@ -29,7 +29,7 @@ int stop(const std::string& why, exit_status status = bad) {
 
 result<std::string> read_text(const std::string& path) {
   auto file = conf::read_file(path, keepalived::max_bytes);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   // The reader reports a UTF-8 mark, because Keepalived misreads the keyword after it.
   const std::string mark(file->text.starts_with(conf::utf8_mark) ? conf::utf8_mark : "");
   const auto text = conf::normalized_text(std::move(file->text));

@@ -53,15 +53,15 @@ std::string user() {
 
 result<here> read_node(const std::string& path) {
   auto text = conf::read_text_file(path, conf::max_file);
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   conf::diagnostics found;
   auto resolved = conf::parse_with_host_cache(*text, found);
   if (!resolved) return failure(path + " has errors\n" + found.text(path));
   const auto* file = &resolved->settings;
   auto identity = conf::read_identity(file->identity);
-  if (!identity) return tl::unexpected(identity.error());
+  if (!identity) return std::unexpected(identity.error());
   auto host = env::read_host(file->machine_id);
-  if (!host) return tl::unexpected(host.error());
+  if (!host) return std::unexpected(host.error());
   here out{*file, {file->name, {}, host->machine, identity->public_key(), file->listen}, host->boot};
   std::array<std::byte, 8> number{};
   fill_random(number);
@@ -84,16 +84,16 @@ result<std::unique_ptr<env::posix_folder>> open_folder(const std::string& path) 
 
 result<node::estate> read_estate(env::posix_folder& folder) {
   auto charter = run_on(folder, node::read_charter());
-  if (!charter) return tl::unexpected(charter.error());
+  if (!charter) return std::unexpected(charter.error());
   auto listed = run_on(folder, consensus::store::list());
-  if (!listed) return tl::unexpected(listed.error());
+  if (!listed) return std::unexpected(listed.error());
   std::vector<std::string> names(1);
   for (auto b : listed->results.at(0))
     b == std::byte{'\n'} ? void(names.emplace_back()) : names.back().push_back(static_cast<char>(b));
   std::erase(names, std::string());
   auto asked = consensus::store::read(names);
   auto read = run_on(folder, asked);
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   std::map<std::string, byte_buffer> files;
   for (std::size_t i = 0; i < asked.size(); ++i)
     files[std::get<env::read_all>(asked[i]).file] = std::move(read->results.at(i));

@@ -38,8 +38,7 @@ int run(const options& o) {
     const auto v = wait_for_daemon_exit(o, {.kind = command::directive_kind::shutdown}, before);
     return v.reached() ? confirm_graceful_exit(o) : v;
   };
-  return with_wait_until_ended(
-      o, [&] { return request(o, before); }, wait);
+  return with_wait_until_ended(o, [&] { return request(o, before); }, wait);
 }
 
 } // namespace shutdown_detail
@@ -53,8 +52,7 @@ void add_shutdown(CLI::App& troupe, work& chosen) {
                       "this node, use `troupe leave`.");
   auto o = std::make_shared<shutdown_detail::options>();
   sub.add_flag("--all", o->all, "Shut down the whole cluster")->required();
-  sub.add_flag_callback(
-      "--force", [o] { o->yes = true; }, "The same as --yes");
+  sub.add_flag_callback("--force", [o] { o->yes = true; }, "The same as --yes");
   sub.add_option(reason_names, o->reason, "The reason, recorded in the history")->check([](const std::string& text) {
     return text.size() <= command::max_note / 2 ? std::string() : std::string("must be at most 512 bytes long");
   });

@@ -36,12 +36,12 @@ void show(const options& o, const console::node_status& s) {
 }
 
 // The options with the subject as a part of the selection. The error is an unknown name.
-tl::expected<options, no_answer> resolved(options o, const console::node_status& s) {
+std::expected<options, no_answer> resolved(options o, const console::node_status& s) {
   if (!s.cluster) return o;
   std::vector<std::string> names;
   for (const auto& m : s.cluster->members) names.push_back(m.node.text);
   if (!o.only.node.empty() && std::ranges::count(names, o.only.node) == 0)
-    return tl::unexpected(
+    return std::unexpected(
         no_answer{bad, "there is no node '" + o.only.node + "'; " + conf::suggestion(o.only.node, names, "nodes"),
                   because(refusal_kind::unknown_node, {{"node", o.only.node}})});
   if (o.subject.empty()) return o;
@@ -50,7 +50,7 @@ tl::expected<options, no_answer> resolved(options o, const console::node_status&
   const bool is_node = !is_resource && o.only.node.empty() && std::ranges::count(names, o.subject) > 0;
   (is_node ? o.only.node : o.only.name) = o.subject;
   if (is_node || is_resource || s.cluster->left_out > 0 || o.subject.find_first_of("*?[") != std::string::npos) return o;
-  return tl::unexpected(
+  return std::unexpected(
       no_answer{bad, "there is no resource, group or node '" + o.subject + "'. Run `troupe status` to list the names.",
                 because(refusal_kind::unknown_name, {{"name", o.subject}})});
 }

@@ -52,8 +52,8 @@ or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
   operations::revoke_ticket request{.ticket = o.name, .may_fence_any = true};
   if (!asks_for_confirmation(o)) return request;
   const auto preview = preview_operation(o, request);
-  if (!preview) return tl::unexpected(preview.error());
-  if (preview->judged.refusal) return tl::unexpected(request_error{*preview->judged.refusal});
+  if (!preview) return std::unexpected(preview.error());
+  if (preview->judged.refusal) return std::unexpected(request_error{*preview->judged.refusal});
   request.may_fence_any = false;
   if (const auto& supposed = preview->judged.supposed)
     request.may_fence = std::get<operations::revocation_progress>(supposed->step).fenced;
@@ -61,7 +61,7 @@ or_error<operations::revoke_ticket> confirmed_revocation(const options& o) {
                                     "ticket's name to confirm: ",
                                     fmt::join(texts_of(request.may_fence), ", "));
   if (request.may_fence.empty() || typed(question, o.name)) return request;
-  return tl::unexpected(error_of({.kind = name_of(cause_kind::not_confirmed)}));
+  return std::unexpected(error_of({.kind = name_of(cause_kind::not_confirmed)}));
 }
 
 bool is_revoked(const options& o) {

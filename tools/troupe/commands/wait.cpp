@@ -39,10 +39,7 @@ void add_wait(CLI::App& troupe, work& chosen) {
   add_duration_option(sub, "--timeout", o->settle_timeout, "Give up after this time (default: 10m)");
   add_talk_options(sub, *o);
   sub.callback([o, &chosen] {
-    chosen = [o] {
-      return with_wait(
-          *o, [] { return good; }, [&] { return wait_command::wait_for_names(*o); });
-    };
+    chosen = [o] { return with_wait(*o, [] { return good; }, [&] { return wait_command::wait_for_names(*o); }); };
   });
 }
 

@@ -17,8 +17,8 @@ using settle::result_kind, settle::verdict;
 
 constexpr duration longest_checks = std::chrono::minutes{30};
 
-tl::unexpected<request_error> failing(const cause& c) {
-  return tl::unexpected(error_of(c));
+std::unexpected<request_error> failing(const cause& c) {
+  return std::unexpected(error_of(c));
 }
 
 request_error error_from(const no_answer& none) {
@@ -32,11 +32,11 @@ request_error error_from(const no_answer& none) {
 
 template <class Wanted>
 or_error<Wanted> request(const talk_options& o, const console::request& r) {
-  return answer_to<Wanted>(o, r).map_error(error_from);
+  return answer_to<Wanted>(o, r).transform_error(error_from);
 }
 
 or_error<outcome> submit(const talk_options& o, command::body what) {
-  return request<console::ordered>(o, console::order{std::move(what)}).map([](const auto& done) {
+  return request<console::ordered>(o, console::order{std::move(what)}).transform([](const auto& done) {
     report_warnings(done.warnings);
     return done.what;
   });
@@ -44,7 +44,7 @@ or_error<outcome> submit(const talk_options& o, command::body what) {
 
 or_error<log_index> index_if_applied(const outcome& became) {
   if (became.refused == refusal::none) return became.index;
-  return tl::unexpected(
+  return std::unexpected(
       error_from({bad, std::string(plain_text(became.refused)), because(console::kind_of(became.refused))}));
 }
 
@@ -82,7 +82,7 @@ or_error<console::operation_preview> accepted_preview(const talk_options& o, con
   auto preview = preview_operation(o, what);
   if (!preview || !preview->judged.refusal) return preview;
   const auto& why = *preview->judged.refusal;
-  return tl::unexpected(request_error{{why.what, "refused: " + why.text}});
+  return std::unexpected(request_error{{why.what, "refused: " + why.text}});
 }
 
 int show_preview(const talk_options& o, const console::operation_preview& preview, nlohmann::ordered_json fields) {
@@ -117,8 +117,8 @@ or_error<std::vector<operations::summary>> list_operations(const talk_options& o
   using namespace operation_client;
   if (up_to_date)
     if (auto s = request<console::node_status>(o, console::ask_status{.up_to_date = true}); !s)
-      return tl::unexpected(s.error());
-  return request<console::operation_list>(o, console::ask_operations{}).map([](auto all) {
+      return std::unexpected(s.error());
+  return request<console::operation_list>(o, console::ask_operations{}).transform([](auto all) {
     return std::move(all.lines);
   });
 }
@@ -126,7 +126,7 @@ or_error<std::vector<operations::summary>> list_operations(const talk_options& o
 or_error<operation_view> read_operation(const talk_options& o, log_index id) {
   using namespace operation_client;
   auto found = request<console::operation_list>(o, console::ask_operations{id});
-  if (!found) return tl::unexpected(found.error());
+  if (!found) return std::unexpected(found.error());
   if (found->lines.empty()) return failing({.kind = name_of(cause_kind::unknown_operation), .operation = id});
   return operation_view{found->lines.front(), found->full.value_or(operations::record{})};
 }

@@ -19,7 +19,7 @@ struct request_error {
   exit_status status = bad;
 };
 template <class Value>
-using or_error = tl::expected<Value, request_error>;
+using or_error = std::expected<Value, request_error>;
 request_error error_of(const operations::cause& c); // with the catalog's text
 
 // A dry run. It waits for the checks on other nodes. A refusal is part of the answer.

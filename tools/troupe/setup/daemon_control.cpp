@@ -43,7 +43,7 @@ result<std::string> find_daemon() {
 
 result<pid_t> spawn_daemon(const local_node& node) {
   auto program = find_daemon();
-  if (!program) return tl::unexpected(program.error());
+  if (!program) return std::unexpected(program.error());
   agents::descriptor log(::open(node.log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0600));
   if (!log) return failure("cannot open " + node.log + ": " + std::strerror(errno));
   std::error_code ignored;
@@ -77,8 +77,8 @@ result<void> check_can_start(const local_node& node) {
   if (is_running(node)) return {};
   if (query_status(node.daemon))
     return failure("a trouped with other settings is running at " + node.settings.control + ". Stop it first.");
-  if (auto program = find_daemon(); !program && !has_unit(node)) return tl::unexpected(program.error());
-  if (auto host = env::read_host(node.settings.machine_id); !host) return tl::unexpected(host.error());
+  if (auto program = find_daemon(); !program && !has_unit(node)) return std::unexpected(program.error());
+  if (auto host = env::read_host(node.settings.machine_id); !host) return std::unexpected(host.error());
   for (const auto& a : node.settings.listen)
     if (auto usable = check_can_listen(a); !usable) return usable;
   return {};
@@ -94,7 +94,7 @@ result<void> start_daemon(const local_node& node) {
     if (!is_running(node) && !systemctl({"start", node.unit})) return not_started();
   } else if (!is_running(node)) {
     child = spawn_daemon(node);
-    if (!child) return tl::unexpected(child.error());
+    if (!child) return std::unexpected(child.error());
   }
   bool answers = false;
   poll_until(std::chrono::seconds{node.daemon.wait}, [&] {

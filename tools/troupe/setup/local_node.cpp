@@ -92,14 +92,14 @@ result<std::string> missing_keys(const conf::table& present, conf::node_file wan
 
 result<void> read_settings(local_node& node, const conf::node_file& wanted, const contact_list& contacts) {
   auto file = is_missing(node.file) ? conf::file_content{} : conf::read_text_file(node.file, conf::max_file);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   node.old_text = file->text;
   conf::diagnostics found;
   auto has_errors = [&] { return failure(node.file + " cannot be used; nothing was done\n" + found.text(node.file)); };
   auto root = conf::parse(file->text, found);
   if (!root) return has_errors();
   auto added = missing_keys(std::get<conf::table>(root->content), wanted, contacts);
-  if (!added) return tl::unexpected(added.error());
+  if (!added) return std::unexpected(added.error());
   node.text = file->text = *added + file->text;
   auto parsed = conf::parse_with_host_cache(*file, found);
   if (!parsed) return has_errors();
@@ -118,7 +118,7 @@ result<addresses> public_addresses(const local_node& node, const addresses& give
   auto port = listen.front().port;
   std::erase_if(listen, conf::is_wildcard);
   if (!listen.empty()) return listen;
-  return default_ip(contacts).map([&](const std::string& ip) { return addresses{{ip, port}}; });
+  return default_ip(contacts).transform([&](const std::string& ip) { return addresses{{ip, port}}; });
 }
 
 result<void> read_membership(local_node& out) {
@@ -126,7 +126,7 @@ result<void> read_membership(local_node& out) {
   auto path = out.settings.data + "/" + node::genesis_file;
   if (is_missing(path)) return {};
   auto file = conf::read_data_file(path, max_genesis);
-  if (!file) return tl::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   auto bytes = troupe::view_of(file->text);
   env::disk_answer read;
   read.found = {true, false, false};
@@ -147,13 +147,13 @@ result<local_node> inspect_node(const node_options& o, const std::vector<transpo
   local_node node;
   auto wanted = choose_paths(o, node);
   auto given = parse_addresses(o.addresses);
-  if (!given) return tl::unexpected(given.error());
+  if (!given) return std::unexpected(given.error());
   wanted.name = node_name{o.name};
   wanted.listen = *given;
   return read_settings(node, wanted, contacts)
       .and_then([&] { return read_membership(node); })
       .and_then([&] { return public_addresses(node, *given, contacts); })
-      .map([&](const addresses& reachable_at) {
+      .transform([&](const addresses& reachable_at) {
         node.addresses = reachable_at;
         node.daemon.socket = node.settings.control;
         node.daemon.wait = o.wait;

@@ -48,15 +48,15 @@ result<void> check_can_create_token(const console::node_status& status, const co
 result<new_token> create_token(const talk_options& o, const console::node_status& status,
                                const command::token_grant& grant, duration lifetime) {
   auto active = check_enrollment_level(status).and_then([&] { return query_config(o); });
-  if (!active) return tl::unexpected(active.error());
+  if (!active) return std::unexpected(active.error());
   if (auto allowed = check_can_create_token(status, active->configuration, lifetime); !allowed)
-    return tl::unexpected(allowed.error());
+    return std::unexpected(allowed.error());
   transport::enrollment::join_token token{
       {}, transport::enrollment::tag_of(status.cluster->lineage), contacts_of(status, active->configuration)};
   env::posix_entropy().fill(token.secret);
   command::token_created order{token.key_pair().key(), grant, std::chrono::ceil<std::chrono::milliseconds>(lifetime)};
   auto done = query<console::ordered>(o, console::order{order});
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
   if (done->what.refused != refusal::none) return failure(token_refusal_text(done->what.refused));
 
   new_token out{command::id_of_token(order.key), transport::enrollment::text_of(token), {}, {}};

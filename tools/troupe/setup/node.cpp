@@ -30,11 +30,11 @@ request_error unknown_node(const options& o, const config::cluster& c) {
 
 or_error<console::plan_answer> preview(const options& o, const console::node_status& status) {
   if (!has_operations(status))
-    return client_removal::preview(o, status).map_error([&](const error& e) { return rejection(o, e); });
+    return client_removal::preview(o, status).transform_error([&](const error& e) { return rejection(o, e); });
   auto answer = preview_operation(o, operations::remove_node{o.node});
-  if (!answer) return tl::unexpected(answer.error());
+  if (!answer) return std::unexpected(answer.error());
   if (const auto& why = answer->judged.refusal)
-    return tl::unexpected(request_error{{why->what, "refused: " + why->text}});
+    return std::unexpected(request_error{{why->what, "refused: " + why->text}});
   return std::move(answer->plan);
 }
 
@@ -48,7 +48,7 @@ or_error<std::string> consequences(const options& o, const config::cluster& pres
   for (const auto& f : conf::new_findings(present, next.configuration)) {
     const auto line = f.key.text() + ": " + f.what + "; " + f.fix;
     if (f.level == conf::severity::error)
-      return tl::unexpected(request_error{
+      return std::unexpected(request_error{
           operations::explained(operations::remove_node{o.node},
                                 {.kind = name_of(cause_kind::invalid_configuration), .node = o.node, .detail = line})});
     text += "Warning: " + line + "\n";

@@ -29,11 +29,11 @@ result<node_key> ensure_key(const local_node& node) {
   const auto& path = node.settings.identity;
   std::error_code ignored;
   if (fs::symlink_status(path, ignored).type() != fs::file_type::not_found || node.is_member())
-    return conf::read_identity(path).map([](const conf::identity& found) { return node_key{found}; });
+    return conf::read_identity(path).transform([](const conf::identity& found) { return node_key{found}; });
   transport::seed_bytes seed;
   env::posix_entropy().fill(seed.bytes());
   conf::identity made{seed.bytes()};
-  return conf::replace_file(path, conf::identity_file_text(made), 0600).map([&] { return node_key{made, true}; });
+  return conf::replace_file(path, conf::identity_file_text(made), 0600).transform([&] { return node_key{made, true}; });
 }
 
 result<void> check_seeds_replaceable(const local_node& node) {
@@ -44,11 +44,11 @@ result<void> check_seeds_replaceable(const local_node& node) {
 result<void> write_node_file(local_node& node, const std::vector<conf::seed>& seeds) {
   node.text = conf::with_seeds(node.text, seeds);
   if (node.text == node.old_text) return {};
-  struct stat old {};
+  struct stat old{};
   mode_t mode = ::stat(node.file.c_str(), &old) == 0 ? old.st_mode & 0777 : 0644;
   std::error_code absent;
   auto target = fs::canonical(node.file, absent); // keeps a symbolic link
-  return conf::replace_file(absent ? node.file : target.string(), node.text, mode).map([&] {
+  return conf::replace_file(absent ? node.file : target.string(), node.text, mode).transform([&] {
     node.old_text = node.text;
   });
 }

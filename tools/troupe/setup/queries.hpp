@@ -10,7 +10,7 @@ namespace troupe::cli::setup {
 
 template <class Answer>
 result<Answer> query(const talk_options& o, const console::request& request) {
-  return answer_to<Answer>(o, request).map_error([](const no_answer& none) { return error{none.why}; });
+  return answer_to<Answer>(o, request).transform_error([](const no_answer& none) { return error{none.why}; });
 }
 
 inline result<console::node_status> query_status(const talk_options& o) {

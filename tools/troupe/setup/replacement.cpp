@@ -43,13 +43,13 @@ std::string unknown_node_text(const config::cluster& c, const node_name& node) {
   return "unknown node '" + node.text + "'; " + conf::suggestion(node.text, names, "nodes");
 }
 
-tl::expected<command::token_grant, no_answer> replacement_grant(const console::cluster_status& status,
-                                                                const config::cluster& c, const node_name& node) {
+std::expected<command::token_grant, no_answer> replacement_grant(const console::cluster_status& status,
+                                                                 const config::cluster& c, const node_name& node) {
   const auto* old = config::find_node(c, node);
   if (old == nullptr)
-    return tl::unexpected(
+    return std::unexpected(
         no_answer{bad, unknown_node_text(c, node), because(refusal_kind::unknown_node, {{"node", node.text}})});
-  if (auto obstacle = replacement_obstacle(status, node)) return tl::unexpected(std::move(*obstacle));
+  if (auto obstacle = replacement_obstacle(status, node)) return std::unexpected(std::move(*obstacle));
   return command::token_grant{conf::role_of(*old), node, 1};
 }
 

@@ -11,8 +11,8 @@ namespace troupe::cli::setup {
 std::vector<std::string> devices_of(const config::cluster& c, const node_name& node);
 
 // A grant for one join under the node's name, in the node's role.
-tl::expected<command::token_grant, no_answer> replacement_grant(const console::cluster_status& status,
-                                                                const config::cluster& c, const node_name& node);
+std::expected<command::token_grant, no_answer> replacement_grant(const console::cluster_status& status,
+                                                                 const config::cluster& c, const node_name& node);
 
 // What the new machine inherits, and what to check before it joins.
 std::string replacement_advice(const config::cluster& c, const node_name& node);

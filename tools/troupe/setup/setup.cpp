@@ -48,7 +48,7 @@ result<void> form(const options& o, const local_node& node, const public_key& ke
     done = query<console::formed>(node.daemon, console::init{c});
     return done.has_value();
   });
-  return done.map([](const console::formed&) {});
+  return done.transform([](const console::formed&) {});
 }
 
 result<void> check_can_create(const options& o, const local_node& node) {
@@ -60,9 +60,9 @@ result<void> check_can_create(const options& o, const local_node& node) {
 
 result<void> create_cluster(const options& o, local_node& node) {
   auto lock = check_can_create(o, node).and_then([&] { return lock_node(node); });
-  if (!lock) return tl::unexpected(lock.error());
+  if (!lock) return std::unexpected(lock.error());
   auto key = ensure_key(node);
-  if (!key) return tl::unexpected(key.error());
+  if (!key) return std::unexpected(key.error());
   const auto& own_key = key->identity.public_key();
   bool stale_daemon = node.removed || key->is_new || node.text != node.old_text || !node.settings.seeds.empty();
   return (stale_daemon ? stop_daemon(node) : result<void>())

@@ -31,7 +31,7 @@ result<std::string> run_directly(const host& on, const std::string& script, dura
   const auto prefix = on.name.empty() ? "" : on.name + ": ";
   if (!ended.succeeded()) return failure(prefix + ended.text);
   const auto printed = conf::read_file(fmt::format("/proc/self/fd/{}", output.get()), max_script_output);
-  if (!printed) return tl::unexpected(printed.error());
+  if (!printed) return std::unexpected(printed.error());
   if (auto own = framed_output(printed->text)) return std::move(*own);
   return failure(prefix + "the login did not run the script. Check that its startup files do not read standard input");
 }

@@ -118,7 +118,7 @@ public:
 
 private:
   // False if there is nothing to read.
-  bool read(const agents::descriptor& socket, bool port_result::*arrived) {
+  bool read(const agents::descriptor& socket, bool port_result::* arrived) {
     std::array<char, max_message_bytes> buffer{};
     const auto size = ::recv(socket.get(), buffer.data(), buffer.size(), 0);
     if (size < 0) return false;

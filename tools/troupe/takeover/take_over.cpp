@@ -30,7 +30,7 @@ constexpr std::chrono::seconds brief_transition{10};
 conversion convert_cib(const session& s, const std::string& cib) {
   const auto resolve = [](const std::string& name) -> result<std::string> {
     if (name.find(':') != std::string::npos) return name; // IPv6
-    return conf::parse_node_address(name, conf::resolve_host).map([](const auto& a) { return a.host; });
+    return conf::parse_node_address(name, conf::resolve_host).transform([](const auto& a) { return a.host; });
   };
   const auto corosync = must(conf::read_file("/etc/corosync/corosync.conf", pacemaker::import_cib::max_corosync_bytes));
   return convert({cib, corosync.text, current_date(), resolve, no_proof_of, !s.given.file.empty()});

@@ -17,12 +17,8 @@ void mark_leaving(const request_channel& to, std::optional<session_id> session, 
 void leave_by_mark(const request_channel& to) {
   const operations::leave what{to.evaluator.self};
   const auto withdraw = [to](const answer& why) { mark_leaving(to, {}, [to, why] { to.reply(why); }); };
-  const auto check_again = [=] {
-    if_spare(
-        to, what, what.node, [to] { leave_now(to); }, withdraw);
-  };
-  if_spare(
-      to, what, what.node, [=] { mark_leaving(to, to.parts.session, check_again); }, to.reply);
+  const auto check_again = [=] { if_spare(to, what, what.node, [to] { leave_now(to); }, withdraw); };
+  if_spare(to, what, what.node, [=] { mark_leaving(to, to.parts.session, check_again); }, to.reply);
 }
 
 } // namespace troupe::console::operation_request_detail

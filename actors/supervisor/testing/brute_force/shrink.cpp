@@ -74,14 +74,14 @@ private:
   }
 
   template <class T>
-  void without_each(std::vector<T> config::cluster::*list) {
+  void without_each(std::vector<T> config::cluster::* list) {
     for (std::size_t i = 0; i < (s_.configuration.*list).size(); ++i)
       add([&](scenario& less) { erase_at(less.configuration.*list, i); });
   }
 
   // Resets the key in all items at once, which keeps the instances of a numbered clone alike.
   template <class T, class Value>
-  void without_key(std::vector<T> config::cluster::*list, Value T::*key) {
+  void without_key(std::vector<T> config::cluster::* list, Value T::* key) {
     add([&](scenario& less) {
       for (auto& item : less.configuration.*list) item.*key = T{}.*key;
     });

@@ -120,9 +120,8 @@ ordered_json cluster_json(const console::cluster_status& c, const node_builds& b
                         {"given_up", m.given_up},
                         {"build", build == builds.end() ? ordered_json() : ordered_json(build->second)}};
   });
-  out["voters"] = list_of(c.voters, [](auto& v) {
-    return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}};
-  });
+  out["voters"] =
+      list_of(c.voters, [](auto& v) { return ordered_json{{"node", v.node.text}, {"standing", name_of(v.as)}}; });
   out["holders"] = list_of(c.holders, [](auto& h) {
     return ordered_json{
         {"resource", h.resource.text}, {"ordinal", h.ordinal},

@@ -81,8 +81,8 @@ bool assurance_judge::has_quorum() const {
 void assurance_judge::begin(assurance a, const std::set<service>& also) {
   const auto now = world_.now();
   if (given_ || now < changed_at_ + node_reports_within || !world_.quorum().exists() ||
-      std::ranges::any_of(world_.health().periods(),
-                          [&](const auto& p) { return p.from < now && p.until > now && is_hidden(p); }))
+      std::ranges::any_of(
+          world_.health().periods(), [&](const auto& p) { return p.from < now && p.until > now && is_hidden(p); }))
     return;
   count_case();
   no_quorum_ = outage_clock(now);

@@ -93,9 +93,9 @@ private:
   [[nodiscard]] bool retry_waits_for_action(const duty& d, instant since) const {
     if (d.despite != despite_fence_request || world_.log().find(cluster::attempt_key{d.node}) == nullptr) return false;
     return world_.now() < since + longest_wait_for_actions &&
-           std::ranges::any_of(world_.calls(world_.now() - 1s), [&](const situation::call* c) {
-             return c->kind == situation::call_kind::action && c->node == d.node;
-           });
+           std::ranges::any_of(
+               world_.calls(world_.now() - 1s),
+               [&](const situation::call* c) { return c->kind == situation::call_kind::action && c->node == d.node; });
   }
 
   [[nodiscard]] bool can_move(const std::string& resource, const node_name& to) const {

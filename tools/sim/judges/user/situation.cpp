@@ -16,9 +16,7 @@ static constexpr std::size_t max_repeats = 3;
 static constexpr duration longest_silence = 11s; // of a fence device that is not the only route
 
 template <class Kind>
-concept affects_links = requires(Kind kind) {
-  kind.from;
-};
+concept affects_links = requires(Kind kind) { kind.from; };
 
 void situation::see(const truth_event& event) {
   now_ = event.at;

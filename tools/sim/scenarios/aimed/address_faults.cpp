@@ -141,9 +141,8 @@ duration change_terms(stage& s, const target& t) {
   s.reconfigure([&](config::cluster& c) { choose_other_terms(s, c); });
   if (one_in(s.random(), 3)) return 1s;
   const auto lasts = longer_than_a_lease(s);
-  s.after(s.between(0ms, 60ms), [&s, lasts, holder = t.holder] {
-    s.inject(lasts, faults::partition{{holder}, s.others(holder)});
-  });
+  s.after(s.between(0ms, 60ms),
+          [&s, lasts, holder = t.holder] { s.inject(lasts, faults::partition{{holder}, s.others(holder)}); });
   return lasts;
 }
 

@@ -151,9 +151,8 @@ void aim_at_primary(stage& s) {
       c.locations.push_back({"shop", s.host_of("store", true), score{500}});
     });
   });
-  s.after(s.between(15s, 35s), [&s] {
-    s.inject(s.between(50s, 70s), faults::power_loss{s.host_of("store", true), true});
-  });
+  s.after(s.between(15s, 35s),
+          [&s] { s.inject(s.between(50s, 70s), faults::power_loss{s.host_of("store", true), true}); });
 }
 
 void aim_power_cut(stage& s) {

@@ -18,7 +18,7 @@ using options = removal_options;
 // False: another change came first, and the step must be decided again.
 result<bool> submit(const options& o, command::body what) {
   auto done = query<console::ordered>(o, console::order{std::move(what)});
-  if (!done) return tl::unexpected(done.error());
+  if (!done) return std::unexpected(done.error());
   auto refused = done->what.refused;
   if (refused == refusal::none) return true;
   if (refused == refusal::stale_config || refused == refusal::stale_if || refused == refusal::no_directive)
@@ -102,7 +102,7 @@ result<void> remove_node(const options& o) {
     return !done || (step == removal_step::unconfigure && *done);
   });
   if (!ended) return failure("timed out after " + conf::text_of(o.timeout) + ". Last step: " + progress);
-  return done.map([](bool) {});
+  return done.transform([](bool) {});
 }
 
 result<console::plan_answer> preview(const options& o, const console::node_status& status) {

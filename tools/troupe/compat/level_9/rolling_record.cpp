@@ -27,8 +27,7 @@ static verdict try_directive(const options& o, const command::directive& d) {
 }
 
 verdict submit_directive(const options& o, const command::directive& d) {
-  return settle::poll_until(
-      o.settle_timeout, [&] { return try_directive(o, d); }, progress_printer(o));
+  return settle::poll_until(o.settle_timeout, [&] { return try_directive(o, d); }, progress_printer(o));
 }
 
 // The kernel ends a run whose own node has rebooted. A process that uses a forwarded socket outlives that.
@@ -61,8 +60,7 @@ verdict run_record::try_save(bool running) {
 }
 
 verdict run_record::save() {
-  return settle::poll_until(
-      o_.settle_timeout, [&] { return try_save(true); }, progress_printer(o_));
+  return settle::poll_until(o_.settle_timeout, [&] { return try_save(true); }, progress_printer(o_));
 }
 
 verdict run_record::finish() {
