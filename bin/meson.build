@@ -10,9 +10,9 @@ endif
 # The programs need the C++ library of their compiler, which is newer than that of Debian. It is installed with them, and the
 # build directory has it in the same place.
 runtime_place = 'lib/troupe'
-runtime = ready / '..' / runtime_place / 'libstdc++.so.6'
+runtime_directory = (ready == '' ? meson.project_build_root() : ready / '..') / runtime_place
+runtime = runtime_directory / 'libstdc++.so.6'
 if ready == ''
-  runtime = meson.project_build_root() / runtime_place / 'libstdc++.so.6'
   compilers_runtime = run_command(cxx.cmd_array(), '-print-file-name=libstdc++.so.6', check: true).stdout().strip()
   run_command('install', '-D', '-C', '-m', '644', compilers_runtime, runtime, check: true)
 endif

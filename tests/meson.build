@@ -76,6 +76,7 @@ foreach name, needed : test_programs
     cpp_args: ['-DDOCTEST_CONFIG_SUPER_FAST_ASSERTS'] + (with_lines ? [] : ['-g0']),
     override_options: ['optimization=g'])
   linked += declare_dependency(link_whole: [cases, test_main_lib]) # last, so that the libraries keep their inline functions
-  test(name, executable('test-' + name, dependencies: linked, link_args: with_lines ? [] : ['-Wl,--strip-debug']),
+  test(name, executable('test-' + name, dependencies: linked, build_rpath: runtime_directory,
+      link_args: with_lines ? [] : ['-Wl,--strip-debug']),
     timeout: 900)
 endforeach

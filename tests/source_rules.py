@@ -30,9 +30,6 @@ RULES = [
      "client programs call spawn_child(); the daemon uses agents/runner"),
     ("no .await", r"\)\s*\.await\(", ("actors",), ("actors/threads/offload.cpp",),
      "an actor in .await is immune to kill; offload() needs that, and its work is bounded"),
-    ("clang 14 knows it", r"std::(views|format|expected)\b|"
-     r"std::ranges::(subrange|(stable_)?partition|unique|remove(_if)?|rotate|search(_n)?|find_end|equal_range)\b",
-     ROOMS + ("tests",), (), "clang 14 does not compile it with this standard library (a subrange neither)"),
     ("frozen encodings", r'#include\s*("messages/legacy/|<legacy_)', ROOMS + ("tests",),
      ("messages/legacy/", "messages/config/config_codec.cpp", "messages/command/command_codec.cpp",
       "messages/command/genesis_codec.cpp", "actors/cluster/state_codec.cpp"),

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Builds the RPMs and the tarball from the files of the Debian packages. Called by tools/package."""
 import argparse
+import json
 import os
 import platform
 import shutil
@@ -31,10 +32,13 @@ def stage_files(source: Path, build: Path, stage: Path) -> None:
             if (root / old).exists():
                 os.renames(root / old, root / new)
         for program in linking.elf_files(root):
-            linking.relink(build, root, program)
-            libraries |= linking.libraries_of(program)
+            if program.name != linking.RUNTIME:
+                linking.relink(build, program)
+                libraries |= linking.libraries_of(program)
+    del libraries[linking.RUNTIME]
     linking.bundle(libraries, stage / "troupe")
-    licences.collect(libraries.values(), source, stage / "troupe/usr/share/licenses/troupe")
+    gcc = json.loads(run("meson", "introspect", "--compilers", build))["host"]["cpp"]["version"]
+    licences.collect(libraries.values(), gcc, source, stage / "troupe/usr/share/licenses/troupe")
 
 
 def make_tarball(stage: Path, tree: Path, out: Path) -> None:

@@ -6,12 +6,13 @@ from pathlib import Path
 
 from linking import PackagingError, run
 
-HEADER_ONLY = ("libcli11-dev", "libexpected-dev", "nlohmann-json3-dev")
+HEADER_ONLY = ("libcli11-dev", "nlohmann-json3-dev")
 COMMON = Path("/usr/share/common-licenses")
 INTRODUCTION = """Troupe is licensed under Apache-2.0 (LICENSE). It includes code from the Debian packages below.
 PACKAGE.copyright has the terms of each, and common-licenses/ has the texts that those files refer to.
 Get the source code with `apt-get source SOURCE=VERSION` on Debian 12.
-libstdc++ is linked from Debian's objects together with arc4random.c. The other libraries are unchanged.
+libstdc++ is that of the compiler, GCC {gcc}. Its source code is at https://gcc.gnu.org/, and its terms
+are in libstdc++6.copyright. All libraries are unchanged.
 
 PACKAGE SOURCE=VERSION
 """
@@ -22,17 +23,16 @@ def package_of(library: Path) -> str:
     return run("dpkg-query", "--search", "*" + str(library).removeprefix("/usr")).partition(":")[0]
 
 
-def collect(libraries: Iterable[Path], source: Path, target: Path) -> None:
+def collect(libraries: Iterable[Path], gcc: str, source: Path, target: Path) -> None:
     (target / COMMON.name).mkdir(parents=True)
     shutil.copy(source / "LICENSE", target)
-    shutil.copy(Path(__file__).with_name("arc4random.c"), target)
     packages = sorted({*map(package_of, libraries), *HEADER_ONLY})
-    for package in packages:
+    for package in (*packages, "libstdc++6"):
         terms = Path("/usr/share/doc") / package / "copyright"
         if not terms.exists():
             raise PackagingError(f"{terms} is missing. Remove dpkg's path-exclude for it, and reinstall {package}.")
         shutil.copyfile(terms, target / f"{package}.copyright")
         for name in re.findall(r"common-licenses/([\w.-]*\w)", terms.read_text(encoding="utf-8")):
             shutil.copyfile(COMMON / name, target / COMMON.name / name)
-    (target / "README").write_text(INTRODUCTION + run(
+    (target / "README").write_text(INTRODUCTION.format(gcc=gcc) + run(
         "dpkg-query", "--show", "--showformat=${Package} ${source:Package}=${source:Version}\n", *packages))

@@ -11,6 +11,7 @@ GLIBC = "2.34"  # RHEL 9
 NEWEST = {"GLIBC": GLIBC, "GCC": "7.0.0"}
 SYSTEM_LIBRARY = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|gcc_s))\.so\.\d+")
 LIBRARIES = Path("usr/lib/troupe")
+RUNTIME = "libstdc++.so.6"  # the Debian packages already have it in LIBRARIES
 
 
 class PackagingError(Exception):
@@ -30,13 +31,13 @@ def elf_files(root: Path) -> list[Path]:
             if path.is_file() and not path.is_symlink() and path.read_bytes().startswith(b"\x7fELF")]
 
 
-def relink(build: Path, root: Path, program: Path) -> None:
-    """Replaces `program`, a file below `root`. Nothing is written to `build`."""
+def relink(build: Path, program: Path) -> None:
+    """Replaces `program`. Nothing is written to `build`."""
     command = shlex.split(run("ninja", "-t", "commands", "-s", f"bin/{program.name}", cwd=build))
     command[command.index("-o") + 1] = str(program)
     # Packed relocations need glibc 2.36. DT_RPATH, unlike DT_RUNPATH, also applies to the libraries' own dependencies.
     run(*(word for word in command if "pack-relative-relocs" not in word), "-Wl,--strip-debug",
-        "-Wl,--disable-new-dtags", f"-Wl,-rpath,$ORIGIN/{os.path.relpath(root / LIBRARIES, program.parent)}", cwd=build)
+        "-Wl,--disable-new-dtags", cwd=build)
 
 
 def libraries_of(program: Path) -> dict[str, Path]:
@@ -45,23 +46,9 @@ def libraries_of(program: Path) -> dict[str, Path]:
     return {name: Path(path).resolve() for name, path in found if not SYSTEM_LIBRARY.fullmatch(name)}
 
 
-def link_libstdcxx(target: Path) -> None:
-    """Debian's libstdc++.so needs glibc 2.36 for one function, so link it again from Debian's objects."""
-    # The static library is position-independent. libstdc++_pic.a is incomplete, but its map has the symbol versions.
-    archive = Path(run("gcc", "-print-file-name=libstdc++.a").strip())
-    run("gcc", "-shared", "-fPIC", "-O2", "-s", "-o", target, Path(__file__).with_name("arc4random.c"),
-        f"-Wl,-soname,{target.name}", f"-Wl,--version-script,{archive.with_name('libstdc++_pic.map')}",
-        "-Wl,-z,relro,-z,now,-z,defs", "-Wl,--whole-archive", archive, "-Wl,--no-whole-archive",
-        "-shared-libgcc", "-lm")
-
-
 def bundle(libraries: dict[str, Path], root: Path) -> None:
-    (root / LIBRARIES).mkdir(parents=True)
     for name, path in libraries.items():
-        if name.startswith("libstdc++."):
-            link_libstdcxx(root / LIBRARIES / name)
-        else:
-            shutil.copyfile(path, root / LIBRARIES / name)
+        shutil.copyfile(path, root / LIBRARIES / name)
 
 
 def numbers(version: str) -> list[int]:

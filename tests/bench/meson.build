@@ -12,5 +12,6 @@ benchmarks = {
 foreach name, source : benchmarks
   driver = static_library('bench_' + name, source, include_directories: root_inc, dependencies: [fmt_dep, sodium_dep],
     override_options: ['optimization=g'])
-  executable('bench-' + name, dependencies: [linked, declare_dependency(link_whole: driver)])
+  executable('bench-' + name, dependencies: [linked, declare_dependency(link_whole: driver)],
+    build_rpath: runtime_directory)
 endforeach

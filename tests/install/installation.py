@@ -47,6 +47,16 @@ def test_it_is_complete(root):
     assert (folder / "trouped").resolve() == top / daemon  # where the first release had it
 
 
+def test_each_program_loads_the_installed_library_of_its_compiler(root):
+    top = install(root)
+    runtime, = top.glob("**/lib/troupe/libstdc++.so.6")
+    programs = [path for path in top.glob("**/troupe*") if path.is_file() and path.read_bytes().startswith(b"\x7fELF")]
+    assert {path.parent.name for path in programs} == {"bin", "sbin", "troupe"}
+    for program in programs:
+        loaded = re.search(r"libstdc\+\+\S+ => (\S+)", subprocess.check_output(["ldd", program.resolve()], text=True))
+        assert pathlib.Path(loaded[1]).resolve() == runtime, program
+
+
 def test_shells_and_man_find_their_files(root):
     top = install(root)
     for name in ("man5/cluster.toml.5", "share/troupe/cluster.schema.json"):

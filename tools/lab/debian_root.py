@@ -51,11 +51,12 @@ def prepare(root: pathlib.Path, packages: Sequence[str], release: str = "") -> N
 
 def install_troupe(build: pathlib.Path, root: pathlib.Path, programs: Mapping[str, str] = PROGRAMS) -> None:
     """Copies the programs, agents and unit to where the packages put them, with the libraries that `root` lacks."""
+    shutil.copytree(build / "lib", root / "usr/lib", dirs_exist_ok=True)
     for name, directory in programs.items():
         (root / directory).mkdir(parents=True, exist_ok=True)
         subprocess.run(["strip", "-o", root / directory / name, build / "bin" / name], check=True)
         for library in re.findall(r"=> /(\S+)", subprocess.check_output(["ldd", build / "bin" / name], text=True)):
-            if not (root / library).exists():
+            if "libstdc++" not in library and "libgcc_s" not in library and not (root / library).exists():
                 shutil.copy(f"/{library}", root / library)
     for command in (build / "bin/agent-commands").iterdir():
         if command.name in PROGRAMS:
