@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <cerrno>
+#include <utility>
 
 namespace troupe::device_work_test {
 

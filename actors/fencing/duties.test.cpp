@@ -4,6 +4,8 @@
 
 #include <doctest/doctest.h>
 
+#include <utility>
+
 namespace troupe::duties_test {
 
 using namespace fencing;

@@ -6,6 +6,8 @@
 
 #include <doctest/doctest.h>
 
+#include <utility>
+
 namespace troupe::fencing::test {
 
 using namespace std::chrono_literals;

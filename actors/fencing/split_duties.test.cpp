@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <utility>
+
 namespace troupe::split_duties_test {
 
 using namespace fencing;

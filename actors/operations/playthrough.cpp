@@ -6,6 +6,7 @@
 #include "messages/promotion.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace troupe::operations {
 

@@ -1,6 +1,8 @@
 #include "actors/operations/testing.hpp"
 #include "messages/causes/kinds.hpp"
 
+#include <utility>
+
 namespace troupe::operations::playthrough_test {
 
 using namespace test;

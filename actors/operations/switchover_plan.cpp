@@ -317,8 +317,8 @@ static void choose_target(const context& c, const supervisor::plan& baseline, sw
     if (rejected.empty()) first_obstacles = out.obstacles;
     rejected.insert(route.to);
   }
-  out.obstacles = rejected.empty() ? std::vector{cause{.kind = name_of(cause_kind::no_target), .name = route.subject}}
-                                   : first_obstacles;
+  if (rejected.empty()) first_obstacles = {cause{.kind = name_of(cause_kind::no_target), .name = route.subject}};
+  out.obstacles = std::move(first_obstacles);
 }
 
 examination examine(const context& c, const switchover& what) {

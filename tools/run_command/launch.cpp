@@ -111,7 +111,7 @@ answer execute(launch how) {
   const int error_number = errno;
   if (error_number == ENOENT) return {code::installed, "the interpreter of " + *file + " does not exist"};
   if (error_number == ENOEXEC) return {code::installed, *file + " is not a program; a script needs a #! line"};
-  return unusable(how, "run", "program " + *file, error_number).value();
+  return unusable(how, "run", "program " + *file, error_number).error();
 }
 
 } // namespace troupe::run_command

@@ -100,11 +100,11 @@ std::vector<console::ask_node> questions_of(const place& p, const known& k) {
   case page::links: return {{{}, about::links, {}, 0}};
   case page::service: return {{{}, about::outputs, p.subject, 0}};
   case page::actors:
-    return whose.empty() ? std::vector<console::ask_node>{}
-                         : std::vector{console::ask_node{whose, about::actors, {}, 0}};
+    if (whose.empty()) return {};
+    return {{whose, about::actors, {}, 0}};
   case page::actor:
-    return whose.empty() ? std::vector<console::ask_node>{}
-                         : std::vector{console::ask_node{whose, about::actors, p.detail, 0}};
+    if (whose.empty()) return {};
+    return {{whose, about::actors, p.detail, 0}};
   case page::overview:
   case page::timeline:
   case page::event:

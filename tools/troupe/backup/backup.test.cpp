@@ -124,7 +124,8 @@ TEST_CASE("restore: a measured power-off time does not become a shorter time by 
   const auto restores = [](const char* time, bool measured) {
     auto saved = sample();
     saved.of_operators.attributes = saved.of_agents = {};
-    (measured ? saved.of_agents : saved.of_operators.attributes) = {attribute("slowest-off", time)};
+    auto& attributes = measured ? saved.of_agents : saved.of_operators.attributes;
+    attributes = {attribute("slowest-off", time)};
     return !merge(saved, {.configuration = empty_cluster(saved.configuration)}, {}, now)->attributes.empty();
   };
   CHECK_FALSE(restores("2s", true));

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 
 namespace troupe::supervisor::brute_force {
 
@@ -27,7 +28,8 @@ const config::group* group_of(const config::cluster& c, std::size_t resource) {
 std::vector<std::size_t> members_of(const config::cluster& c, const std::string& name) {
   const auto* group = group_named(c, name);
   std::vector<std::size_t> positions;
-  for (const auto& member : group ? group->members : std::vector{resource_name{name}})
+  const resource_name single{name};
+  for (const auto& member : group ? std::span(group->members) : std::span(&single, 1))
     for (std::size_t r = 0; r < c.resources.size(); ++r)
       if (c.resources[r].name == member) positions.push_back(r);
   return positions;
