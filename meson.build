@@ -39,7 +39,7 @@ endif
 # Meson 1.0 does not accept c++23 for cpp_std.
 add_project_arguments('-std=c++23', language: 'cpp')
 # Debian links what it ships so; its compiler makes position-independent programs by itself.
-add_project_link_arguments('-Wl,-z,relro', '-Wl,-z,now', language: 'cpp')
+add_project_link_arguments('-Wl,-z,relro', '-Wl,-z,now', '-Wl,--build-id', language: 'cpp')
 # The daemon locks what it has read, and it reads its relocations: 0.7 MiB, unless they are packed.
 add_project_link_arguments(cxx.get_supported_link_arguments('-Wl,-z,pack-relative-relocs'), language: 'cpp')
 add_project_arguments(

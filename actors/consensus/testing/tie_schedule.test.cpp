@@ -131,7 +131,7 @@ private:
     if (dice < 45) {
       if (c_.wire.empty()) return wake_next();
       auto f = c_.wire.begin() + static_cast<std::ptrdiff_t>(random_.below(std::min<std::size_t>(6, c_.wire.size())));
-      auto what = *f;
+      auto what = std::move(*f);
       if (c_.is_cut(what.from, what.to) && random_.below(20) != 0) return c_.wire.erase(f), void(); // or it comes late
       c_.wire.erase(f);
       return c_.hand_over(what);
