@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Builds the RPMs and the tarball from the files of the Debian packages. Called by tools/package."""
 import argparse
-import json
 import os
 import platform
 import shutil
@@ -37,7 +36,7 @@ def stage_files(source: Path, build: Path, stage: Path) -> None:
                 libraries |= linking.libraries_of(program)
     del libraries[linking.RUNTIME]
     linking.bundle(libraries, stage / "troupe")
-    gcc = json.loads(run("meson", "introspect", "--compilers", build))["host"]["cpp"]["version"]
+    gcc = linking.compiler_version(build)
     licences.collect(libraries.values(), gcc, source, stage / "troupe/usr/share/licenses/troupe")
 
 

@@ -31,9 +31,17 @@ def elf_files(root: Path) -> list[Path]:
             if path.is_file() and not path.is_symlink() and path.read_bytes().startswith(b"\x7fELF")]
 
 
+def link_command(build: Path, name: str) -> list[str]:
+    return shlex.split(run("ninja", "-t", "commands", "-s", f"bin/{name}", cwd=build))
+
+
+def compiler_version(build: Path) -> str:
+    return run(link_command(build, "trouped")[0], "-dumpfullversion").strip()
+
+
 def relink(build: Path, program: Path) -> None:
     """Replaces `program`. Nothing is written to `build`."""
-    command = shlex.split(run("ninja", "-t", "commands", "-s", f"bin/{program.name}", cwd=build))
+    command = link_command(build, program.name)
     command[command.index("-o") + 1] = str(program)
     # Packed relocations need glibc 2.36. DT_RPATH, unlike DT_RUNPATH, also applies to the libraries' own dependencies.
     run(*(word for word in command if "pack-relative-relocs" not in word), "-Wl,--strip-debug",

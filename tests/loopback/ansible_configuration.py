@@ -48,7 +48,7 @@ def play(c, config, *options, status=0, **variables):
 
 def test_a_change_shows_its_plan_and_an_outage_fails_the_play(c):
     form(c)
-    assert "[WARNING]: resource.fs" in play(c, CONFIG)  # it has no monitor
+    assert "[WARNING]: cluster.fencing" in play(c, CONFIG)
     assert runs_on(c, "site")
 
     for n in c:

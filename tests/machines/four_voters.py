@@ -21,7 +21,7 @@ def start(c, **settings):
                    f'[[location]]\nresource = "{name}"\nnode = "{on}"\nscore = 100\n'
                    for name, (on, priority) in SERVICES.items())
     device = (f'[fence.power]\nagent = "fence_pid"\ntargets = {toml(NAMES)}\naction = "off"\n'
-              f'params = {{ switch = {toml(c.power.path)} }}\n')
+              f'params = {{ switch = {toml(c.power.path)} }}\ntimeout = "15s"\n')  # the length of a turn
     path = c.config(text, fencing=device, tolerate="2s", **settings)
     path.write_text(re.sub(r"(\[node\.n\d\]\n)", r"\1voter = true\n", path.read_text()))
     c.form(path)

@@ -196,8 +196,10 @@ def test_the_outage_omits_the_time_in_which_a_stand_in_served_before_its_restart
     pair = form()
     pair.move_to(pair.voter)
     pair.voter.cable.cut()  # the voter logs a start on its peer, which learns of it only at the end
-    pair.wire.expect(pair.other.name)
+    pair.c.wait("the start is logged", lambda: any(
+        held["node"] == pair.other.name for held in pair.voter.says()["cluster"]["holders"]))
     with powered_off(pair.voter):
+        pair.wire.expect(pair.other.name)
         began = time.monotonic()
         pair.c.wait("the voter has been off for a while", lambda: pair.other.says()["unled_ms"] > 4000 * TOLERATE)
         served = time.monotonic() - began

@@ -75,14 +75,15 @@ def test_a_bare_section_recovers_its_unit_and_leaves_a_node_where_it_keeps_crash
 @pytest.mark.slow
 def test_a_unit_gets_its_own_time_to_start_and_to_stop(make_lab):
     """Both take longer than the 100 s that a unit has at least. The slow one is a part, as in Debian's PostgreSQL."""
-    slow = "TimeoutSec=900\nExecStop=/bin/sh -c '[ %H = n2 ] || sleep 105'\nExecStop=RECORD flushed\n"
+    slow = "TimeoutSec=900\nExecStop=/bin/sh -c '[ ! -e /run/slow-stop ] || sleep 105'\nExecStop=RECORD flushed\n"
     c = SystemdCluster(make_lab, {
         "db.service": "[Unit]\nWants=part.service\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n",
         "part.service": "[Unit]\nPartOf=db.service\n" + DAEMON + slow,
-        "mail.service": DAEMON + "TimeoutSec=900\nExecStartPre=/bin/sh -c '[ %H = n1 ] || sleep 105'\n"})
+        "mail.service": DAEMON + "TimeoutSec=900\nExecStartPre=/bin/sh -c '[ ! -e /run/slow-start ] || sleep 105'\n"})
     c.apply('[resource.db]\nagent = "systemd:db"\n[resource.mail]\nagent = "systemd:mail"\n'
             + ON_N1 + ON_N1.replace("db", "mail"), db="n1", mail="n1")
-    c.run("n2", "troupe standby n1 --no-settle")
+    c.run("n1", "touch /run/slow-stop")
+    c.run("n2", "touch /run/slow-start; troupe standby n1 --no-settle")
     c.lab.wait("both have moved", lambda: c.lab.holders() == {"db": ["n2"], "mail": ["n2"]}, 200)
     assert (c.records(), c.fenced()) == (["flushed"], [])
     assert not c.lab["n2"].says()["cluster"]["failures"]

@@ -24,7 +24,7 @@ def config(c, on, agent="ocf:troupe:service", action="off", **settings):
                    for name, priority in (("db", 5), ("site", 0)))
     text += f'[[location]]\nresource = "db"\nnode = "{on}"\nscore = 100\n'
     device = (f'[fence.power]\nagent = "fence_pid"\ntargets = ["n1", "n2"]\naction = "{action}"\n'
-              f'params = {{ switch = {toml(c.power.path)} }}\n')
+              f'params = {{ switch = {toml(c.power.path)} }}\ntimeout = "15s"\n')  # the length of a turn
     path = c.config(text, fencing=device, tolerate="2s", **settings)
     path.write_text(path.read_text().replace("[node.w]\n", "[node.w]\nwitness = true\n"))
     return path

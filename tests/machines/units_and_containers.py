@@ -192,6 +192,7 @@ def test_the_parts_of_a_unit(make_lab):
         c.lab.wait(f"{part} has ended", lambda: not c.is_active("n1", part))
         c.lab.wait(f"{part} runs again", lambda: c.is_active("n1", part))
         c.await_holders(server="n1", client="n1")
+        c.lab["n1"].order("cleanup", "server")  # the third failure would move it
     c.run("n2", "systemctl start extra")
     c.lab.wait("a part is stopped on the second node", lambda: not c.is_active("n2", "extra"))
     c.await_holders(server="n1", client="n1")
@@ -242,7 +243,8 @@ def test_names_with_an_escaped_dash_and_a_stop_without_limit(make_lab):
     c.await_order(part)
     c.run("n1", "troupe config >/run/copy.toml && troupe apply /run/copy.toml && troupe stop data --settle")
     assert not c.is_active("n1", mount) and not c.is_active("n1", part)
-    checked = c.run("n1", f"troupe check {c.config(resource('db', 'systemd:endless'))} 2>&1")
+    limited = resource("db", "systemd:endless", 'stop.timeout = "100s"')
+    checked = c.run("n1", f"troupe check {c.config(limited)} 2>&1")
     assert "systemd does not kill endless.service" in checked, checked
 
 
@@ -250,7 +252,7 @@ def test_names_with_an_escaped_dash_and_a_stop_without_limit(make_lab):
 def test_units_that_do_not_follow_the_cluster_are_reported(make_lab):
     c = SystemdCluster(make_lab, UNITS, names=("n1",))
     n1 = c.lab["n1"]
-    units = resource("shop", "systemd:shop.target") + resource("late", "systemd:late")
+    units = resource("shop", "systemd:shop.target") + resource("late", "systemd:late", 'stop.timeout = "100s"')
     c.run("n1", "systemctl start report && ln -s late.service /run/systemd/system/other.service")
     c.run("n1", "systemctl daemon-reload")
     checked = c.run("n1", f"troupe check {c.config(units + resource('other', 'systemd:other'))} 2>&1")

@@ -158,6 +158,7 @@ def packages(tree: Tree) -> list[Step]:
     for name in ("portable_contents", "package_lifecycle", "repositories", "firewall_and_selinux", "ansible_role",
                  "first_cluster", "haproxy_pair", "api_service", "oldest_glibc"):
         steps += each_test(tree, "packages", f"tests/install/{name}.py", PACKAGES)
+    steps += each_test(tree, "packages", "tests/install/unit_gates_on_debian.py", BUILD, RELEASED[LAST_RELEASE])
     return in_turn("packages", steps)
 
 
