@@ -30,6 +30,37 @@ TEST_CASE("a node is removed with its locations, fence targets and own fence dev
   CHECK(without_node(rest, n1).configuration.fencing == config::fencing_policy::none);
 }
 
+TEST_CASE("in a rollback, a node that has joined or was replaced keeps its fence devices and bans") {
+  const node_name n1{"n1"}, n2{"n2"}, n3{"n3"};
+  config::cluster earlier;
+  for (const auto& name : {n1, n2}) earlier.nodes.emplace_back().name = name;
+  earlier.resources.emplace_back().name = resource_name{"web"};
+  earlier.fencing = config::fencing_policy::devices;
+  earlier.devices.resize(1);
+  earlier.devices[0].name = device_name{"pdu"};
+  earlier.devices[0].targets = {n1, n2};
+  earlier.devices[0].plugs = {{n1, "1"}, {n2, "2"}};
+
+  auto active = earlier;
+  active.nodes[1].key.bytes[0] = std::byte{1};
+  active.nodes.emplace_back().name = n3;
+  active.devices[0].plugs = {{n1, "8"}, {n2, "9"}};
+  active.devices.insert(active.devices.begin(), config::fence_device{})->name = device_name{"bmc3"};
+  active.devices[0].targets = {n3};
+  active.locations = {{"web", n1, score::minus_infinity()}, {"web", n3, score::minus_infinity()}};
+
+  const auto next = with_nodes_of(earlier, active);
+  CHECK(next.nodes == active.nodes);
+  CHECK(next.locations == std::vector{active.locations[1]});
+  REQUIRE(next.devices.size() == 2);
+  CHECK(next.devices[0] == active.devices[0]);
+  CHECK(next.devices[1].plugs == decltype(next.devices[1].plugs){{n1, "1"}, {n2, "9"}});
+
+  earlier.devices.clear();
+  earlier.fencing = config::fencing_policy::none;
+  CHECK(with_nodes_of(earlier, active).fencing == config::fencing_policy::devices);
+}
+
 TEST_CASE("replacing the seeds keeps the rest of node.toml") {
   std::vector<seed> seeds{{node_name{"n2.example"}, {{"fd00::2", 7}}, {}}};
   auto text = with_seeds("name = 'n1'\n[seed.old]\nkey = 'x'\n# mine\n[watchdog]", seeds);

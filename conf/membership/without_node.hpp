@@ -13,8 +13,8 @@ struct reduced_cluster {
 // Conditions stay as they are: `node != n3` means the same without n3, and only its author can simplify it.
 reduced_cluster without_node(config::cluster c, const node_name& name);
 
-// `earlier` with the machines of `active`: a node that has joined or was replaced since is kept as it is, and one that
-// was removed does not come back. A guest comes and goes with the resource in which it runs.
+// `earlier` with the machines of `active`: a node that has joined or was replaced since is kept with its fence devices
+// and bans, and one that was removed does not come back. A guest comes and goes with the resource in which it runs.
 config::cluster with_nodes_of(config::cluster earlier, const config::cluster& active);
 
 } // namespace troupe::conf
