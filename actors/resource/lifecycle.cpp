@@ -359,9 +359,10 @@ std::optional<agents::outcome> lifecycle::answer_of(calling& c, const agents::ou
       return *c.failure;
     }
     auto answer = unit->ended(how);
-    const auto limit = unit->time_limit() + config::unit_timeout_margin;
-    if (unit->time_limit() > duration{} && limit > c.call.call.timeout)
-      c.until += limit - std::exchange(c.call.call.timeout, limit);
+    auto limit = unit->time_limit() > duration{} ? unit->time_limit() + config::unit_timeout_margin : duration{};
+    if (const duration used = c.call.call.timeout - (c.until - now); unit->is_within_own_limits())
+      limit = std::max(limit, std::min(used + agents::systemd::step_margin, config::longest_unit_timeout));
+    if (limit > c.call.call.timeout) c.until += limit - std::exchange(c.call.call.timeout, limit);
     auto* end = answer ? std::get_if<agents::exited>(&*answer) : nullptr;
     bool reported = std::holds_alternative<act_job>(c.what) || std::holds_alternative<monitor_job>(c.what);
     if (reported && end && end->status != 0 && end->status != exit_not_installed) {

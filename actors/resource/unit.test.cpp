@@ -65,6 +65,33 @@ TEST_CASE("what is on its way is looked at each second, and not beyond its time"
   }
 }
 
+TEST_CASE("without a timeout, a stop goes on while systemd runs steps that it limits itself") {
+  unit_bench b;
+  auto r = *b.how.definition;
+  r.stop_timeout = {};
+  b.w.how = b.how = blueprint_of(std::move(r));
+  b.act(12, action::stop);
+  b.turn();
+  const auto began = b.now;
+  const auto is_awaited = [&](const std::string& step, duration until) {
+    while (b.now < began + until) {
+      auto answer = shown("deactivating", "TimeoutStopUSec=1min 30s\nSubState=" + step + "\n");
+      if (b.last_call.arguments.back() == "trouped.service") answer.output += "\n" + shown("active").output;
+      if (b.ends(answer).empty() && b.after(1s).contains("--unit=")) return false; // it reads the journal
+    }
+    return true;
+  };
+  CHECK(is_awaited("stop", 80s));
+  CHECK(is_awaited("stop-sigterm", 160s));
+  SUBCASE("but not after SIGKILL") {
+    CHECK_FALSE(is_awaited("stop-sigkill", 195s));
+  }
+  SUBCASE("and not for ever") {
+    CHECK(is_awaited("stop-post", 1h));
+    CHECK_FALSE(is_awaited("stop-post", 1h + 15s));
+  }
+}
+
 TEST_CASE("a stop is good when systemd says so and the slice is empty as well") {
   unit_bench b;
   b.act(12, action::stop);

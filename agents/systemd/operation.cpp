@@ -44,6 +44,10 @@ bool must_stop(const unit_family::member& m) {
   return m.stops_with_unit() && !holds_others(m.name) && !is_down(m.state);
 }
 
+bool is_in_limited_step(const unit_state& s) {
+  return (s.active == "activating" || s.active == "deactivating") && !s.sub.ends_with("sigkill");
+}
+
 } // namespace operation_detail
 
 using namespace operation_detail;
@@ -81,6 +85,7 @@ std::vector<std::string> operation::asked() const {
 // No --no-ask-password: without a terminal it is not needed, and the word after it would be masked as a password.
 command operation::order_to_start() const {
   std::vector<std::string> all{systemctl, "start"};
+  if (reads_limit_) all.insert(all.begin(), {"/usr/bin/timeout", std::to_string(examine_start_after.count())});
   for (const auto& m : units_.members())
     if ((m.is == relation::trigger || lists(units_.state().triggered_by, m.name)) && is_enabled(m.state))
       all.push_back(m.name);
@@ -154,7 +159,7 @@ std::optional<outcome> operation::wait(std::string why) {
 }
 
 std::optional<outcome> operation::ended(const outcome& how) {
-  pause_ = false;
+  pause_ = is_within_own_limits_ = false;
   if (failure_) return with_own_error(how);
   const auto* said = std::get_if<exited>(&how);
   if (answer_ && (!said || said->timed_out)) return answer_;
@@ -205,10 +210,13 @@ std::optional<outcome> operation::looked(const exited& said) {
   }
   units_.take(std::move(all));
   note_processes();
-  time_limit_ = std::max(time_limit_, units_.state().time_limit);
+  const auto note_limit = [this](const unit_state& s) {
+    time_limit_ = std::max(time_limit_, s.time_limit);
+    is_within_own_limits_ |= reads_limit_ && is_in_limited_step(s);
+  };
+  note_limit(units_.state());
   for (const auto& m : units_.members())
-    if (what_ == action::stop ? must_stop(m) : m.is == relation::part)
-      time_limit_ = std::max(time_limit_, m.state.time_limit);
+    if (what_ == action::stop ? must_stop(m) : m.is == relation::part) note_limit(m.state);
   const auto farthest = what_ == action::stop ? relation::dependent
                         : now() == step::look ? relation::trigger
                                               : relation::triggered;

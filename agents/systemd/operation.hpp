@@ -46,6 +46,8 @@ namespace troupe::agents::systemd {
 inline constexpr duration journal_timeout = std::chrono::seconds{1};
 inline constexpr duration look_again = std::chrono::seconds{1};
 inline constexpr std::chrono::seconds order_again{3}; // a stop that has not ended within this time is examined
+inline constexpr std::chrono::seconds step_margin{30}; // an action lasts this long after is_within_own_limits()
+inline constexpr std::chrono::seconds examine_start_after{60}; // if the unit's own limits apply
 inline constexpr int max_waits_for_needed = 5;        // times `look_again`, for a required unit that is a resource
 inline constexpr std::size_t max_quoted_error = 180;   // bytes up to which a failure quotes two lines of its unit
 
@@ -67,6 +69,9 @@ public:
   // Makes a start or stop read the limits that systemd gives the unit, and the units that start or stop with it.
   void read_time_limit() { reads_limit_ = true; }
   [[nodiscard]] duration time_limit() const { return time_limit_; } // the longest; 0 until it is read
+  // Whether the last look showed a step that systemd limits itself. It applies the limit to each command and each signal
+  // of each unit in turn, and a service can extend it. Nothing is awaited after SIGKILL.
+  [[nodiscard]] bool is_within_own_limits() const { return is_within_own_limits_; }
 
   // What is to be run now, without its timeout.
   [[nodiscard]] command next() const;
@@ -134,6 +139,7 @@ private:
   bool adopts_ = false;
   bool reads_limit_ = false;
   duration time_limit_{};
+  bool is_within_own_limits_ = false;
   std::optional<outcome> answer_; // known; only the drop-in is still to be removed or installed
   struct failure {
     std::string reason, unit, since;
