@@ -132,6 +132,18 @@ std::string public_part_of_url(const std::string& url) {
   return path == std::string::npos || path + 1 == url.size() ? url : url.substr(0, path + 1).append(mask);
 }
 
+std::string without_url_paths(std::string_view text) {
+  std::string out;
+  while (true) {
+    const auto begin = std::min(text.find("http://"), text.find("https://"));
+    if (begin == std::string_view::npos) return out.append(text);
+    auto url = text.substr(begin, text.find_first_of(" \t\n", begin) - begin);
+    url = url.substr(0, url.find_last_not_of(".,:;") + 1); // these belong to the sentence
+    out.append(text.substr(0, begin)).append(public_part_of_url(std::string(url)));
+    text.remove_prefix(begin + url.size());
+  }
+}
+
 config::cluster reader_view(config::cluster c) {
   c = without_secrets(std::move(c));
   reader_detail::hidden_values([](const std::string&, std::string& value, const std::string& shown) {

@@ -14,6 +14,8 @@ bool is_public_parameter(const config::agent_ref& agent, std::string_view name);
 
 // "https://host/path?query" becomes "https://host/(secret)".
 std::string public_part_of_url(const std::string& url);
+// The same for each HTTP URL in a text. The history names checks and tracks that no configuration has any more.
+std::string without_url_paths(std::string_view text);
 
 config::cluster reader_view(config::cluster c); // conf::mask replaces each hidden value
 bool has_hidden_values(config::cluster c);      // it came from reader_view(), and lacks a value

@@ -269,8 +269,12 @@ std::string mailroom::failure_of(const desk& d) {
     if (why.empty()) continue;
     conf::secrets known;
     known.learn(d.how);
-    return known.masked(fmt::format("Alert {} does not reach {}: {}", d.how.name.text,
-                                    l.recipient.empty() ? "its recipient" : l.recipient, why));
+    // Every reader sees this text, and a recipient may be a token or a telephone number.
+    const auto& all = d.how.recipients;
+    const auto position = std::ranges::find(all, l.recipient) - all.begin() + 1;
+    const auto whom = all.size() < 2 ? "its recipient" : fmt::format("recipient {} of {}", position, all.size());
+    if (!l.recipient.empty()) known.learn_value(l.recipient);
+    return fmt::format("Alert {} does not reach {}: {}", d.how.name.text, whom, known.masked(why));
   }
   return {};
 }

@@ -112,7 +112,7 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   CHECK(n.step(1s).empty());
   CHECK(n.step(1s) == lines{"mail/boss 12.0"});
   n.end("mail/boss", "exit status 1");
-  CHECK(n.step() == lines{"mail: Alert mail does not reach boss: exit status 1"});
+  CHECK(n.step() == lines{"mail: Alert mail does not reach recipient 1 of 2: exit status 1"});
   CHECK(n.step(4s) == lines{"mail/boss 12.0"});
   n.end("mail/boss");
   CHECK(n.step(1s) == lines{"mail/boss 13.0", "mail: ", "mail up to 12 (13)"});
@@ -218,7 +218,19 @@ TEST_CASE("a failure does not reveal the token in a recipient's URL") {
     n.step(longest_pause);
     n.end("chat/" + url, "no route");
   }
-  CHECK(n.step() == lines{"chat: Alert chat does not reach https://chat.example/(secret): no route"});
+  CHECK(n.step() == lines{"chat: Alert chat does not reach its recipient: no route"});
+}
+
+TEST_CASE("the report of a failing alert names a recipient only by its position") {
+  node n({alert("sms", {"015550100", "015550199"})});
+  n.room.take(lost(12));
+  n.step(longest_pause);
+  n.end("sms/015550100");
+  for (int i = 0; i < 3; ++i) {
+    if (i > 0) n.step(longest_pause);
+    n.end("sms/015550199", "015550199 is unknown");
+  }
+  CHECK(std::ranges::contains(n.step(), "sms: Alert sms does not reach recipient 2 of 2: (secret) is unknown"));
 }
 
 } // namespace troupe::mailroom_test

@@ -15,14 +15,7 @@ const conf::secrets no_values;
 class value_filter {
 public:
   explicit value_filter(const config::cluster& active)
-    : active_(active) {
-    for (const auto& r : active.resources)
-      for (const auto& t : r.tracks) // a track is named by its URL without the query
-        if (const auto url = t.http.substr(0, t.http.find('?')); conf::public_part_of_url(url) != url)
-          track_urls_.learn_value(url, conf::public_part_of_url(url));
-  }
-
-  [[nodiscard]] std::string in_text(const std::string& text) const { return track_urls_.masked_values_in(text); }
+    : active_(active) {}
 
   // `subject` is that of a conf::change.
   std::string in_change(const std::string& subject, const std::string& details) {
@@ -33,7 +26,6 @@ public:
 
 private:
   const config::cluster& active_;
-  conf::secrets track_urls_;
   std::map<std::string, config::agent_ref> agents_;
 };
 
@@ -44,7 +36,7 @@ struct veil {
 
   void hide(std::string& text) const {
     auto room = std::max(text.size(), max_noted); // the mask can be longer than a password
-    if (values != nullptr) text = values->in_text(text);
+    if (values != nullptr) text = conf::without_url_paths(text);
     text = cut(known.masked(text), room > max_noted ? std::max(room, max_shown) : room);
   }
   void hide_value(std::string& of_attribute) const {

@@ -67,4 +67,17 @@ TEST_CASE("a known password is masked in attributes and warnings, but not in the
   CHECK(std::get<failed>(a).why == "there is no resource hunter2");
 }
 
+TEST_CASE("readers see the path of no URL, also if the configuration no longer has it") {
+  const auto shown = [](const std::string& text) {
+    answer a = event_list{{{.what = text}}};
+    hide_values(a, {}, {});
+    return std::get<event_list>(a).events.at(0).what;
+  };
+  CHECK(shown("health check http://db:81/k3y failed: status 500") ==
+        "health check http://db:81/(secret) failed: status 500");
+  CHECK(shown("track https://a/k3y: no response; track http://b/x/k3y") ==
+        "track https://a/(secret): no response; track http://b/(secret)");
+  CHECK(shown("track http://a/ and http://b:80, or http://") == "track http://a/ and http://b:80, or http://");
+}
+
 } // namespace troupe::veil_test
