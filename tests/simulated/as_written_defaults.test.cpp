@@ -65,6 +65,28 @@ TEST_CASE("after three crashes a resource tries another node, unless failure-thr
   CHECK(nodes_in_crash_loop("failure-threshold = 5\n") == "n1 n1 n1 n1 n1 n2 n2 ");
 }
 
+TEST_CASE("a dependent that crashes everywhere moves a healthy resource once to each node, and then no more") {
+  std::string first = "[resource.db]\nagent = \"ocf:heartbeat:Dummy\"\n";
+  SUBCASE("a group") {
+    first += "[group.web]\nmembers = [\"db\", \"app\"]\n";
+  }
+  SUBCASE("a colocation") {
+    first += "[[colocation]]\nresource = \"app\"\nwith = \"db\"\n";
+  }
+  world c(bare("ocf:heartbeat:Dummy") + first);
+  std::vector<std::string> nodes;
+  for (int crash = 0; crash < 30; ++crash) {
+    c.go();
+    const auto node = c.at({"app"});
+    REQUIRE(node == c.at({"db"}));
+    if (nodes.empty() || nodes.back() != node) nodes.push_back(node);
+    c.clock += 1min;
+    c.fails("app", node.c_str());
+  }
+  CHECK(std::set(nodes.begin(), nodes.end()).size() == 3);
+  CHECK(nodes.size() <= 4);
+}
+
 TEST_CASE("crashes ban no node, and move no healthy resource") {
   world c(bare("ocf:heartbeat:Dummy"));
   for (const auto* other : {"n2", "n3"}) c.direct(directive_kind::standby, other);

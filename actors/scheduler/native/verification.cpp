@@ -87,6 +87,8 @@ std::uint32_t tries_of(const cluster::state& s, const resource_name& resource) {
 retry retry_of(const cluster::state& s, const resource_name& resource, const cluster::failures& f, role_set roles,
                bool is_refusal) {
   if (is_refusal && cluster::failed_tries(f) == 0) return retry::not_yet; // only a probe can change that
+  // It starts well and then crashes, so having served since is no reason to return to this node.
+  if (cluster::failed_tries(f) == 0 && !f.died_with_it) return retry::if_unplaced;
   const bool pause_is_over = cluster::failure_pause_end(f) <= s.now();
   const bool has_served_since = s.has(feature::recovery_tracking) && !f.unrecovered && f.lost_starts == 0 &&
                                 !f.died_with_it && roles == active && !is_refusal;
