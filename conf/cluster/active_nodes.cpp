@@ -9,7 +9,8 @@ namespace troupe::conf {
 
 namespace node_completion {
 
-constexpr std::array<std::string_view, 6> set_by_join{"addresses", "key", "witness", "light", "restricted", "site"};
+constexpr std::array<std::string_view, 7> set_by_join{"addresses", "key",        "witness", "light",
+                                                      "opt-in",    "restricted", "site"};
 
 // Null if the key has another type, which the reader reports.
 table* table_at(table& parent, const std::string& key) {

@@ -118,6 +118,7 @@ TEST_CASE("active nodes: a file is completed with the nodes and the keys that it
   diagnostics found;
   auto root = parse("node = { n1 = { attributes = { rack = '1' } } }\n[cluster]\nname = 'c'\n", found).value();
   auto active = with(node("n2", 2) + "light = true\n");
+  active.nodes.front().opt_in = true;
   active.nodes.front().attributes = {{"old", "1"}};
   add_active_nodes(root, active);
   const auto read = read_cluster_tree(root, {}, found);

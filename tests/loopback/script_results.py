@@ -146,6 +146,16 @@ def test_a_removal_leaves_no_dependent_behind(c, agent, dependency):
     assert agent.nodes("db") == agent.nodes("app") == []
 
 
+@pytest.mark.parametrize("requests", [["stop app --expires 1h"], ["maintenance on app", "stop app --no-settle"]])
+def test_a_dependent_whose_stop_is_deferred_or_expires_still_counts(c, agent, requests):
+    form(c, agent, DB + resource("app") + '[group.web]\nmembers = ["db", "app"]\n')
+    for request in ("wait", *requests):
+        run(c, *request.split())
+    refused = c["n1"].troupe("resource", "remove", "db")
+    assert refused.status == 1 and "app would run without db" in refused.err, refused
+    assert agent.nodes("db") != []
+
+
 def test_an_outdated_file_is_refused(c, agent):
     form(c, agent, DB)
     old = with_resources(c, resource("app"))

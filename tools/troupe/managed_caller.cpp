@@ -54,11 +54,17 @@ bool is_in_unit_of_cluster() {
   return false;
 }
 
+// The cluster waits for no job of a timer, and its stop ends the job. SERVICE_RESULT is set only in stop commands.
+bool is_job_of_timer() {
+  const char* trigger = std::getenv("TRIGGER_UNIT");
+  return trigger != nullptr && std::string_view(trigger).ends_with(".timer") && !std::getenv("SERVICE_RESULT");
+}
+
 } // namespace managed_caller
 
 bool is_managed_caller() {
   using namespace managed_caller;
-  return has_variable_of_cluster() || descends_from_cluster() || is_in_unit_of_cluster();
+  return has_variable_of_cluster() || descends_from_cluster() || (is_in_unit_of_cluster() && !is_job_of_timer());
 }
 
 } // namespace troupe::cli

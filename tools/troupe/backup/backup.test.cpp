@@ -69,6 +69,8 @@ TEST_CASE("restore: other machines get the resources only in maintenance, which 
   REQUIRE(first.set.back().kind == kind::maintenance);
   live.configuration = first.configuration;
   CHECK_FALSE(merge(saved, live, {}, now)->awaits_old_machines); // an operator has ended it
+  live.of_operators.directives = {{.kind = kind::standby, .subject = "spare"}};
+  CHECK(merge(saved, live, {.exact = true}, now)->awaits_old_machines); // the end of a request can start resources
   live.of_operators.directives = first.set;
   CHECK(merge(saved, live, {.exact = true}, now)->lifted.empty());
 }

@@ -138,12 +138,16 @@ bool has_other_machines(const contents& saved, const config::cluster& live, cons
 }
 
 // The maintenance of the whole cluster that such a restore needs. A repeated restore keeps it, even if it is exact.
-std::optional<command::directive> maintenance_for(const config::cluster& next, const console::backup_data& live) {
+std::optional<command::directive> maintenance_for(const config::cluster& next, const contents& saved,
+                                                  const console::backup_data& live, bool exact) {
   const command::directive own{.kind = command::directive_kind::maintenance,
                                .note = "restored from a backup: make sure that the old machines are off"};
   const auto* present = counterpart(live.of_operators.directives, own);
   if (present != nullptr && !present->expires) return *present;
-  return next.resources == live.configuration.resources ? std::nullopt : std::optional(own);
+  const bool ends_request = exact && std::ranges::any_of(live.of_operators.directives, [&](const auto& d) {
+                              return counterpart(saved.of_operators.directives, d) == nullptr;
+                            });
+  return next.resources == live.configuration.resources && !ends_request ? std::nullopt : std::optional(own);
 }
 
 } // namespace merge_detail
@@ -164,7 +168,7 @@ result<changes> merge(const contents& saved, const console::backup_data& live, c
   changes out{std::move(*protected_next)};
   out.protections = conf::changed_keys(*next, out.configuration);
   auto directives = saved.of_operators.directives;
-  if (const auto pause = maintenance_for(out.configuration, live);
+  if (const auto pause = maintenance_for(out.configuration, saved, live, o.exact);
       pause && has_other_machines(saved, live.configuration, o)) {
     if (const auto* of_backup = counterpart(directives, *pause)) std::erase(directives, command::directive(*of_backup));
     directives.push_back(*pause);

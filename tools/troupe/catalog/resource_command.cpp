@@ -106,10 +106,20 @@ int add(const options& o, const amendment& amend) {
   });
 }
 
+static bool ends_by_itself(const console::directive_line& d) {
+  return d.expires && std::ranges::all_of(d.other_claims, ends_by_itself);
+}
+
+// A stop that is deferred or will expire does not count.
 static std::set<resource_name> stopped_on_request(const console::cluster_status& c) {
+  std::set<std::string> expiring;
+  for (const auto& d : c.directives)
+    if (d.kind == command::directive_kind::target_role && ends_by_itself(d)) expiring.insert(d.subject);
   std::set<resource_name> out;
   for (const auto& s : c.services)
-    if (s.wanted == config::role::stopped) out.insert(s.resource);
+    if (s.wanted == config::role::stopped && s.now == console::service_state::stopped &&
+        !expiring.contains(s.resource.text) && !expiring.contains(s.group))
+      out.insert(s.resource);
   return out;
 }
 
@@ -121,12 +131,12 @@ static int check_dependents(const options& o, const config::cluster& c, const st
     const auto left = conf::abandoned_dependents(c, gone, stopped_on_request(*s.cluster));
     if (left.empty()) return good;
     const auto names = texts_of(std::vector(left.begin(), left.end()));
-    return fail(
-        o, because(refusal_kind::in_use, {{"resource", o.name}}),
-        fmt::format("refused: {0} would run without {1}. Run `troupe stop {2}` first, or remove {0} too. If {0} "
-                    "can run without {1}, first end the dependency with `troupe constraint remove` or `troupe "
-                    "group detach`.",
-                    fmt::join(names, ", "), fmt::join(o.names(), ", "), fmt::join(names, " ")));
+    return fail(o, because(refusal_kind::in_use, {{"resource", o.name}}),
+                fmt::format("refused: {0} would run without {1}. Complete `troupe stop {2}` without --expires first, "
+                            "or remove {0} too. If {0} "
+                            "can run without {1}, first end the dependency with `troupe constraint remove` or `troupe "
+                            "group detach`.",
+                            fmt::join(names, ", "), fmt::join(o.names(), ", "), fmt::join(names, " ")));
   });
 }
 
