@@ -165,12 +165,12 @@ bool waits_for_removed_instance(const situation& w, const config::resource& r) {
 }
 
 // The resource has taken over a parameter value, and waits for the instance that still uses it
-// (docs/reference/changes.md). That instance cannot stop while a late `off` may reach its node.
-bool waits_for_value_on_gated_node(const situation& w, const config::resource& r) {
+// (docs/reference/changes.md). That instance cannot stop in maintenance, or while a late `off` may reach its node.
+bool waits_for_value_in_use(const situation& w, const config::resource& r) {
   if (!w.instances(r.name.text).empty()) return false;
   for (const auto& other : w.config().resources)
     for (const auto& [node, real] : w.instances(other.name.text)) {
-      if (!is_gated(w, node)) continue;
+      if (!is_gated(w, node) && !is_left_alone(w, other.name.text, node)) continue;
       for (const auto& parameter : r.params)
         if (std::ranges::count(other.params, parameter) == 0 &&
             (" " + real.parameters + " ").find(" " + parameter_text({parameter}) + " ") != std::string::npos)
@@ -205,7 +205,7 @@ bool waits_by_timer(const situation& w, const std::string& resource) {
   };
   const auto host_waits = [&](const node_name& n) { return is_gated(w, n) || backs_off(w, resource, n); };
   return warms_up(w, r) || waits_for_broken_check(w, r) || waits_for_stop_retry(w, resource) ||
-         waits_for_replaced_instance(w, r) || waits_for_removed_instance(w, r) || waits_for_value_on_gated_node(w, r) ||
+         waits_for_replaced_instance(w, r) || waits_for_removed_instance(w, r) || waits_for_value_in_use(w, r) ||
          std::ranges::any_of(possible_holders(w, resource), holder_waits) ||
          std::ranges::any_of(assigned_nodes(w, resource), host_waits);
 }
