@@ -83,6 +83,18 @@ void on_rest(executor_actor* self, const rests& r) {
   state.instances.erase(r.from.who);
 }
 
+static void track_failing(std::set<instance>& failing, const command::report_item& item) {
+  if (const auto* done = std::get_if<command::act_done>(&item)) failing.erase({done->resource, done->ordinal});
+  if (const auto* probe = std::get_if<command::probed>(&item)) failing.erase({probe->resource, probe->ordinal});
+  const auto* monitor = std::get_if<command::monitored>(&item);
+  if (monitor == nullptr) return;
+  const instance what{monitor->resource, monitor->ordinal};
+  if (monitor->healthy || monitor->on_fail == config::consequence::ignore)
+    failing.erase(what);
+  else
+    failing.insert(what);
+}
+
 // For the daemon's log; the cluster's history has it from the report.
 void note(executor_actor* self, const happened& h) {
   auto& state = self->state;
@@ -269,6 +281,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
       },
       [=](happened& h) {
         note(self, h);
+        track_failing(self->state.failing, h.item);
         if (auto* done = std::get_if<command::act_done>(&h.item)) on_action_ended(self, *done);
         if (auto* probe = std::get_if<command::probed>(&h.item)) on_probe_ended(self, *probe);
         if (self->state.report_filter && !self->state.report_filter(h)) return then();
@@ -304,6 +317,7 @@ caf::behavior executor(executor_actor* self, env::environment* env, const watchi
         auto& s = self->state;
         executor_activity told{mode_text(s.mode), s.turns->under_way(), s.turns->waiting(), {}};
         for (auto& [what, entry] : s.instances) told.instances.emplace_back(what, entry.actor);
+        told.failing.assign(s.failing.begin(), s.failing.end());
         told.stopped_alone.assign(s.strays.stopped.begin(), s.strays.stopped.end());
         if (!s.strays.stopped.empty()) told.alone_because = swept_because;
         if (auto* a = std::get_if<alone>(&s.mode)) told.stopped_alone = a->stopped, told.alone_because = a->why;

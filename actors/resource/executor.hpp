@@ -187,6 +187,7 @@ struct executor_state {
   std::unique_ptr<turnstile> turns;
   std::vector<instance> in_sample;
   host_watch host;
+  std::set<instance> failing; // the last monitor has failed, and no action or probe has ended since
   std::map<instance, std::uint64_t> overdue_monitors; // with the life of the actor that reported it
   struct interruption {
     instant since;

@@ -144,6 +144,7 @@ struct executor_activity {
   std::vector<instance> stopped_alone{}; // which the cluster does not know yet
   std::string alone_because{};
   bool holds = true; // something that may run, as far as is known
+  std::vector<instance> failing{}; // by their monitors, also if the log does not know that
 };
 
 struct ask_boot_units { // answered with boot_units

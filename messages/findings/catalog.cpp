@@ -222,7 +222,9 @@ constexpr kind_entry entries[] = {
     {restarting_node_silent, "restarting-node-silent", critical, scope::node, general,
      "{name} has stopped answering while its trouped is down",
      "The state of {resources} is unknown, and nothing fails over",
-     "If {name} is not rebooting on purpose, run {command}", "troupe fence {name}"},
+     "If {name} is not rebooting on purpose, run {command}. If it is in maintenance, then run `troupe maintenance off "
+     "{name}`",
+     "troupe fence {name}"},
     {node_leaving, "node-leaving", progress, scope::node, general, "{node} is shutting down: moving its resources",
      "If this makes no progress for five minutes, {node} stops its resources itself"},
     {node_unreachable, "node-unreachable", warning, scope::node, general, "{node} does not answer this node", "",

@@ -3,6 +3,7 @@ import pytest
 
 from lab.cluster import toml
 from lab.events import events
+from project import TROUPE
 from systemd_cluster import SystemdCluster
 
 DAEMON = "[Service]\nExecStart=/bin/sleep infinity\n"
@@ -56,11 +57,25 @@ def test_a_machine_that_dies_while_its_daemon_is_down_is_reported(c):
     status = c["n2"].says()
     assert status["health"] == "critical"
     assert [h["phase"] for h in status["cluster"]["holders"]] == ["unknown"]
+    assert not c["n2"].findings("node-restarting") and "troupe maintenance off n1" in c["n2"].troupe("status").out
+    assert c["n2"].troupe("wait", "db", "--timeout", "1s").status == 1
     assert not power_offs(c)
     c["n2"].order("fence", "n1")
     c.wait("status names the next step", lambda: "troupe maintenance off n1" in c["n2"].troupe("status").out)
     c["n2"].order("maintenance", "off", "n1")
     c.wait("db has failed over", lambda: c.run_log.starts("db")[1:] in (["n2"], ["n3"]))
+
+
+def test_a_half_does_not_show_its_failed_resource_as_running(make_lab):
+    c = SystemdCluster(make_lab, {"db.service": DAEMON})
+    c.apply('[resource.db]\nagent = "systemd:db"\nmonitor = { interval = "1s" }\n' + ON_N1, db="n1")
+    n1 = c.lab["n1"]
+    c.lab.power.broken.add("n2")
+    c.lab["n2"].machine.crash()
+    c.lab.wait("n1 has no quorum", lambda: n1.findings("no-quorum-half"))
+    assert c.lab.holders(n1) == {"db": ["n1"]}
+    c.run("n1", "systemctl kill db")
+    c.lab.wait("db is not running", lambda: [h["phase"] for h in n1.says()["cluster"]["holders"]] == ["unknown"])
 
 
 def test_a_bare_section_recovers_its_unit_and_leaves_a_node_where_it_keeps_crashing(make_lab):
@@ -73,13 +88,31 @@ def test_a_bare_section_recovers_its_unit_and_leaves_a_node_where_it_keeps_crash
 
 
 @pytest.mark.slow
-def test_a_unit_gets_its_own_time_to_start_and_to_stop(make_lab):
+def test_the_job_of_a_timer_waits_for_a_stop(make_lab):
+    c = SystemdCluster(make_lab, {
+        "db.service": DAEMON + "ExecStop=/bin/sleep 3\nExecStopPost=RECORD stopped\n",
+        "backup.timer": "[Timer]\nOnActiveSec=2s\nAccuracySec=1s\n",
+        "backup.service": f"[Service]\nType=oneshot\nExecStart={TROUPE} stop db\nExecStart=RECORD copied\n"},
+        names=("n1",))
+    c.apply('[resource.db]\nagent = "systemd:db"\n', db="n1")
+    c.run("n1", "troupe resource add backup systemd:backup.timer")
+    c.lab.wait("the job has ended", lambda: "copied" in c.records())
+    assert c.records() == ["stopped", "copied"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("limit, steps", [(900, [105]), (90, [55, 55])], ids=["one-step", "two-steps"])
+def test_a_unit_gets_its_own_time_to_start_and_to_stop(make_lab, limit, steps):
     """Both take longer than the 100 s that a unit has at least. The slow one is a part, as in Debian's PostgreSQL."""
-    slow = "TimeoutSec=900\nExecStop=/bin/sh -c '[ ! -e /run/slow-stop ] || sleep 105'\nExecStop=RECORD flushed\n"
+    def slowly(keys, file):
+        return f"TimeoutSec={limit}\n" + "".join(f"{key}=/bin/sh -c '[ ! -e {file} ] || sleep {seconds}'\n"
+                                                 for key, seconds in zip(keys, steps))
+
+    slow = slowly(["ExecStop", "ExecStop"], "/run/slow-stop") + "ExecStop=RECORD flushed\n"
     c = SystemdCluster(make_lab, {
         "db.service": "[Unit]\nWants=part.service\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n",
         "part.service": "[Unit]\nPartOf=db.service\n" + DAEMON + slow,
-        "mail.service": DAEMON + "TimeoutSec=900\nExecStartPre=/bin/sh -c '[ ! -e /run/slow-start ] || sleep 105'\n"})
+        "mail.service": DAEMON + slowly(["ExecStartPre", "ExecStartPost"], "/run/slow-start")})
     c.apply('[resource.db]\nagent = "systemd:db"\n[resource.mail]\nagent = "systemd:mail"\n'
             + ON_N1 + ON_N1.replace("db", "mail"), db="n1", mail="n1")
     c.run("n1", "touch /run/slow-stop")

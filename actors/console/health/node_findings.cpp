@@ -58,7 +58,10 @@ void add_member(const node_status& s, const member_line& m, finding_list& out) {
   case presence::lost:
     if (awaits_only_expiry(c, m.node)) return;
     return report(kind_of_loss(s, m), m.evidence);
-  case presence::detached: return report(finding_kind::node_restarting);
+  case presence::detached:
+    for (const auto& f : c.findings)
+      if (f.kind == finding_kind::restarting_node_silent && f.node == m.node) return;
+    return report(finding_kind::node_restarting);
   case presence::down:
     if (c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death))
       return report(finding_kind::node_assumed_down);

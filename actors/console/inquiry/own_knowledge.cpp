@@ -3,6 +3,7 @@
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "conf/timers.hpp"
 
 #include <fmt/format.h>
@@ -64,11 +65,17 @@ own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known
   return known;
 }
 
-std::vector<cluster::holder_key> doubted_addresses(const cluster::state& s, const own_knowledge& known) {
+std::vector<cluster::holder_key> doubted_holders(const cluster::state& s, const own_knowledge& known) {
   std::vector<cluster::holder_key> doubted;
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
     for (const auto& held : addresses_in_doubt(s, known, key.node))
       if (s.find(held) != nullptr) doubted.push_back(held);
+  const auto* self = cluster::member_of(s, known.self);
+  if (!known.unled || self == nullptr) return doubted;
+  for (const auto& [resource, ordinal] : known.failing) {
+    const cluster::holder_key key{resource, ordinal, known.self, self->boot};
+    if (const auto* held = s.find(key); held != nullptr && cluster::is_ready(held->value)) doubted.push_back(key);
+  }
   return doubted;
 }
 
@@ -84,7 +91,7 @@ cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& kn
 cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known) {
   s = without_stopped(std::move(s), known);
   auto nodes = awaited(*s, known);
-  const auto doubted = doubted_addresses(*s, known);
+  const auto doubted = doubted_holders(*s, known);
   if (nodes.empty() && doubted.empty()) return s;
   return corrected(*s, [&](cluster::transaction& t) {
     for (const auto& key : doubted) t.update(key, [](cluster::holder& h) { h.now = cluster::unknown{}; });

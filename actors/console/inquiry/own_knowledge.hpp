@@ -35,6 +35,7 @@ struct own_knowledge {
   duration unled_for{};
   std::set<node_name> answering{}; // peers whose datagrams arrive
   address::own_addresses addresses{};
+  std::vector<std::pair<resource_name, std::uint32_t>> failing{}; // instances on this node, by their monitors
 };
 
 // Those of `unheard` that the log takes for joined.
@@ -46,13 +47,13 @@ std::string awaited_text(const cluster::state& s);
 // few voters to renew it.
 own_knowledge with_lapsed_addresses(const cluster::state& s, own_knowledge known);
 
-// The held addresses whose lease may have run out for lack of quorum.
-std::vector<cluster::holder_key> doubted_addresses(const cluster::state& s, const own_knowledge& known);
+// The held addresses whose lease may have run out for lack of quorum, and the instances on this node whose failure
+// cannot be logged without quorum.
+std::vector<cluster::holder_key> doubted_holders(const cluster::state& s, const own_knowledge& known);
 
 // Without what was stopped here.
 cluster::state_ptr without_stopped(cluster::state_ptr s, const own_knowledge& known);
-// And who is awaited is under suspicion, with all that it held unknown. So is each other address whose lease may have
-// run out for lack of quorum.
+// And who is awaited is under suspicion, with all that it held unknown. So is each of doubted_holders().
 cluster::state_ptr as_known_here(cluster::state_ptr s, const own_knowledge& known);
 
 } // namespace troupe::console

@@ -69,7 +69,7 @@ public:
 
 private:
   void find_corrections() {
-    for (const auto& key : doubted_addresses(s_, known_)) doubted_.insert(key);
+    for (const auto& key : doubted_holders(s_, known_)) doubted_.insert(key);
     const auto* self = cluster::member_of(s_, known_.self);
     if (self == nullptr) return;
     for (const auto& [resource, ordinal] : with_lapsed_addresses(s_, known_).stopped.instances)

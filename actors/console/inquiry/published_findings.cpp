@@ -80,8 +80,15 @@ void add_silent_host(cluster_status& out, const cluster::state& s, finding f) {
   f.node = node_name{f.name};
   const auto* m = cluster::member_of(s, f.node);
   if (m == nullptr || !std::holds_alternative<cluster::detached>(m->here)) return;
+  std::set<resource_name> unknown;
   for (auto& h : out.holders)
-    if (h.node == f.node && h.now == phase::running) h.now = phase::unknown;
+    if (h.node == f.node && h.now == phase::running) {
+      h.now = phase::unknown;
+      unknown.insert(h.resource);
+    }
+  for (auto& service : out.services)
+    if (service.now == service_state::good && unknown.contains(service.resource))
+      service.now = service_state::left_alone;
   add(out.findings, std::move(f));
 }
 

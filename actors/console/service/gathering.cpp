@@ -151,6 +151,7 @@ void take_troubles(gathering& g, fencing::device_troubles& found) {
 
 void take_stopped(knowing& k, resource::executor_activity& a) {
   for (auto& [resource, ordinal] : a.stopped_alone) k.so_far.stopped.instances.emplace_back(resource, ordinal);
+  for (auto& [resource, ordinal] : a.failing) k.so_far.failing.emplace_back(resource, ordinal);
   k.so_far.stopped.why = cut(a.alone_because, max_noted);
 }
 
