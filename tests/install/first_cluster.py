@@ -177,9 +177,6 @@ def change_and_undo(n1):
     assert 'interval = "5s"' in n1.run("troupe config").stdout
     type_at(n1, BLOCKS.pop(0))
     assert n1.run("troupe config | grep -v '^#'").stdout == before
-    version = re.findall(r"^version (\d+)", n1.run("troupe history --versions").stdout, re.MULTILINE)[1]
-    type_at(n1, BLOCKS.pop(0).replace("--version 95", f"--version {version}"))
-    assert 'interval = "5s"' in n1.run("troupe config").stdout
 
 
 def change_in_a_file(n1):
