@@ -10,6 +10,7 @@
 namespace troupe {
 
 inline constexpr std::uint32_t known_level = 13; // the highest level that this program supports
+inline constexpr std::uint32_t oldest_level = 12; // that of the previous release; older data is imported
 
 // The value of a feature is the level that introduced it, so features of the same level compare equal.
 enum class feature : std::uint32_t {
