@@ -25,7 +25,8 @@ namespace troupe::transport {
 // What a side says of itself, besides who it is.
 struct terms {
   lineage_id lineage; // none for a node without a cluster: it may talk to any, which knows it then as a joiner
-  std::uint32_t level = 0;
+  std::uint32_t level = 0; // the highest that its program supports
+  std::uint32_t least_level = 0; // that a member must support; not sent
   bool operator==(const terms&) const = default;
 };
 

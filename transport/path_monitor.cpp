@@ -61,7 +61,6 @@ void path_monitor::probe_peer(const peer_link& link) {
     probe_udp(link, address, hello_size, p.small);
     if (p.small.failed()) continue;
     probe_tcp(link, address, p.tcp);
-    if (link.peer_level() < padded_probe_level) continue;
     probe_udp(link, address, is_v4(address) ? full_probe_v4 : full_probe_v6, p.full);
     if (p.full.lost > 0 || p.large.lost > 0) probe_udp(link, address, max_datagram, p.large);
   }

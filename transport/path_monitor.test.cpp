@@ -12,9 +12,9 @@ struct probed_pair : two_nodes {
   std::size_t spare_limit = ethernet_mtu;
   bool spare_tcp = true;
 
-  explicit probed_pair(std::uint32_t peer_level = padded_probe_level) {
+  probed_pair() {
     boot("n1");
-    boot("n2", {test_lineage(1), peer_level});
+    boot("n2");
     auto keys = directory();
     keys.nodes.at(node_name{"n2"}).addresses.push_back(spare);
     set_directory("n1", keys);
@@ -98,14 +98,6 @@ TEST_CASE("path monitor: a peer that sends but receives nothing is unreached") {
   w.on_the_wire = open_port;
   w.after_rounds(2);
   CHECK_FALSE(is_unreached());
-}
-
-TEST_CASE("path monitor: an older daemon gets no padded probes") {
-  probed_pair w(padded_probe_level - 1);
-  w.record = true;
-  CHECK(w.after_rounds(5).empty());
-  REQUIRE_FALSE(w.sent.empty());
-  for (const auto& each : w.sent) CHECK(std::get<byte_buffer>(each).size() <= hello_size);
 }
 
 } // namespace troupe::transport_test

@@ -25,6 +25,7 @@ void peer_link::set_seed_addresses(std::vector<endpoint> addresses) {
 }
 
 void peer_link::send(const moment& m, route by, message_kind kind, byte_view payload, effects& out) {
+  if (is_too_old()) return; // it must not take this node for its leader
   auto text = wrap({kind, context_.ours.level, context_.ours.lineage, session_}, payload);
   if (by == route::datagram) {
     TROUPE_ASSERT(payload.size() <= max_datagram_payload, "whoever sends a datagram knows its limit");
@@ -42,18 +43,20 @@ void peer_link::receive(route via, byte_view text, effects& out) {
   auto message = unwrap(text);
   if (message && !same_cluster(message->head.lineage, context_.ours.lineage))
     message = std::unexpected(refusal::wrong_lineage);
+  if (message) peer_level_ = message->head.level;
+  if (message && is_too_old()) message = std::unexpected(refusal::old_version);
   if (!message)
     return out.push_back(turned_away{message.error(),
                                      context_.peer.addresses.empty() ? endpoint{} : context_.peer.addresses.front(),
                                      context_.peer.name});
   ++counted;
-  peer_level_ = message->head.level;
   out.emplace_back(message_received{context_.peer.name, via, message->head, std::move(message->payload)});
 }
 
 void peer_link::say_changes(instant now, effects& out) {
   link_state present{datagrams_.up(now), stream_.up(), stream_.up() ? stream_.theirs() : datagrams_.theirs()};
   if (present == state_) return;
+  if (present.theirs != state_.theirs && present.theirs.level != 0) peer_level_ = present.theirs.level;
   state_ = present;
   out.emplace_back(link_changed{context_.peer.name, state_});
 }

@@ -57,13 +57,16 @@ public:
 
   [[nodiscard]] const pinned_node& peer() const { return context_.peer; }
   [[nodiscard]] const peer_addresses& addresses() const { return addresses_; }
-  [[nodiscard]] std::uint32_t peer_level() const { return peer_level_; } // of its last message
+  // The highest level of its program, as it last said as a member. 0: unknown.
+  [[nodiscard]] std::uint32_t peer_level() const { return peer_level_; }
   [[nodiscard]] const link_state& state() const { return state_; }
   [[nodiscard]] link_counters counters() const;
   [[nodiscard]] const datagram_link& datagrams() const { return datagrams_; }
   [[nodiscard]] const stream_link& stream() const { return stream_; }
 
 private:
+  // The handshake is completed even so: only an authenticated level may keep a member out.
+  [[nodiscard]] bool is_too_old() const { return peer_level_ != 0 && peer_level_ < context_.ours.least_level; }
   void receive(route via, byte_view text, effects& out);
   void say_changes(instant now, effects& out);
   // After a datagram; `was_silent`: before it.

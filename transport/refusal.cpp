@@ -21,6 +21,7 @@ std::string_view to_text(refusal why) {
   case refusal::truncated: return "truncated";
   case refusal::too_many: return "too many";
   case refusal::too_slow: return "too slow";
+  case refusal::old_version: return "old version";
   }
   return "unnamed";
 }

@@ -32,8 +32,9 @@ enum class refusal : std::uint8_t {
   truncated,     // a stream that ended without its closing tag
   too_many,      // over a rate or a table's limit
   too_slow,      // a handshake on a stream, or a frame in it, that did not end in time
+  old_version,   // a member whose program does not support the cluster's level
 };
-inline constexpr std::size_t refusal_kinds = 17;
+inline constexpr std::size_t refusal_kinds = 18;
 
 std::string_view to_text(refusal why);
 

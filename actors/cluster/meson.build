@@ -25,6 +25,7 @@ kernel_sources += files(
   'rules/growth.cpp',
   'ledger/config_patches.cpp',
   'ledger/fold.cpp',
+  'ledger/importer.cpp',
   'ledger/new_lineage.cpp',
   'rules/unreadable.cpp',
   'attributes/attribute_records.cpp',
@@ -135,6 +136,7 @@ actor_sources += files(
   'ledger/ledger.cpp',
   'ledger/ledger_apply.cpp',
   'ledger/ledger_calendars.cpp',
+  'ledger/ledger_import.cpp',
   'ledger/ledger_leader.cpp',
   'ledger/ledger_orders.cpp',
 )

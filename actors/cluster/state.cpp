@@ -1,6 +1,6 @@
 #include "actors/cluster/changes.hpp"
 
-#include "actors/cluster/state_codec.hpp"
+#include "messages/command/record_codec.hpp"
 #include "messages/config/model.hpp"
 #include "messages/types/assert.hpp"
 
@@ -36,7 +36,7 @@ struct hashed_record {
 };
 
 // Each report of a probe rewrites this record, and encoding thousands of names takes several times as long as hashing.
-hashed_record plain_hash(const inventory_key& key, const entry<inventory>& e) {
+hashed_record record_hash(const inventory_key& key, const entry<inventory>& e) {
   constexpr std::size_t word = 8, fixed_part = 16 * word;
   auto encoded_size = [](const std::string& text) { return (2 + text.size() / word) * word; }; // with its pointer
   const auto& [boot, pending] = e.value; // a new member must be hashed too
@@ -50,10 +50,8 @@ hashed_record plain_hash(const inventory_key& key, const entry<inventory>& e) {
 }
 
 template <class Key>
-hashed_record record_hash(const Key& key, const entry<record_of_t<Key>>& e, std::uint32_t level) {
-  if constexpr (std::is_same_v<Key, inventory_key>)
-    if (has(level, feature::plain_inventory_hash)) return plain_hash(key, e);
-  const auto encoded = encode_record(std::pair{&key, &e.value}, level);
+hashed_record record_hash(const Key& key, const entry<record_of_t<Key>>& e) {
+  const auto encoded = canonical::encode_record(std::pair{&key, &e.value});
   return {digest_of({encoded, number(e.version.value)}), encoded.size()};
 }
 
@@ -105,35 +103,9 @@ const charter& state::constitution() const {
   return found->value;
 }
 
-std::uint32_t state::encoding_level() const {
-  auto* found = find(charter_key{});
-  return found ? found->value.level : known_level;
-}
-
-void state::rehash() {
-  // Everything that can throw comes before the first change, so that a transaction can still be undone.
-  std::vector<std::tuple<digest*, std::size_t*, hashed_record>> hashes;
-  state_bytes counted;
-  auto hash_table = [&, level = encoding_level()]<class Table>(Table& t) {
-    for (auto& [key, found] : t) {
-      const auto hashed = record_hash(key, found, level);
-      hashes.emplace_back(&found.hash, &found.bytes, hashed);
-      recount<typename Table::key_type>(counted, 0, hashed.bytes);
-    }
-  };
-  std::apply([&](auto&... t) { (hash_table(t), ...); }, tables_);
-  sum_ = {};
-  bytes_ = counted;
-  for (auto& [hash, length, hashed] : hashes) {
-    *hash = hashed.hash;
-    *length = hashed.bytes;
-    add(sum_, hashed.hash);
-  }
-}
-
 transaction::transaction(state& of, log_index at, stamp now, because origin)
   : state_(of), at_(at), origin_(origin), index_before_(of.index_), now_before_(of.now_), sum_before_(of.sum_),
-    bytes_before_(of.bytes_), level_before_(of.encoding_level()) {
+    bytes_before_(of.bytes_) {
   state_.index_ = at;
   state_.now_ = std::max(state_.now_, now);
 }
@@ -167,7 +139,6 @@ void transaction::note_allowed_on(const node_name& node, std::vector<resource_na
 }
 
 std::vector<record_key> transaction::commit() {
-  if (state_.encoding_level() != level_before_) state_.rehash();
   measure();
   committed_ = true;
   return std::move(touched_);
@@ -206,7 +177,7 @@ void transaction::add_hash(const Key& key) {
   auto& t = std::get<table<Key>>(state_.tables_);
   auto found = t.find(key);
   if (found == t.end() || found->second.hash != digest{}) return;
-  const auto hashed = record_hash(key, found->second, state_.encoding_level());
+  const auto hashed = record_hash(key, found->second);
   found->second.hash = hashed.hash;
   found->second.bytes = hashed.bytes;
   recount<Key>(state_.bytes_, 0, hashed.bytes);
@@ -227,13 +198,18 @@ void transaction::erase(const Key& key) {
 template <class Key>
 void restorer::put(const Key& key, record_of_t<Key> value, log_index version, because origin) {
   auto& t = std::get<table<Key>>(state_.tables_);
-  t.insert_or_assign(key, entry<record_of_t<Key>>{std::move(value), version, origin, {}});
+  if (t.contains(key)) return; // only in damaged data, whose digest then does not match
+  auto& added = t.emplace(key, entry<record_of_t<Key>>{std::move(value), version, origin, {}}).first->second;
+  const auto hashed = record_hash(key, added);
+  added.hash = hashed.hash;
+  added.bytes = hashed.bytes;
+  recount<Key>(state_.bytes_, 0, hashed.bytes);
+  add(state_.sum_, hashed.hash);
 }
 
 state restorer::finish(log_index index, stamp now) {
   state_.index_ = index;
   state_.now_ = now;
-  state_.rehash();
   return std::move(state_);
 }
 
@@ -252,7 +228,6 @@ std::vector<change> changes_of(const state& s, const std::vector<record_key>& to
 }
 
 void mirror::follow(const delta& d) {
-  auto level_before = state_.encoding_level();
   state_.index_ = d.at;
   state_.now_ = d.now;
   state_.allowed_on_.clear();
@@ -271,7 +246,6 @@ void mirror::follow(const delta& d) {
           t.insert_or_assign(row.key, *row.now);
         },
         one);
-  if (state_.encoding_level() != level_before) state_.rehash();
 }
 
 #define TROUPE_DOOR(key, record)                                                                                       \

@@ -129,9 +129,6 @@ public:
   [[nodiscard]] const std::shared_ptr<const config::model>& shared_model() const;
   [[nodiscard]] bool has(feature f) const { return troupe::has(constitution().level, f); }
 
-  // The level that decides how records are encoded and hashed: that of the charter, if there is one yet.
-  [[nodiscard]] std::uint32_t encoding_level() const;
-
   [[nodiscard]] std::size_t size() const;
   [[nodiscard]] const state_bytes& bytes() const { return bytes_; }
   // Calls `visit(key, entry)` for every record, table by table, in the order of the keys.
@@ -152,8 +149,6 @@ private:
   static void visit_table(const Table& t, Visit& visit) {
     for (auto& [key, found] : t) visit(key, found);
   }
-  // Hashes all records again, after a change of level. Values and versions stay, so no watcher sees a change.
-  void rehash();
 
   tables tables_;
   log_index index_;
@@ -216,7 +211,6 @@ private:
   stamp now_before_;
   digest sum_before_;
   state_bytes bytes_before_;
-  std::uint32_t level_before_;
   std::vector<std::function<void()>> undo_;
   std::vector<record_key> touched_;
   bool committed_ = false;

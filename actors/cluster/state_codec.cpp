@@ -1,14 +1,9 @@
 #include "actors/cluster/state_codec.hpp"
 
 #include "messages/command/record_codec.hpp"
-#include "messages/legacy/legacy.hpp"
 #include "messages/wire_format.hpp"
 
 namespace troupe::cluster {
-
-byte_buffer encode_record(const record_view& record, std::uint32_t level) {
-  return has(level, feature::typed_schema) ? canonical::encode_record(record) : legacy::encode_record(record);
-}
 
 byte_buffer encode_snapshot(const state& s) {
   std::vector<snapshot_entry> entries;
@@ -16,24 +11,27 @@ byte_buffer encode_snapshot(const state& s) {
   s.for_each([&](auto& key, auto& found) {
     entries.push_back({std::pair{&key, &found.value}, found.version, found.origin.why, found.origin.cause});
   });
-  snapshot_header header{s.index(), s.now(), s.content()};
-  if (has(s.encoding_level(), feature::typed_schema)) return canonical::encode_entries(header, entries);
-  return legacy::encode_entries(header, entries);
+  return canonical::encode_entries({s.index(), s.now(), s.content()}, entries);
+}
+
+result<restored_snapshot> restore_snapshot(byte_view bytes, entry_decoder decode_entries) {
+  restorer into;
+  auto header = decode_entries(bytes, [&](const snapshot_entry& e) {
+    std::visit([&](auto view) { into.put(*view.first, *view.second, e.version, {e.why, e.cause}); }, e.record);
+  });
+  if (!header) return std::unexpected(header.error());
+  auto s = into.finish(header->index, header->now);
+  if (!s.find(configuration_key{}) || !s.find(charter_key{}))
+    return failure("malformed message: the snapshot has no configuration or charter");
+  return restored_snapshot{std::move(s), header->content};
 }
 
 result<state> decode_snapshot(byte_view bytes) {
-  restorer into;
-  auto restore = [&](const snapshot_entry& e) {
-    std::visit([&](auto view) { into.put(*view.first, *view.second, e.version, {e.why, e.cause}); }, e.record);
-  };
-  auto decode_entries = has_canonical_marker(bytes) ? canonical::decode_entries : legacy::decode_entries;
-  auto header = decode_entries(bytes, restore);
-  if (!header) return std::unexpected(header.error());
-  auto s = into.finish(header->index, header->now);
-  if (s.content() != header->content) return failure("malformed message: the digest does not match the records");
-  if (!s.find(configuration_key{}) || !s.find(charter_key{}))
-    return failure("malformed message: the snapshot has no configuration or charter");
-  return s;
+  if (!has_canonical_marker(bytes)) return failure("malformed message: the snapshot is not in the canonical encoding");
+  auto read = restore_snapshot(bytes, canonical::decode_entries);
+  if (!read) return std::unexpected(read.error());
+  if (read->content.content() != read->claimed) return failure("malformed message: the digest does not match the records");
+  return std::move(read->content);
 }
 
 } // namespace troupe::cluster

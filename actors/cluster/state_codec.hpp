@@ -1,5 +1,4 @@
-// Records as bytes (for the digest) and the whole state as a snapshot (for the journal's folder and for a node that
-// is far behind).
+// The whole state as a snapshot: for the journal's folder, and for a node that is far behind.
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -8,12 +7,17 @@
 
 namespace troupe::cluster {
 
-// Equal records have equal bytes at one level.
-byte_buffer encode_record(const record_view& record, std::uint32_t level);
-
 byte_buffer encode_snapshot(const state& s);
 
 // Refuses what is damaged, of another format, or does not have the digest it claims.
 result<state> decode_snapshot(byte_view bytes);
+
+// The same with any decoder of records. The caller decides whether the digest has to match.
+struct restored_snapshot {
+  state content;
+  digest claimed;
+};
+using entry_decoder = result<snapshot_header> (*)(byte_view, const entry_sink&);
+result<restored_snapshot> restore_snapshot(byte_view bytes, entry_decoder decode_entries);
 
 } // namespace troupe::cluster

@@ -36,7 +36,7 @@ std::optional<catch_up::question> catch_up::ask(slot_number chosen, const electo
     if (++unanswered_ == tries || (!parts_ && informant_ != source_)) turn_to_another(voters);
   }
   awaited_ = now + patience_;
-  if (parts_ && parts_->slot > chosen) return question{source_, snapshot_ask{parts_->slot, parts_->data.size()}};
+  if (parts_ && parts_->slot > chosen) return question{source_, *missing_chunk()};
   return question{source_, learn{chosen.next()}};
 }
 

@@ -41,6 +41,9 @@ public:
   // One chunk. The snapshot, when this was its last.
   std::optional<snapshot> add(const node_name& from, const snapshot_chunk& chunk, slot_number chosen);
 
+  [[nodiscard]] std::optional<snapshot_ask> missing_chunk() const {
+    return parts_ ? std::optional(snapshot_ask{parts_->slot, parts_->data.size()}) : std::nullopt;
+  }
   [[nodiscard]] std::optional<instant> retry_at() const { return awaited_; }
   [[nodiscard]] slot_number newest() const { return newest_; }
 

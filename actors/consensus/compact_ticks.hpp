@@ -1,4 +1,4 @@
-// Fits a tick into one datagram, however many nodes are silent (feature::size_limits).
+// Fits a tick into one datagram, however many nodes are silent.
 //
 // A compact tick has one bit for each configured node, and the exact ages of a few silent nodes, which take turns. The
 // other silent nodes arrive as `never_heard`. That tells the receiver nothing new, so it keeps the time of the last

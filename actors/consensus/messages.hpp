@@ -24,7 +24,11 @@ struct applied_up_to {
   slot_number slot;
   log_index index{};
   std::shared_ptr<const history_update> history{}; // see fork_check.hpp; null: no change
-  std::uint32_t level = 0;                         // of the cluster; 0: not stated
+  std::uint32_t level = 0;                         // of the cluster
+  bool is_provisional = false;                     // the state is being imported, and is not that of the peers
+};
+struct hold_campaign { // while the state is provisional: this node votes, but does not lead
+  bool held = false;
 };
 struct snapshot_taken {
   slot_number slot;
@@ -117,6 +121,7 @@ struct chosen_slot {
   slot_number slot;
   shared_batch value;
   slot_number newest; // known to be chosen by now: this one, or one that will follow
+  std::uint32_t segment = 0; // of the journal, for messages
 };
 struct replace_state {
   slot_number slot;
@@ -147,6 +152,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::off_for_sure)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::no_proof)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::fence_without_leader)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::applied_up_to)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::hold_campaign)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::snapshot_taken)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::members_are)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::timers_are)

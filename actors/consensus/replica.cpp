@@ -41,10 +41,19 @@ replica::replica(node_name self, journal_id journal, configuration voters, const
 void replica::start(instant now, effects& out) {
   own_.journal_opened(now);
   if (new_journal_) gate_.record(identity_record(journal_));
+  replay(out);
+  finish(now, out);
+}
+
+void replica::replay(effects& out) const {
   if (log_.snapshot()) out.emplace_back(install_snapshot{log_.snapshot_slot(), log_.snapshot()});
   for (auto it = log_.from(log_.snapshot_slot().next()); it != log_.end() && it->first <= log_.chosen(); ++it)
     out.emplace_back(apply{it->first, it->second.value});
-  finish(now, out);
+}
+
+void replica::seek_snapshot(bool seeks) {
+  if (!seeks) search_.reset();
+  else if (!search_) search_.emplace(self_, limits_);
 }
 
 void replica::set_members(std::vector<node_name> members) {
@@ -62,6 +71,8 @@ void replica::set_members(std::vector<node_name> members) {
 void replica::receive(const node_name& from, const message& m, instant now, effects& out) {
   if (from == self_) return; // what we tell ourselves never leaves
   if (admit(from, m, now, out)) handle(from, m, now, out);
+  if (search_ && log_.chosen() >= catch_up_.newest()) // otherwise catch_up_ may need the chunks
+    if (auto question = search_->heard(from, now)) say(from, *question, out);
   finish(now, out);
 }
 

@@ -32,6 +32,7 @@
 #include "actors/consensus/peer_progress.hpp"
 #include "actors/consensus/proposals.hpp"
 #include "actors/consensus/records.hpp"
+#include "actors/consensus/snapshot_search.hpp"
 #include "actors/consensus/standing.hpp"
 #include "actors/consensus/tie.hpp"
 #include "actors/watching/trace.hpp"
@@ -102,6 +103,7 @@ public:
   void applied(slot_number slot) { applied_ = slot; } // the owner's state has come so far: told in acks
   // The state after `slot`, which the owner has applied. Older log goes.
   void snapshot_made(slot_number slot, shared_bytes state, instant now, effects& out);
+  void seek_snapshot(bool seeks); // see snapshot_search.hpp
   void opinion(const node_name& node, bool suspected, instant now, effects& out); // the detector's
   void peer_replays(const node_name& peer, instant now);                          // see replay_contact.hpp
   // Whether this node may take part in deciding an even split: see tie.hpp.
@@ -194,6 +196,7 @@ private:
   void handle(const node_name& from, const message& m, instant now, effects& out);
   void finish(instant now, effects& out);
   void choose_next(effects& out);
+  void replay(effects& out) const;
   void record_progress();
   // Whether what is chosen in this ballot is the decision of the next slot: an election may lie before it.
   [[nodiscard]] bool decides(ballot number) const {
@@ -310,6 +313,7 @@ private:
   ballot highest_;              // of our era or before, that anybody told us of: the next campaign goes above it
   slot_number recorded_chosen_; // in the journal
   slot_number applied_;
+  std::optional<snapshot_search> search_;
   bool sole_voter_held_ = false;
   bool restricted_ = false;
   bool snapshot_wanted_ = false;

@@ -1,8 +1,8 @@
 #include "actors/consensus/replica_actor.hpp"
 
+#include "actors/consensus/older_daemons.hpp"
 #include "actors/consensus/stall_text.hpp"
 #include "messages/consensus_codec.hpp"
-#include "messages/level.hpp"
 #include "messages/types/assert.hpp"
 
 #include <fmt/format.h>
@@ -127,8 +127,7 @@ void post_what_was_said(replica_actor* self) {
   const auto* full = std::get_if<tick>(&body);
   // A large heartbeat means that many nodes are offline. Queued for each of them, heartbeats would fill the memory.
   const bool large = payload.size() > transport::max_datagram_payload && (full || std::holds_alternative<ack>(body));
-  if (large && full && has(state.level, feature::size_limits))
-    payload = encode_compactly(self, state.said->what, *full);
+  if (large && full) payload = encode_compactly(self, state.said->what, *full);
   // So would the log for many learners that were switched off. They ask for what they have missed.
   const bool feeds_crowd = std::holds_alternative<learned>(body) && state.roster.size() > state.core->limits().crowd;
   auto by = route_of(body, payload.size());
@@ -146,7 +145,8 @@ void carry_out_one(replica_actor* self, send& s) {
   if (!state.said) state.said = std::move(s);
 }
 void carry_out_one(replica_actor* self, apply& a) {
-  self->send(self->state.owner_of_state, chosen_slot{a.slot, a.value, self->state.core->newest_known()});
+  auto& state = self->state;
+  self->send(state.owner_of_state, chosen_slot{a.slot, a.value, state.core->newest_known(), state.writing->segment_of(a.slot)});
 }
 void carry_out_one(replica_actor* self, install_snapshot& i) {
   self->send(self->state.owner_of_state, replace_state{i.slot, i.state, self->state.core->newest_known()});
@@ -277,7 +277,8 @@ void receive(replica_actor* self, const links::delivered& d) {
       heartbeat && std::holds_alternative<tick>(heartbeat->body))
     state.roster.expand(std::get<tick>(heartbeat->body), d.from, state.set.owner.node);
   const auto* read = state.guard->admit(d.from, *incoming);
-  if (read == nullptr) return carry_out(self);
+  if (read == nullptr || withholds_vote(state.core->log(), state.applied, state.level, d.head.level, read->body))
+    return carry_out(self);
   if (auto* a = std::get_if<ack>(&read->body); a && a->calendar)
     state.calendars.heard(d.from, *a->calendar, env::now_of(self));
   state.quorum.heard(*state.core, d.from, read->sender, env::now_of(self));
@@ -300,6 +301,12 @@ void serve_readers(replica_actor* self, const applied_up_to& progress) {
 void after_applying(replica_actor* self) {
   for (const auto& d : self->state.guard->take_deferred()) receive(self, d);
   if (auto next = self->state.guard->step(); next != instant::max()) self->state.alarm.set(self, next);
+}
+
+void restrict_if_needed(replica_actor* self) {
+  auto& s = self->state;
+  if (s.core->set_restricted(s.is_held || s.restricted.names.contains(s.set.owner.node), env::now_of(self), s.effects))
+    carry_out(self);
 }
 
 caf::behavior running(replica_actor* self) {
@@ -355,7 +362,9 @@ caf::behavior running(replica_actor* self) {
         return taken;
       },
       [=](const applied_up_to& a) {
-        self->state.level = std::max(self->state.level, a.level);
+        self->state.applied = a.slot;
+        self->state.level = a.level;
+        self->state.core->seek_snapshot(a.is_provisional);
         self->state.core->applied(a.slot);
         self->state.guard->applied(a);
         serve_readers(self, a);
@@ -378,9 +387,12 @@ caf::behavior running(replica_actor* self) {
         self->state.core->set_members(std::move(m.members));
         self->state.core->others_lead(m.others_lead);
         self->state.keeps_no_log = m.keeps_no_log;
-        auto& s = self->state;
-        s.restricted = std::move(m.restricted);
-        if (s.core->set_restricted(s.restricted.names.contains(s.set.owner.node), now(), s.effects)) carry_out(self);
+        self->state.restricted = std::move(m.restricted);
+        restrict_if_needed(self);
+      },
+      [=](hold_campaign h) {
+        self->state.is_held = h.held;
+        restrict_if_needed(self);
       },
       [=](const timers_are& t) {
         self->state.core->retime(t.timers);

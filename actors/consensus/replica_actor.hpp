@@ -81,7 +81,9 @@ struct replica_actor_state {
   restricted_nodes restricted;
   log_readers readers;
   tick_roster roster;
+  slot_number applied;
   std::uint32_t level = 0; // of the cluster, as far as the log is applied
+  bool is_held = false;    // see hold_campaign
   std::optional<instant> settle_at; // the journal's last batch is not told from a torn one yet
   env::alarm alarm;
 };

@@ -146,6 +146,14 @@ void replica::on(const node_name& from, journal_id, const learned& m, instant no
 }
 
 void replica::on(const node_name& from, journal_id, const snapshot_chunk& m, instant now, effects& out) {
+  if (search_ && m.slot <= log_.chosen()) {
+    auto [next, found] = search_->add(from, m, log_.snapshot_slot(), now);
+    if (next) say(from, *next, out);
+    if (!found) return;
+    log_.cut(found->slot, std::move(found->state), limits_.keep_behind);
+    gate_.record(snapshot_record(log_.snapshot_slot(), log_.voters_at_snapshot(), *log_.snapshot()));
+    return replay(out);
+  }
   auto whole = catch_up_.add(from, m, log_.chosen());
   if (!whole) return;
   gate_.record(snapshot_record(whole->slot, whole->voters, *whole->state));

@@ -106,6 +106,12 @@ store::store(lineage_id lineage, journal_state state, std::vector<std::string> s
   , writer_(std::move(state))
   , snapshots_(std::move(snapshots)) {}
 
+std::uint32_t store::segment_of(slot_number slot) const {
+  for (auto& segment : writer_.state().segments)
+    if (segment.highest >= slot) return segment.number;
+  return writer_.state().end.segment;
+}
+
 env::disk_request store::persist(const std::vector<journal_record>& records) {
   env::disk_request request;
   journal_batch batch;

@@ -41,6 +41,7 @@ public:
   // Submit in the order in which they are made; see journal/writer.hpp for what to do when one fails.
   env::disk_request persist(const std::vector<journal_record>& records);
   env::disk_request settle() { return writer_.settle(); }
+  [[nodiscard]] std::uint32_t segment_of(slot_number slot) const; // the first that can hold it
 
 private:
   store(lineage_id lineage, journal_state state, std::vector<std::string> snapshots);

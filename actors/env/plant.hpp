@@ -25,6 +25,7 @@ enum class plant : std::uint8_t {
   tell_first_finding,
   ignore_max_operations,
   ring_while_waiting,
+  keep_own_import,
   stand_after_boot,
   silence_is_proof,
   keep_old_proof,

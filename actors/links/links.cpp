@@ -1,6 +1,7 @@
 #include "actors/links/links.hpp"
 
 #include "actors/env/plant.hpp"
+#include "messages/level.hpp"
 #include "transport/endpoint.hpp"
 
 #include <fmt/format.h>
@@ -133,6 +134,9 @@ links_status status_of(links_actor* self) {
   for (auto& l : out.links)
     if (auto* link = board.link(l.peer); self->state.paths->is_unreached(*link) && !link->addresses().configured().empty())
       out.unreached.emplace_back(l.peer, link->addresses().configured().front());
+  for (auto& l : out.links)
+    if (auto level = board.link(l.peer)->peer_level(); l.datagrams && level != 0 && level < known_level)
+      out.older.push_back(l.peer);
   for (std::size_t i = 0; i < transport::refusal_kinds; ++i) {
     auto why = static_cast<transport::refusal>(i);
     auto& tally = board.refusals().of(why);

@@ -106,6 +106,7 @@ struct links_status { // for people
   std::vector<refused> refused_so_far; // kinds that occurred
   std::vector<transport::path_problem> problems{};
   std::vector<std::pair<node_name, transport::endpoint>> unreached{}; // with their first address
+  std::vector<node_name> older{}; // connected, and with a program of a lower level than ours
 };
 
 // --- from env.network ---

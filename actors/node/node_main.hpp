@@ -5,6 +5,7 @@
 
 #include "actors/address/hook_failure.hpp"
 #include "actors/address/own_addresses.hpp"
+#include "actors/cluster/ledger/importer.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
@@ -54,6 +55,8 @@ struct node_options {
   std::size_t operations_at_once = 0; // of resources; sizes.least_operations if that is more
   tuning sizes;
   std::uint32_t founding_level = known_level; // of a cluster that this node creates
+  std::uint32_t supported_level = known_level; // lower in a simulated upgrade; it also runs the level before
+  cluster::importer_factory make_importer;     // for data that is older than that
   std::function<void(const applied_command&)> on_applied; // the keyring of trouped; called from the actor that applies
   conf::local_secrets local_secrets;                      // of the keyring
   std::function<void()> on_removal;                       // `troupe node remove` is shutting this node down

@@ -95,11 +95,13 @@ void on_charter(root_actor* self, const env::disk_answer& answer) {
 
 void on_disk(root_actor* self, root_disk_said& said) {
   const auto* failed = std::get_if<env::disk_failure>(&said.result);
-  if (failed != nullptr && said.step != disk_step::members) return give_up(self, failed->what);
+  if (failed != nullptr && said.step != disk_step::members && said.step != disk_step::history) return give_up(self, failed->what);
   switch (said.step) {
   case disk_step::charter: return on_charter(self, std::get<env::disk_answer>(said.result));
   case disk_step::reservation: return on_reservation_durable(self);
   case disk_step::genesis: return on_genesis_durable(self);
+  case disk_step::history: // the history reports its own failure
+    return start_with_old_genesis(self, failed != nullptr ? std::vector<byte_buffer>{} : std::move(std::get<env::disk_answer>(said.result).results));
   case disk_step::members:
     self->state.members_unsaved = failed != nullptr;
     if (failed != nullptr) say(self, env::log_level::warning, "cannot save the list of members: " + failed->what);
@@ -215,7 +217,7 @@ caf::behavior root(root_actor* self, env::environment* env, node_options options
                           part(service::fencing),
                           part(service::director),
                           s.session,
-                          s.kept_out,
+                          s.kept_out.empty() ? s.import_status : s.kept_out,
                           {s.options.resource_agents.folders, s.options.fence_agents.folders,
                            s.options.resource_agents.no_commands},
                           part(service::alerts),

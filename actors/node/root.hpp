@@ -80,7 +80,6 @@ struct stale_log { // this node is giving up a forked log
 };
 
 struct certificate_state { // root_certificates.hpp
-  std::uint32_t level = 0;  // of the cluster
   bool read_begun = false;
   bool read_done = false;
   std::vector<links::member_certificate> held; // issued to this node
@@ -145,6 +144,8 @@ struct root_state {
   log_index configured_at;              // the entry at which the ledger reported it
   std::optional<saved_members> members; // unset: this node has not joined yet
   bool members_unsaved = false;         // the file could not be written
+  std::uint32_t level = 0;              // of the cluster, as far as the ledger has come
+  std::string import_status;            // not empty: the ledger's state is provisional, and nothing may act on it
   std::optional<cluster::member> self; // our own record, as far as the ledger has come
   std::optional<session_id> session;   // this life's; unset: not joined
   bool stands = false;                 // see consensus/tie.hpp; as told to the replica
@@ -185,6 +186,10 @@ struct root_state {
 };
 using root_actor = caf::stateful_actor<root_state, watching::observed<caf::event_based_actor>>;
 
+inline bool is_importing(const root_state& state) {
+  return !state.import_status.empty();
+}
+
 caf::behavior root(root_actor* self, env::environment* env, node_options options);
 
 void say(root_actor* self, env::log_level level, const std::string& text, env::log_kind kind = {});
@@ -193,7 +198,7 @@ env::log_kind kind_of_exit(const caf::down_msg& down); // an actor that stops on
 void give_up(root_actor* self, const std::string& why, env::log_kind kind = {});
 void rearm(root_actor* self);
 
-enum class disk_step : std::uint8_t { charter, reservation, genesis, members };
+enum class disk_step : std::uint8_t { charter, reservation, genesis, members, history };
 void ask_disk(root_actor* self, disk_step step, env::disk_request request);
 
 // root_formation.cpp: from no cluster to one
@@ -211,6 +216,7 @@ bool takes_place_of(const genesis& next, const genesis& old);
 
 // root_membership.cpp: from a cluster to a session in it
 void start_cluster(root_actor* self);
+void start_with_old_genesis(root_actor* self, std::vector<byte_buffer> history);
 void live_by(root_actor* self, const config::cluster& c);
 void set_peers(root_actor* self, const config::cluster& c); // `c` counts only while no members are saved
 void on_standing(root_actor* self, cluster::standing_of_node& told);
@@ -220,12 +226,12 @@ void rejoin(root_actor* self, const std::string& why);
 void on_other_life(root_actor* self, session_id by); // somebody runs under our name
 
 // root_services.cpp: the actors that follow the ledger
-void start_services(root_actor* self);
+void start_services(root_actor* self); // those that do not run yet
 void stop_cluster(root_actor* self); // all of them, and those that have the log
 void stop_deciding(root_actor* self); // the director and fencing
 void on_leadership(root_actor* self, const cluster::leader_is& l);
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
-void start_tracking(root_actor* self, std::uint32_t level); // or stop it: it runs while this node could hold an address
+void start_tracking(root_actor* self); // or stop it: it runs while this node could hold an address
 void start_hooks(root_actor* self); // or stop them: they run while any are configured, or are left to run
 void start_coordinator(root_actor* self); // or stop it: it runs on the leader while an operation is open
 void on_track_results(root_actor* self, const address::local_results& results);

@@ -104,7 +104,7 @@ void review_certificates(root_actor* self) {
   auto& state = self->state;
   auto& own = state.certificates;
   own.ask_at.reset();
-  if (!state.configuration || !has(own.level, feature::member_certificates)) return;
+  if (!state.configuration) return;
   if (certificates::has_node(state.formed->configuration, state.options.name, state.key)) return; // all states have it
   if (!std::exchange(own.read_begun, true)) certificates::submit(self, true, {env::read_all{certificates::file_name}});
   if (!own.read_done) return;

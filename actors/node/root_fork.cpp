@@ -96,6 +96,7 @@ void on_fork_decided(root_actor* self, const consensus::fork_decided& fork) {
   state.yielding = stale_log{fork.journal};
   state.kept_out = "its log has forked and is stale. It is stopping its resources and will then rejoin";
   stop_deciding(self);
+  if (is_importing(state)) return end_stale_actors(self); // it has no executor; the probes after its join find what runs
   stop_stale_resources(self);
 }
 

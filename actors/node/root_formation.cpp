@@ -15,11 +15,11 @@ namespace troupe::node {
 
 constexpr std::size_t longest_part = std::size_t{960} << 10; // of a genesis, which may be larger than a message
 
-// Unset: the genesis is small enough to be sent at once, as released daemons expect it.
+// Unset: the genesis is small enough to be sent at once.
 static std::optional<formation::genesis_part> offer_for(root_actor* self, const formation::form& f) {
   auto& offered = self->state.offered;
   if (!offered || offered->first != f.of.lineage) {
-    if (command::carriage_fault(formation::encode(f), level_for(feature::base)).empty()) return std::nullopt;
+    if (command::carriage_fault(formation::encode(f)).empty()) return std::nullopt;
     offered.emplace(f.of.lineage, formation::encode_genesis(f.of));
   }
   return formation::genesis_part{.lineage = f.of.lineage, .size = offered->second.size(), .member = f.member};

@@ -15,7 +15,6 @@
 // An empty node waits until it has given up its vote, if the others need that (supervisor/node_loss/departures.hpp).
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"
@@ -48,13 +47,12 @@ bool is_to_go(const root_actor* self) {
   return m && s.session == m->session && cluster::is_told_to_go(s.seen->now(), *m);
 }
 
-// The last node to go cannot detach, so each node withdraws its watchdog lease while there is still a quorum. An older
-// daemon never does.
+// The last node to go cannot detach, so each node withdraws its watchdog lease while there is still a quorum.
 bool has_lease_to_withdraw(const root_actor* self, const node_name& node) {
   auto& s = self->state.seen->now();
   if (self->state.env->planted(plant::disarm_under_lease)) return false;
   auto& m = *cluster::member_of(s, node);
-  return has(m.max_level, feature::strict_leases) && cluster::is_told_to_go(s, m) && !cluster::leased_by(s, node).empty();
+  return cluster::is_told_to_go(s, m) && !cluster::leased_by(s, node).empty();
 }
 
 template <class Message>
@@ -86,10 +84,6 @@ command::command spoken(root_actor* self, command::body what) {
   c.from.by.node = self->state.options.name;
   c.what = std::move(what);
   return c;
-}
-
-cluster::directive_key own_standby(root_actor* self) {
-  return {command::directive_kind::standby, self->state.options.name.text};
 }
 
 // Before anything is moved: who reads our standby in `status` shall read this, too.
@@ -136,7 +130,7 @@ void drain(root_actor* self) {
 void include_late_nodes(root_actor* self) {
   auto& state = self->state;
   auto& s = state.seen->now();
-  if (state.cluster_stopped || !s.has(feature::complete_shutdowns)) return;
+  if (state.cluster_stopped) return;
   if (config::is_restricted(s.config().value, state.options.name)) return;
   bool late = std::ranges::any_of(s.all<cluster::member_key>(), [&](auto& m) {
     return std::holds_alternative<cluster::joined>(m.second.value.here) && !cluster::is_told_to_go(s, m.second.value);
@@ -226,8 +220,7 @@ void look_whether_gone(root_actor* self) {
   if (state.leaving != leaving_step::draining || !state.seen || !state.session || !state.cost_told) return;
   auto& now = state.seen->now();
   auto& name = state.options.name;
-  bool in_standby = now.has(feature::directive_claims) ? cluster::has_own_standby(now, name) : now.find(own_standby(self)) != nullptr;
-  if (!in_standby) return drain(self); // so that nothing new comes here
+  if (!cluster::has_own_standby(now, name)) return drain(self); // so that nothing new comes here
   if (env::now_of(self) < state.may_go) return;
   bool drained = !has_resources_to_stop(now, name);
   bool waits_for_peers = !state.leave_by;
@@ -238,9 +231,6 @@ void look_whether_gone(root_actor* self) {
     if (state.leads && !is_needed(self)) return wave(self);
   } else if (!drained || vote_is_needed(self) ||
              (waits_for_peers && !state.leaves_broken && leaving_peer_needs_vote(now, name))) {
-    // Below level 10 and under an operator's standby, the other nodes cannot tell otherwise that this node is shutting down.
-    if (!cluster::leaves_alone(now, name))
-      announce_leaving(self, command::attributes{{cluster::leaving_mark(name, state.session)}});
     return;
   }
   if (!cluster::holds_anything(now, name)) return go(self, command::node_left{name, *state.session});
@@ -257,6 +247,7 @@ void begin_leaving(root_actor* self, std::string why) {
   if (state.leaving) return;
   state.leaving_why = std::move(why);
   if (!state.ledger) return end(self, caf::exit_reason::user_shutdown);
+  if (is_importing(state)) return write_down(self, exit_after_hooks); // it has not joined, and has run nothing
   say(self, env::log_level::info, "leaving the cluster: moving or stopping resources first");
   state.leaving = leaving_step::draining;
   tell_hooks(self, address::daemon_leaves{});

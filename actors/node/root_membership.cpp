@@ -1,6 +1,7 @@
 // The root with a cluster: the ledger and the replica, and the session that this life of the daemon has in it.
 #include "actors/env/plant.hpp"
 #include "actors/env/plant_hooks.hpp"
+#include "actors/history/history_file.hpp"
 #include "actors/node/root.hpp"
 #include "actors/node/root_certificates.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -52,6 +53,12 @@ void live_by(root_actor* self, const config::cluster& c) {
 
 namespace {
 
+void tell_terms(root_actor* self) {
+  auto& state = self->state;
+  const transport::terms ours{state.formed->lineage, state.options.supported_level, std::max(state.level, oldest_level)};
+  self->send(state.links, links::terms_changed{ours, state.session.value_or(session_id{})});
+}
+
 void keep_out(root_actor* self, std::string why) {
   auto& state = self->state;
   if (state.kept_out != why) say(self, env::log_level::error, why);
@@ -74,7 +81,7 @@ void join(root_actor* self) {
   c.from.why = has_restarted ? reason::daemon_away : reason::node_joined;
   c.from.by.node = state.options.name;
   c.what = command::node_joined{state.options.name, state.env->host.machine, state.env->host.boot, state.self->session,
-                                known_level};
+                                state.options.supported_level};
   auto named = state.self->session;
   state.join_sent = true;
   say(self, env::log_level::debug, fmt::format("requesting to join, replacing session {}", state.self->session.value));
@@ -99,7 +106,7 @@ void join(root_actor* self) {
               if (s.configuration) live_by(self, *s.configuration);
               if (!s.leaving) lift_own_standby(self);
               look_whether_gone(self);
-              self->send(s.links, links::terms_changed{{s.formed->lineage, known_level}, *s.session});
+              tell_terms(self);
               return;
             }
             bool stale = told.answer.refused == refusal::stale_join; // the ledger had not come far enough
@@ -119,9 +126,7 @@ void join(root_actor* self) {
           });
 }
 
-} // namespace
-
-void start_cluster(root_actor* self) {
+void start_ledger(root_actor* self, cluster::state first, std::shared_ptr<cluster::importer> old_data) {
   auto& state = self->state;
   auto& g = *state.formed;
   say(self, env::log_level::info, fmt::format("member of cluster {} (lineage {})", g.configuration.name,
@@ -154,6 +159,10 @@ void start_cluster(root_actor* self) {
   cluster::ledger_settings l;
   l.self = state.options.name;
   l.formed = g;
+  state.level = first.constitution().level;
+  if (old_data) state.import_status = "reading its data";
+  l.first = std::move(first);
+  l.old_data = std::move(old_data);
   l.identity_seed = state.options.identity_seed;
   l.batch_bytes = limits.max_batch_bytes;
   l.root = here;
@@ -162,32 +171,55 @@ void start_cluster(root_actor* self) {
   l.history = state.history;
   l.on_applied = state.options.on_applied;
   l.trusts_calendar = state.env->planted(plant::trust_calendar);
+  l.keeps_own_import = state.env->planted(plant::keep_own_import);
   state.ledger = self->spawn<caf::monitored>(cluster::ledger, state.env, state.directory, std::move(l));
   self->send(state.replica, consensus::state_is_with{state.ledger});
-  self->send(state.links, links::terms_changed{{g.lineage, known_level}, session_id{}});
+  tell_terms(self);
   state.join_at = env::now_of(self);
   start_services(self);
 }
 
+} // namespace
+
+// The genesis never changes, so only the ledger finds out whether a snapshot makes the import needless.
+void start_cluster(root_actor* self) {
+  auto& state = self->state;
+  if (state.formed->level + 1 < state.options.supported_level)
+    return ask_disk(self, disk_step::history, history::history_book::read());
+  start_ledger(self, cluster::form(*state.formed), nullptr);
+}
+
+void start_with_old_genesis(root_actor* self, std::vector<byte_buffer> history) {
+  auto old_data = self->state.options.make_importer(std::move(history));
+  auto first = old_data->form(*self->state.formed);
+  if (!first) return give_up(self, fmt::format("cannot import the file {}: {}", genesis_file, first.error().text));
+  start_ledger(self, std::move(*first), std::move(old_data));
+}
+
 void on_standing(root_actor* self, cluster::standing_of_node& told) {
   auto& state = self->state;
+  const bool was_importing = !std::exchange(state.import_status, told.import_status).empty();
+  if (std::exchange(state.level, told.level) != told.level) tell_terms(self);
+  state.self = std::move(told.self);
   if (told.configuration_changed) {
     state.configuration = told.configuration;
     state.configured_at = told.index;
     live_by(self, *told.configuration);
+  }
+  if (is_importing(state)) return review_certificates(self);
+  if (was_importing) start_services(self);
+  if (told.configuration_changed) {
     start_alerts(self);
     start_hooks(self);
-  }
-  if (std::exchange(state.certificates.level, told.level) != told.level || told.configuration_changed) {
     review_certificates(self);
-    start_tracking(self, told.level);
+    start_tracking(self);
   }
-  state.self = std::move(told.self);
+  if (told.was_imported) rejoin(self, "old data was imported");
   if (std::exchange(state.tokens, told.tokens) != told.tokens)
     self->send(state.links, links::join_tokens_are{told.tokens});
   // Our log has the join of this boot, whatever life of the daemon it was of.
   auto& boot = state.env->host.boot;
-  bool stands = has(told.level, feature::even_split) && state.self && state.self->boot_mark == boot &&
+  bool stands = state.self && state.self->boot_mark == boot &&
                 std::ranges::find(state.self->dead_marks, boot) == state.self->dead_marks.end();
   if (std::exchange(state.stands, stands) != stands) self->send(state.replica, consensus::stands{stands});
   bool this_life = state.session && state.self && state.self->session == *state.session; // not one in an old log

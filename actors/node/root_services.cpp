@@ -204,8 +204,13 @@ caf::actor find_service(const root_actor* self, service which) {
 }
 
 void start_services(root_actor* self) {
-  for (auto which : {service::detector, service::attributes, service::executor, service::fencing}) start(self, which);
-  if (self->state.env->watchdog != nullptr) start(self, service::watchdog);
+  auto& state = self->state;
+  for (auto which : {service::detector, service::attributes, service::executor, service::fencing, service::watchdog}) {
+    // Without a session, fencing only reads the power status and takes confirmations, which an election may need.
+    const bool acts = which != service::detector && which != service::fencing;
+    if (state.services.contains(which) || (acts && is_importing(state))) continue;
+    if (which != service::watchdog || state.env->watchdog != nullptr) start(self, which);
+  }
 }
 
 void stop_deciding(root_actor* self) {
@@ -236,10 +241,9 @@ void start_alerts(root_actor* self) {
   wanted ? start(self, service::alerts) : stop(self, service::alerts);
 }
 
-void start_tracking(root_actor* self, std::uint32_t level) {
+void start_tracking(root_actor* self) {
   auto& state = self->state;
-  bool wanted = has(level, feature::addresses) && state.configuration &&
-                tracking::is_needed(*state.configuration, state.options.name, *state.env);
+  bool wanted = state.configuration && tracking::is_needed(*state.configuration, state.options.name, *state.env);
   if (wanted == state.services.contains(service::tracking)) return;
   wanted ? start(self, service::tracking) : stop(self, service::tracking);
   tell_tracking_of_session(self);
@@ -293,6 +297,7 @@ void stop_cluster(root_actor* self) {
   state.configuration.reset();
   state.superseded_by.reset();
   state.kept_out.clear();
+  state.import_status.clear();
 }
 
 bool on_service_end(root_actor* self, const caf::down_msg& down) {

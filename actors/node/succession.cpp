@@ -20,7 +20,7 @@ bool named(const std::vector<cluster::gone_node>& gone, const node_name& n) {
 } // namespace
 
 result<estate> read_estate(const charter_on_disk& charter, const std::vector<std::string>& names,
-                           const std::map<std::string, byte_buffer>& files) {
+                           const std::map<std::string, byte_buffer>& files, cluster::importer* old_data) {
   if (!charter.formed)
     return failure(charter.damage.empty() ? "the directory contains no cluster data" : charter.damage);
   const auto& formed = *charter.formed;
@@ -35,13 +35,12 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
   auto& log = seen->start.log;
   log.begin_with(consensus::make_configuration(formed.voters));
 
-  std::optional<cluster::state> from;
-  if (log.snapshot()) {
-    auto read = cluster::decode_snapshot(*log.snapshot());
-    if (!read) return std::unexpected(read.error());
-    from = std::move(*read);
-  }
-  cluster::fold all(from ? std::move(*from) : cluster::form(formed));
+  auto from = log.snapshot()                             ? cluster::read_any_snapshot(*log.snapshot(), old_data)
+              : old_data && formed.level < oldest_level ? old_data->form(formed)
+                                                         : cluster::form(formed);
+  if (!from) return std::unexpected(from.error());
+  if (from->constitution().level >= oldest_level) old_data = nullptr;
+  cluster::fold all(std::move(*from), old_data);
   auto take = [&](const consensus::replica_log::entry& e) { return all.add(e.value->commands); };
   for (auto at = log.from(log.snapshot_slot().next()); at != log.end() && at->first <= log.chosen(); ++at)
     if (auto why = take(at->second); !why.empty()) return failure(std::move(why));
@@ -51,6 +50,7 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
     if (next->number.era != log.voters().era) break;
     if (auto why = take(log.choose_next()); !why.empty()) return failure(std::move(why));
   }
+  all.finish();
   return estate{formed, seen->whose, all.content(), log.chosen(), std::move(voters), seen->told};
 }
 

@@ -10,6 +10,7 @@
 // votes follow life, and any other may have become the only voter since.
 #pragma once
 
+#include "actors/cluster/ledger/importer.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/consensus/store.hpp"
 #include "actors/node/charter_files.hpp"
@@ -28,8 +29,9 @@ struct estate { // what a data folder has of its cluster
   bool is_copy = false;      // no daemon will be started on it, so its vote is none
 };
 // `names` are all files of the folder, `files` those that read_charter() and store::read(names) ask for.
+// With `old_data`, data below oldest_level is imported.
 result<estate> read_estate(const charter_on_disk& charter, const std::vector<std::string>& names,
-                           const std::map<std::string, byte_buffer>& files);
+                           const std::map<std::string, byte_buffer>& files, cluster::importer* old_data = nullptr);
 
 // Empty: `h` may go on without `gone`. Else why not, and what to do.
 std::string why_not_recover(const estate& e, const cluster::heir& h, const std::vector<cluster::gone_node>& gone);

@@ -10,6 +10,7 @@
 namespace troupe::command {
 
 static constexpr std::uint64_t piece_mark = 0x65636569ffffffff;
+static constexpr std::uint64_t import_name = 0x646574726f706d69; // "imported"
 
 static std::uint64_t name_of_whole(byte_view packed) {
   return get_le<std::uint64_t>(short_digest_of(packed), 0);
@@ -28,15 +29,9 @@ std::string carriage_fault(byte_view encoded, std::uint32_t level) {
   return {};
 }
 
-std::vector<byte_buffer> cut(byte_buffer encoded, std::size_t most) {
+static std::vector<byte_buffer> pieces_of(const byte_buffer& packed, std::uint64_t name, std::size_t most) {
   TROUPE_ASSERT(most > piece_head, "a piece needs room");
   std::vector<byte_buffer> row;
-  if (encoded.size() <= most) {
-    row.push_back(std::move(encoded));
-    return row;
-  }
-  auto packed = pack(encoded);
-  auto name = name_of_whole(packed);
   for (std::size_t at = 0; at < packed.size();) {
     auto length = std::min(most - piece_head, packed.size() - at);
     byte_buffer piece;
@@ -53,6 +48,24 @@ std::vector<byte_buffer> cut(byte_buffer encoded, std::size_t most) {
   return row;
 }
 
+std::vector<byte_buffer> cut(byte_buffer encoded, std::size_t most) {
+  if (encoded.size() > most) {
+    auto packed = pack(encoded);
+    return pieces_of(packed, name_of_whole(packed), most);
+  }
+  std::vector<byte_buffer> row;
+  row.push_back(std::move(encoded));
+  return row;
+}
+
+std::vector<byte_buffer> cut_import(byte_view snapshot, std::size_t most) {
+  return pieces_of(pack(snapshot), import_name, most);
+}
+
+bool is_import_piece(byte_view bytes) {
+  return is_piece(bytes) && bytes.size() > piece_head && get_le<std::uint64_t>(bytes, 8) == import_name;
+}
+
 bool is_piece(byte_view bytes) {
   return bytes.size() >= sizeof(piece_mark) && get_le<std::uint64_t>(bytes, 0) == piece_mark;
 }
@@ -67,7 +80,8 @@ result<std::optional<byte_buffer>> assembly::add(byte_view piece) {
   auto size = get_le<std::uint32_t>(piece, 16);
   auto offset = get_le<std::uint32_t>(piece, 20);
   auto data = piece.subspan(piece_head);
-  if (size > max_packed) return wrong("a piece of too large a command");
+  const bool is_import = from_ == source::log && name == import_name;
+  if (size > (is_import ? public_limits::snapshot_bytes : max_packed)) return wrong("a piece of too large a command");
   if (offset == 0) {
     forget();
     name_ = name;
@@ -79,8 +93,8 @@ result<std::optional<byte_buffer>> assembly::add(byte_view piece) {
   if (packed_.size() < size_) return std::optional<byte_buffer>{};
   auto packed = std::move(packed_);
   forget();
-  if (name_of_whole(packed) != name_) return failure("pieces of different commands");
-  auto whole = unpack(packed, max_encoded);
+  if (!is_import && name_of_whole(packed) != name_) return failure("pieces of different commands");
+  auto whole = unpack(packed, is_import ? public_limits::snapshot_bytes : max_encoded);
   if (!whole) return std::unexpected(whole.error());
   return std::optional<byte_buffer>{std::move(*whole)};
 }

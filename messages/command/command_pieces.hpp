@@ -39,10 +39,20 @@ std::string carriage_fault(byte_view encoded, std::uint32_t level = known_level)
 // else its pieces.
 std::vector<byte_buffer> cut(byte_buffer encoded, std::size_t most);
 
+// The state of an import (actors/cluster/ledger/importer.hpp) always goes in pieces, under a fixed name. A snapshot has
+// its own digest. Older daemons find that the name is not that of the content, and skip the pieces without counting an
+// entry, so an import that is never completed does not shift their log indexes.
+std::vector<byte_buffer> cut_import(byte_view snapshot, std::size_t most);
+
 [[nodiscard]] bool is_piece(byte_view bytes);
+[[nodiscard]] bool is_import_piece(byte_view bytes);
 
 class assembly {
 public:
+  enum class source : std::uint8_t { peer, log }; // only the log holds imports, which can be much larger
+  explicit assembly(source from = source::peer)
+    : from_(from) {}
+
   // The whole command, encoded, when this was its last piece. An error: what came is no piece, or does not continue
   // what is open; then nothing is open (a first piece always begins anew).
   result<std::optional<byte_buffer>> add(byte_view piece);
@@ -52,6 +62,7 @@ public:
   [[nodiscard]] std::size_t claimed() const { return open() ? size_ : 0; } // bytes, once all are there
 
 private:
+  source from_;
   std::uint64_t name_ = 0;
   std::uint32_t size_ = 0;
   byte_buffer packed_; // so far

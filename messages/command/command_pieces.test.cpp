@@ -128,4 +128,18 @@ TEST_CASE("pieces: below level 10 a command must fit the limits of released daem
         "the command takes 8388616 bytes, at most 8388608 can be carried");
 }
 
+TEST_CASE("an import may exceed the limit of a command, and only the log can hold one") {
+  for (auto size : {std::size_t{64}, max_packed + 8}) {
+    auto snapshot = noise(size);
+    assembly of_log(assembly::source::log), of_peer;
+    std::optional<byte_buffer> whole;
+    for (auto& piece : cut_import(snapshot, 1 << 20)) {
+      CHECK(is_import_piece(piece));
+      CHECK_FALSE(of_peer.add(piece).has_value());
+      whole = of_log.add(piece).value();
+    }
+    CHECK((whole == snapshot));
+  }
+}
+
 } // namespace troupe::command_pieces_test

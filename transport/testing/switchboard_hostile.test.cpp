@@ -177,6 +177,26 @@ TEST_CASE("link: a revoked or removed node is cut off at once, and turned away w
   }
 }
 
+TEST_CASE("link: nothing passes to or from a member whose program is too old, until it is upgraded") {
+  two_nodes w;
+  w.boot("n1", {test_lineage(1), 3, 2});
+  auto exchange = [&](std::uint32_t level) {
+    w.boot("n2", {test_lineage(1), level});
+    w.run_for(10s);
+    REQUIRE(w.up());
+    for (auto by : {route::datagram, route::stream}) {
+      w.send("n1", "n2", by, "new");
+      w.send("n2", "n1", by, "old");
+    }
+    w.run_for(100ms);
+    CHECK(w.link("n1", "n2").peer_level() == level);
+    return w.at("n1").got.size() + w.at("n2").got.size();
+  };
+  CHECK(exchange(1) == 0);
+  CHECK(w.refused("n1", refusal::old_version) == 2);
+  CHECK(exchange(2) == 4);
+}
+
 TEST_CASE("link: another cluster's node is refused, a node without a cluster is let in") {
   two_nodes w;
   w.boot("n1", {test_lineage(1), 1});

@@ -25,7 +25,6 @@ std::optional<milliseconds> middle_of(const state& s, const std::map<node_name, 
 } // namespace
 
 bool contradicts_record(const state& s, stamp cluster_time, const consensus::calendar_shown& own) {
-  if (!s.has(feature::cluster_time)) return false;
   auto ahead = troupe::span(cluster_time, own.shows);
   if (const auto* found = s.find(calendars_key{})) {
     ahead -= found->value.ahead;
@@ -45,7 +44,6 @@ bool has_most_voters(const state& s, std::span<const consensus::calendar_shown> 
 
 std::optional<command::calendars> other_calendars(const state& s, stamp cluster_time,
                                                   std::span<const consensus::calendar_shown> shown) {
-  if (!s.has(feature::cluster_time)) return std::nullopt;
   auto* found = s.find(calendars_key{});
   auto before = found ? found->value : command::calendars{};
   std::map<node_name, milliseconds> ahead, noted;

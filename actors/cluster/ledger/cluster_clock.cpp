@@ -22,10 +22,6 @@ static void for_each_outage_date(command::command& c, Visit visit) {
     if (auto* call = command::details_in(item)) visit(call->served_until);
 }
 
-void remove_outage_dates(command::command& c) {
-  for_each_outage_date(c, [](stamp& date) { date = {}; });
-}
-
 void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time) {
   auto theirs = c.from.at == stamp{} ? ours : c.from.at;
   auto turn = [&](stamp& date) { date = from_date(date, theirs, cluster_time); };

@@ -1,10 +1,10 @@
-// Cluster time: what the stamps of the log count from level 6 on, and with them every deadline of the cluster. It hangs
+// Cluster time: what the stamps of the log count, and with them every deadline of the cluster. It hangs
 // on nobody's calendar. It began with the founder's; since then each leader goes on from the last stamp that it had
 // applied when it began to lead, by its own monotonic clock.
 //
 // So it is late perhaps, never early: between two stamps of the log never passes more than did outside. What a stamp
 // took to arrive is missing, and so is what nobody counted, while all daemons were away or a machine stood still with
-// its clock. A stamp from the future (a leader's calendar, before level 6) stays, and time goes on from there.
+// its clock. A stamp from the future (in imported data of level 5) stays, and time goes on from there.
 //
 // Who follows begins anew with each command that it applies: it may have counted what the cluster did not. Who leads
 // does not: its own stamps come back to it late, and a busy log would slow its time down.
@@ -43,7 +43,5 @@ stamp from_date(stamp date, stamp calendar, stamp cluster_time);
 // Puts cluster time in the place of the dates that a command says, by the calendar of who says it: from.at, else
 // `ours`.
 void dates_to_cluster_time(command::command& c, stamp ours, stamp cluster_time);
-// Below feature::outages, older replicas would drop these dates and keep other news than newer ones.
-void remove_outage_dates(command::command& c);
 
 } // namespace troupe::cluster

@@ -6,9 +6,7 @@ namespace troupe::cluster {
 
 static command::config_set* change_of_active_version(const state& s, command::body& what) {
   auto* set = std::get_if<command::config_set>(&what);
-  const bool applies =
-      set != nullptr && s.has(feature::configuration_patches) && set->replaces == s.version_of(configuration_key{});
-  return applies ? set : nullptr;
+  return set != nullptr && set->replaces == s.version_of(configuration_key{}) ? set : nullptr;
 }
 
 void compress_change(const state& s, command::body& what) {

@@ -101,14 +101,11 @@ TEST_CASE("a patch that does not fit its base is refused") {
   CHECK(c.s.config().value.resources.size() == 10);
 }
 
-TEST_CASE("patches are neither logged below level 10 nor accepted from a client") {
-  script released(with_resources(20), 9), current(with_resources(20));
-  const auto whole = change_to(released.s, edited(released.s.config().value));
-  CHECK(patched(released.s, whole).what == whole.what);
+TEST_CASE("patches are not accepted from a client") {
+  script current(with_resources(20));
+  const auto whole = change_to(current.s, edited(current.s.config().value));
   CHECK(console::may_order(whole.what));
   const auto small = patched(current.s, whole).what;
-  CHECK(!command::can_encode(small, 9));
-  CHECK(command::can_encode(small, 10));
   CHECK(!console::may_order(small));
 }
 

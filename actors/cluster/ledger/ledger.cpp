@@ -44,7 +44,7 @@ static void deliver_due(ledger_actor* self) {
     d.what.from.at += std::chrono::floor<stamp::duration>(now.time_since_epoch());
     if (d.what.from.at == stamp{}) d.what.from.at += stamp::duration{1}; // that would say nothing
     if (d.what.from.by.user) d.what.from.read_to = state.content.index();
-    d.what.from.level = state.content.constitution().level; // selects an encoding that the leader can read
+    d.what.from.level = state.content.constitution().level;
     if (d.to == state.set.self) {
       if (state.leads) add_to_batch(self, std::move(d.what));
     } else {
@@ -60,6 +60,7 @@ static client_id fresh_client(ledger_actor* self) {
 static void copy_secrets(ledger_actor* self) {
   auto& state = self->state;
   if (state.copying || state.leader.empty() || state.slot < state.newest || !state.halted.empty()) return;
+  if (is_importing(state)) return;
   auto copies = state.secrets->next(state.content);
   if (!copies) return;
   command::provenance from{.why = reason::configuration_changed, .by = {state.set.self}};
@@ -81,8 +82,9 @@ void with_content(ledger_actor* self, bool is_long, std::function<void()> work, 
 void go_on(ledger_actor* self) {
   auto& state = self->state;
   if (state.is_offloaded) return; // it is called again when the step has ended
+  state.alarm.set(self, watch_import(self));
   state.alarm.set(self, watch_calendars(self));
-  void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed(state.content)));
+  void_orders(self, state.desk->expire(env::now_of(self), name_when_lapsed));
   propose_what_is_due(self);
   copy_secrets(self);
   deliver_due(self);
@@ -91,18 +93,11 @@ void go_on(ledger_actor* self) {
   state.alarm.set(self, leader_deadline(self));
 }
 
-// The level may be raised while the command waits, so the command must fit in both encodings.
-static std::string encoding_fault(command::command c, std::uint32_t level) {
-  c.from.level = known_level;
-  if (auto why = command::carriage_fault(command::encode(c)); !why.empty() || level == known_level) return why;
-  if (!command::can_encode(c.what, level))
-    return "cluster level " + std::to_string(level) +
-           " cannot store this change. Upgrade all nodes, then run `troupe raise-level`";
-  auto why = command::carriage_fault(command::encode(c), level);
-  c.from.level = level;
-  if (why.empty()) why = command::carriage_fault(command::encode(c), level);
-  if (why.empty()) return why;
-  return why + " at level " + std::to_string(level) + ". Upgrade all nodes, then run `troupe raise-level`";
+static std::string encoding_fault(const command::command& c, std::uint32_t level) {
+  if (auto why = command::carriage_fault(command::encode(c)); !why.empty()) return why;
+  if (command::can_encode(c.what, level)) return {};
+  return "cluster level " + std::to_string(level) +
+         " cannot store this change. Upgrade all nodes, then run `troupe raise-level`";
 }
 
 struct submission {
@@ -155,7 +150,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   auto& state = self->state;
   self->publish(directory, "node/ledger", "ledger");
   state.env = env;
-  state.content = form(set.formed);
+  state.content = std::move(set.first);
   const auto today = env->calendar.now();
   state.gap = contact_gap(env->disk.last_written() != stamp{} ? env->disk.last_written() : today, env::now_of(self), today);
   note_time(self);
@@ -163,6 +158,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   state.to_log = std::make_unique<proposer>(set.batch_bytes);
   state.secrets.emplace(set.self, conf::identity(set.identity_seed));
   state.set = std::move(set);
+  if (state.set.old_data) begin_import(self);
   self->send(state.set.links, links::subscribe{transport::message_kind::cluster, caf::actor_cast<caf::actor>(self)});
   self->send(state.set.links, links::watch_streams{caf::actor_cast<caf::actor>(self)});
   self->set_down_handler([self](const caf::down_msg& down) {
@@ -170,7 +166,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
   });
   if (const auto* told = recovery_of(state.content); told != nullptr && state.set.history)
     self->send(state.set.history, history::note_recovery{told->version, state.set.formed.at, recovery_text(told->value)});
-  self->send(state.set.replica, consensus::applied_up_to{{}, state.content.index(), whole_history(state.content)});
+  self->send(state.set.replica, progress_of(state, whole_history(state.content)));
   tell_root(self, true);
 
   auto then = [self] { go_on(self); };
@@ -188,7 +184,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
         return caf::delegated<told_outcome>{};
       },
       [=](const close_lane& c) {
-        void_orders(self, self->state.desk->close(c.lane, name_when_lapsed(self->state.content)));
+        void_orders(self, self->state.desk->close(c.lane, name_when_lapsed));
         then();
       },
       [=](const read_state& r) -> caf::result<state_read> {

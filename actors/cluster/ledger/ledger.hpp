@@ -6,15 +6,15 @@
 // A slot that does not go on with it ends it, on every node alike; a restart reads its pieces in the log again, because
 // no snapshot is made between them.
 //
-// A command that cannot be read halts the ledger where it stands: the state stays as it was before, the node's acceptor
-// goes on, its resources keep running, and `status` says so. It is never skipped on one node alone. One that breaks an
-// assertion is refused by apply(), on every node alike.
+// A command that cannot be read, or that breaks an assertion, is refused on every node alike. A snapshot that cannot be
+// read halts the ledger where it stands: the node's acceptor goes on, its resources keep running, and `status` says so.
 #pragma once
 
 #include "actors/cluster/ledger/arrivals.hpp"
 #include "actors/cluster/ledger/cluster_clock.hpp"
 #include "actors/cluster/ledger/contact_gap.hpp"
 #include "actors/cluster/ledger/front_desk.hpp"
+#include "actors/cluster/ledger/importer.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/cluster/ledger/proposer.hpp"
 #include "actors/cluster/ledger/wishes.hpp"
@@ -31,6 +31,8 @@ namespace troupe::cluster {
 struct ledger_settings {
   node_name self;
   genesis formed;
+  state first;                        // before the first command
+  std::shared_ptr<importer> old_data; // set if that is provisional
   std::array<std::byte, 32> identity_seed{};
   std::size_t batch_bytes = consensus::options{}.max_batch_bytes; // the replica's own
   caf::actor root;       // told of our own standing
@@ -39,6 +41,7 @@ struct ledger_settings {
   caf::actor history; // told of every command
   std::function<void(const applied_command&)> on_applied; // see node_options
   bool trusts_calendar = false; // a plant
+  bool keeps_own_import = false; // a plant
 };
 
 struct watcher {
@@ -59,6 +62,15 @@ struct dating {
   instant leads_at{};                              // at the latest
 };
 
+struct import_progress { // ledger_import.cpp
+  std::shared_ptr<importer> old_data{}; // null: the content is not provisional
+  std::uint32_t level = 0;              // of the genesis or the snapshot
+  std::string status{};                 // for operators
+  instant check_at{};                   // for older daemons
+  std::optional<consensus::leadership> leads_then{}; // ours, after the import
+  instant propose_at{};
+};
+
 struct ledger_state {
   env::environment* env = nullptr;
   ledger_settings set;
@@ -69,7 +81,8 @@ struct ledger_state {
   slot_number slot;   // applied
   slot_number newest; // known to be chosen
   std::string halted; // why; empty: it is not
-  command::assembly in_pieces; // a large command, of which the last slots held the beginning
+  import_progress import;
+  command::assembly in_pieces{command::assembly::source::log}; // a large command, of which the last slots held the beginning
   bool proof_read = false;     // of a leader; the desk is told at the end of what is known of the log, and once
   bool snapshot_owed = false;  // until it is whole: no snapshot is of half a command
   std::size_t replay_cost = 0; // see max_replayed_sections

@@ -11,6 +11,8 @@
 #include "actors/cluster/rules/unreadable.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "actors/consensus/forks/fork_messages.hpp"
+#include "actors/consensus/journal/segment.hpp"
+#include "actors/consensus/journal/snapshot_file.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/history/messages.hpp"
 #include "messages/command/command_codec.hpp"
@@ -23,7 +25,7 @@
 
 namespace troupe::cluster::ledger_parts {
 
-static void halt(ledger_actor* self, log_index at, std::string why, bool outgrown = false) {
+void halt(ledger_actor* self, log_index at, std::string why, bool outgrown) {
   auto& state = self->state;
   state.halted = std::move(why);
   say(self, env::log_level::error, fmt::format("halted: cannot apply entry {}: {}", at.value, state.halted),
@@ -32,7 +34,11 @@ static void halt(ledger_actor* self, log_index at, std::string why, bool outgrow
   self->send(state.set.root, ledger_halted{at, state.halted, outgrown});
 }
 
-void tell_root(ledger_actor* self, bool configuration_changed) {
+consensus::applied_up_to progress_of(const ledger_state& state, std::shared_ptr<const consensus::history_update> history) {
+  return {state.slot, state.content.index(), std::move(history), state.content.constitution().level, is_importing(state)};
+}
+
+void tell_root(ledger_actor* self, bool configuration_changed, bool was_imported) {
   auto& state = self->state;
   standing_of_node told;
   if (auto* m = member_of(state.content, state.set.self)) told.self = *m;
@@ -41,6 +47,8 @@ void tell_root(ledger_actor* self, bool configuration_changed) {
   if (configuration_changed) told.configuration = state.content.shared_config();
   told.index = state.content.index();
   told.level = state.content.constitution().level;
+  told.import_status = state.import.status;
+  told.was_imported = was_imported;
   for (const auto& [key, token] : state.content.all<token_key>())
     if (!token.value.grant.is_for_api()) told.tokens.push_back(token.value.key);
   for (const auto* r : open_operations(state.content)) {
@@ -124,10 +132,8 @@ static void tell_bug(ledger_actor* self, log_index at, const std::string& what) 
       env::log_kind::internal_error);
 }
 
-static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer& bytes, const std::string& why) {
+static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer& bytes, const applied& done) {
   auto& state = self->state;
-  state.derived.copy.reset();
-  auto done = apply_unreadable(state.content, at, why);
   tell_bug(self, at, done.bug);
   if (state.set.on_applied)
     state.set.on_applied({state.set.formed.lineage, at, digest_of({bytes}), state.content.content(),
@@ -137,18 +143,18 @@ static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer&
 // One command on its way through the kernel.
 struct command_run {
   const byte_buffer* bytes = nullptr;
+  std::uint32_t segment = 0; // of the journal
   std::optional<result<command::command>> read{};
   std::shared_ptr<const state> old_copy{};  // of the content; freeing a large one takes long too
   applied done{};
   bool unchanged = false;
-  std::optional<std::string> broken{}; // a bug of ours, before level 6, and so on every node; the state is as before
+  std::optional<std::string> broken{}; // a bug of ours, or why the entry cannot be imported
   std::vector<conf::change> changes{}; // of the configuration, for the history
   history::absence away{};
 };
 
-// Whether the kernel reads the whole configuration for it, or the whole state.
+// Whether the kernel reads the whole configuration for it.
 static bool takes_long(const state& s, const command::body& what) {
-  if (std::holds_alternative<command::level_set>(what)) return has_large_snapshot(s);
   const auto* change = std::get_if<command::config_set>(&what);
   if (const auto* step = std::get_if<command::operation_advanced>(&what); step != nullptr && step->configuration)
     change = &*step->configuration;
@@ -157,10 +163,16 @@ static bool takes_long(const state& s, const command::body& what) {
 }
 
 // Uses nothing but its arguments, so it can run on the worker thread.
-static void run_kernel(state& content, const env::plant_hooks* plants, command_run& run) {
+static void run_kernel(state& content, importer* old_data, const env::plant_hooks* plants, command_run& run) {
   run.old_copy.reset();
   if (!run.read) run.read = command::decode(*run.bytes);
-  if (!*run.read) return;
+  if (old_data != nullptr) {
+    auto done = old_data->apply(content, *run.read);
+    if (done) run.done = std::move(*done);
+    else run.broken = done.error().text;
+    return;
+  }
+  if (!*run.read) return void(run.done = apply_unreadable(content, content.index().next(), run.read->error().text));
   auto& c = **run.read;
   if (plants) plants->before_apply(c);
   try {
@@ -186,9 +198,10 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   const auto& bytes = *run.bytes;
   auto& read = *run.read;
   const auto& done = run.done;
-  if (!read && !state.content.has(feature::broken_command_refusal)) return halt(self, at, read.error().text), false;
-  if (!read) return pass_unreadable(self, at, bytes, read.error().text), true;
+  if (run.broken && is_importing(state))
+    return fail_import(self, fmt::format("entry {} in the file {}", at.value, consensus::segment_name(run.segment)), *run.broken), false;
   if (run.broken) return halt(self, at, *run.broken), false;
+  if (!read) return pass_unreadable(self, at, bytes, done), true;
   if (!done.bug.empty()) tell_bug(self, at, done.bug);
   note_time(self);
   for (auto& key : done.touched) {
@@ -199,7 +212,8 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
     of.configuration_changed |= std::holds_alternative<configuration_key>(key);
   }
   of.touched.insert(of.touched.end(), done.touched.begin(), done.touched.end());
-  of.own_changed |= std::holds_alternative<command::level_set>(read->what);
+  if (std::holds_alternative<command::level_set>(read->what) && done.answer.refused == refusal::none)
+    of.own_changed = state.snapshot_owed = true; // the next release then needs no rules of the level before
   if (std::holds_alternative<command::tick>(read->what)) state.tick_proposed = false;
   if (std::holds_alternative<command::calendars>(read->what)) state.dates.leads_at = {}; // it may have waited for that
   // No leader logs a gap before any resource has served.
@@ -267,7 +281,7 @@ static void find_commands(ledger_actor* self, slot_run& slot) {
 
 void hand_in_snapshot(ledger_actor* self) {
   auto& state = self->state;
-  state.snapshot_owed = state.in_pieces.open();
+  state.snapshot_owed = state.in_pieces.open() || is_importing(state);
   if (state.snapshot_owed || !state.halted.empty()) return;
   state.replay_cost = 0;
   const auto bytes = std::make_shared<byte_buffer>();
@@ -280,9 +294,7 @@ static void finish_slot(ledger_actor* self, slot_run& slot) {
   auto& state = self->state;
   auto& of = slot.of;
   state.slot = slot.chosen.slot;
-  self->send(state.set.replica, consensus::applied_up_to{state.slot, state.content.index(),
-                                                         history_since(state.content, slot.before, of.touched),
-                                                         state.content.constitution().level});
+  self->send(state.set.replica, progress_of(state, history_since(state.content, slot.before, of.touched)));
   // Who catches up reads of hundreds: all that waits would be brought as often.
   if (!more_comes(state) && std::exchange(state.proof_read, false)) state.desk->proof_read();
   tell_watchers(self, of, !slot.chosen.value->commands.empty()); // also if it only moved the time
@@ -297,7 +309,8 @@ static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& s
 static void offload_command(ledger_actor* self, log_index at, command_run run, const std::shared_ptr<slot_run>& slot) {
   const auto shared = std::make_shared<command_run>(std::move(run));
   with_content(
-      self, true, [self, shared] { run_kernel(self->state.content, self->state.env->plants, *shared); },
+      self, true,
+      [&state = self->state, shared] { run_kernel(state.content, state.import.old_data.get(), state.env->plants, *shared); },
       [self, at, shared, slot] {
         if (!finish_command(self, at, *shared, slot->of)) return tell_watchers(self, slot->of, true);
         continue_slot(self, slot);
@@ -310,16 +323,71 @@ static void continue_slot(ledger_actor* self, const std::shared_ptr<slot_run>& s
     const auto at = state.content.index().next();
     if (auto outgrown = why_not_on(state.content); !outgrown.empty())
       return halt(self, at, outgrown, true), tell_watchers(self, slot->of, true);
-    command_run run{&slot->left.front()};
+    command_run run{&slot->left.front(), slot->chosen.segment};
     slot->left = slot->left.subspan(1);
     run.old_copy = std::exchange(state.derived.copy, nullptr); // at most one copy more than its users keep
     if (run.bytes->size() < large_message) run.read = command::decode(*run.bytes);
     if (!run.read || (*run.read && takes_long(state.content, (*run.read)->what)))
       return offload_command(self, at, std::move(run), slot);
-    run_kernel(state.content, state.env->plants, run);
+    run_kernel(state.content, state.import.old_data.get(), state.env->plants, run);
     if (!finish_command(self, at, run, slot->of)) return tell_watchers(self, slot->of, true);
   }
   finish_slot(self, *slot);
+}
+
+// The content has been replaced as a whole, and is that after `slot`.
+static void continue_after(ledger_actor* self, slot_number slot, bool was_imported) {
+  auto& state = self->state;
+  state.derived = {};
+  state.secrets->recheck();
+  note_time(self);
+  state.replay_cost = 0;
+  state.slot = slot;
+  state.in_pieces.forget(); // the snapshot is of whole commands
+  state.halted.clear();
+  const auto level = state.content.constitution().level;
+  if (auto outgrown = why_not_on(state.content); !outgrown.empty())
+    return halt(self, state.content.index().next(), outgrown, true);
+  state.import.level = level;
+  const auto deferred = level >= oldest_level ? end_import(self) : std::nullopt;
+  // Outcomes that lie in the part we did not see are in the state: the kernel answers the retry.
+  self->send(state.set.replica, progress_of(state, whole_history(state.content)));
+  retime(self);
+  tell_root(self, true, was_imported);
+  for (auto& w : state.watchers) show(self, w);
+  if (deferred) take_leadership(self, *deferred);
+  if (state.snapshot_owed) hand_in_snapshot(self);
+}
+
+// For the history and for observers, an import is a raise of the level.
+static void adopt_import(ledger_actor* self, const slot_run& slot, cluster::state imported) {
+  auto& state = self->state;
+  const bool keeps_own = state.set.keeps_own_import && is_importing(state);
+  state.content = keeps_own ? state.import.old_data->finish(state.content, time_now(self)) : std::move(imported);
+  const auto at = state.content.index();
+  const auto level = state.content.constitution().level;
+  command::command raise{{.at = state.content.now(), .why = reason::formation}, command::level_set{level}};
+  say(self, env::log_level::info, fmt::format("the old data is imported: the feature level is now {}", level));
+  if (state.set.on_applied)
+    state.set.on_applied({state.set.formed.lineage, at, digest_of({*slot.whole}), state.content.content(), refusal::none,
+                          &raise, &state.content});
+  raise.from.at = date_of(state.content, raise.from.at);
+  if (state.set.history) self->send(state.set.history, history::note_command{at, std::move(raise)});
+  state.snapshot_owed = true;
+  continue_after(self, slot.chosen.slot, true);
+}
+
+// Also a node whose state is not provisional adopts it, so that all nodes have the same.
+static void apply_import(ledger_actor* self, const std::shared_ptr<slot_run>& slot) {
+  const auto read = std::make_shared<result<state>>();
+  with_content(
+      self, slot->whole->size() >= large_message,
+      [self, slot, read] { *read = read_import(self->state.content, *slot->whole); },
+      [self, slot, read] {
+        if (*read) return adopt_import(self, *slot, std::move(**read));
+        say(self, env::log_level::info, "skipped an import: " + read->error().text);
+        finish_slot(self, *slot);
+      });
 }
 
 void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen) {
@@ -330,42 +398,31 @@ void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen) {
   state.newest = std::max(state.newest, chosen.newest);
   const auto slot = std::make_shared<slot_run>(slot_run{chosen, state.content.index()});
   find_commands(self, *slot);
+  if (slot->whole && command::is_import_piece(chosen.value->commands.front())) return apply_import(self, slot);
   continue_slot(self, slot);
 }
 
-// The content is that of the snapshot by now.
-static void finish_replace(ledger_actor* self, const consensus::replace_state& r) {
+static void finish_replace(ledger_actor* self, const consensus::replace_state& r, result<cluster::state> read) {
   auto& state = self->state;
-  state.derived = {};
-  state.secrets->recheck();
-  note_time(self);
+  if (!read && is_importing(state))
+    return fail_import(self, "the file " + consensus::snapshot_name(r.slot), read.error().text);
+  if (!read) return halt(self, state.content.index().next(), read.error().text);
+  state.content = std::move(*read);
   if (state.set.history)
     self->send(state.set.history, history::note_snapshot{state.content.index(), state.slot == slot_number{}});
-  state.replay_cost = 0;
-  state.slot = r.slot;
   state.newest = std::max(state.newest, r.newest);
-  state.in_pieces.forget(); // the snapshot is of whole commands
-  state.halted.clear();
-  if (auto outgrown = why_not_on(state.content); !outgrown.empty())
-    return halt(self, state.content.index().next(), outgrown, true);
-  // Outcomes that lie in the part we did not see are in the state: the kernel answers the retry.
-  self->send(state.set.replica,
-             consensus::applied_up_to{state.slot, state.content.index(), whole_history(state.content)});
-  retime(self);
-  tell_root(self, true);
-  for (auto& w : state.watchers) show(self, w);
+  continue_after(self, r.slot, false);
 }
 
 void replace(ledger_actor* self, const consensus::replace_state& r) {
-  const auto fault = std::make_shared<std::optional<std::string>>();
+  const auto read = std::make_shared<result<state>>();
   with_content(
       self, r.state->size() >= large_message,
-      [self, bytes = r.state, fault] {
-        auto read = decode_snapshot(*bytes);
-        if (read) self->state.content = std::move(*read);
-        else *fault = read.error().text;
+      [&state = self->state, bytes = r.state, read] {
+        *read = read_any_snapshot(*bytes, state.import.old_data.get());
+        if (*read) state.content = {}; // freeing a large state takes long too
       },
-      [self, r, fault] { *fault ? halt(self, self->state.content.index().next(), **fault) : finish_replace(self, r); });
+      [self, r, read] { finish_replace(self, r, std::move(*read)); });
 }
 
 } // namespace troupe::cluster::ledger_parts

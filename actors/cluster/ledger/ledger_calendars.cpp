@@ -24,6 +24,7 @@ static void begin_to_lead(ledger_actor* self) {
 void take_leadership(ledger_actor* self, consensus::leadership l) {
   auto& state = self->state;
   auto& dates = state.dates;
+  if (is_importing(state)) return defer_leadership(self, l);
   if (!l.ours) dates.leads_then.reset();
   if (!l.ours || state.leads) return change_leader(self, l);
   if (std::exchange(dates.leads_then, l)) return;
@@ -68,7 +69,7 @@ std::optional<instant> watch_calendars(ledger_actor* self) {
   auto& dates = state.dates;
   auto now = env::now_of(self);
   if (dates.leads_then && now >= dates.leads_at) begin_to_lead(self);
-  if ((!state.leads && !dates.leads_then) || !state.content.has(feature::cluster_time)) return {};
+  if (!state.leads && !dates.leads_then) return {};
   if (now >= dates.compare_at) {
     dates.compare_at = now + compare_every;
     self->request(state.set.replica, compare_every, consensus::ask_calendars{})

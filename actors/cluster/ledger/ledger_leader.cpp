@@ -19,14 +19,14 @@ static constexpr std::size_t max_early = std::size_t{4} << 20; // bytes that cam
 
 void propose_next(ledger_actor* self) {
   auto& state = self->state;
-  if (!state.leads && !state.dates.leads_then) return;
+  if (!state.leads && !state.dates.leads_then && !state.import.leads_then) return;
   auto value = state.to_log->next();
   if (!value) return;
   self->send(state.set.replica, consensus::propose{std::move(value)});
 }
 
 static bool counts_cluster_time(const ledger_state& state) {
-  return state.content.has(feature::cluster_time) && !state.set.trusts_calendar;
+  return !state.set.trusts_calendar;
 }
 
 stamp time_now(ledger_actor* self) {
@@ -50,7 +50,6 @@ bool add_to_batch(ledger_actor* self, command::command c) {
   if (!may_propose(self, c) || !state.to_log->wants(c.from.client, c.from.sequence)) return false;
   auto now = time_now(self);
   if (counts_cluster_time(state)) dates_to_cluster_time(c, state.env->calendar.now(), now);
-  if (!state.content.has(feature::outages)) remove_outage_dates(c);
   c.from.patience = {};
   c.from.read_to = {};
   c.from.at = now;
@@ -108,7 +107,7 @@ void on_flush(ledger_actor* self) {
 static void pass_on(ledger_actor* self, const links::delivered& d) {
   auto& state = self->state;
   bool hears_it = !state.leader.empty() && state.via == state.leader && d.from != state.leader;
-  if (!hears_it || !state.content.has(feature::command_relay)) return;
+  if (!hears_it) return;
   auto whole = state.brought.add(d.from, d.payload);
   if (!whole || !*whole) return;
   if (auto read = command::decode(**whole); read && read->from.by.node == d.from) take_to(self, state.leader, **whole);
@@ -117,7 +116,7 @@ static void pass_on(ledger_actor* self, const links::delivered& d) {
 // Who votes may lead, and could propose whatever he wants: nothing is given away by letting him bring what others say.
 static bool may_speak_for_others(const state& s, const node_name& node) {
   auto& voters = s.constitution().voters;
-  return s.has(feature::command_relay) && std::ranges::find(voters, node, &voter::node) != voters.end();
+  return std::ranges::find(voters, node, &voter::node) != voters.end();
 }
 
 // From another node: only the leader can do something with it, any other lets its sender find out. The others know who

@@ -10,33 +10,23 @@
 
 namespace troupe::cluster::ledger_parts {
 
-// The feature that a request needs, and the part of the request that needs it.
-static std::pair<feature, std::string> feature_needed(const command::body& what) {
-  auto* d = std::get_if<command::directive>(&what);
-  if (d && d->mode != command::fence_mode::until_fenced) return {feature::single_fence_tests, "a fence test"};
-  if (d) return {command::feature_of(d->kind), "this request"};
-  if (const auto* token = std::get_if<command::token_created>(&what); token && token->grant.is_for_api())
-    return {feature::api_tokens, "an API token"};
-  if (command::is_enrollment(what)) return {feature::enrollment, "this request"};
-  if (command::concerns_operation(what)) return {feature::operations, "this request"};
+// The level that a request needs, and the part of the request that needs it.
+static conf::level_requirement level_needed(const command::body& what) {
+  if (auto* d = std::get_if<command::directive>(&what); d && d->mode != command::fence_mode::until_fenced)
+    return {level_for(feature::single_fence_tests), "a fence test"};
   auto* c = std::get_if<command::config_set>(&what);
-  if (!c) return {feature::base, {}};
-  if (c->restored != command::restored_state{}) return {feature::restore, "`troupe restore`"};
-  auto keys = conf::required_level(c->configuration);
-  if (!c->note.empty() && keys.needs < feature::configuration_versions)
-    return {feature::configuration_versions, "a change message (-m)"};
-  return {keys.needs, keys.key};
+  return c ? conf::required_level(c->configuration) : conf::level_requirement{};
 }
 
-// Members of a lower level could not read it in the log, and would halt.
+// Members of a lower level could not read it in the log.
 std::string why_not_yet(const state& s, const command::body& what) {
   auto level = s.constitution().level;
   if (level >= known_level) return {};
-  auto [needs, part] = feature_needed(what);
-  if (s.has(needs)) return {};
+  auto [needs, part] = level_needed(what);
+  if (needs <= oldest_level) return {};
   return fmt::format(
-      "{} needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`", part,
-      level_for(needs), level);
+      "{} needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`", part, needs,
+      level);
 }
 
 bool may_propose(ledger_actor* self, const command::command& c) {
@@ -78,12 +68,9 @@ void note_order(ledger_actor* self, log_index at, const command::command& c) {
 }
 
 // A tick is no order of anybody, and a refusal is only a word itself.
-front_desk::naming name_when_lapsed(const state& s) {
-  if (!s.has(feature::denied_requests)) return {};
-  return [](const command::body& what) {
-    bool order = !std::holds_alternative<command::tick>(what) && !std::holds_alternative<command::denied>(what);
-    return order ? console::cut(history::describe(what), command::max_note) : std::string{};
-  };
+std::string name_when_lapsed(const command::body& what) {
+  bool order = !std::holds_alternative<command::tick>(what) && !std::holds_alternative<command::denied>(what);
+  return order ? console::cut(history::describe(what), command::max_note) : std::string{};
 }
 
 void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders) {

@@ -12,7 +12,7 @@ inline void say(ledger_actor* self, env::log_level level, const std::string& tex
 }
 
 // --- ledger_leader.cpp ---
-stamp time_now(ledger_actor* self);       // cluster time; before level 6 what our calendar shows
+stamp time_now(ledger_actor* self);       // cluster time
 void note_time(ledger_actor* self);       // the content has changed
 void propose_next(ledger_actor* self);
 bool add_to_batch(ledger_actor* self, command::command c); // false: not taken, its client brings it again
@@ -34,14 +34,26 @@ bool may_propose(ledger_actor* self, const command::command& c); // not if it is
 void propose_proof(ledger_actor* self);
 void forget_wishes(ledger_actor* self);
 void note_order(ledger_actor* self, log_index at, const command::command& c); // whether it was one, or a proof
-front_desk::naming name_when_lapsed(const state& s);
+std::string name_when_lapsed(const command::body& what);
 void void_orders(ledger_actor* self, std::vector<front_desk::given_up> orders);
 
+// --- ledger_import.cpp ---
+inline bool is_importing(const ledger_state& s) {
+  return s.import.old_data != nullptr;
+}
+void begin_import(ledger_actor* self);
+std::optional<consensus::leadership> end_import(ledger_actor* self); // returns the leadership that was deferred
+void defer_leadership(ledger_actor* self, consensus::leadership l);
+std::optional<instant> watch_import(ledger_actor* self); // when to call it again
+void fail_import(ledger_actor* self, const std::string& what, const std::string& why);
+
 // --- ledger_apply.cpp ---
+void halt(ledger_actor* self, log_index at, std::string why, bool outgrown = false);
 void apply_slot(ledger_actor* self, const consensus::chosen_slot& chosen);
 void replace(ledger_actor* self, const consensus::replace_state& r);
 void hand_in_snapshot(ledger_actor* self);
-void tell_root(ledger_actor* self, bool configuration_changed);
+consensus::applied_up_to progress_of(const ledger_state& state, std::shared_ptr<const consensus::history_update> history);
+void tell_root(ledger_actor* self, bool configuration_changed, bool was_imported = false);
 void show(ledger_actor* self, watcher& to);
 std::shared_ptr<const state> copy_of_content(ledger_actor* self);
 std::optional<stamp> due_of_content(ledger_actor* self);
@@ -55,7 +67,7 @@ void answer(ledger_actor* self, client_id client, std::uint64_t sequence, const 
 void take_to(ledger_actor* self, const node_name& to, const byte_buffer& encoded); // a command, in pieces if it is large
 // We do not hear the leader, and a voter that does takes to it what we say.
 inline bool goes_by_relay(const ledger_state& s) {
-  return s.content.has(feature::command_relay) && !s.via.empty() && s.via != s.leader;
+  return !s.via.empty() && s.via != s.leader;
 }
 
 // Of ours to ourselves: what lies in the mailbox comes first.

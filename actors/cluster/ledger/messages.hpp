@@ -74,7 +74,7 @@ struct state_is {
   state_ptr whole;
   std::string halted{}; // in answer to ask_state: why this node applies no more commands; empty: it does
   bool more = false;
-  stamp now{}; // cluster time, which has gone on since the newest command; before level 6 what our calendar shows
+  stamp now{}; // cluster time, which has gone on since the newest command
 };
 struct state_changed {
   delta_ptr what;
@@ -98,6 +98,8 @@ struct standing_of_node {
   std::shared_ptr<const config::cluster> configuration; // set when it changed
   log_index index;
   std::uint32_t level = 0;
+  std::string import_status{}; // not empty: the state is provisional (importer.hpp), and this says what it waits for
+  bool was_imported = false;   // an import has replaced the state, so this node must join again
   std::vector<public_key> tokens; // the public keys of all join tokens
   bool has_operations = false;    // open ones
   std::optional<requested_shutdown> shutdown{};

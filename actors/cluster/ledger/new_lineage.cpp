@@ -3,10 +3,8 @@
 #include "actors/cluster/attributes/attribute_records.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/replication/sync_set_rules.hpp"
-#include "actors/cluster/reports/record_text.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "messages/console/console.hpp"
 
 #include <algorithm>
 
@@ -84,10 +82,7 @@ std::string begin_lineage(state& s, const lineage_id& fresh, const heir& h, cons
   t.erase(directive_key{command::directive_kind::shutdown, ""});
   for (const auto& [key, token] : std::map(s.all<token_key>())) t.erase(key); // a revocation may have been lost
   rules::invalidate_sync_sets(t);                                             // and so may a promotion
-  recovery_record recovery{date, user, h.node, gone};
-  if (!s.has(feature::typed_schema))
-    recovery = {.summary = console::cut(recovery_text(recovery), command::max_attribute_value)};
-  set_record(t, recovery_key{}, std::move(recovery));
+  set_record(t, recovery_key{}, recovery_record{date, user, h.node, gone});
   t.commit();
   return {};
 }

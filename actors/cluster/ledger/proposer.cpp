@@ -29,7 +29,10 @@ void proposer::add(byte_buffer encoded, std::vector<voter> elects) {
     queue_.push_back({std::move(encoded), true, std::move(elects)});
     return;
   }
-  auto row = command::cut(std::move(encoded), longest());
+  add_pieces(command::cut(std::move(encoded), longest()));
+}
+
+void proposer::add_pieces(std::vector<byte_buffer> row) {
   for (auto& bytes : row) {
     bool alone = command::is_piece(bytes); // also the only one: packed, a command may fit where it did not before
     queued_bytes_ += bytes.size();

@@ -35,6 +35,7 @@ public:
   bool wants(client_id client, std::uint64_t sequence);
   // `elects`: this command is the election of these voters; it gets a slot of its own.
   void add(byte_buffer encoded, std::vector<voter> elects = {});
+  void add_pieces(std::vector<byte_buffer> row);
 
   // What to propose now; null: nothing, or there is an answer or room to wait for.
   [[nodiscard]] consensus::shared_batch next();

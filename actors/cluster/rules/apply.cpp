@@ -32,8 +32,7 @@ namespace troupe::cluster {
 namespace {
 
 refusal check_provenance(const state& s, const command::provenance& from) {
-  bool predates_raise = from.level < s.constitution().level && s.has(feature::commands_across_raise);
-  if (from.level != s.constitution().level && !predates_raise) return refusal::bad_level;
+  if (from.level > s.constitution().level) return refusal::bad_level; // a lower one was proposed before a raise
   if (from.causes.size() > command::max_causes) return refusal::too_large;
   return refusal::none;
 }
@@ -62,7 +61,7 @@ refusal check(const state& s, const command::command& c) {
   return std::visit([&](auto& body) { return rules::check(s, c.from, body); }, c.what);
 }
 
-// `refused`: whatever the rules would say.
+// `refused`: the outcome, whatever the rules would say.
 // If the effects exceed a size limit, the state stays as it was, and the error is the refusal.
 static std::expected<applied, refusal> try_apply(state& s, log_index at, const command::command& c,
                                                 std::optional<refusal> refused, log_kind log) {
@@ -100,7 +99,7 @@ static std::expected<applied, refusal> try_apply(state& s, log_index at, const c
     leases.carry_over(t);
     follow_former_findings(t, c);
     if (log == log_kind::real) outage_rules::follow_outages(t, c);
-    if (s.has(feature::size_limits))
+    if (!refused)
       if (auto full = rules::check_growth(t, c, size_before); full != refusal::none) return std::unexpected(full);
   }
   if (from.client.value != 0) remember_answer(t, from, result.answer);
@@ -117,7 +116,6 @@ static applied apply_one(state& s, log_index at, const command::command& c, log_
 
 applied apply(state& s, log_index at, const command::command& c, log_kind log) {
   TROUPE_ASSERT(at == s.index().next(), "commands are applied one after the other");
-  if (!s.has(feature::broken_command_refusal)) return apply_one(s, at, c, log);
   try {
     return apply_one(s, at, c, log);
   } catch (const std::bad_alloc&) { // a matter of this node alone
@@ -127,6 +125,10 @@ applied apply(state& s, log_index at, const command::command& c, log_kind log) {
     done.bug = e.what();
     return done;
   }
+}
+
+applied apply_decided(state& s, const command::command& c, refusal outcome, log_kind log) {
+  return apply_one(s, s.index().next(), c, log, outcome);
 }
 
 std::optional<stamp> next_deadline(const state& s) {
@@ -172,9 +174,9 @@ static std::string why_not_from(const genesis& g) {
 
 std::string why_not(const genesis& g) {
   if (g.lineage.none()) return "the cluster ID (lineage) is missing";
-  if (!has(g.level, feature::base) || g.level > known_level) return unsupported_level(g.level);
+  if (g.level == 0 || g.level > known_level) return unsupported_level(g.level);
   if (auto wrong = rules::unsound(g.configuration); !wrong.empty()) return wrong;
-  if (has(g.level, feature::configuration_limits))
+  if (g.level >= oldest_level) // the first release had no such limits
     if (auto wrong = rules::beyond_limits(g.configuration); !wrong.empty()) return wrong;
   if (!config::can_encode(g.configuration, g.level))
     return "the configuration needs a higher level than " + std::to_string(g.level);
@@ -184,7 +186,7 @@ std::string why_not(const genesis& g) {
     if (std::none_of(nodes.begin(), nodes.end(), [&](auto& n) { return n.name == v.node; }))
       return "voter " + v.node.text + " is not a node of the configuration";
   }
-  return g.recovered ? why_not_from(g) : std::string{};
+  return g.recovered && g.level >= oldest_level ? why_not_from(g) : std::string{}; // the importer reads an older one
 }
 
 state form(const genesis& g) {

@@ -3,8 +3,7 @@
 // A wrong planner can cause an outage, never a split brain: whatever would run a resource twice is refused here, on
 // every replica alike, on the grounds of the log and of proofs of death, never of a clock. apply() is total: a command
 // that breaks a rule is committed as refused and changes nothing but the index, the time and the client's answer.
-// A command that breaks an assertion is a bug of ours, on every replica alike. From level 6 on it is refused like any
-// other; before, apply() throws, with the state as before, and each replica halts there at each start.
+// A command that breaks an assertion is a bug of ours, on every replica alike, and is refused like any other.
 //
 // Every rule is a pair: check() says whether a body may be applied, effect() applies one that was checked. The leader
 // asks check() against its speculative state before it proposes.
@@ -28,6 +27,10 @@ enum class log_kind : std::uint8_t { real, planned };
 // `at` is the index after s.index().
 applied apply(state& s, log_index at, const command::command& c, log_kind log = log_kind::real);
 
+// For an import: applies the next entry with the outcome that it had under older rules. If that breaks an assertion, it
+// throws, and the state is as before.
+applied apply_decided(state& s, const command::command& c, refusal outcome, log_kind log);
+
 // What apply() would say now.
 refusal check(const state& s, const command::command& c);
 
@@ -39,7 +42,7 @@ std::optional<stamp> next_deadline(const state& s);
 std::string why_not(const genesis& g);
 // Empty: this program can apply the next command. Else why not: the cluster was raised beyond it.
 std::string why_not_on(const state& s);
-// The state before the first command. `g` is sound.
+// The state before the first command. `g` is sound, and not recovered below oldest_level.
 state form(const genesis& g);
 
 } // namespace troupe::cluster

@@ -19,6 +19,7 @@ void fork_check::update(const history_update& change) {
   auto latest = milestones_.empty() ? milestone{} : milestones_.back();
   if (change.configuration) {
     configuration_ = *change.configuration;
+    if (is_provisional_) configuration_.version.fingerprint = 0;
     latest = std::max(latest, configuration_.version);
     members_.clear();
   }
@@ -33,6 +34,7 @@ void fork_check::update(const history_update& change) {
 log_summary fork_check::summary(const log_position& ours) const {
   log_summary out{.applied = applied_, .sole_voter = ours.sole_voter, .chosen = ours.chosen, .era = ours.era};
   if (!milestones_.empty()) out.latest = milestones_.back();
+  if (is_provisional_ && out.latest.fingerprint == 0) out.applied = {}; // the peer then compares nothing
   if (auto own = members_.find(self_); own != members_.end()) {
     out.session = session_id{own->second.join.index.value};
     out.boot = own->second.boot;
@@ -41,19 +43,23 @@ log_summary fork_check::summary(const log_position& ours) const {
   return out;
 }
 
+bool fork_check::differs(const milestone& ours, const milestone& theirs) const {
+  return is_provisional_ && ours.fingerprint == 0 ? ours.index != theirs.index : ours != theirs;
+}
+
 bool fork_check::has_forked(const node_name& peer, const log_summary& theirs, const log_position& ours) const {
   // A sole voter that leads is the first to know every decision.
   if (ours.sole_voter && ours.leads && (theirs.chosen > ours.chosen || theirs.era > ours.era)) return true;
   if (milestones_.empty() || theirs.applied == log_index{} || theirs.latest.index > applied_) return false;
   auto next = std::ranges::upper_bound(milestones_, theirs.applied, {}, &milestone::index);
-  if (next != milestones_.begin()) return *std::prev(next) != theirs.latest;
+  if (next != milestones_.begin()) return differs(*std::prev(next), theirs.latest);
   return contradicts_records(peer, theirs);
 }
 
 // The peer's log ends before the oldest milestone in memory. Only the present records are left to compare with.
 bool fork_check::contradicts_records(const node_name& peer, const log_summary& theirs) const {
   auto is_missed = [&](const milestone& m) {
-    return m.index >= theirs.latest.index && m.index <= theirs.applied && m != theirs.latest;
+    return m.index >= theirs.latest.index && m.index <= theirs.applied && differs(m, theirs.latest);
   };
   if (is_missed(configuration_.version)) return true;
   if (std::ranges::any_of(members_, [&](const auto& m) { return is_missed(m.second.join); })) return true;

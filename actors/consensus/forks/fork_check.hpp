@@ -49,7 +49,11 @@ public:
   fork_check(node_name self, boot_id boot);
 
   void update(const history_update& change);
-  void applied(log_index index) { applied_ = index; }
+  // In a provisional state, the hash of the configuration may differ from the peers'. Then only its index is compared.
+  void applied(log_index index, bool is_provisional = false) {
+    applied_ = index;
+    is_provisional_ = is_provisional;
+  }
 
   [[nodiscard]] log_summary summary(const log_position& ours) const;
   [[nodiscard]] bool has_forked(const node_name& peer, const log_summary& theirs, const log_position& ours) const;
@@ -65,11 +69,13 @@ public:
   [[nodiscard]] duration boot_grace() const { return configuration_.boot_grace; }
 
 private:
+  [[nodiscard]] bool differs(const milestone& ours, const milestone& theirs) const;
   [[nodiscard]] bool contradicts_records(const node_name& peer, const log_summary& theirs) const;
 
   node_name self_;
   boot_id boot_;
   log_index applied_;
+  bool is_provisional_ = false;
   history_update::configured configuration_;
   std::map<node_name, member_history> members_;
   std::deque<milestone> milestones_; // the latest one after each slot, without gaps, oldest first

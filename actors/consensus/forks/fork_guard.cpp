@@ -13,7 +13,7 @@ constexpr std::size_t max_deferred = 64; // messages; the senders repeat what is
 constexpr duration power_read_interval = std::chrono::seconds{5};
 constexpr int elections_before_yielding = 4; // times leader_silence
 
-// Older daemons send no summary, but these messages also say how long their log is.
+// The length of the log, from the messages that a waiting sole voter gets.
 std::optional<slot_number> chosen_in(const message_body& body) {
   if (const auto* answer = std::get_if<pre_vote_answer>(&body)) return answer->chosen;
   if (const auto* question = std::get_if<pre_vote>(&body)) return question->chosen;
@@ -56,7 +56,7 @@ fork_resolution::side fork_guard::side_against(const node_name& peer) const {
 }
 
 void fork_guard::applied(const applied_up_to& progress) {
-  check_.applied(progress.index);
+  check_.applied(progress.index, progress.is_provisional);
   if (replay_until_ && progress.slot >= *replay_until_) replay_until_.reset();
   if (!progress.history) return;
   check_.update(*progress.history);
