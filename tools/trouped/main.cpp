@@ -6,6 +6,7 @@
 #include "agents/alert/run_as.hpp"
 #include "tools/client/manual/man_page.hpp"
 #include "tools/trouped/daemon.hpp"
+#include "tools/trouped/upgrade_advice.hpp"
 #include "tools/trouped/witness_user.hpp"
 #include "tools/version/build_name.hpp"
 #include "transport/stream_self_test.hpp"
@@ -20,7 +21,7 @@
 
 namespace troupe::daemon {
 
-enum exit_status : int { ended = 0, failed = 1, wrong = 2 };
+enum exit_status : int { ended = 0, failed = 1, wrong = 2, not_rolling = 3 };
 
 static int say(int status, const std::string& why) {
   auto line = "trouped: " + why + "\n";
@@ -42,6 +43,15 @@ static int start(const std::string& file, const std::string& instance, bool verb
   }();
   if (!how) return say(failed, how.error().text);
   return *how == ending::asked ? ended : failed;
+}
+
+static int check_upgrade(const std::string& file) {
+  const auto what = read_settings(file);
+  if (!what) return say(wrong, what.error().text);
+  const auto advice = advise_upgrade(what->data, what->node.name);
+  if (!advice) return say(failed, advice.error().text);
+  std::fputs(advice->text.c_str(), stdout);
+  return advice->needs_import ? not_rolling : ended;
 }
 
 static int create_user(const std::string& instance) {
@@ -83,13 +93,14 @@ int main(int argc, char** argv) {
                "trouped");
   app.set_version_flag("--version", std::string("trouped ") + troupe::build_name(), "Print the version and exit");
   std::string file = "/etc/troupe/node.toml", instance;
-  bool verbose = false, manual = false, creates_user = false;
+  bool verbose = false, manual = false, creates_user = false, checks_upgrade = false;
   app.add_option("--config", file, "The node configuration file")->capture_default_str();
   auto* named = app.add_option("--instance", instance, "Run as the user of the unit troupe-witness@NAME")
                     ->type_name("NAME")
                     ->envname("TROUPE_INSTANCE")
                     ->check([](const std::string& name) { return instance_fault(name); });
   app.add_flag("--create-user", creates_user, "Create that user if it is missing, and exit")->needs(named);
+  app.add_flag("--check-upgrade", checks_upgrade, "Print the steps for an upgrade to this version, and exit");
   app.add_flag("--verbose", verbose, "Also log debug messages");
   app.add_flag("--manual", manual, "Print the manual page (roff source) and exit");
   app.footer(
@@ -99,7 +110,7 @@ int main(int argc, char** argv) {
       "error. On SIGTERM or SIGINT it leaves the cluster gracefully. A second signal\n"
       "makes it exit immediately.\n\n"
       "Exit status: 0 stopped on request, 1 startup failure or fatal error, 2 usage or\n"
-      "configuration error.");
+      "configuration error, 3 --check-upgrade has found no data for a rolling upgrade.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& e) {
@@ -107,6 +118,7 @@ int main(int argc, char** argv) {
   }
   try {
     if (manual) return write_manual(app);
+    if (checks_upgrade) return check_upgrade(file);
     if (creates_user) return create_user(instance);
     if (const auto error = thread_error()) return say(failed, *error);
     if (const auto tested = troupe::transport::test_stream_cipher(); !tested) return say(failed, tested.error().text);

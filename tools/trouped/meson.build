@@ -9,6 +9,7 @@ daemon_sources += files(
   'precedence.cpp',
   'readiness.cpp',
   'settings.cpp',
+  'upgrade_advice.cpp',
   'witness_user.cpp',
 )
 daemon_sources += [manual_sources]

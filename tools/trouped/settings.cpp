@@ -9,6 +9,7 @@
 #include "conf/membership/local_files.hpp"
 #include "conf/saved_text.hpp"
 #include "transport/endpoint.hpp"
+#include "tools/migrate/importer.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -69,6 +70,7 @@ result<settings> read_settings(const std::string& path) {
   out.host = *host;
 
   out.node.name = read->name;
+  out.node.make_importer = migrate::make_importer;
   out.node.resource_agents.folders = read->resource_agents;
   find_commands(read->agent_commands, out.node.resource_agents);
   out.node.resource_agents.control = read->control;

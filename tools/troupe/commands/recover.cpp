@@ -5,6 +5,7 @@
 #include "actors/env/posix_basics.hpp"
 #include "actors/env/posix_folder.hpp"
 #include "actors/env/posix_host.hpp"
+#include "actors/history/history_file.hpp"
 #include "actors/node/succession.hpp"
 #include "conf/keys.hpp"
 #include "conf/membership/local_files.hpp"
@@ -12,6 +13,7 @@
 #include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/migrate/importer.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
@@ -97,7 +99,9 @@ result<node::estate> read_estate(env::posix_folder& folder) {
   std::map<std::string, byte_buffer> files;
   for (std::size_t i = 0; i < asked.size(); ++i)
     files[std::get<env::read_all>(asked[i]).file] = std::move(read->results.at(i));
-  return node::read_estate(node::parse_charter(*charter), names, files);
+  auto history = run_on(folder, history::history_book::read());
+  if (!history) return std::unexpected(history.error());
+  return node::read_estate(node::parse_charter(*charter), names, files, migrate::make_importer(std::move(history->results)).get());
 }
 
 result<std::vector<cluster::gone_node>> gone_nodes(const options& o) {
