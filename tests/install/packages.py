@@ -74,7 +74,7 @@ def test_a_cluster_forms_and_outlives_an_upgrade(folder):
         process = services.n1.process
         told = apt("install", "--reinstall", *DEBS)
         assert process.poll() is None and services.runs(), told
-        assert "the old daemon is still running" in told and "troupe maintenance on NODE" in told, told
+        assert "the old daemon is still running" in told and "trouped --check-upgrade" in told, told
     finally:
         services.cluster.end()
 

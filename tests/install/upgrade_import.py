@@ -1,0 +1,140 @@
+"""Clusters that the real previous release runs on data of an older level. They need the import of docs/guide/upgrade.md."""
+import json
+import signal
+import subprocess
+
+import pytest
+
+from lab import network
+from mixed_versions import MARKS, NEW, NEW_LEVEL, OLD, OLD_LEVEL, install, troupe, wait_level
+from release_lab import CLONES, DATA, configuration_of, lab_in, reopen
+
+pytestmark = MARKS
+
+
+@pytest.fixture(autouse=True)
+def needs_lab():
+    if reason := network.check_possible():
+        pytest.skip(reason)
+
+
+def run_previous_release(c, release, shape="three"):
+    for node in c:
+        install(node, OLD)
+    recorded = json.loads((DATA / release / f"{shape}.json").read_text())
+    reopen(c, DATA / release / f"{shape}.tar.gz", recorded["keys"])
+    troupe(OLD, c["n1"], "wait")
+    return recorded
+
+
+def advice(node):
+    done = subprocess.run([NEW / "trouped", "--check-upgrade", "--config", node.folder / "node.toml"],
+                          capture_output=True, text=True)
+    return done.returncode, done.stdout
+
+
+def stop(node):
+    assert node.machine.signal_daemon(signal.SIGTERM) == 0
+
+
+def start(node, programs):
+    install(node, programs)
+    node.machine.start_daemon()
+
+
+def wait_for_advice(node, older):
+    node.cluster.wait("the new daemon names the old ones and the procedure", lambda: any(
+        f"still runs on {older}" in f["text"] and "troupe maintenance on" in f["text"]
+        for f in node.findings("join-blocked")))
+
+
+@pytest.mark.parametrize("release, shape", [("084a5d7", "three"), ("43a0489", "pair"), ("c45f940", "three")])
+def test_resources_keep_running_through_an_import(release, shape):
+    with lab_in(shape=shape) as c:
+        recorded = run_previous_release(c, release, shape)
+        before = c.run_log.lines()
+        for node in c:
+            status, text = advice(node)
+            assert status == 3 and "Do NOT restart the nodes one at a time" in text, text
+        troupe(OLD, c["n1"], "maintenance", "on", "--reason", "upgrade")
+        for node in c:
+            stop(node)
+        for node in c:
+            start(node, NEW)
+        troupe(NEW, c["n1"], "wait")
+        troupe(NEW, c["n1"], "maintenance", "off")
+        troupe(NEW, c["n1"], "wait")
+        wait_level(c, NEW_LEVEL)
+        assert c.run_log.lines() == before
+        assert configuration_of(c) == recorded["config"]
+        c.wait("each node has a snapshot", lambda: all(advice(node)[0] == 0 for node in c))
+
+        c["n2"].machine.crash()
+        c.wait("db fails over", lambda: (c.holders(c["n1"]) or {}).get("db") not in (None, ["n2"]))
+        assert c.run_log.faults(CLONES) == []
+
+
+def test_a_rolling_upgrade_by_mistake_names_the_procedure_and_can_be_undone():
+    with lab_in() as c:
+        run_previous_release(c, "c45f940")
+        before = c.run_log.lines()
+        troupe(NEW, c["n1"], "maintenance", "on")
+        for node, older in ((c["n1"], "n2"), (c["n2"], "n3")):  # the second makes a quorum of new daemons
+            stop(node)
+            start(node, NEW)
+            wait_for_advice(node, older)
+        for node in (c["n1"], c["n2"]):
+            assert not list((node.folder / "data").glob("snapshot-*"))
+            stop(node)
+            start(node, OLD)
+        c.settled()
+        wait_level(c, 11)
+        troupe(OLD, c["n1"], "maintenance", "off")
+        troupe(OLD, c["n1"], "wait")
+        assert c.run_log.lines() == before
+
+
+def test_a_forgotten_old_daemon_is_refused_after_the_import():
+    with lab_in() as c:
+        run_previous_release(c, "c45f940")
+        troupe(OLD, c["n1"], "maintenance", "on")
+        for node in c:
+            stop(node)
+        for node in (c["n1"], c["n2"]):
+            start(node, NEW)
+        wait_level(c, NEW_LEVEL, [c["n1"], c["n2"]])
+        start(c["n3"], OLD)
+        c.wait("n3 is named", lambda: any("old version" in f["text"]
+                                          for f in c["n1"].findings("connection-rejected", node="n3")))
+        assert troupe(OLD, c["n3"], "status", "--json", status=2).json["cluster"]["level"] == 11
+        stop(c["n3"])
+        start(c["n3"], NEW)
+        c.settled()
+        wait_level(c, NEW_LEVEL)
+        assert c.run_log.faults(CLONES) == []
+
+
+def test_a_node_without_a_snapshot_of_the_level_fetches_one_from_the_previous_release():
+    """The cluster was raised. n1 was offline when the other nodes wrote their first snapshot. They still have the log."""
+    with lab_in() as c:
+        run_previous_release(c, "c45f940")
+        troupe(OLD, c["n1"], "raise-level")
+        wait_level(c, OLD_LEVEL)
+        assert advice(c["n1"])[0] == 3
+        troupe(OLD, c["n2"], "maintenance", "on", "n1")
+        stop(c["n1"])
+        text = "".join(line for line in troupe(OLD, c["n2"], "config").out.splitlines(True) if not line.startswith("#"))
+        for letter in "abcdefghijkl":  # 8 MiB of entries cause a snapshot
+            params = "".join(f'params.env_P{i} = "{letter * 4000}"\n' for i in range(200))
+            (c.folder / "filler.toml").write_text(
+                f'{text}[resource.filler]\nagent = "ocf:troupe:command"\ntarget = "stopped"\n'
+                f'params.command = "/bin/true"\n{params}')
+            troupe(OLD, c["n2"], "apply", c.folder / "filler.toml", "--yes")
+        c.wait("the others have a snapshot", lambda: advice(c["n2"])[0] == advice(c["n3"])[0] == 0)
+        start(c["n1"], NEW)
+        c.settled()
+        troupe(NEW, c["n1"], "maintenance", "off", "n1")
+        troupe(NEW, c["n1"], "wait")
+        wait_level(c, OLD_LEVEL)
+        assert advice(c["n1"])[0] == 0
+        assert c.run_log.faults(CLONES) == []
