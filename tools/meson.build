@@ -12,4 +12,4 @@ subdir('run_command')
 subdir('sim')
 subdir('trouped')
 
-unit_tests += [['tools', files('troupe/compat/level_9/leave_check.test.cpp', 'troupe/compat/level_9/removal_steps.test.cpp')]]
+unit_tests += [['tools', files('client/views/status/leave_check.test.cpp', 'troupe/compat/level_9/removal_steps.test.cpp')]]

@@ -4,7 +4,7 @@
 manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 client_sources += files(
-  '../troupe/compat/level_9/leave_check.cpp',
+  'views/status/leave_check.cpp',
   '../troupe/compat/level_9/removal_steps.cpp',
   'views/actors_text.cpp',
   'views/forecast/agent_times.cpp',

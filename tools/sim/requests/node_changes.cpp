@@ -5,7 +5,7 @@
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 #include "tools/sim/requests/catalog.hpp"
-#include "tools/troupe/compat/level_9/leave_check.hpp"
+#include "tools/client/views/status/leave_check.hpp"
 #include "tools/troupe/compat/level_9/removal_steps.hpp"
 
 #include <algorithm>

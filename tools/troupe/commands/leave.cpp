@@ -4,7 +4,7 @@
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/level_9/leave_check.hpp"
+#include "tools/client/views/status/leave_check.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"

@@ -1,4 +1,4 @@
-#include "tools/troupe/compat/level_9/leave_check.hpp"
+#include "tools/client/views/status/leave_check.hpp"
 
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/status_findings.hpp"
