@@ -11,5 +11,3 @@ subdir('fence_sbd')
 subdir('run_command')
 subdir('sim')
 subdir('trouped')
-
-unit_tests += [['tools', files('client/views/status/leave_check.test.cpp', 'troupe/compat/level_9/removal_steps.test.cpp')]]

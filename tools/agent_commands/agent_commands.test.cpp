@@ -288,11 +288,6 @@ TEST_CASE("what an agent asks of its own configuration") {
   CHECK_FALSE(meta_of(c, "gone", "notify"));
   CHECK(cluster.out("crm_resource -r db -g pgdata") == "/srv/db\n");
   CHECK(cluster.out("crm_resource -r db -g port").empty());
-  auto next = banned(c, "web", node_name{"n2"});
-  REQUIRE(next);
-  CHECK(next->locations == std::vector<config::location>{{"front", node_name{"n2"}, score::minus_infinity()}});
-  CHECK(*banned(*next, "web", node_name{"n2"}) == *next);
-  CHECK(banned(c, "web", node_name{"n9"}).error().text == "there is no node n9");
 }
 
 } // namespace troupe::agent_commands_test

@@ -14,7 +14,6 @@ agent_command_sources += files(
   'commands/resource_queries.cpp',
   'commands/resource_requests.cpp',
   'commands/stonith_admin.cpp',
-  '../troupe/compat/level_9/crm_restart.cpp',
   'dispatch.cpp',
   'drbd_handlers.cpp',
   'drbd_peers.cpp',

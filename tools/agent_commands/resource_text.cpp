@@ -44,15 +44,4 @@ std::optional<std::string> meta_of(const config::cluster& c, const std::string& 
   return clone ? of_clone(*clone, c.nodes.size(), name) : std::nullopt;
 }
 
-result<config::cluster> banned(config::cluster c, const std::string& resource, const node_name& node) {
-  auto* r = find_resource(c, resource);
-  if (!r) return failure("there is no resource " + resource);
-  if (std::ranges::find(c.nodes, node, &config::node::name) == c.nodes.end())
-    return failure("there is no node " + node.text);
-  auto* group = group_of(c, resource);
-  config::location never{group ? group->name.text : resource, node, score::minus_infinity()};
-  if (std::ranges::find(c.locations, never) == c.locations.end()) c.locations.push_back(std::move(never));
-  return c;
-}
-
 } // namespace troupe::agent_commands

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "messages/config/config.hpp"
-#include "messages/types/result.hpp"
 
 #include <optional>
 #include <string>
@@ -12,9 +11,5 @@ namespace troupe::agent_commands {
 // An option of the cluster for it ("notify", "clone-max"), those of its clone or cloned group included. nullopt: it has
 // none of that name, or there is no such resource.
 std::optional<std::string> meta_of(const config::cluster& c, const std::string& resource, std::string name);
-
-// The configuration by which it never runs on that node again: a location, of its group if it is in one. The same, if
-// it says so already.
-result<config::cluster> banned(config::cluster c, const std::string& resource, const node_name& node);
 
 } // namespace troupe::agent_commands

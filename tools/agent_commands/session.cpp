@@ -4,7 +4,8 @@
 #include "messages/types/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/options.hpp"
-#include "tools/client/settle/goal.hpp"
+#include "tools/client/ask.hpp"
+#include "tools/client/settle/poll.hpp"
 
 namespace troupe::agent_commands {
 
@@ -25,10 +26,8 @@ void session::focus_on(const std::string& id) {
 console::node_status session::ask_status(console::status_scope scope) {
   auto told = ask<console::node_status>(
       console::ask_status{.scope = scope, .resource = focus_, .caller = as_subject(from.resource)});
-  // If not all rows fit, the whole status has the important ones. Only that has services; an older daemon always sends
-  // it.
-  if (told.cluster && told.cluster->left_out > 0 && told.cluster->services.empty())
-    told = ask<console::node_status>(console::ask_status{});
+  // If not all rows fit, the whole status has the important ones.
+  if (told.cluster && told.cluster->left_out > 0) told = ask<console::node_status>(console::ask_status{});
   // Agents keep the last agreed state: they would react to a missing primary, and only the cluster may decide that.
   if (!called_by_agent()) doubt_without_quorum(told);
   return told;
@@ -104,9 +103,9 @@ bool session::poll(duration limit, const std::function<bool()>& done) {
 }
 
 bool session::is_idle() {
-  const auto judged = cli::settle::judged_status(
-      {.scope = console::settle_scope::idle}, [&](const auto& asked) { return ask<console::node_status>(asked); },
-      [&] { return ask<console::plan_answer>(console::ask_plan{}); });
+  const auto judged = ask<console::node_status>(
+      console::ask_status{.settling = console::settle_question{.scope = console::settle_scope::idle}});
+  if (!judged.settling) throw command_error(error, cli::outdated_daemon().why);
   return judged.settling->verdict.reached();
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/causes/kinds.hpp"
 #include "messages/console/console_codec.hpp"
+#include "messages/level.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/client/api_token.hpp"
@@ -22,8 +23,7 @@ namespace troupe::cli {
 
 namespace link_detail {
 
-// The daemon says itself when the time is over. Who hears nothing then speaks with one that hangs, or is of an older
-// version.
+// The daemon says itself when the time is over. If it is silent for this much longer, it hangs.
 constexpr std::chrono::seconds grace{1};
 
 constexpr const char* closed_to_you = "permission denied. Run as root, or join the socket's group (usually `adduser "
@@ -125,7 +125,7 @@ told read_answer(connection& c, const talk_options& o) {
     if (got == -EAGAIN || got == -EWOULDBLOCK)
       return no_answer{bad,
                        "no answer within " + std::to_string(o.wait) +
-                           "s: the daemon is hung or is an older version. The request may still take effect. "
+                           "s: the daemon is hung. The request may still take effect. "
                            "Check `troupe status` and `troupe history`.",
                        console::because(console::refusal_kind::no_answer)};
     if (got <= 0)
@@ -148,6 +148,20 @@ no_answer error_in(told heard) {
     return {bad, std::move(refused->why), std::move(refused->cause)};
   return {bad, "unexpected response from the daemon. Use the same version for all Troupe programs.",
           console::because(console::refusal_kind::version_mismatch)};
+}
+
+no_answer outdated_daemon() {
+  return {bad, "this node's trouped is too old for this command. See docs/guide/upgrade.md.",
+          console::because(console::refusal_kind::version_mismatch)};
+}
+
+std::optional<no_answer> outdated_cluster(const console::node_status& s) {
+  if (!s.cluster || s.cluster->level >= oldest_level) return std::nullopt;
+  return no_answer{bad,
+                   fmt::format("the upgrade is not complete: the cluster is at feature level {}, and this version "
+                               "needs level {}. See docs/guide/upgrade.md.",
+                               s.cluster->level, oldest_level),
+                   console::because(console::refusal_kind::level_too_low)};
 }
 
 told ask(const talk_options& o, const console::request& r) {

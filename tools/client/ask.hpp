@@ -53,9 +53,9 @@ std::expected<Wanted, no_answer> answer_to(const talk_options& o, const console:
   return std::unexpected(error_in(std::move(heard)));
 }
 
-// The daemon is older than this program, whatever the level of its cluster.
-inline bool is_up_to_level_9(const console::node_status& s) {
-  return !s.health.has_value();
-}
+// The daemon's answer lacks what every supported version sends.
+no_answer outdated_daemon();
+// Set while the cluster is below `oldest_level`: its daemons are not yet upgraded, or are importing their data.
+std::optional<no_answer> outdated_cluster(const console::node_status& s);
 
 } // namespace troupe::cli

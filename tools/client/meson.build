@@ -5,7 +5,6 @@ manual_sources = files('manual/command_line.cpp', 'manual/man_page.cpp')
 
 client_sources += files(
   'views/status/leave_check.cpp',
-  '../troupe/compat/level_9/removal_steps.cpp',
   'views/actors_text.cpp',
   'views/forecast/agent_times.cpp',
   'views/claim_text.cpp',
@@ -55,12 +54,14 @@ unit_tests += [['tools', files('child_process.test.cpp', 'ssh.test.cpp')]]
 subdir('screens')
 
 unit_tests += [['tools', files(
+  'ask.test.cpp',
   'views/actors_text.test.cpp',
   'views/answer_text.test.cpp',
   'views/claim_text.test.cpp',
   'views/config_text.test.cpp',
   'views/forecast/danger_text.test.cpp',
   'views/failovers.test.cpp',
+  'views/status/leave_check.test.cpp',
   'views/progress_text.test.cpp',
   'views/refusal_text.test.cpp',
   'views/since.test.cpp',

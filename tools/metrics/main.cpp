@@ -55,8 +55,7 @@ private:
     if (now.status && now.status->cluster) { // else there is neither
       now.config = asked<console::config_answer>(socket_, console::ask_config{});
       now.attributes = asked<console::attribute_list>(socket_, console::ask_attributes{});
-      if (has(now.status->cluster->level, feature::outages))
-        now.outages = asked<console::outage_list>(socket_, console::ask_history{.of_outages = true});
+      now.outages = asked<console::outage_list>(socket_, console::ask_history{.of_outages = true});
     }
     std::vector<prometheus::MetricFamily> out;
     for (const auto& from : families(now)) {

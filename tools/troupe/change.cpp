@@ -1,12 +1,11 @@
 #include "tools/troupe/change.hpp"
 
 #include "conf/cluster/rebase.hpp"
-#include "messages/command/command_pieces.hpp"
+#include "messages/command/command_codec.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
-#include "tools/troupe/compat/level_9/reloadable.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
 #include "tools/troupe/shown_plan.hpp"
@@ -76,7 +75,6 @@ static console::order request_for(const change_options& o, std::uint64_t replace
                                   const std::string& note) {
   command::config_set order{log_index{replaces}, std::move(next), note};
   order.restored = o.restored;
-  order.reloadable = reloadable_resources(o, order.configuration);
   return {std::move(order), console::change_terms{o.basis}};
 }
 
@@ -125,10 +123,8 @@ bool warn_of_cost(const change_options& o, std::uint64_t replaces, const config:
   return asks_for_confirmation(o) && warn_before_confirmation(o, {request_for(o, replaces, next, o.note)});
 }
 
-console::ask_plan plan_question(const talk_options& o, config::cluster next,
-                                const std::optional<config::cluster>& basis) {
-  auto reloadable = reloadable_resources(o, next);
-  return {.configuration = std::move(next), .reloadable = std::move(reloadable), .terms = console::change_terms{basis}};
+console::ask_plan plan_question(config::cluster next, const std::optional<config::cluster>& basis) {
+  return {.configuration = std::move(next), .terms = console::change_terms{basis}};
 }
 
 void show_plan(const change_options& o, const console::plan_answer& plan) {
@@ -143,13 +139,13 @@ void show_plan(const change_options& o, const console::plan_answer& plan) {
 int change_part(change_options o, const console::config_answer& read, config::cluster next,
                 const conf::diagnostics& found) {
   // One request has room for both, except near the size limit.
-  if (config::encode(read.configuration).size() + config::encode(next).size() < command::released_max_encoded / 2)
+  if (config::encode(read.configuration).size() + config::encode(next).size() < command::max_encoded / 2)
     o.basis = read.configuration;
   return change_to(o, read.version.value, std::move(next), found);
 }
 
 int change_to(const change_options& o, std::uint64_t replaces, config::cluster next, const conf::diagnostics& found) {
-  auto question = plan_question(o, next, o.basis);
+  auto question = plan_question(next, o.basis);
   question.restored = o.restored;
   const auto planned = answer_to<console::plan_answer>(o, question);
   if (!planned && planned.error().cause.is(refusal_kind::conflict) && change_detail::was_done_meanwhile(o, next))

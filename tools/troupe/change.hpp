@@ -31,8 +31,7 @@ void show_plan(const change_options& o, const console::plan_answer& plan);
 // See warn_before_confirmation().
 bool warn_of_cost(const change_options& o, std::uint64_t replaces, const config::cluster& next);
 // The question for the plan of a new configuration.
-console::ask_plan plan_question(const talk_options& o, config::cluster next,
-                                const std::optional<config::cluster>& basis = {});
+console::ask_plan plan_question(config::cluster next, const std::optional<config::cluster>& basis = {});
 // Calls use(version, configuration) with the one that is in force, or with one that is kept.
 int with_configuration(const talk_options& o, std::optional<std::uint64_t> version,
                        const std::function<int(const console::config_answer&)>& use);

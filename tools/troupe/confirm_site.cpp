@@ -1,8 +1,8 @@
 #include "tools/troupe/confirm_site.hpp"
 
+#include "actors/console/health/site_steps.hpp"
 #include "tools/client/settle/poll.hpp"
 #include "tools/troupe/change_flags.hpp"
-#include "tools/troupe/compat/level_9/site_step.hpp"
 
 #include <fmt/format.h>
 
@@ -49,15 +49,14 @@ std::string question(const console::cluster_status& c, const std::string& site,
 // Repeats the request until the daemon has confirmed all nodes (actors/console/health/site_steps.hpp).
 class confirmation {
 public:
-  confirmation(const talk_options& o, console::fence request, bool old_daemon)
+  confirmation(const talk_options& o, console::fence request)
     : options_(o)
-    , request_(std::move(request))
-    , old_daemon_(old_daemon) {}
+    , request_(std::move(request)) {}
 
   std::optional<no_answer> objection() {
     auto trial = request_;
     trial.site->dry_run = true;
-    auto heard = send(trial);
+    auto heard = ask(options_, trial);
     const auto* answer = std::get_if<console::answer>(&heard);
     if (answer != nullptr && !std::holds_alternative<console::failed>(*answer)) return std::nullopt;
     return error_in(std::move(heard));
@@ -82,13 +81,9 @@ public:
   [[nodiscard]] log_index index() const { return index_; }
 
 private:
-  [[nodiscard]] told send(const console::fence& request) const {
-    return old_daemon_ ? take_site_step_here(options_, request) : ask(options_, request);
-  }
-
   verdict advance() {
     for (std::size_t step = 0; step < request_.site->nodes.size(); ++step, ++request_.site->round) {
-      auto heard = send(request_);
+      auto heard = ask(options_, request_);
       const auto* answer = std::get_if<console::answer>(&heard);
       if (std::get_if<console::noted>(answer) != nullptr) break;
       const auto* done = std::get_if<console::ordered>(answer);
@@ -108,7 +103,6 @@ private:
 
   const talk_options& options_;
   console::fence request_;
-  bool old_daemon_;
   no_answer error_{bad, {}};
   std::size_t refusals_ = 0;
   log_index index_;
@@ -121,8 +115,7 @@ int confirm_site_off(const talk_options& o, const console::node_status& shown, c
   using namespace site_confirmation;
   const auto& c = *shown.cluster;
   const auto nodes = console::nodes_of_site(c, site);
-  confirmation all(o, {node_name{site}, log_index{}, reason, console::site_confirmation{nodes}},
-                   is_up_to_level_9(shown));
+  confirmation all(o, {node_name{site}, log_index{}, reason, console::site_confirmation{nodes}});
   if (const auto error = all.objection()) return fail(o, *error);
   if (o.dry_run) {
     if (!o.json) fmt::print("These nodes would be marked as fenced: {}\n", fmt::join(names_in(nodes), ", "));

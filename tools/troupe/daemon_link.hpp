@@ -28,11 +28,24 @@ int fail(const talk_options& o, const console::refusal_cause& cause, const std::
 int fail(const talk_options& o, const no_answer& error);
 int fail_unconfirmed(const talk_options& o);
 
-// Asks, and hands an answer of this type to `show`, which returns the exit status. Anything else is an error.
+// Asks, and hands an answer of this type to `show`, which returns the exit status. Anything else is an error,
+// and so is the status of an outdated cluster.
 template <class Wanted, class Show>
 int ask_for(const talk_options& o, const console::request& r, Show show) {
   auto heard = answer_to<Wanted>(o, r);
-  return heard ? static_cast<int>(show(*heard)) : fail(o, heard.error());
+  if (!heard) return fail(o, heard.error());
+  if constexpr (std::is_same_v<Wanted, console::node_status>)
+    if (const auto outdated = outdated_cluster(*heard)) return fail(o, *outdated);
+  return static_cast<int>(show(*heard));
+}
+
+// For the commands that an upgrade needs. An outdated cluster is only a warning.
+template <class Show>
+int ask_for_status_at_any_level(const talk_options& o, const console::ask_status& question, Show show) {
+  const auto heard = answer_to<console::node_status>(o, question);
+  if (!heard) return fail(o, heard.error());
+  if (const auto outdated = outdated_cluster(*heard)) fail("warning: " + outdated->why);
+  return static_cast<int>(show(*heard));
 }
 
 // Goes on with what comes for who watches, until the daemon ends it or `show` returns an exit status.

@@ -3,7 +3,6 @@
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"
 
 #include <fmt/format.h>
@@ -19,15 +18,6 @@ static std::set<node_name> nodes_running(const console::cluster_status& c, const
       for (const auto& each : instances)
         if (each.resource == s.resource && (!promoted || each.role == config::role::promoted)) nodes.insert(each.node);
   return nodes;
-}
-
-std::string why_unsupported(const console::node_status& s, command::directive_kind kind) {
-  if (!s.cluster) return why_no_cluster(s);
-  const auto needed = command::feature_of(kind);
-  if (has(s.cluster->level, needed)) return {};
-  return fmt::format(
-      "`troupe {}` needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`.",
-      name_of(kind), level_for(needed), s.cluster->level);
 }
 
 result<node_name> current_node(const console::cluster_status& c, const std::string& subject, bool promoted) {

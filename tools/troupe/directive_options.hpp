@@ -6,9 +6,6 @@
 
 namespace troupe::cli {
 
-// Why the cluster cannot take this kind of directive; empty: it can.
-std::string why_unsupported(const console::node_status& s, command::directive_kind kind);
-
 // The one node on which the resource or group is active, or promoted.
 result<node_name> current_node(const console::cluster_status& c, const std::string& subject, bool promoted);
 

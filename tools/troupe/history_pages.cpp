@@ -1,7 +1,5 @@
 #include "tools/troupe/history_pages.hpp"
 
-#include "messages/events/text.hpp"
-
 #include <algorithm>
 
 namespace troupe::cli {
@@ -10,12 +8,8 @@ namespace history_paging {
 
 constexpr std::size_t first_page_after_index = 100; // usually only a few entries are newer
 
-// An older daemon ignores some or all of the filter, so it is applied again.
-std::optional<console::event> matching(const console::event& e, console::event_filter filter) {
-  if (e.parts.empty() && e.parts_left_out > 0) filter.subjects.clear(); // the answer had no room for its parts
-  auto match = filtered(e, filter);
-  if (match && match->parts.size() != e.parts.size()) match->what = console::text_of(*match);
-  return match;
+bool exceeds(const console::event& e, const console::event_filter& filter) {
+  return (filter.before != log_index{} && e.index >= filter.before) || (filter.until && e.at > *filter.until);
 }
 
 } // namespace history_paging
@@ -33,10 +27,10 @@ std::expected<history_pages, no_answer> read_history(const talk_options& o, hist
     const auto page =
         answer_to<console::event_list>(o, console::ask_history{static_cast<std::uint32_t>(count), filter});
     if (!page) return std::unexpected(page.error());
+    if (!page->events.empty() && history_paging::exceeds(page->events.back(), filter))
+      return std::unexpected(outdated_daemon());
     for (auto e = page->events.rbegin(); e != page->events.rend() && out.events.size() < query.last; ++e)
-      if (auto match = history_paging::matching(*e, filter);
-          match && e->index > query.after && !(query.only_requests && e->user.empty()))
-        out.events.push_back(std::move(*match));
+      if (e->index > query.after && !(query.only_requests && e->user.empty())) out.events.push_back(*e);
     if (out.events.size() == query.last) break;
     if (page->events.size() < count) {
       out.missing_before = page->searched_from;
@@ -44,11 +38,6 @@ std::expected<history_pages, no_answer> read_history(const talk_options& o, hist
     }
     const auto& oldest = page->events.front();
     if (oldest.index <= query.after) break;
-    if (filter.before != log_index{} && oldest.index >= filter.before) {
-      out.missing_before = oldest.at;
-      out.daemon_too_old = true;
-      break;
-    }
     filter.before = oldest.index;
   }
   std::ranges::reverse(out.events);

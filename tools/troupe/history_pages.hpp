@@ -17,7 +17,6 @@ struct history_query {
 struct history_pages {
   std::vector<console::event> events{};  // oldest first
   std::optional<stamp> missing_before{}; // older matches may exist
-  bool daemon_too_old = false;           // it has older entries, but returns only its newest
 };
 
 std::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query);

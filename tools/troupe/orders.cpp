@@ -104,9 +104,7 @@ try_changes(const talk_options& o, std::vector<console::change_request> changes,
   auto plan =
       answer_to<console::plan_answer>(o, console::ask_plan{.tried = std::move(changes), .only_outcomes = !with_plan});
   if (!plan || plan->tried.size() == count) return plan;
-  return std::unexpected(no_answer{bad,
-                                   "this node's trouped is too old for --dry-run and for several names. Upgrade it.",
-                                   because(refusal_kind::version_mismatch)});
+  return std::unexpected(outdated_daemon());
 }
 
 int say_outcome(const talk_options& o, const console::request& r, const console::ordered& told_of,

@@ -21,8 +21,8 @@ namespace command_runner {
 
 constexpr int check_interval = 200; // milliseconds
 
-// A `troupe` that is too old for tokens would use the rights of this process. It knows the second variable, which has
-// no effect beside a token.
+// The second variable has no effect beside a token. It keeps a `troupe` that ignores the token from using the rights of
+// this process.
 std::vector<std::string> environment_with(const std::string& token) {
   const auto prefix = std::string(cli::api_token_variable) + "=";
   std::vector<std::string> out{prefix + token, std::string(cli::read_only_variable) + "=1"};

@@ -1,12 +1,12 @@
 #include "tools/web/told.hpp"
 
 #include "messages/config/virtual_ip.hpp"
+#include "messages/console/failovers.hpp"
 #include "messages/outages/text.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/client/screens/actions.hpp"
 #include "tools/client/screens/page.hpp"
 #include "tools/client/views/claim_text.hpp"
-#include "tools/client/views/failovers.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -105,10 +105,10 @@ ordered_json one_event(const console::event& e) {
           {"fencing", screens::is_about_fencing(e)}};
 }
 
-health health_of(cli::failover_step::how h) {
-  return h == cli::failover_step::how::done     ? health::good
-         : h == cli::failover_step::how::failed ? health::bad
-                                                : health::busy;
+health health_of(console::failover_step::how h) {
+  return h == console::failover_step::how::done     ? health::good
+         : h == console::failover_step::how::failed ? health::bad
+                                                    : health::busy;
 }
 
 } // namespace told_detail
@@ -146,25 +146,24 @@ nlohmann::ordered_json events_json(const std::deque<console::event>& events, boo
   return {{"anew", anew}, {"events", list_of(events, one_event)}};
 }
 
-static nlohmann::ordered_json chart_json(const cli::failover& f, const std::string& caption) {
+static nlohmann::ordered_json outage_json(const outages::account& a) {
+  const auto f = console::chart_of(a);
   auto since = [&](stamp at) { return span(f.from, at).count(); }; // milliseconds
   return {{"node", f.node},
-          {"told", caption},
+          {"told", printable(outages::story_text(a.what))},
           {"over", f.over},
           {"lost", f.lost.value},
           {"at", cli::text_of(f.from)},
           {"lasts", since(f.to)},
-          {"steps", list_of(f.steps, [&](const cli::failover_step& s) {
-             return ordered_json{
-                 {"what", s.what}, {"from", since(s.from)}, {"to", since(s.to)}, {"is", word_of(health_of(s.end))}};
-           })}};
-}
-
-static nlohmann::ordered_json outage_json(const outages::account& a) {
-  auto out = chart_json(console::chart_of(a), printable(outages::story_text(a.what)));
-  out["resources"] = outages::resources_text(a.what);
-  out["downtime"] = a.downtime().count();
-  return out;
+          {"steps", list_of(f.steps,
+                            [&](const console::failover_step& s) {
+                              return ordered_json{{"what", s.what},
+                                                  {"from", since(s.from)},
+                                                  {"to", since(s.to)},
+                                                  {"is", word_of(health_of(s.end))}};
+                            })},
+          {"resources", outages::resources_text(a.what)},
+          {"downtime", a.downtime().count()}};
 }
 
 nlohmann::ordered_json failovers_json(const screens::known& k) {
@@ -172,8 +171,6 @@ nlohmann::ordered_json failovers_json(const screens::known& k) {
   if (!k.status || !k.status->cluster) return out;
   const auto& c = *k.status->cluster;
   for (auto a = c.outages.rbegin(); a != c.outages.rend(); ++a) out.push_back(outage_json(*a));
-  if (!has(c.level, feature::outages))
-    for (const auto& f : cli::failovers_of(k.events)) out.push_back(chart_json(f, cli::failover_text(f)));
   return out;
 }
 

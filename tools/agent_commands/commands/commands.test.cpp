@@ -106,19 +106,6 @@ TEST_CASE("a secret is neither printed nor passed off as a value") {
   CHECK_FALSE(mentions(c.out("cibadmin -Q") + c.out("crm_mon -1A"), "secret"));
 }
 
-TEST_CASE("below level 9, a plain ban is a location and other bans are refused") {
-  fake_cluster c;
-  c.add("web", "n1");
-  c.status.cluster->level = 8;
-  for (std::string options : {"-B -u PT5M", "-M -N n2 -f", "--restart"})
-    CHECK(c.run("crm_resource -r web " + options).code == unimplemented);
-  c.out("crm_resource -B -r web");
-  REQUIRE(c.changes.size() == 1);
-  c.configuration = std::get<command::config_set>(std::get<console::order>(c.changes[0]).what).configuration;
-  CHECK(c.configuration.locations.at(0).node.text == "n1");
-  CHECK(c.run("crm_resource -U -r web").code == unimplemented);
-}
-
 TEST_CASE("ISO 8601 durations") {
   CHECK(parse_iso_duration("PT5M") == 5min);
   CHECK(parse_iso_duration("P1W2DT3H4M5S") == 219h + 245s);
@@ -190,7 +177,7 @@ TEST_CASE("a call asks only for the records that it needs") {
          console::request{console::ask_status{.scope = status_scope::records, .caller = "db"}}));
 }
 
-TEST_CASE("the whole status of an older daemon is fetched once") {
+TEST_CASE("a whole status is fetched once") {
   fake_cluster c;
   c.add("db", "n1");
   c.status.cluster->services.push_back({.resource = resource_name{"db"}});

@@ -21,14 +21,7 @@ static void change_ticket(session& s, const std::string& name, ticket_state curr
   auto next = verb == "grant"    ? ticket_state::granted
               : verb == "revoke" ? ticket_state::revoked
                                  : ticket_state::standby;
-  const bool cluster_applies_policies = has(s.cluster().level, feature::operations);
-  if (cluster_applies_policies && next == ticket_state::revoked) return revoke_ticket(s, name);
-  // Below level 10, these policies need further requests, which `troupe ticket` makes and confirms.
-  for (const auto& t : s.configuration().tickets)
-    if (!cluster_applies_policies && t.name == name && t.on_loss != config::ticket_loss::stop &&
-        (t.on_loss == config::ticket_loss::freeze || next == ticket_state::revoked))
-      throw command_error(unimplemented, fmt::format("{0} has on-loss = \"{1}\". Run `troupe ticket {2} {0}`.", name,
-                                                     name_of(t.on_loss), verb));
+  if (next == ticket_state::revoked) return revoke_ticket(s, name);
   if (next == ticket_state::standby && current == ticket_state::revoked)
     throw command_error(unimplemented, name + " is not granted, so it cannot be put in standby");
   s.submit(console::order{command::ticket_set{name, next}});

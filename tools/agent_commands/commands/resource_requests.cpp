@@ -1,24 +1,15 @@
 // Move, ban, clear, cleanup, restart and wait.
-#include "messages/level.hpp"
 #include "messages/operations/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/commands/crm_resource.hpp"
 #include "tools/agent_commands/resource_text.hpp"
 #include "tools/agent_commands/views/cib.hpp"
-#include "tools/troupe/compat/level_9/crm_restart.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::agent_commands {
 
 using command::directive_kind;
-
-static void require_level(session& s, feature needed, const char* what) {
-  if (!has(s.cluster().level, needed))
-    throw command_error(unimplemented,
-                        fmt::format("{} needs cluster level {}. Upgrade all nodes, then run `troupe raise-level`.",
-                                    what, level_for(needed)));
-}
 
 // Of a promotable resource with several instances, only the promoted ones count.
 static std::set<node_name> current_nodes(session& s, const resource_target& target, bool only_promoted) {
@@ -40,14 +31,6 @@ static std::optional<stamp> announce_expiry(session& s, const resource_request& 
 
 static void ban_from(session& s, const resource_request& r, const resource_target& target, const node_name& node) {
   bool promoted = r.promoted && target.is_promotable();
-  // Older clusters have no ban requests, and the pgsql agent needs a ban there too.
-  if (!has(s.cluster().level, feature::bans) && !promoted && !r.lifetime)
-    return s.reconfigure([&](config::cluster& c) {
-      auto next = banned(c, target.members.front()->name.text, node);
-      if (!next) throw command_error(no_such, next.error().text);
-      c = std::move(*next);
-    });
-  require_level(s, feature::bans, "a ban with a role or a lifetime");
   command::directive ban{
       .kind = directive_kind::ban, .subject = target.name, .expires = announce_expiry(s, r), .node = node};
   if (promoted) ban.role = config::role::promoted;
@@ -76,7 +59,6 @@ void move_resource(session& s, const resource_request& r) {
   auto nodes = current_nodes(s, target, r.promoted && target.is_promotable());
   if (nodes == std::set{to} && !r.force) throw command_error(already_exists, r.id + " is already active on " + to.text);
   bool bans_source = r.force && nodes.size() == 1 && !nodes.contains(to);
-  if (bans_source) require_level(s, feature::bans, "--move with --force");
   s.direct({.kind = directive_kind::move, .subject = target.name, .to = to, .expires = announce_expiry(s, r)});
   for (const auto& d : s.cluster().directives)
     if (d.kind == directive_kind::ban && d.subject == target.name && d.node == to)
@@ -102,7 +84,6 @@ void clear_resource(session& s, const resource_request& r) {
       continue;
     s.warn(fmt::format("The [[location]] of {} on {} with score {} stays. To remove it, run `troupe edit`.", l.what,
                        l.node.text, score_text(l.weight)));
-    if (l.weight.must_not() && !has(s.cluster().level, feature::bans)) s.exit_status = unimplemented;
   }
 }
 
@@ -137,12 +118,9 @@ static bool restart_by_operation(session& s, const operations::restart& what, du
 
 void restart_resource(session& s, const resource_request& r) {
   auto target = managed_target(s, r.id);
-  require_level(s, feature::restarts, "--restart");
   const auto node = r.node.empty() ? node_name{} : s.node_named(r.node);
-  const bool done = has(s.cluster().level, feature::operations)
-                        ? restart_by_operation(s, {target.name, node, r.force}, r.timeout)
-                        : restart_by_directive(s, target.name, node, r.timeout);
-  if (!done) throw command_error(timed_out, "timed out: the restart is still in progress. Check `troupe status`.");
+  if (!restart_by_operation(s, {target.name, node, r.force}, r.timeout))
+    throw command_error(timed_out, "timed out: the restart is still in progress. Check `troupe status`.");
 }
 
 void wait_until_idle(session& s, const resource_request& r) {

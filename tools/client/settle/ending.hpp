@@ -1,7 +1,7 @@
 // Whether the instances that some requests end have ended. Starts on other nodes do not count. Pure.
 //
-// The holders of a status decide that, so it also works while the daemon is older than this program, as during an
-// upgrade. The daemon's verdict on the same requests says whether the remaining instances can still end.
+// The holders of a status decide that. The daemon's verdict on the same requests says whether the remaining instances
+// can still end.
 #pragma once
 
 #include "messages/console/status.hpp"

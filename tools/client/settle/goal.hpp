@@ -31,17 +31,4 @@ inline command::directive stop_of(const std::string& subject, bool only_promoted
 
 console::settle_question question_for(const goal& wanted);
 
-// The status with the answer to the question. `status_for` and `plan` ask the daemon, and return its status and its
-// plan_answer. A daemon up to level 9 ignores the question, so its lists are judged here by the same rules.
-template <class AskStatus, class AskPlan>
-console::node_status judged_status(const console::settle_question& question, AskStatus status_for, AskPlan plan,
-                                   const std::optional<console::failure_tally>& tally = {}) {
-  auto status = status_for(console::ask_status{.settling = question, .tally = tally});
-  if (status.settling) return status;
-  const auto steps = status.cluster ? plan() : console::plan_answer{};
-  status = status_for(console::ask_status{});
-  status.settling = console::assess_goal(question, steps, status);
-  return status;
-}
-
 } // namespace troupe::cli::settle

@@ -16,7 +16,8 @@ std::expected<console::node_status, verdict> quorate_status(const talk_options& 
   return s;
 }
 
-std::vector<node_name> silent_nodes(const talk_options& o) {
+// The nodes that do not answer a query now. The status shows a crashed node as online until `tolerate` has passed.
+static std::vector<node_name> silent_nodes(const talk_options& o) {
   auto facts = query<console::node_facts>(o, console::ask_node{.what = console::about::links});
   return facts ? std::move(facts->silent) : std::vector<node_name>{};
 }
@@ -34,18 +35,9 @@ console::settle_question question_for(const goal& wanted) {
 std::expected<console::node_status, verdict> judged_status(const talk_options& o,
                                                            const console::settle_question& question,
                                                            const std::optional<console::failure_tally>& tally) {
-  std::optional<verdict> error;
-  const auto or_empty = [&]<class Answer>(std::expected<Answer, verdict> heard) {
-    if (!heard && !error) error = heard.error();
-    return heard ? std::move(*heard) : Answer{};
-  };
-  auto status = judged_status(
-      question,
-      [&](const auto& asked) {
-        return error ? console::node_status{} : or_empty(query<console::node_status>(o, asked));
-      },
-      [&] { return or_empty(query<console::plan_answer>(o, console::ask_plan{})); }, tally);
-  if (error) return std::unexpected(*error);
+  auto status = query<console::node_status>(o, console::ask_status{.settling = question, .tally = tally});
+  if (status && !status->settling)
+    return std::unexpected(verdict{result_kind::blocked, outdated_daemon().why, usual_patience});
   return status;
 }
 
@@ -108,7 +100,7 @@ verdict wait_for_answer(const talk_options& o, console::settle_question question
     auto s = repeated.ask(link);
     if (!s) return s.error();
     if (!s->settling->verdict.reached()) return s->settling->verdict;
-    // By now the cluster would have noticed a failure. A daemon of the first release never answers.
+    // By now the cluster would have noticed a failure.
     if (first_silence && clock_now() - *first_silence > 2 * s->cluster->limits.tolerate + detection_margin) return {};
     auto doubting = repeated.question();
     doubting.silent = silent_nodes(o);

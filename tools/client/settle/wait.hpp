@@ -32,9 +32,6 @@ std::expected<console::node_status, verdict> judged_status(const talk_options& o
                                                            const console::settle_question& question,
                                                            const std::optional<console::failure_tally>& tally = {});
 
-// The nodes that do not answer a query now. The status shows a crashed node as online until `tolerate` has passed.
-std::vector<node_name> silent_nodes(const talk_options& o);
-
 // The status of a node with quorum, so it has a cluster.
 std::expected<console::node_status, verdict> quorate_status(const talk_options& o, bool up_to_date = false);
 

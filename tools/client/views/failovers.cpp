@@ -26,10 +26,6 @@ std::string origin_and_result(const console::failover_summary& f) {
 
 } // namespace failovers_detail
 
-std::string failover_text(const failover& f) {
-  return "Failover " + failovers_detail::origin_and_result(summary_of(f));
-}
-
 std::string last_failover_text(const console::node_status& s) {
   if (!s.last_failover) return {};
   if (s.cluster)

@@ -1,4 +1,4 @@
-// What a rollback does with the resources that it adds again, in a cluster with feature::orphan_removal.
+// What a rollback does with the resources that it adds again.
 #pragma once
 
 #include "messages/console/console.hpp"

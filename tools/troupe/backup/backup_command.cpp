@@ -111,8 +111,8 @@ int report(const options& o, const contents& saved, bool current) {
 }
 
 int run(const options& o) {
-  return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
-    return with_live_state(o, status, [&](const console::backup_data& live) -> int {
+  return cli::ask_for_status_at_any_level(o, console::ask_status{}, [&](const console::node_status& status) {
+    return cli::ask_for<console::backup_data>(o, console::ask_backup{}, [&](const console::backup_data& live) -> int {
       contents saved{env::posix_calendar{}.now(), live.configuration,   live.of_operators, live.of_agents,
                      live.granted_tickets,        by_name(live.secrets)};
       saved.lineage = lineage_of(status);

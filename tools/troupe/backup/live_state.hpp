@@ -1,4 +1,4 @@
-// Reads the state that `troupe backup` saves and `troupe restore` compares with.
+// What `troupe backup` and `troupe restore` both read from the running cluster.
 #pragma once
 
 #include "messages/config/node_kinds.hpp"
@@ -6,15 +6,6 @@
 #include "tools/troupe/daemon_link.hpp"
 
 namespace troupe::backup {
-
-// Calls use(backup_data) and returns its exit status.
-template <class Use>
-int with_live_state(const cli::talk_options& o, const console::node_status& status, Use use) {
-  if (status.cluster && !status.cluster->no_quorum) // only released daemons omit this field
-    return cli::fail(o, console::because(console::refusal_kind::version_mismatch),
-                     "the running trouped is too old for backups. Upgrade it and restart it.");
-  return cli::ask_for<console::backup_data>(o, console::ask_backup{}, use);
-}
 
 inline std::string lineage_of(const console::node_status& status) {
   return status.cluster ? to_hex(status.cluster->lineage.bytes) : std::string();

@@ -19,8 +19,6 @@
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/level_9/reloadable.hpp"
-#include "tools/troupe/compat/level_9/restore_preview.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
@@ -176,8 +174,7 @@ cli::settle::goal goal_of(const changes& c) {
 }
 
 int restore_into(const options& o, const contents& saved, const console::backup_data& live, const node_name& here) {
-  const auto now = env::posix_calendar{}.now();
-  auto merged = merge(saved, live, o.merging, now);
+  auto merged = merge(saved, live, o.merging, env::posix_calendar{}.now());
   if (!merged) return refuse(o, refusal_kind::invalid_configuration, merged.error().text);
   if (auto resolved = resolve_conflicts(o, merged->configuration, live.configuration); !resolved)
     return refuse(o, refusal_kind::invalid_configuration, resolved.error().text);
@@ -196,12 +193,9 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     order = command_for(*merged, {});
   }
   order.replaces = live.version;
-  order.reloadable = cli::reloadable_resources(o, order.configuration);
   order.note = o.note.empty() ? "restore of the backup from " + date_text(saved.created) : o.note;
-  const console::ask_plan question{.configuration = order.configuration,
-                                   .reloadable = order.reloadable,
-                                   .restored = order.restored,
-                                   .terms = console::change_terms{}};
+  const console::ask_plan question{
+      .configuration = order.configuration, .restored = order.restored, .terms = console::change_terms{}};
   order.restored.as_of = live.of_operators.as_of;
   order.restored.from_backup = std::ranges::any_of(order.configuration.resources, [](const config::resource& r) {
     return r.promotable && r.promotable->by_position;
@@ -216,9 +210,6 @@ int restore_into(const options& o, const contents& saved, const console::backup_
     if (!cli::confirmed(o, "Type yes to restore the backup: "))
       return refuse(o, refusal_kind::not_confirmed, "not confirmed");
     return cli::with_settle(o, goal_of(*merged), [&] {
-      if (!is_preview_current(o, saved, live, o.merging, now))
-        return refuse(o, refusal_kind::conflict,
-                      "operator requests or attributes have changed since the preview. Run the restore again.");
       if (auto why = set_one_by_one(o, live.configuration, set_before); !why.empty())
         return refuse(o, refusal_kind::failed, why);
       const int status = submit(o, order, report);
@@ -230,8 +221,8 @@ int restore_into(const options& o, const contents& saved, const console::backup_
 
 int restore(options o, const contents& saved, const console::node_status& status) {
   o.merging.same_lineage = !saved.lineage.empty() && saved.lineage == lineage_of(status);
-  return with_live_state(o, status,
-                         [&](const console::backup_data& live) { return restore_into(o, saved, live, status.node); });
+  return cli::ask_for<console::backup_data>(
+      o, console::ask_backup{}, [&](const auto& live) { return restore_into(o, saved, live, status.node); });
 }
 
 // For the original machines after their data directories were lost.
@@ -280,11 +271,6 @@ int run(const options& o) {
   return cli::ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& status) {
     if (!status.cluster) return create_and_restore(o, *saved, status);
     if (const auto why = lost_journals(o, status); !why.empty()) return refuse(o, refusal_kind::no_quorum, why);
-    if (!has(status.cluster->level, feature::restore))
-      return refuse(o, refusal_kind::level_too_low,
-                    fmt::format("a restore needs level {}, but the cluster is at level {}. Upgrade all nodes, then "
-                                "run `troupe raise-level`",
-                                level_for(feature::restore), status.cluster->level));
     return restore(o, *saved, status);
   });
 }

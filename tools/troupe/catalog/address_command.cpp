@@ -99,7 +99,7 @@ int unless_in_use(const options& o, const std::function<int()>& then) {
   const auto ip = config::parse_virtual_ip(o.arguments.front());
   if (!ip || o.stopped) return then();
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
-    if (!s.cluster || s.unled || !has(s.cluster->level, feature::address_neighbours)) return then();
+    if (!s.cluster || s.unled) return then();
     return with_cluster_view(o, [&](const cluster_view& view) {
       std::vector<check_job> jobs;
       for (const auto& n : view.configuration.nodes)

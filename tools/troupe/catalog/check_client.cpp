@@ -74,7 +74,7 @@ private:
       queue.silences = facts.silent.empty() ? 0 : queue.silences + 1;
       auto kind = job.task == check_task::device ? check_kind::device : check_kind::agent;
       if (queue.silences == max_silences)
-        give_up(job.node, "the node does not answer. Check its network, and upgrade trouped there if it is older");
+        give_up(job.node, "the node does not answer. Check its network");
       else if (!facts.checks.empty() && facts.checks.front().kind == check_kind::node)
         give_up(job.node, facts.checks.front().detail);
       else if (facts.left_out > 0)
@@ -113,9 +113,6 @@ int with_cluster_view(const talk_options& o, const std::function<int(const clust
   return with_configuration(o, {}, [&](const console::config_answer& now) {
     return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
       if (!s.cluster) return fail(o, "the daemon is too busy to report the cluster's state. Try again.");
-      if (!s.cluster->no_quorum) // not sent by daemons up to level 8
-        return fail(o, because(refusal_kind::version_mismatch, {{"node", s.node.text}}),
-                    "trouped on " + s.node.text + " is too old for this command. Upgrade and restart it.");
       return use({s.node, *s.cluster, now.configuration, s.cluster->index, !s.unled});
     });
   });

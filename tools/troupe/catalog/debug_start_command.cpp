@@ -54,10 +54,6 @@ std::optional<no_answer> invalid_request(const options& o, const cluster_view& v
   if (config::find_node(view.configuration, o.what.node) == nullptr)
     return refuse(refusal_kind::unknown_node, {{"node", o.what.node.text}},
                   "there is no node '" + o.what.node.text + "'. Run `troupe status` to list the names.");
-  if (!has(view.status.level, feature::debug_start))
-    return refuse(refusal_kind::level_too_low, {},
-                  fmt::format("debug-start needs cluster level {}. Upgrade all nodes, then run `troupe raise-level`.",
-                              level_for(feature::debug_start)));
   if (view.has_quorum) return std::nullopt;
   return refuse(refusal_kind::no_quorum, {}, "no quorum, so another node may run the resource. Run `troupe status`.");
 }

@@ -1,7 +1,6 @@
 // troupe group: groups of resources that exist already. No action adds or removes a resource.
 #include "conf/cluster/removal.hpp"
 #include "conf/toml/units.hpp"
-#include "messages/level.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/constraints.hpp"
 #include "tools/troupe/catalog/listing.hpp"
@@ -16,7 +15,6 @@ namespace catalog::group_command {
 
 struct options : resource_command::options { // `name` is the group
   bool force = false;
-  bool keeps_stops = false; // the cluster passes a group's stop request on to the members that leave
 };
 using verdict = std::optional<no_answer>; // why the request is refused
 
@@ -55,7 +53,7 @@ verdict check_new_group(const options& o) {
 }
 
 // A member that leaves its group could start although the group must not run, or where it must not run. The cluster
-// passes only maintenance and, from level 11 on, a stop request on to it.
+// passes only maintenance and a stop request on to it.
 verdict check_departure(const options& o, const config::cluster& c, const std::string& group) {
   if (o.force) return std::nullopt;
   const auto would_lose = [&](const std::string& what) {
@@ -69,11 +67,8 @@ verdict check_departure(const options& o, const config::cluster& c, const std::s
     if (names_resource(each, {group})) return would_lose("the constraint `" + constraint_arguments(each.written) + "`");
   const auto requests = requests_for(o, group);
   if (!requests) return requests.error();
-  for (const auto& d : *requests) {
+  for (const auto& d : *requests)
     if (d.kind == command::directive_kind::ban) return would_lose("a ban from " + d.node.text);
-    if (d.kind == command::directive_kind::target_role && d.role == config::role::stopped && !o.keeps_stops)
-      return would_lose("a stop request");
-  }
   return std::nullopt;
 }
 
@@ -173,12 +168,11 @@ int detach(const options& o, const console::config_answer& now) {
 
 // With `as_of`, the kernel refuses the change if the group gets a request that check_departure() may not have seen.
 int take_out(options o, const console::config_answer& now) {
-  const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
-  if (!status) return fail(o, status.error());
-  o.keeps_stops = status->cluster && has(status->cluster->level, feature::lasting_stops);
-  if (!o.force && status->cluster && has(status->cluster->level, feature::restore_conflicts))
-    o.restored.as_of = status->cluster->index;
-  return o.action == "remove" ? remove(o, now) : detach(o, now);
+  const console::ask_status question{.scope = console::status_scope::nodes};
+  return ask_for<console::node_status>(o, question, [&](const console::node_status& status) {
+    if (!o.force && status.cluster) o.restored.as_of = status.cluster->index;
+    return o.action == "remove" ? remove(o, now) : detach(o, now);
+  });
 }
 
 int run(options o) {

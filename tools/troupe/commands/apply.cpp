@@ -30,7 +30,7 @@ constexpr unsigned script_waits = 5; // seconds for the warning; then the script
 std::optional<console::plan_answer> plan_of(const options& o, const config::cluster& next) {
   talk_options asking = o;
   if (!on_terminal()) asking.wait = std::min(o.wait, script_waits);
-  auto plan = answer_to<console::plan_answer>(asking, plan_question(asking, next));
+  auto plan = answer_to<console::plan_answer>(asking, plan_question(next));
   return plan ? std::optional(std::move(*plan)) : std::nullopt;
 }
 

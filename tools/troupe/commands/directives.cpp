@@ -5,10 +5,10 @@
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/progress_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/commands/move_warnings.hpp"
-#include "tools/troupe/compat/level_10/group_start.hpp"
 #include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/shown_plan.hpp"
@@ -142,28 +142,17 @@ requests starts(const options& given, Promotes promotes) {
   });
 }
 
-int request_roles(const options& given, const std::optional<console::cluster_status>& c, const requests& all) {
-  if (given.dry_run || !c || has(c->level, feature::newest_request_wins)) return request(given, all);
-  if (all.size() > 1)
-    if (const int status = check_orders(given, all); status != good) return status;
-  for (const auto& each : all)
-    if (auto why = group_compat::lift_member_requests(given, *c, directive_in(each)); !why.empty())
-      return fail(given, why);
-  return request(given, all);
-}
-
 int start(const options& given) {
   if (given.role.empty() && !given.what.lifted)
     return ask_for<console::node_status>(given, console::ask_status{}, [&](const auto& s) {
-      return request_roles(given, s.cluster, starts(given, [&](const auto& name) { return is_promotable(s, name); }));
+      return request(given, starts(given, [&](const auto& name) { return is_promotable(s, name); }));
     });
   const auto all = starts(given, [&](const std::string&) { return given.role == "promoted"; });
-  return given.what.lifted ? record(given, all) : request_roles(given, status_after(given), all);
+  return given.what.lifted ? record(given, all) : request(given, all);
 }
 
 int stop(const options& given) {
-  return request_roles(given, status_after(given),
-                       for_subjects(given, [](const auto& d) { return "Stop of " + d.subject + " requested"; }));
+  return request(given, for_subjects(given, [](const auto& d) { return "Stop of " + d.subject + " requested"; }));
 }
 
 // On a terminal, a request that has a cost must be confirmed.
@@ -179,8 +168,7 @@ console::refusal_cause immovable(const console::cluster_status& c, const command
 }
 
 int ban(const options& given, const console::node_status& s, bool names_node) {
-  if (auto why = why_unsupported(s, given.what.kind); !why.empty())
-    return fail(given, because(s.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster), why);
+  if (!s.cluster) return fail(given, because(refusal_kind::no_cluster), why_no_cluster(s));
   if (names_node && given.what.node.empty()) return fail(given, "NODE must not be empty", usage);
   if (given.what.lifted)
     return record(given, for_subjects(given, [&](const command::directive& d) {

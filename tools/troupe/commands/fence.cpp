@@ -1,5 +1,4 @@
 // troupe fence: have a node switched off, or vouch for it that it is.
-#include "messages/level.hpp"
 #include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/status/sites.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -48,11 +47,11 @@ int vouch_for(const options& o, const console::cluster_status& c, const console:
 
 bool may_be_half(const console::cluster_status& c, const node_name& target) {
   bool votes = std::ranges::find(c.voters, target, &console::voter_line::node) != c.voters.end();
-  return has(c.level, feature::even_split) && c.voters.size() % 2 == 0 && votes;
+  return c.voters.size() % 2 == 0 && votes;
 }
 
 int vouch(const options& o) {
-  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+  return ask_for_status_at_any_level(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     if (names_site(*s.cluster, o.what.target.text)) return confirm_site_off(o, s, o.what.target.text, o.what.note);
     bool waits_at_boot = s.replica.leader.empty() && s.cluster->voters.size() == 1 &&
@@ -106,7 +105,7 @@ int run(const options& o) {
         o, command::directive{.kind = command::directive_kind::fence, .subject = node.text, .lifted = true},
         "Fencing request for " + node.text + " cancelled. If it already powered off the node, power will be restored");
   if (!asks_for_confirmation(o)) return order(o);
-  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+  return ask_for_status_at_any_level(o, console::ask_status{}, [&](const console::node_status& s) {
     auto question = s.cluster ? shot_text(*s.cluster, node, o.what.mode) : std::string();
     if (!question.empty()) warn_before_confirmation(o, {o.what});
     if (!question.empty() && !typed(question, node.text)) return fail_unconfirmed(o);

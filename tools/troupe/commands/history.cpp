@@ -80,8 +80,7 @@ int search(const options& o) {
       return fail(o, because(refusal_kind::unknown_name, {{"name", name}}), "there is no resource, group, node or fence device '" + name + "'. Run `troupe status` to list the names.");
   const bool is_search = o.all || o.until || !o.names.empty() || o.since || o.last > console::max_history;
   if (is_search && found->missing_before > o.since)
-    fail("warning: entries before " + date_text(*found->missing_before) +
-         (found->daemon_too_old ? " are not shown. Upgrade this node's trouped to read them." : " may be missing."));
+    fail("warning: entries before " + date_text(*found->missing_before) + " may be missing.");
   return show(o, *found);
 }
 

@@ -1,10 +1,10 @@
 // troupe leave: drains this node and stops its daemon.
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/operation_text.hpp"
+#include "tools/client/views/status/leave_check.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/client/views/status/leave_check.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
@@ -106,10 +106,10 @@ int request(const options& o, console::node_status& before, std::optional<log_in
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
     if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
     before = s;
-    if (has_operations(s) && s.session && !o.force) return request_operation(o, s, begun);
+    if (s.session && !o.force) return request_operation(o, s, begun);
     if (auto refusal = why_not_leave(s); !refusal.empty() && !o.force)
       return fail(o, because(refusal_kind::quorum_at_risk, {{"node", s.node.text}}), refusal);
-    if (o.force && has_operations(s) && s.session) warn_of_forced_leave(o, s.node);
+    if (o.force && s.session) warn_of_forced_leave(o, s.node);
     if (o.dry_run) return show_drain(o, s.node);
     if (!o.note.empty()) fail("warning: the reason is not recorded with --force, or if this node has not joined.");
     if (o.verbose && !o.json)

@@ -49,7 +49,7 @@ void warn_of_dangers(const talk_options& o, const command::directive& move) {
 int with_move_warnings(const talk_options& o, const console::node_status& s,
                        const std::vector<command::directive>& moves, const work& request) {
   for (const auto& move : moves)
-    if (has_operations(s) && !move.to.empty()) move_warnings::warn_of_dangers(o, move);
+    if (s.cluster && !move.to.empty()) move_warnings::warn_of_dangers(o, move);
   const auto status = request();
   for (const auto& move : moves)
     if (status == good && !o.json && !o.dry_run && !move.expires)

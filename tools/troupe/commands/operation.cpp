@@ -1,5 +1,6 @@
 // troupe operation list | wait | cancel
 #include "tools/client/views/operation_text.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/operations/client.hpp"
@@ -93,8 +94,8 @@ int cancel(const options& o, const operations::summary& line, const std::vector<
 }
 
 int run(const options& o, const console::node_status& status) {
-  if (!has_operations(status))
-    return o.action == "list" ? list(o, {}) : fail_request(o, error_of({name_of(cause_kind::level_too_low)}));
+  if (!status.cluster)
+    return o.action == "list" ? list(o, {}) : fail(o, because(refusal_kind::no_cluster), why_no_cluster(status));
   // The id may come from a command on another node.
   const auto lines = list_operations(o, o.action != "list" && !status.unled);
   if (!lines) return fail_request(o, lines.error());

@@ -37,7 +37,7 @@ int run(const options& o) {
     const auto active = answer_to<console::config_answer>(o, console::ask_config{});
     if (active && conf::has_hidden_values(active->configuration))
       fail("warning: this plan ignores changes of values that are hidden from read-only users. Run it as root.");
-    asked = plan_question(o, std::move(*file.cluster));
+    asked = plan_question(std::move(*file.cluster));
   }
   for (auto& n : o.standby) asked.standby.push_back(node_name{n});
   if (o.failing.empty()) return show(o, file, asked);

@@ -1,10 +1,9 @@
 // troupe restart: the cluster carries the restart out (actors/operations/restart.cpp), and this command follows it.
-#include "tools/troupe/compat/level_9/restart.hpp"
-
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>
 
@@ -82,20 +81,14 @@ int run_operation(const options& o, const console::node_status& before) {
 }
 
 // The cluster would refuse a restart while that of a related resource is in progress, so each is checked alone.
-int check_each(const std::vector<options>& all, const console::node_status& s) {
-  for (const auto& o : all) {
-    if (has_operations(s)) {
-      if (const auto preview = accepted_preview(o, operation_of(o)); !preview) return fail_request(o, preview.error());
-    } else if (const int status = check_orders(o, {{o.what.subject, o.what, {}}}); status != good) {
-      return status;
-    }
-  }
+int check_each(const std::vector<options>& all) {
+  for (const auto& o : all)
+    if (const auto preview = accepted_preview(o, operation_of(o)); !preview) return fail_request(o, preview.error());
   return good;
 }
 
 int run(const options& o, const console::node_status& s) {
-  if (auto why = why_unsupported(s, o.what.kind); !why.empty())
-    return fail(o, because(s.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster), why);
+  if (!s.cluster) return fail(o, because(refusal_kind::no_cluster), why_no_cluster(s));
   std::vector<options> all(o.subjects.size(), o);
   std::vector<named_order> cancellations;
   for (std::size_t i = 0; i < all.size(); ++i) {
@@ -105,10 +98,8 @@ int run(const options& o, const console::node_status& s) {
   }
   if (o.what.lifted) return give_orders(o, cancellations);
   if (all.size() > 1)
-    if (const int status = check_each(all, s); status != good) return status;
-  return for_each_name(o, o.subjects, [&](std::size_t i) {
-    return has_operations(s) ? run_operation(all[i], s) : compat::restart_by_directive(all[i], all[i].what, s);
-  });
+    if (const int status = check_each(all); status != good) return status;
+  return for_each_name(o, o.subjects, [&](std::size_t i) { return run_operation(all[i], s); });
 }
 
 } // namespace restart_command

@@ -16,21 +16,12 @@ struct options : change_options {
   std::optional<std::uint64_t> version;
 };
 
-// Earlier levels keep the requests of a removed resource, so a rollback has nothing to restore.
-int show_returning_resources(const options& o, const config::cluster& active, const console::config_answer& old) {
-  if (o.json) return good;
-  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
-    if (!s.cluster || !has(s.cluster->level, feature::orphan_removal)) return good;
-    if (auto text = returning_resources_text(active, old); !text.empty()) std::puts(text.c_str());
-    return good;
-  });
-}
-
 int to(options o, std::uint64_t version, std::uint64_t present) {
   if (o.note.empty()) o.note = fmt::format("rollback to version {}", version);
   return with_configuration(o, version, [&](const console::config_answer& old) {
     return with_configuration(o, present, [&](const console::config_answer& active) {
-      if (auto status = show_returning_resources(o, active.configuration, old); status != good) return status;
+      if (const auto text = returning_resources_text(active.configuration, old); !o.json && !text.empty())
+        std::puts(text.c_str());
       auto next = conf::with_nodes_of(old.configuration, active.configuration);
       if (!o.json && !conf::changed_keys(old.configuration, next).empty())
         std::puts("Nodes that have joined, or were replaced or removed since that version, stay as they are.");
@@ -54,8 +45,7 @@ int run(const options& o) {
     if (o.version) return to(o, *o.version, *present);
     if (!before)
       return fail(o, because(refusal_kind::unknown_version),
-                  "no earlier configuration is stored: there has been no change since the cluster was created or "
-                  "reached feature level 8");
+                  "no earlier configuration is stored: there has been no change since the cluster was created");
     return to(o, *before, *present);
   });
 }

@@ -19,11 +19,10 @@ struct options : talk_options {
   bool active_here = false;
 };
 
-// Only with --verbose, because every node is asked, and one that does not answer delays the output. Daemons up to level
-// 9 do not know the question. Their build is unknown, which is no error.
+// Only with --verbose, because every node is asked, and one that does not answer delays the output.
 node_builds builds_of(const options& o, const console::node_status& s) {
   node_builds out;
-  if (!o.verbose || !s.cluster || is_up_to_level_9(s)) return out;
+  if (!o.verbose || !s.cluster) return out;
   if (auto facts = answer_to<console::node_facts>(o, console::ask_node{.what = console::about::build}))
     for (const auto& line : facts->builds) out[line.node.text] = line.build;
   return out;
@@ -56,7 +55,8 @@ std::expected<options, no_answer> resolved(options o, const console::node_status
 }
 
 int once(const options& given) {
-  return ask_for<console::node_status>(given, console::ask_status{.with_survival = true}, [&](const console::node_status& s) -> int {
+  const console::ask_status question{.with_survival = true};
+  return ask_for_status_at_any_level(given, question, [&](const console::node_status& s) -> int {
     const auto o = resolved(given, s);
     if (!o) return fail(given, o.error());
     if (o->json)
@@ -68,7 +68,7 @@ int once(const options& given) {
 }
 
 int list_active_here(const options& o) {
-  return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) {
+  return ask_for_status_at_any_level(o, console::ask_status{}, [&](const console::node_status& s) {
     std::set<std::string> names;
     if (s.cluster)
       for (const auto& h : s.cluster->holders)

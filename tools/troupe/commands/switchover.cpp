@@ -138,7 +138,6 @@ bool is_on_target(const options& o, const console::cluster_status& c) {
 }
 
 int run(const options& o, const console::node_status& s) {
-  if (s.cluster && !has_operations(s)) return fail_request(o, error_of({name_of(cause_kind::level_too_low)}));
   if (o.if_needed && s.cluster && !s.unled && is_on_target(o, *s.cluster))
     return unchanged(o, o.what.subject + " is already on " + o.what.to.text,
                      {{"resource", o.what.subject}, {"to", o.what.to.text}});

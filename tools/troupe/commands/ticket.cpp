@@ -8,7 +8,6 @@
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/level_9/ticket_policies.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"
@@ -24,7 +23,9 @@ namespace troupe::cli {
 
 namespace ticket_detail {
 
-using ticket_compat::options;
+struct options : talk_options {
+  std::string what, name;
+};
 
 std::vector<config::ticket> tickets_of(const config::cluster& c, const std::string& name) {
   std::vector<config::ticket> out;
@@ -148,15 +149,15 @@ int show(const options& o, const std::vector<config::ticket>& all) {
       });
 }
 
-int change(const options& o, const std::vector<config::ticket>& needed) {
+int change(const options& o) {
   return ask_for<console::node_status>(o, console::ask_status{}, [&](const console::node_status& s) -> int {
     if (!s.cluster)
       return fail(o, because(refusal_kind::no_cluster),
                   "this node is not in a cluster yet. Run `troupe init` to create one.");
-    if (o.what == "revoke") return has_operations(s) ? revoke(o) : ticket_compat::revoke(o, needed, *s.cluster);
+    if (o.what == "revoke") return revoke(o);
     const auto state = o.what == "grant" ? command::ticket_state::granted : command::ticket_state::standby;
     if (o.dry_run) return give_order(o, command::ticket_set{o.name, state}, {});
-    return has_operations(s) ? grant_or_standby(o, state, *s.cluster) : ticket_compat::thaw(o, state, *s.cluster);
+    return grant_or_standby(o, state, *s.cluster);
   });
 }
 
@@ -182,7 +183,7 @@ int run(const options& o) {
       return fail(o, because(refusal_kind::unknown_name, {{"name", o.name}}),
                   "there is no ticket '" + o.name + "'; " + conf::suggestion(o.name, names, "tickets"));
     }
-    return with_settle(o, {.stops = stops_of(o, needed)}, [&] { return change(o, needed); });
+    return with_settle(o, {.stops = stops_of(o, needed)}, [&] { return change(o); });
   });
 }
 

@@ -55,10 +55,7 @@ int show_device(const options& o, const config::cluster& c, const config::fence_
 
 int run(const options& o) {
   const auto explained = answer_to<console::explanation>(o, console::ask_why{o.subject});
-  // A daemon up to level 9 gives no kind for an unknown name.
-  if (!explained && (explained.error().status != bad ||
-                     !(explained.error().cause.kind.empty() || explained.error().cause.is(refusal_kind::unknown_name))))
-    return fail(o, explained.error());
+  if (!explained && !explained.error().cause.is(refusal_kind::unknown_name)) return fail(o, explained.error());
   const auto active = answer_to<console::config_answer>(o, console::ask_config{.resource = o.subject});
   const auto c = active ? conf::without_secrets(active->configuration) : config::cluster{};
   if (explained) return show(o, *explained, definitions_of(c, o.subject));

@@ -8,11 +8,6 @@
 
 namespace troupe::cli {
 
-// False: the command must use its code for older clusters (tools/troupe/compat).
-inline bool has_operations(const console::node_status& s) {
-  return s.cluster && has(s.cluster->level, feature::operations);
-}
-
 // The request was refused or not answered.
 struct request_error {
   operations::explained_cause why;

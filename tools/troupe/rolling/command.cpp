@@ -1,10 +1,9 @@
 // troupe rolling: its options, and the choice between starting, resuming and cancelling an update.
 #include "actors/console/health/status_rows.hpp"
 #include "tools/client/shell_words.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/level_9/rolling.hpp"
-#include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/operations/remains.hpp"
 #include "tools/troupe/rolling/earlier_update.hpp"
@@ -25,7 +24,8 @@ static int cancel_update(const options& o, const command::body& request, const n
 static int start_update(const options& o) {
   const auto first = settle::query<console::node_status>(o, console::ask_status{});
   if (!first) return conclude(o, first.error(), {}, {});
-  if (auto why = why_unsupported(*first, command::directive_kind::rolling); !why.empty()) return fail(o, why);
+  if (!first->cluster) return fail(o, why_no_cluster(*first));
+  if (const auto outdated = outdated_cluster(*first)) return fail(o, *outdated);
   auto s = first;
   const auto read = [&] { return (s = settle::quorate_status(o, true)) ? verdict{} : s.error(); };
   if (auto v = settle::poll_until(std::chrono::seconds{o.wait}, read, progress_printer(o)); !v.reached())
@@ -41,7 +41,7 @@ static int start_update(const options& o) {
   if (auto why = stored ? conflict(o, *s, *stored) : ""; !why.empty())
     return fail_request(o, {{{name_of(cause_kind::update_unfinished), stored->remaining.front()}, why}},
                         result_json(o, result_kind::blocked, {}, stored->remaining));
-  return has_operations(*s) ? run_update(o, s->node, stored) : run_update_in_client(o, *s, stored);
+  return run_update(o, s->node, stored);
 }
 
 // CLI11 reads an argument in brackets, such as '[ -d /srv ]', as a list. So the command is taken from the process's

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 
@@ -15,9 +16,11 @@ std::optional<command::rolling_progress> stored_progress(const console::cluster_
   return d != nullptr ? d->rolling : std::nullopt;
 }
 
-bool may_be_running(const console::node_status& s, const command::rolling_progress& p) {
-  const auto* m = find_member(*s.cluster, p.runner);
-  if (m == nullptr || m->boot != p.runner_boot || m->boot_is_dead) return false;
+// False only if its process has certainly ended.
+static bool may_be_running(const console::node_status& s, const command::rolling_progress& p) {
+  const auto& members = s.cluster->members;
+  const auto m = std::ranges::find(members, p.runner, &console::member_line::node);
+  if (m == members.end() || !m->configured || m->boot != p.runner_boot || m->boot_is_dead) return false;
   return p.runner != s.node || ::kill(static_cast<pid_t>(p.runner_pid), 0) == 0 || errno != ESRCH;
 }
 

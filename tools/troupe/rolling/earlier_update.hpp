@@ -7,9 +7,6 @@ namespace troupe::cli::rolling {
 
 std::optional<command::rolling_progress> stored_progress(const console::cluster_status& c);
 
-// False only if its process has certainly ended.
-bool may_be_running(const console::node_status& s, const command::rolling_progress& p);
-
 // Why this run must not continue it; empty: it may.
 std::string conflict(const options& o, const console::node_status& s, const command::rolling_progress& p);
 

@@ -5,8 +5,4 @@ operation_command_sources += files(
   'output.cpp',
   'remote.cpp',
   'runner.cpp',
-  '../compat/level_9/rolling.cpp',
-  '../compat/level_9/rolling_node_update.cpp',
-  '../compat/level_9/rolling_record.cpp',
-  '../compat/level_9/rolling_spare.cpp',
 )

@@ -18,13 +18,4 @@ struct options : talk_options {
   bool resume = false, skip = false, cancel = false, force = false;
 };
 
-inline verdict stop_because(std::string reason) {
-  return {result_kind::blocked, std::move(reason)};
-}
-
-inline const console::member_line* find_member(const console::cluster_status& c, const node_name& node) {
-  const auto m = std::ranges::find(c.members, node, &console::member_line::node);
-  return m == c.members.end() || !m->configured ? nullptr : &*m;
-}
-
 } // namespace troupe::cli::rolling

@@ -7,7 +7,6 @@ operation_command_sources += files(
   'new_api_token.cpp',
   'new_token.cpp',
   'node.cpp',
-  '../compat/level_9/node_removal.cpp',
   'node_files.cpp',
   'options.cpp',
   'replacement.cpp',

@@ -34,12 +34,6 @@ std::string rights_text(const config::cluster& c, const std::string& name) {
 int create_api_token(const talk_options& o, const console::node_status& status, const config::cluster& c,
                      const std::string& name, duration lifetime) {
   using namespace new_api_token;
-  // An older daemon would skip the name, and record a join token.
-  if (!has(status.cluster->level, feature::api_tokens))
-    return fail(o, because(refusal_kind::level_too_low),
-                fmt::format("an API token needs level {}, but the cluster is at level {}. Upgrade all nodes, then run "
-                            "`troupe raise-level`.",
-                            level_for(feature::api_tokens), status.cluster->level));
   if (auto allowed = check_node_creates_tokens(status, c); !allowed)
     return fail(o, because(refusal_kind::permission_denied), allowed.error().text);
   const auto milliseconds = std::chrono::ceil<std::chrono::milliseconds>(lifetime);

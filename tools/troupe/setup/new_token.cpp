@@ -47,7 +47,7 @@ result<void> check_can_create_token(const console::node_status& status, const co
 
 result<new_token> create_token(const talk_options& o, const console::node_status& status,
                                const command::token_grant& grant, duration lifetime) {
-  auto active = check_enrollment_level(status).and_then([&] { return query_config(o); });
+  auto active = check_has_cluster(status).and_then([&] { return query_config(o); });
   if (!active) return std::unexpected(active.error());
   if (auto allowed = check_can_create_token(status, active->configuration, lifetime); !allowed)
     return std::unexpected(allowed.error());

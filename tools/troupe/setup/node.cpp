@@ -6,7 +6,6 @@
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/listing.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/compat/level_9/node_removal.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/replacement.hpp"
@@ -18,19 +17,18 @@ namespace troupe::cli {
 
 namespace setup::node_command {
 
-using options = removal_options;
-
-request_error rejection(const options& o, const error& e) {
-  return error_of({.kind = name_of(cause_kind::rejected), .node = o.node, .detail = e.text});
-}
+struct options : talk_options {
+  std::string action;
+  node_name node;
+  std::string note;
+  duration timeout = std::chrono::minutes{10};
+};
 
 request_error unknown_node(const options& o, const config::cluster& c) {
   return {{{name_of(cause_kind::unknown_node), o.node}, unknown_node_text(c, o.node)}};
 }
 
-or_error<console::plan_answer> preview(const options& o, const console::node_status& status) {
-  if (!has_operations(status))
-    return client_removal::preview(o, status).transform_error([&](const error& e) { return rejection(o, e); });
+or_error<console::plan_answer> preview(const options& o) {
   auto answer = preview_operation(o, operations::remove_node{o.node});
   if (!answer) return std::unexpected(answer.error());
   if (const auto& why = answer->judged.refusal)
@@ -97,7 +95,7 @@ int remove_configured(const options& o, const console::node_status& status, cons
   if (config::find_node(present, o.node) == nullptr)
     return o.if_needed ? unchanged(o, o.node.text + " is not in the cluster", fields)
                        : fail_request(o, unknown_node(o, present));
-  const auto text = preview(o, status).and_then([&](const auto& plan) {
+  const auto text = preview(o).and_then([&](const auto& plan) {
     fields["plan"] = plan_json(plan);
     return consequences(o, present, next, plan);
   });
@@ -105,10 +103,6 @@ int remove_configured(const options& o, const console::node_status& status, cons
   fmt::print(o.json ? stderr : stdout, "{}", *text);
   if (o.dry_run) return end_dry_run(o, true, fields);
   if (!confirmed(o)) return fail_request(o, error_of({name_of(cause_kind::not_confirmed)}));
-  if (!has_operations(status)) {
-    const auto done = client_removal::remove(o);
-    return done ? conclude(o, before, next) : fail_request(o, rejection(o, done.error()));
-  }
   const auto id = begin_operation(without_verbose(o), {operations::remove_node{o.node}, o.note, o.timeout});
   return id ? follow_removal(o, *id, before, next) : fail_request(o, id.error());
 }
@@ -135,7 +129,7 @@ void add_node(CLI::App& troupe, work& chosen) {
                       "A node that has failed must be fenced first. To add a node, see `troupe join`.\n\n"
                       "To replace a machine, do not remove its node. To keep the node's fence devices\n"
                       "and locations, use `troupe token create --replace NODE`.");
-  auto o = std::make_shared<setup::removal_options>();
+  auto o = std::make_shared<setup::node_command::options>();
   catalog::declare_action(sub, o->action, {"list", "show", "remove"}, {{"add", "troupe join"}});
   auto given = std::make_shared<std::vector<std::string>>();
   add_names(sub, "NODE", *given, "The node. For list and show: one or more");

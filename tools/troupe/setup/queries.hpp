@@ -25,12 +25,9 @@ inline bool is_online(const result<console::node_status>& s) {
   return s && s->cluster && s->session && !s->unled;
 }
 
-inline result<void> check_enrollment_level(const console::node_status& s) {
+inline result<void> check_has_cluster(const console::node_status& s) {
   if (!s.cluster) return failure("this node is not in a cluster. Run `troupe setup` or `troupe join`.");
-  if (has(s.cluster->level, feature::enrollment)) return {};
-  return failure("this command needs level " + std::to_string(level_for(feature::enrollment)) +
-                 ", but the cluster is at level " + std::to_string(s.cluster->level) +
-                 ". Upgrade all nodes, then run `troupe raise-level`.");
+  return {};
 }
 
 // False if the time ran out.

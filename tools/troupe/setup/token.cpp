@@ -164,10 +164,8 @@ int revoke(const options& o, const console::node_status&) {
 int run(const options& o, int (*action)(const options&, const console::node_status&)) {
   const console::ask_status question{.up_to_date = o.dry_run};
   return ask_for<console::node_status>(o, question, [&](const console::node_status& status) {
-    auto supported = check_enrollment_level(status);
-    return supported ? action(o, status)
-                     : fail(o, because(status.cluster ? refusal_kind::level_too_low : refusal_kind::no_cluster),
-                            supported.error().text);
+    const auto member = check_has_cluster(status);
+    return member ? action(o, status) : fail(o, because(refusal_kind::no_cluster), member.error().text);
   });
 }
 

@@ -147,8 +147,8 @@ void form_cluster(const session& s, const config::cluster& target) {
       query<console::formed>(s, console::init{without_resources(target)});
     return is_settled(s);
   });
-  if (!has(cluster_status(s).level, feature::cluster_attributes))
-    throw step_failure("trouped is older than this command. Install the same version of all Troupe programs");
+  if (const auto outdated = outdated_cluster(query<console::node_status>(s, console::ask_status{})))
+    throw step_failure(outdated->why);
 }
 
 void await_troupe_nodes(const session& s) {

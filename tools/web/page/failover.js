@@ -19,7 +19,6 @@ function axis(failover, x, top, width) {
     x(at) < width - 30 && svg("text", { x: x(at) + 3, y: top + 13 }, at === 0 ? clock(failover.at) : `+${seconds(at)}`)));
 }
 
-// Below level 12 there are no records of outages, and `told` is the whole text.
 export function outageLine(outage) {
   const { resources, over } = outage;
   return el("p", { class: "outage" }, over ? mark("off", "ended") : mark("danger"), el("span", {},

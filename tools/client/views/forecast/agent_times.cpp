@@ -1,7 +1,6 @@
 #include "tools/client/views/forecast/agent_times.hpp"
 
 #include "conf/timers.hpp"
-#include "tools/client/views/failovers.hpp"
 
 #include <algorithm>
 
@@ -26,8 +25,27 @@ static std::optional<config::action> timed_action(const console::event_data& d) 
   }
 }
 
+// From the loss of a node until a device has fenced it.
+static std::optional<duration> longest_fencing(const std::vector<console::event>& history) {
+  using console::event_kind, console::event_result;
+  std::optional<duration> longest;
+  std::map<node_name, stamp> unclean_since;
+  for (const auto& e : history) {
+    const auto& d = e.data;
+    if (e.refused != refusal::none) continue;
+    if (d.kind == event_kind::node_joined || d.kind == event_kind::node_lost) unclean_since.erase(d.node);
+    if (d.kind == event_kind::node_lost && d.result != event_result::clean) unclean_since[d.node] = e.at;
+    if (d.kind != event_kind::fenced) continue;
+    const auto loss = unclean_since.extract(d.node);
+    if (!loss.empty() && (d.result == event_result::power || d.result == event_result::storage))
+      longest = std::max(longest.value_or(duration{}), duration{span(loss.mapped(), e.at)});
+  }
+  return longest;
+}
+
 agent_times::agent_times(const config::cluster& c, const std::vector<console::event>& history)
-  : config_(c) {
+  : config_(c)
+  , proof_(longest_fencing(history)) {
   struct begun {
     seen_act what;
     stamp at;
@@ -43,10 +61,6 @@ agent_times::agent_times(const config::cluster& c, const std::vector<console::ev
         longest = std::max(longest, duration{std::max(span(found->second.at, e.at), stamp::duration{})});
         open.erase(found);
       }
-  }
-  for (const auto& f : failovers_of({history.begin(), history.end()})) {
-    const auto& proof = f.steps[fencing_step];
-    if (f.by_device) proof_ = std::max(proof_.value_or(duration{}), duration{span(proof.from, proof.to)});
   }
 }
 

@@ -88,6 +88,12 @@ TEST_CASE("how long a service is away: noticed, proved dead, and its start after
     unfenced.back().data.result = console::event_result::assumed;
     CHECK(cli::agent_times(c, unfenced).proved() == cli::length_of_time{20s, true});
   }
+  SUBCASE("a node that has rejoined is fenced for another reason than its loss") {
+    auto later = history();
+    const console::event joined{.data = {.kind = console::event_kind::node_joined, .node = n3}};
+    later.insert(later.end() - 1, joined);
+    CHECK(cli::agent_times(c, later).proved() == cli::length_of_time{20s, true});
+  }
   SUBCASE("what stays, and is stopped because it comes after what moves, is away as well") {
     auto apart = runs({at(db, n1), at(site, n2)});
     auto then = runs({at(db, n3), at(site, n2)});

@@ -37,8 +37,7 @@ std::string why_not_leave(const console::node_status& status) {
   std::vector<node_name> voters;
   voters.reserve(status.cluster->voters.size());
   for (const auto& v : status.cluster->voters) voters.push_back(v.node);
-  if (has(status.cluster->level, feature::even_split) && voters.size() % 2 == 0)
-    std::erase(voters, status.node); // the node gives up its vote before it leaves
+  if (voters.size() % 2 == 0) std::erase(voters, status.node); // the node gives up its vote before it leaves
   if (auto cost = cost_of_going(voters, heard_by(status), status.node); !cost.empty())
     return "refused: " + cost +
            ". Run `troupe shutdown --all` to stop the whole cluster, or add --force to stop this node anyway.";

@@ -1,4 +1,4 @@
-// Whether `troupe leave` may stop a node without --force. Pure.
+// Whether `troupe leave` may stop a node that has not joined, and so cannot request an operation. Pure.
 #pragma once
 
 #include "messages/console/console.hpp"

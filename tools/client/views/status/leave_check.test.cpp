@@ -10,7 +10,6 @@ TEST_CASE("leave does not count on a voter that is being fenced") {
     console::node_status status{.node = node_name{"n1"}};
     status.replica.leader = status.node;
     auto& c = status.cluster.emplace();
-    c.level = known_level;
     for (int i = 1; i <= size; ++i) {
       const node_name name{"n" + std::to_string(i)};
       c.members.push_back({.node = name, .here = console::presence::joined});

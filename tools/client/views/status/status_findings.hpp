@@ -11,7 +11,7 @@ namespace troupe::cli {
 
 using console::problem;
 
-// A daemon up to level 9 sends none, so its lists are judged here by the same rules.
+// A status without a report is judged here by the same rules, so that it never passes as healthy.
 console::health_report health_report_of(const console::node_status& s);
 
 std::vector<problem> problems(const console::node_status& s);

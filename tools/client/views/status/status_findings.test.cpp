@@ -22,8 +22,6 @@ TEST_CASE("status: each reason why a node is not yet fenced") {
   CHECK(outline(s) == "fencing-suspended n2 [db]");
   p.left_over = true;
   CHECK(outline(s) == "confirmation-needed n2 [db]");
-  p.spared = "from a released daemon";
-  CHECK(cli::findings(s).at(0).what == p.spared);
   p.obstacle = {.kind = finding_kind::power_cycle_pending, .node = n2};
   CHECK(outline(s) == "power-cycle-pending n2");
 }
@@ -292,7 +290,7 @@ TEST_CASE("status: a resource that fails while it is unmanaged") {
   CHECK(outline(s) == "down-in-maintenance n2 db db [db]");
 }
 
-TEST_CASE("status: findings of a released daemon keep their text and severity") {
+TEST_CASE("status: findings of an unknown kind keep their text and severity") {
   auto s = healthy();
   auto& c = *s.cluster;
   s.findings = {{.how = severity::remark, .what = "a"}};

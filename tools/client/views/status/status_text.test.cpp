@@ -168,7 +168,7 @@ TEST_CASE("status: the remaining time of a request, and clock skew") {
     auto from = text.find("disk until ") + 11;
     return text.substr(from, text.find('\n', from) - from);
   };
-  CHECK(until({}) == "1970-01-01 00:01:00Z"); // an older daemon's answer
+  CHECK(until({}) == "1970-01-01 00:01:00Z");
   CHECK(until(59s) == "1970-01-01 00:01:00Z (59s left)");
   CHECK(until(90min) == "1970-01-01 00:01:00Z (90min left)");
   CHECK(until(30h) == "1970-01-01 00:01:00Z (30h left)");

@@ -1,6 +1,5 @@
 #include "tools/client/views/status/survival.hpp"
 
-#include "messages/level.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
 
 #include <fmt/format.h>
@@ -26,8 +25,6 @@ obstacle_words words_in(const cluster_status& c, const console::failover_obstacl
     if (o.kind == obstacle_kind::fence_device_failing && m.shut_out && m.here == presence::joined)
       words.remedy = "Reboot " + m.node.text + " to restore its storage access.";
   }
-  if (o.kind == obstacle_kind::single_voter && !has(c.level, feature::even_split))
-    words.remedy += " Run `troupe raise-level` first.";
   // These follow from the configuration, and may be intended.
   bool configured = o.kind == obstacle_kind::no_node || o.kind == obstacle_kind::no_fence_device ||
                     o.kind == obstacle_kind::proof_not_accepted;

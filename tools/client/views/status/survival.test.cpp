@@ -56,10 +56,6 @@ TEST_CASE("without a promise the survival line has the loss, the cause and the r
   CHECK(survival_text(offline) == "not assured. If n1 fails, quorum is lost: n2 is offline. Bring n2 online.");
   offline.cluster->members[1].given_up = true;
   CHECK(survival_text(offline).ends_with("Replace n2."));
-
-  auto single = blocked_by(kind::single_voter, n1, {});
-  single.cluster->level = level_for(feature::even_split) - 1;
-  CHECK(survival_text(single).ends_with("Run `troupe raise-level` first."));
 }
 
 } // namespace troupe::cli::survival_test
