@@ -205,14 +205,12 @@ TEST_CASE("lost starts: promotions count, and a successful start does not clear 
   CHECK(w.act_now() == lines{"db n3"});
 }
 
-TEST_CASE("lost starts: counted from level 10 on") {
-  for (const auto level : {level_for(feature::lost_starts) - 1, known_level}) {
-    cluster::test::script w(cluster::test::three_nodes(), level);
-    w.assemble();
-    w.start("db", "n1");
-    w.join("n1", 2);
-    CHECK(w.s.all<cluster::failure_key>().size() == (level == known_level ? 1 : 0));
-  }
+TEST_CASE("lost starts: a reboot soon after a start counts") {
+  cluster::test::script w(cluster::test::three_nodes());
+  w.assemble();
+  w.start("db", "n1");
+  w.join("n1", 2);
+  CHECK(w.s.all<cluster::failure_key>().size() == 1);
 }
 
 } // namespace troupe::as_written::lost_start_test

@@ -161,11 +161,6 @@ TEST_CASE("an expired lease frees the resources of a suspected node, which must 
     CHECK(c.join("a3") == refusal::none);
     CHECK(cluster::not_inventoried(c.s, resource_name{"on-a3"}, a3));
   }
-  SUBCASE("not at level 8") {
-    cluster::transaction t(c.s, c.s.index().next(), c.s.now(), {});
-    t.update(cluster::charter_key{}, [](cluster::charter& ch) { ch.level = 8; });
-    CHECK_FALSE(cluster::watchdog_proves_at(t.now(), a3));
-  }
 }
 
 TEST_CASE("a resource that was assigned to a node, but not started before it was suspected, goes elsewhere") {

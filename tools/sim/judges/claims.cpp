@@ -73,7 +73,6 @@ bool is_taken_over(const directive_key& key, const command::body& what, const cl
 
 class claim_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (!after.has(feature::directive_claims)) return;
     for (const auto& [key, before] : before_) {
       if (!may_have_several_claims(key.kind)) continue;
       const auto claims = cluster::claims_of(before.value);
@@ -101,9 +100,8 @@ class claim_observer final : public log_observer {
     if (origin.kind == origin_kind::shutdown_lock && names_as_failed(what.what, ended.claim.to)) return true;
     if (origin.kind == origin_kind::operator_request && is_taken_over(ended.key, what.what, s)) return true;
     if (const auto* d = std::get_if<command::directive>(&what.what))
-      return is_ended_by_request(ended, what.from, *d, s.config().value) ||
-             (s.has(feature::newest_request_wins) && is_overruled(ended, *d, s.config().value));
-    // A restore lifts directives, and so does the end of a rolling update that a released client has begun.
+      return is_ended_by_request(ended, what.from, *d, s.config().value) || is_overruled(ended, *d, s.config().value);
+    // A restore lifts directives, and so does the end of a rolling update that began as a directive.
     const directive_key update{directive_kind::rolling};
     return std::holds_alternative<command::config_set>(what.what) ||
            (origin.kind == origin_kind::operator_request && before_.contains(update) && s.find(update) == nullptr);

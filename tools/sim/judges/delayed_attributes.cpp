@@ -43,7 +43,7 @@ private:
     const bool membership = std::holds_alternative<command::node_joined>(what.what) ||
                             std::holds_alternative<command::node_lost>(what.what) ||
                             std::holds_alternative<command::node_left>(what.what);
-    if (membership || !after.has(feature::attribute_dampening)) disturbed_at_ = at;
+    if (membership) disturbed_at_ = at;
     auto before = std::exchange(values_, {});
     for (const auto& [key, m] : after.all<cluster::member_key>()) {
       if (!std::holds_alternative<cluster::joined>(m.value.here)) continue;

@@ -39,8 +39,7 @@ class expiry_observer final : public log_observer {
       late_.erase(key);
       // A start leaves no request unless it overrides something. target_roles.cpp judges that.
       bool is_start = d->kind == command::directive_kind::target_role && d->role != config::role::stopped;
-      bool left_nothing =
-          is_start && after.has(feature::newest_request_wins) && !cluster::find_claim(after, key.first, key.second);
+      bool left_nothing = is_start && !cluster::find_claim(after, key.first, key.second);
       if (!d->lifted && d->expires && !left_nothing) until_[key] = *d->expires;
     }
     for (auto& [key, end] : until_) {

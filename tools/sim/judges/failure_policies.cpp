@@ -155,8 +155,6 @@ class policy_observer final : public log_observer {
         return true;
       if (cluster::has_expired_lease(after, key.node) && cluster::is_address(after, key.resource) && !after.find(key))
         return true; // the expiry has ended the instance
-      if (!after.has(feature::probes_keep_failures) && cluster::not_inventoried(after, key.resource, key.node))
-        return true; // see docs/reference/upgrades.md
       return cleanup != nullptr && (cleanup->resource.empty() || cleanup->resource == key.resource) &&
              (cleanup->node.empty() || cleanup->node == key.node);
     });
@@ -165,7 +163,6 @@ class policy_observer final : public log_observer {
   // A retry of a failed stop that began before a cleanup does not count as the stop after it
   // (docs/internals/safety-fencing.md).
   void forget_earlier_retries(const command::cleanup& cleanup, const cluster::state& after) {
-    if (!after.has(feature::outages)) return;
     for (const auto& [key, h] : after.all<cluster::holder_key>())
       if (h.value.open && std::holds_alternative<cluster::stop_failed>(h.value.now) &&
           (cleanup.resource.empty() || cleanup.resource == key.resource) &&

@@ -93,7 +93,6 @@ private:
     if (auto* a = std::get_if<command::act>(&what.what); a && a->debug == command::debug_mode{}) {
       auto since = maintained(a->at.resource.text, a->at.node);
       bool refuses =
-          after.has(feature::maintenance_blocks_actions) &&
           cluster::in_maintenance(after, a->at.resource, a->at.node, cluster::group_of(after, a->at.resource));
       if (since && (refuses || since->at + decided_before < at))
         report(at, "I14",

@@ -33,7 +33,6 @@ std::string_view left_behind(const cluster::state& s, const resource_name& r) {
 
 class orphan_observer final : public log_observer {
   void fact(instant at, const command::command&, const cluster::state& after) override {
-    if (!after.has(feature::orphan_removal)) return;
     if (version_ != after.version_of(cluster::configuration_key{})) reconfigured(at, after);
     std::erase_if(removed_, [&](const resource_name& r) {
       if (cluster::standing_of(after, r) != nullptr) return true;

@@ -92,8 +92,7 @@ public:
 private:
   void fact(instant, const command::command& what, const cluster::state& after) override {
     const auto* change = std::get_if<command::config_set>(&what.what);
-    if (change != nullptr && !change->restored.directives.empty() && after.has(feature::restore_conflicts))
-      before_restores_[newest()] = directives_;
+    if (change != nullptr && !change->restored.directives.empty()) before_restores_[newest()] = directives_;
     directives_ = after.all<cluster::directive_key>();
   }
 

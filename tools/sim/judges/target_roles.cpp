@@ -1,4 +1,4 @@
-// From level 11 on, an operator's newest start or stop decides for every resource that it names, and no configuration
+// An operator's newest start or stop decides for every resource that it names, and no configuration
 // change ends a stop (docs/reference/requests.md#operator-requests).
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/config/numbered.hpp"
@@ -32,7 +32,6 @@ bool has_own_section(const config::cluster& c, const config::resource& r) {
 
 class target_role_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (!after.has(feature::newest_request_wins)) return;
     const auto* d = std::get_if<command::directive>(&what.what);
     const auto* change = std::get_if<command::config_set>(&what.what);
     if (d != nullptr && d->kind == directive_kind::target_role && !d->lifted) judge_request(at, *d, after);

@@ -85,7 +85,7 @@ public:
   }
   void operator()(command::level_set& r) { r.level = known_level; }
   void operator()(command::fork_report& r) { r.node = node(); }
-  void operator()(command::node_removal& r) { r.node = node(); } // console_users adds the other steps
+  void operator()(command::node_removal& r) { r.node = node(); } // console_users requests the operation
   void operator()(command::ticket_set& r) {
     r = {std::string(drawn_ticket),
          coin() ? command::ticket_state::granted : static_cast<command::ticket_state>(random_.below(2))};

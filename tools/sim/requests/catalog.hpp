@@ -29,7 +29,7 @@ inline constexpr std::string_view dry_run_attribute = "dry-run"; // only dry run
 // operation.
 [[nodiscard]] const std::vector<console::request>& request_kinds();
 
-[[nodiscard]] bool needs_operations(const console::request& kind); // feature::operations
+[[nodiscard]] bool needs_operations(const console::request& kind);
 
 // A request of the same kind that suits the cluster, for the console of `node`.
 [[nodiscard]] console::request draw_request(console::request kind, const log_view& log, const node_name& node,

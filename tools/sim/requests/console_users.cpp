@@ -140,7 +140,7 @@ void console_users::test_a_request() {
   const auto choice = random_.below(5);
   if (choice > 2) return operations_.play_any();
   const std::array<operations::request, 3> kinds{operations::leave{}, operations::remove_node{}, operations::restart{}};
-  if (!operations_.uses_old_client()) return operations_.play(kinds.at(choice));
+  if (!operations_.uses_plain_request()) return operations_.play(kinds.at(choice));
   for (auto left = 1 + random_.below(2); left > 0; --left) {
     if (choice == 0) nodes_.leave(any_member());
     if (choice == 1) send(console::order{command::node_removal{}});
@@ -172,7 +172,7 @@ void console_users::remove_a_node(int attempts_left) {
   if (attempts_left == 0 || log_.config().nodes.size() < at_.plan.machines.size() ||
       at_.k.now() >= instant{at_.plan.faults_for})
     return;
-  if (operations_.uses_old_client()) return send(console::order{command::node_removal{}});
+  if (operations_.uses_plain_request()) return send(console::order{command::node_removal{}});
   operations_.play(operations::remove_node{});
   at_.k.after(user_detail::removal_pause, at_.k.world(), [this, attempts_left] { remove_a_node(attempts_left - 1); });
 }

@@ -15,7 +15,6 @@ struct console_call {
   console::request what;
   std::uint32_t user = root_user;
   duration wait = std::chrono::seconds{10}; // 0: without a limit
-  node_name removes{};                      // the request is a step of `troupe node remove`
 };
 
 struct exchange {

@@ -1,5 +1,4 @@
-// The commands that take several requests: `troupe join`, and `leave` and `node remove` as a client below level 10 runs
-// them. Their decisions are the product's own. Only the loops around them are written here.
+// Nodes that leave, are removed, and return with `troupe join`. The decisions are the product's own.
 #pragma once
 
 #include "actors/node/node_main.hpp"
@@ -15,7 +14,7 @@ public:
     , log_(log) {}
 
   void leave(machine_index where);
-  void remove(machine_index where, const node_name& node); // gives up when the faults end
+  void remove(machine_index where, const node_name& node);
 
   void expect_removal(); // restore() returns to the present configuration
   // Takes one step to undo the removals. False: none is left.
@@ -23,14 +22,10 @@ public:
   void applied(const node::applied_command& what);
 
 private:
-  void continue_removal(machine_index where, const node_name& node);
-  void take_removal_step(const exchange& status, const node_name& node);
-
   const workplace& at_;
   const log_view& log_;
   std::optional<config::cluster> complete_; // from before the first removal
   std::set<node_name> wiped_;
-  std::multiset<node_name> removing_; // once for each removal that is planned or in progress
 };
 
 } // namespace troupe::sim

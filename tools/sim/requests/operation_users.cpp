@@ -13,10 +13,10 @@ namespace troupe::sim {
 using namespace std::chrono_literals;
 
 bool operation_users::are_available() const {
-  return !log_.empty() && !log_.config().resources.empty() && has(log_.level(), feature::operations);
+  return !log_.empty() && !log_.config().resources.empty();
 }
 
-bool operation_users::uses_old_client() {
+bool operation_users::uses_plain_request() {
   return !are_available() || one_in(random_, 2);
 }
 

@@ -17,8 +17,8 @@ public:
     , nodes_(changes)
     , random_(at.k.random_for("operations")) {}
 
-  [[nodiscard]] bool are_available() const; // the cluster has their level
-  [[nodiscard]] bool uses_old_client();     // draws it for one request
+  [[nodiscard]] bool are_available() const; // the cluster has resources
+  [[nodiscard]] bool uses_plain_request();  // draws it: without the preview and the disturbances of play()
 
   // Each requests one or two operations. Only the unattended phase has removals, because nothing else expects them.
   void play(const operations::request& kind);

@@ -56,8 +56,7 @@ void take_step(stage& s) {
   const auto& first = pick(s.random(), resources);
   const auto& second = one_in(s.random(), 2) ? first : pick(s.random(), resources);
   if (first.numbered || second.numbered) return; // these have no section of their own
-  if (one_in(s.random(), 2) && has(s.log().level(), feature::restore_conflicts))
-    return restore_beside_stop(s, first, second);
+  if (one_in(s.random(), 2)) return restore_beside_stop(s, first, second);
   extend_start_timeout(s, first, 1s);
   extend_start_timeout(s, second, 2s);
 }

@@ -5,7 +5,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/trust.hpp"
-#include "messages/level.hpp"
 #include "tools/sim/judges/judges.hpp"
 #include "tools/sim/judges/log_observer.hpp"
 
@@ -36,7 +35,7 @@ class departure_observer final : public log_observer {
     const auto since = [&](command::directive_kind kind, const std::string& subject) {
       return s.version_of(cluster::directive_key{kind, subject}).value;
     };
-    if (!s.has(feature::departing_votes) || since(command::directive_kind::shutdown, "") > left.session.value ||
+    if (since(command::directive_kind::shutdown, "") > left.session.value ||
         since(command::directive_kind::standby, left.node.text) < left.session.value)
       return;
     const auto is_online = [&](const voter& v) { return cluster::acting_session(s, v.node).has_value(); };

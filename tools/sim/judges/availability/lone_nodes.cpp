@@ -162,8 +162,7 @@ private:
     for (auto& v : after.constitution().voters) voters_.insert(machine_of(v.node));
     for (auto& [who, m] : machines_) {
       m.outlasts_quorum.clear();
-      if (auto* lease = after.find(cluster::address_lease_key{name_of(who)});
-          lease && after.has(feature::lone_holders)) {
+      if (auto* lease = after.find(cluster::address_lease_key{name_of(who)})) {
         auto as_it_knows = lease->value; // a node that is cut off does not learn of its loss
         as_it_knows.revoked = false;
         for (auto& r : cluster::served_without_quorum(after.model(), name_of(who), as_it_knows))

@@ -29,7 +29,6 @@ class loss_observer final : public weather_observer {
   }
 
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (!after.has(feature::lost_starts)) return;
     const auto* act = std::get_if<command::act>(&what.what);
     if (act != nullptr && act->action == config::action::start) {
       starts_[{act->at.resource, act->at.ordinal, act->at.node, cluster::member_of(after, act->at.node)->boot}] = {at};

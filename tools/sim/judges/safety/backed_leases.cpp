@@ -48,8 +48,7 @@ private:
   void fact(instant at, const command::command& what, const cluster::state& after) override {
     if (const auto* join = std::get_if<command::node_joined>(&what.what))
       leases_[world_.inside().find(join->node)] = {};
-    if (const auto* renewal = std::get_if<command::lease>(&what.what);
-        renewal != nullptr && after.has(feature::strict_leases))
+    if (const auto* renewal = std::get_if<command::lease>(&what.what))
       if (const auto found = leases_.find(world_.inside().find(renewal->node)); found != leases_.end())
         found->second.ends = at + renewal->lasts;
     for (auto& [m, l] : leases_)

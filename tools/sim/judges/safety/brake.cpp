@@ -65,7 +65,7 @@ private:
     std::set<std::string> others;
     for (auto& [node, when] : losses_) {
       const auto* other = cluster::member_of(after, node);
-      bool is_new = after.has(feature::new_node_probes) && other != nullptr && other->session == session_id{};
+      bool is_new = other != nullptr && other->session == session_id{};
       if (is_new && lost->session != session_id{}) continue; // it must not delay the failover of a member
       if (node != lost->node && cluster::is_guest(after, node) == cluster::is_guest(after, lost->node))
         others.insert(loss_of(c, node));

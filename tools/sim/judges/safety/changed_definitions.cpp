@@ -38,8 +38,7 @@ class outdated_failure_observer final : public log_observer {
     if (!parameters_.empty() && !std::holds_alternative<command::config_set>(what.what)) return;
     for (const auto& r : after.config().value.resources) {
       auto [before, is_new] = parameters_.try_emplace(r.name, r.params);
-      if (!is_new && before->second != r.params && after.has(feature::failures_expire_with_definition))
-        judge(at, r.name, after);
+      if (!is_new && before->second != r.params) judge(at, r.name, after);
       before->second = r.params;
     }
   }

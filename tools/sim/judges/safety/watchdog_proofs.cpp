@@ -12,7 +12,6 @@ namespace {
 // The cluster cannot know whether a node has just died, so this holds for every stop.
 class stop_proof_observer final : public log_observer {
   void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (!after.has(feature::strict_leases)) return;
     const auto* act = std::get_if<command::act>(&what.what);
     auto before = std::exchange(covered_, {});
     for (const auto& [key, lease] : after.all<cluster::lease_key>())

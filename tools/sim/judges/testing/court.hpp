@@ -13,10 +13,9 @@ using command::act_end;
 inline constexpr machine_index n1{0}, n2{1}, n3{2};
 
 struct court {
-  explicit court(std::unique_ptr<observer> one, config::cluster c = cluster::test::three_nodes(),
-                 std::uint32_t level = known_level)
+  explicit court(std::unique_ptr<observer> one, config::cluster c = cluster::test::three_nodes())
     : judge(std::move(one))
-    , log(std::move(c), level) {
+    , log(std::move(c)) {
     scenario s;
     s.machines = machine_names(3);
     judge->begins(s);

@@ -103,19 +103,14 @@ TEST_CASE("I9: what is well is to move, and nobody has said so") {
 TEST_CASE("I14: maintenance") {
   auto with = cluster::test::three_nodes();
   with.resources[0].monitors.push_back({10s, 5s, {}, 0});
-  court c(maintenance_kept(), with,
-          level_for(feature::maintenance_blocks_actions) - 1); // whose kernel grants acts in maintenance
+  court c(maintenance_kept(), with);
   c.start("db", n1);
   command::directive d{.kind = command::directive_kind::maintenance, .subject = "db"};
   CHECK(c.log.operator_says(d) == refusal::none);
   c.tell(d);
   SUBCASE("is touched") {
-    c.act(config::action::stop, "db", "n1"); // was on its way
-    CHECK(c.verdict().empty());
-    c.done("db", "n1");
-    pass(c, 6s);
-    c.act(config::action::start, "db", "n1");
-    CHECK(c.verdict() == "I14 db on n1 is told to start, and has been in maintenance since 61.000000s");
+    let_pass(c, command::act{c.log.cell("db", "n1"), config::action::stop, c.log.session("n1"), {}});
+    CHECK(c.verdict() == "I14 db on n1 is told to stop, and has been in maintenance since 61.000000s");
   }
   SUBCASE("somebody ends it by hand") {
     c.truth(truth_kind::service_stopped, n1, "db", truth_cause::by_hand);

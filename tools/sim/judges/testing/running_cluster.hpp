@@ -43,8 +43,8 @@ inline config::cluster fenced_cluster() {
 
 // db runs on n1, and redis everywhere. With the default tolerate, a service may be down for 7 s without a reason.
 struct running : court {
-  explicit running(judge_factory make, std::uint32_t level = known_level, config::cluster c = fenced_cluster())
-    : court(std::make_unique<with_situation>(make), std::move(c), level) {
+  explicit running(judge_factory make, config::cluster c = fenced_cluster())
+    : court(std::make_unique<with_situation>(make), std::move(c)) {
     scenario long_run;
     long_run.faults_for = 1h;
     judge->begins(long_run);

@@ -1,10 +1,10 @@
 // I16 and I17: the cluster keeps its assurances, whatever faults it already had.
 //
 //   `status` promises to survive a loss    after that loss, every service runs again
-//   a restart or node removal is accepted  every service runs again, and quorum stays
+//   a restart is accepted                  every service runs again, and quorum stays
 //   `leave` is accepted without --force    quorum stays
 //
-// The requests are those of a client below level 10. operation_costs.cpp judges operations.
+// The requests are a restart directive and console::leave. operation_costs.cpp judges operations.
 #include "messages/config/node_kinds.hpp"
 #include "tools/sim/judges/user/assurance_judge.hpp"
 #include "tools/sim/requests/catalog.hpp"
@@ -47,9 +47,7 @@ public:
     if (!done.was_applied() && !std::holds_alternative<console::noted>(done.answer)) return;
     const auto* order = std::get_if<console::order>(&call.what);
     const auto* d = order != nullptr ? std::get_if<command::directive>(&order->what) : nullptr;
-    if (!call.removes.empty())
-      begin({"I17", "the removal of " + call.removes.text + " was accepted", call.removes, true});
-    else if (call.what == console::request{console::leave{true}})
+    if (call.what == console::request{console::leave{true}})
       begin({"I17", "leave was accepted on " + name_of(call.where).text, name_of(call.where), false});
     else if (d != nullptr && d->kind == command::directive_kind::restart && !d->lifted)
       begin({"I17", "the restart of " + d->subject + " was accepted", {}, true});

@@ -258,11 +258,8 @@ bool blocks(const situation& w, const std::string& resource) {
   const auto& r = *w.log().resource(resource);
   if (pauses_after_losses(w, resource)) return true;
   if (!time_to_notice(r) && has_unnoticed_failure(w, resource)) return true;
-  const bool repairs = has(w.log().level(), feature::placement_repair);
   const auto holds_up = [&](const node_name& n) {
-    const auto& health = w.health();
-    return is_left_alone(w, resource, n) ||
-           !(repairs ? health.agent_can_stop(resource, n, w.now()) : health.agent_ok(resource, n, w.now()));
+    return is_left_alone(w, resource, n) || !w.health().agent_can_stop(resource, n, w.now());
   };
   if (std::ranges::any_of(assigned_nodes(w, resource), holds_up)) return true;
   // The resources of a guest leave before its machine stops, and its machine starts only when the guest is silent.

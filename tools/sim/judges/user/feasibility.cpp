@@ -49,8 +49,7 @@ struct component {
     const auto holds = [](const config::colocation& k) {
       return k.influence == false || (k.weight > score{} && !k.weight.must());
     };
-    return has(w.log().level(), feature::placement_repair) && std::ranges::all_of(c.resources, yields) &&
-           std::ranges::none_of(c.colocations, holds) &&
+    return std::ranges::all_of(c.resources, yields) && std::ranges::none_of(c.colocations, holds) &&
            std::ranges::none_of(c.locations, [](const auto& l) { return l.weight.must(); });
   }
 

@@ -60,7 +60,7 @@ private:
     auto inputs = placement_inputs(after);
     const bool is_other_request = what.from.by.user && request == nullptr && !is_harmless_request(what.what);
     if (std::exchange(inputs_, inputs) != inputs || is_other_request) return disturbed(at);
-    if (request == nullptr || request->lifted || !after.has(feature::fence_tests)) return;
+    if (request == nullptr || request->lifted) return;
     const node_name node{request->subject};
     if (tested_ || at < disturbed_at_ + node_reports_within || !world_.quorum().contains(node)) return disturbed(at);
     count_case();

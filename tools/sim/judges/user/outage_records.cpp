@@ -82,7 +82,6 @@ public:
   }
 
   void each_second(instant at) override {
-    if (!has(world_.log().level(), feature::outages)) return;
     std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
     for (const auto& s : services_of(world_.config())) {
       if (!counts(s) || !is_known_to_serve(s)) continue;

@@ -45,7 +45,7 @@ TEST_CASE("outage records: a crashed instance of a clone hides an outage only un
   monitor.timeout = 5s;
   for (const auto gap : {14s, 20s}) {
     CAPTURE(gap.count());
-    running c(outages_are_recorded, known_level, monitored);
+    running c(outages_are_recorded, monitored);
     c.stop("redis", n3);
     c.truth(truth_kind::service_stopped, n1, "redis", truth_cause::crash);
     c.stop("redis", n2);
@@ -63,7 +63,7 @@ TEST_CASE("outage records: a resource is down until the clone instance that it n
   rule.what = "db";
   rule.with = "redis";
   rule.weight = score::infinity();
-  running c(outages_are_recorded, known_level, colocated);
+  running c(outages_are_recorded, colocated);
   c.log.report("n1", {command::monitored{resource_name{"redis"}, 0, false, 7}});
   c.stop("redis", n1);
   c.act(config::action::start, "redis", "n1");

@@ -87,9 +87,7 @@ struct record_check {
   bool operator()(const command::directive& c) const {
     using enum command::directive_kind;
     if (c.kind == standby && config::names_site(s.config().value, c.subject)) {
-      const auto origin = s.has(feature::directive_claims)
-                              ? command::directive_origin{command::origin_kind::site, c.subject}
-                              : command::directive_origin{};
+      const command::directive_origin origin{command::origin_kind::site, c.subject};
       return std::ranges::all_of(config::nodes_in(s.config().value, c.subject), [&](const node_name& node) {
         return (cluster::find_claim(s, {standby, node.text}, origin) == nullptr) == c.lifted;
       });
@@ -97,11 +95,10 @@ struct record_check {
     const cluster::directive_key key{c.kind, c.subject, c.kind == ban ? c.node : node_name{}};
     const auto* own = cluster::find_claim(s, key, {});
     if (c.lifted) // the claims of other origins may stay
-      return s.find(key) == nullptr ||
-             (s.has(feature::directive_claims) && own == nullptr && s.version_of(key) == s.index());
+      return s.find(key) == nullptr || (own == nullptr && s.version_of(key) == s.index());
     if (c.expires && *c.expires <= s.now()) return true;
     if (c.kind == target_role && c.role != config::role::stopped && own == nullptr)
-      return s.has(feature::newest_request_wins); // judges/target_roles.cpp checks the role
+      return true; // judges/target_roles.cpp checks the role
     if (c.kind != shutdown)
       return own != nullptr && own->role == c.role && own->to == c.to && own->rolling == c.rolling;
     return std::ranges::all_of(s.all<cluster::member_key>(), [&](const auto& m) {

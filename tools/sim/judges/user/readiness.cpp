@@ -18,8 +18,7 @@ public:
   using user_judge::user_judge;
 
 private:
-  void fact(instant at, const command::command& what, const cluster::state& after) override {
-    if (!after.has(feature::readiness)) return; // see docs/reference/upgrades.md
+  void fact(instant at, const command::command& what, const cluster::state&) override {
     const auto* act = std::get_if<command::act>(&what.what);
     if (act == nullptr || act->action != config::action::start || at < configured_since() + plans_lag) return;
     for (const auto& need : world_.relations(act->at.resource.text).needs) {

@@ -3,7 +3,6 @@
 // A node cannot serve if it is in standby, or if the interface of an address has no carrier. Its `off` must then not
 // land before the shortest possible turn of its peer has ended.
 #include "messages/config/virtual_ip.hpp"
-#include "messages/level.hpp"
 #include "tools/sim/judges/user/situation.hpp"
 #include "tools/sim/judges/user/user_judges.hpp"
 #include "tools/sim/machines/address_table.hpp"
@@ -25,9 +24,7 @@ public:
 
   void struck(instant at, const fault& f) override {
     const auto& log = world_.log();
-    if (!std::holds_alternative<faults::partition>(f.what) || log.empty() || log.voters().size() != 2 ||
-        !has(log.level(), feature::serving_survivor))
-      return;
+    if (!std::holds_alternative<faults::partition>(f.what) || log.empty() || log.voters().size() != 2) return;
     const auto& health = world_.health();
     const auto &a = log.voters()[0].node, &b = log.voters()[1].node;
     const auto is_other_fault = [&](const world_health::fault_period& p) {

@@ -82,7 +82,7 @@ TEST_CASE("serving: a failing check is excused for one start timeout, and for an
   auto checked = fenced_cluster();
   checked.resources[0].check.emplace().tcp = "localhost:1";
   checked.resources[0].monitors.emplace_back().interval = 1s;
-  running c(it_serves, known_level, checked);
+  running c(it_serves, checked);
   c.stop("db", n1), c.start("db", n1);
   c.truth(truth_kind::check_broken, n1, "db");
   SUBCASE("without maintenance") {}
@@ -138,8 +138,15 @@ TEST_CASE("an accepted request must take effect on the machine") {
                                        {.kind = directive_kind::ban, .subject = "db", .node = name_of(n1)}})
     for (bool obeyed : {false, true}) {
       CAPTURE(static_cast<int>(d.kind));
-      running c(requests_take_effect, d.kind == directive_kind::restart ? 9 : known_level); // later it needs a leader
+      running c(requests_take_effect);
       c.request(d);
+      if (d.kind == directive_kind::restart) { // the leader's first step
+        c.log.say(command::tick{});
+        cluster::transaction t(c.log.s, c.log.s.index(), c.log.s.now(), {});
+        t.update(cluster::directive_key{d.kind, d.subject}, [](auto& r) { r.restart.value().node = name_of(n1); });
+        t.commit();
+        c.tell();
+      }
       if (obeyed) c.stop("db", n1), c.stop("redis", n1);
       CHECK(c.objects_after(8s) != obeyed);
     }
