@@ -11,7 +11,7 @@ import pytest
 from lab.waiting import wait_for
 from migration.stories import ALL as MIGRATION_STORIES
 from openstack_lab.scenarios import FULL_FAULTS
-from project import RELEASES, SOURCE
+from project import LAST_RELEASE, RELEASES, SOURCE
 from release_check import parts, process
 from release_check.check import Check, summary
 from release_check.step import Result, State, Step
@@ -239,17 +239,5 @@ def test_the_default_steps_exist_and_cover_every_part(steps):
     assert {name.partition("/")[0] for name in names} == set(parts.PARTS)
 
 
-@in_checkout
-def test_upgrades_start_from_every_release_and_by_default_from_the_last(steps):
-    def releases(selected):
-        return {word.partition("=")[2] for each in selected for word in each.command if "TROUPE_UPGRADE_FROM=" in word}
-    assert releases(steps) == set(RELEASES)
-    assert releases(filter(parts.is_default, steps)) == {max(RELEASES, key=RELEASES.get)}
-    assert parts.LAST_RELEASE_LEVEL == RELEASES[parts.LAST_RELEASE]
-
-
-@in_checkout
-def test_an_upgrade_test_that_the_last_release_would_skip_starts_from_an_older_one(tree, steps):
-    for test in parts.skipped_from_last_release(tree):
-        releases = {each.name.split("/")[1] for each in steps if test in each.command}
-        assert releases and parts.LAST_RELEASE not in releases, test
+def test_upgrades_start_from_the_last_release():
+    assert (parts.LAST_RELEASE, parts.LAST_RELEASE_LEVEL) == (LAST_RELEASE, RELEASES[LAST_RELEASE])

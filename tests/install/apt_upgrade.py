@@ -1,4 +1,4 @@
-"""`apt upgrade` from a release under a writing client. Needs root and the results of tools/package."""
+"""`apt upgrade` from the last release under a writing client. Needs root and the results of tools/package."""
 import json
 
 import pytest
@@ -7,12 +7,12 @@ from lab.waiting import wait_for
 from mixed_versions import HAS_NEW_LEVEL, NEW_LEVEL, OLD_LEVEL
 from package_machines import APT, machines
 from package_repository import Server, signer
-from project import PACKAGES, RELEASED_PACKAGES, UPGRADE_FROM
+from project import PACKAGES, RELEASED_PACKAGES
 
 pytestmark = [
     pytest.mark.manual,
     pytest.mark.timeout(3600),
-    pytest.mark.skipif(not RELEASED_PACKAGES.is_dir(), reason=f"run tools/build-release --packages {UPGRADE_FROM}"),
+    pytest.mark.skipif(not RELEASED_PACKAGES.is_dir(), reason="run tools/build-release --packages"),
 ]
 
 TROUPE = "TROUPE_SOCKET=/run/troupe/control.sock troupe"

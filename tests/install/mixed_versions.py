@@ -1,4 +1,4 @@
-"""Lab clusters whose nodes run the programs of a release or of this build. project.py selects the release."""
+"""Lab clusters whose nodes run the programs of the last release or of this build."""
 import contextlib
 import re
 import signal
@@ -7,16 +7,16 @@ import subprocess
 import pytest
 
 from lab.cluster import DEADLINE, Answer
-from project import BIN, RELEASED_BIN, RELEASES, SOURCE, UPGRADE_FROM
+from project import BIN, LAST_RELEASE, RELEASED_BIN, RELEASES, SOURCE
 
 OLD, NEW = RELEASED_BIN, BIN
-OLD_LEVEL = RELEASES[UPGRADE_FROM]
+OLD_LEVEL = RELEASES[LAST_RELEASE]
 NEW_LEVEL = int(re.search(r"known_level = (\d+)", (SOURCE / "messages/level.hpp").read_text())[1])
 HAS_NEW_LEVEL = NEW_LEVEL > OLD_LEVEL
 
 MARKS = [
     pytest.mark.slow,
-    pytest.mark.skipif(not (OLD / "trouped").exists(), reason=f"run tools/build-release {UPGRADE_FROM} first"),
+    pytest.mark.skipif(not (OLD / "trouped").exists(), reason="run tools/build-release first"),
 ]
 needs_new_level = pytest.mark.skipif(not HAS_NEW_LEVEL, reason="the release has the level of this build")
 

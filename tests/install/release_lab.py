@@ -15,14 +15,11 @@ DATA = SOURCE / "tests/install/released"
 DIRECTORY = pathlib.Path("/tmp/troupe-release")  # the stored configurations contain this path
 SHAPES = {"three": ("n1", "n2", "n3"), "pair": ("n1", "n2")}
 CLONES = ("cache",)
-# The commands whose JSON fields are recorded, by the first level that has them.
-QUESTIONS = {
-    8: ("status", "history", "history --versions", "why db", "plan --fail n1", "rehearse", "attributes", "ticket"),
-    9: ("drill", "device test", "wait db"),
-    10: ("operation list", "address list", "resource list", "resource show db", "constraint list", "node list",
-         "device list", "secret list", "alert list", "token list"),
-    12: ("history --outages",),
-}
+# The commands whose JSON fields are recorded.
+QUESTIONS = ("status", "history", "history --versions", "why db", "plan --fail n1", "rehearse", "attributes", "ticket",
+             "drill", "device test", "wait db", "operation list", "address list", "resource list", "resource show db",
+             "constraint list", "node list", "device list", "secret list", "alert list", "token list",
+             "history --outages")
 OPTIONS = {"history": ("--last", 1000)}  # timing decides which kinds of entries are the newest
 
 
@@ -76,11 +73,10 @@ def reopen(c, archive, keys):
 
 def ask_questions(c):
     node = c["n1"]
-    level = node.says()["cluster"]["level"]
-    if level >= 10:
+    if "vip" in configuration_of(c)["resource"]:
         node.order("wait", "vip")
     return {question: node.troupe(*question.split(), *OPTIONS.get(question, ()), "--json").json
-            for since, questions in QUESTIONS.items() if since <= level for question in questions}
+            for question in QUESTIONS}
 
 
 def outages_of(answers):

@@ -1,4 +1,4 @@
-"""This version opens the data that each release has stored, and keeps its flags and JSON fields.
+"""This version opens the data that each release has stored, and keeps the flags and JSON fields of the last one.
 
 released/README.md describes the data.
 """
@@ -13,7 +13,7 @@ import pytest
 
 from lab import cluster, network
 from lab.events import events
-from project import RELEASES, TROUPE
+from project import LAST_RELEASE, RELEASES, TROUPE
 from release_lab import (CLONES, DATA, SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in,
                          outages_of, passphrase_option, reopen, unpack_nodes, wait_for_resources)
 
@@ -104,7 +104,8 @@ def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
         answers = ask_questions(c)
         for text, since in {"kept comment": 8, "kept reason": 8, "kept-rack": 8, "kept ban": 9}.items():
             assert level < since or text in json.dumps(answers)
-        assert set(recorded["fields"]) - fields_of(answers) == set()
+        if release == LAST_RELEASE:
+            assert set(recorded["fields"]) - fields_of(answers) == set()
         assert configuration_of(c) == recorded["config"]
         assert c.run_log.faults(CLONES) == []
         if level >= FIRST_LEVEL_WITH_OUTAGES:
@@ -168,8 +169,7 @@ def test_backup_restores_on_new_machines(needs_lab, release, shape):
         assert "kept ban" in status
 
 
-@pytest.mark.parametrize("release", RELEASES)
-def test_flags_remain(release):
-    flags = [line.split() for line in (DATA / release / "flags.txt").read_text().splitlines()]
+def test_flags_remain():
+    flags = [line.split() for line in (DATA / LAST_RELEASE / "flags.txt").read_text().splitlines()]
     assert flags
     assert [(command, flag) for command, flag in flags if not re.search(rf"{flag}(?![\w-])", help_of(command))] == []

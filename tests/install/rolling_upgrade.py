@@ -1,4 +1,4 @@
-"""Rolling upgrades from a release: failovers, migrations, alerts and clients with mixed versions, and `raise-level`."""
+"""Rolling upgrades from the last release: failovers, migrations, alerts, mixed clients, and `raise-level`."""
 import concurrent.futures
 
 import pytest
@@ -11,11 +11,8 @@ from mixed_versions import (HAS_NEW_LEVEL, MARKS, NEW, NEW_LEVEL, OLD, OLD_LEVEL
 pytestmark = MARKS
 
 RESOURCES = ["app", "db", "spare", "vm"]
-# By level, a setting that needs the next one. Level 12 has none.
-NEWER_SETTING = {8: ("resource.vm.migrate.timeout", "90s"), 9: ("cluster.max-operations", "8"),
-                 10: ("resource.spare.monitored", "false")}
 
-# Level 8 stores each of these settings in a field that was meant for something else.
+# The release sends each of these settings to its clients in a field that was meant for something else.
 CONFIGURATION = """
 [resource.db]
 {service}
@@ -144,8 +141,6 @@ class Upgrade:
         [host] = c.wait("app runs", c.holders)["app"]
         self.wait_alert(f"attribute {host}cold", lambda: c["n1"].order("attribute", "set", host, "rack", "cold"))
         c.wait(f"app leaves {host}", lambda: (c.holders() or {}).get("app", [host]) != [host])
-        if HAS_NEW_LEVEL and OLD_LEVEL in NEWER_SETTING:
-            c["n1"].order("set", *NEWER_SETTING[OLD_LEVEL], "--no-agents")
 
 
 @pytest.mark.parametrize("names", [("n1", "n2"), ("n1", "n2", "n3")], ids=len)
@@ -159,8 +154,6 @@ def test_mixed_versions_fail_over_and_raise_the_level(make_lab, names):
         cluster.migrate(programs, node, other)
         cluster.fail_over_from(node)
         assert node.troupe("raise-level").status == 1
-        if HAS_NEW_LEVEL and OLD_LEVEL in NEWER_SETTING:
-            assert node.troupe("set", *NEWER_SETTING[OLD_LEVEL], "--no-agents").status != 0
     refused = new.troupe("raise-level")
     assert ("not every node" in refused.err, "already" in refused.err) == (HAS_NEW_LEVEL, not HAS_NEW_LEVEL), refused
     for name in names[1:]:

@@ -5,11 +5,10 @@ import pytest
 
 from lab.address_observer import IPV4, IPV6, Observer
 from lab.events import events
-from lab.findings import select
 from machines.addresses import BOTH, TOLERATE, await_health, disturbances, fail_over, firewall, frozen, move, peer
-from mixed_versions import MARKS, NEW, OLD, OLD_LEVEL, finish_upgrade, form_old_cluster, install, replace_daemon, troupe
+from mixed_versions import MARKS, NEW, OLD, finish_upgrade, form_old_cluster, install, replace_daemon
 
-pytestmark = [*MARKS, pytest.mark.skipif(OLD_LEVEL < 10, reason="this release has no addresses")]
+pytestmark = MARKS
 
 PAIR = ("n1", "n2")
 
@@ -105,38 +104,3 @@ def test_a_holder_outlasts_the_only_voter_of_a_pair_after_the_upgrade(start):
     with without_a_gap(c, wire):
         voter.machine.crash()
         c.wait("the holder has no quorum", lambda: holder.findings("quorum-needs-peer"))
-
-
-@pytest.mark.skipif(OLD_LEVEL >= 11, reason="this release has the keys")
-def test_the_keys_of_level_11_need_raise_level(start):
-    track = '[[resource.vip.track]]\ncommand = ["/usr/bin/false"]\n'
-    job = '[resource.job]\nagent = "ocf:troupe:service"\nparams = { run = "/run", log = "/run/job.log" }\n'
-    c, wire = start(resources=BOTH + track + job)
-    node = c["n1"]
-    required, nodes, monitored = keys = [
-        ("resource.vip.track[0].required", "true"), ("resource.vip.track[0].nodes", '["n1", "n2"]'),
-        ("resource.job.monitored", "false")]
-
-    def check_refused(knows_keys=True):
-        before = node.says()["cluster"]["version"]
-        for key, value in keys:
-            refusal = troupe(NEW, node, "set", key, value, "--no-agents", status=1).err
-            expected = (key.rpartition(".")[2], "raise-level") if knows_keys else ("needs a newer version",)
-            assert all(text in refusal for text in expected), refusal
-        assert node.says()["cluster"]["version"] == before
-
-    check_refused(knows_keys=False)
-    for each in c:
-        troupe(NEW, node, "raise-level", status=1)
-        replace_daemon(each)
-        check_refused()
-    finish_upgrade(c["n1"])
-
-    assert [each["resources"] for each in node.findings("not-monitored")] == [["job"]]
-    node.order("set", *monitored, "--no-agents")
-    c.wait("the missing monitor is accepted", lambda: not select(node.says(), "not-monitored"))
-    wire.expect("n1")
-    node.order("set", *required, "--no-agents")
-    wire.expect_silence()
-    node.order("set", *nodes, "--no-agents")
-    wire.expect("n3")

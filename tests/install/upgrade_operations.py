@@ -2,10 +2,10 @@
 import pytest
 
 from gated_agent import GatedAgent, resource
-from mixed_versions import (MARKS, NEW, OLD, OLD_LEVEL, elect, finish_upgrade, form_old_cluster, needs_new_level,
+from mixed_versions import (MARKS, NEW, OLD, elect, finish_upgrade, form_old_cluster, needs_new_level,
                             replace_daemon, troupe)
 
-pytestmark = [*MARKS, pytest.mark.skipif(OLD_LEVEL < 9, reason="this release lacks the commands")]
+pytestmark = MARKS
 
 SERVICES = (resource("db", "stickiness = 100", prefers="n2") + resource("web", "clone = {}")
             + '[[ticket]]\nname = "site"\nresource = "db"\non-loss = "stop"\n')
@@ -62,11 +62,10 @@ class Upgrade:
         """`other` resumes the rolling update that `programs` has begun."""
         self.run(programs, name, "restart", "web")
         assert self.agent.new_calls() == [f"{verb} web {n}" for n in self.c.nodes for verb in ("stop", "start")]
-        if OLD_LEVEL >= 10:
-            [source] = self.agent.nodes("db")
-            target = "n2" if source == "n1" else "n1"
-            self.run(programs, name, "switchover", "db", "--to", target)
-            assert self.agent.new_calls() == [f"stop db {source}", f"start db {target}"]
+        [source] = self.agent.nodes("db")
+        target = "n2" if source == "n1" else "n1"
+        self.run(programs, name, "switchover", "db", "--to", target)
+        assert self.agent.new_calls() == [f"stop db {source}", f"start db {target}"]
         self.stop_an_update(programs, name)
         self.resume_the_update(other, name)
         self.run(programs, name, "ticket", "revoke", "site", "--settle")

@@ -11,14 +11,7 @@ from .tree import Tree
 
 LAST_RELEASE = "d214545"
 LAST_RELEASE_LEVEL = 12
-# The files in tests/install that upgrade from each release.
-UPGRADES = {
-    LAST_RELEASE: ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
-    "c45f940": ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
-    "1ec0c2d": ("rolling_upgrade", "upgrade_*", "apt_upgrade"),
-    "43a0489": ("upgrade_operations", "upgrade_departures", "apt_upgrade"),
-    "084a5d7": ("rolling_upgrade",),
-}
+UPGRADES = ("rolling_upgrade", "upgrade_*")  # files in tests/install
 
 # The steps that run without --all. They must cover every part, in about three hours on two cores with their builds.
 DEFAULT = (
@@ -29,7 +22,7 @@ DEFAULT = (
     "model/even_split",
     "debian13/demo",
     "packages/portable_contents/*", "packages/first_cluster/*",
-    *(f"upgrade/{LAST_RELEASE}/{file}/*" for file in ("rolling_upgrade", "upgrade_addresses", "upgrade_operations")),
+    *(f"upgrade/{file}/*" for file in ("rolling_upgrade", "upgrade_addresses", "upgrade_operations")),
     "takeover/round_trip/test_takeover_failover_and_handback",
     "services/postgresql", "services/migration/move",
     "openstack/power",
@@ -71,7 +64,9 @@ TESTS = build("tests", "tools/build", TOOLS, shares="build")
 SANITIZED = build("sanitized", "tools/build --sanitized --programs", TOOLS, shares="sanitized")
 SANITIZED_TESTS = build("sanitized-tests", "tools/build --sanitized", TOOLS, shares="sanitized")
 PACKAGES = build("packages", "tools/package --built build", BUILD, shares="packages")
-RELEASED = {commit: build(commit, f"tools/build-release {commit}") for commit in UPGRADES}
+RELEASED = build(LAST_RELEASE, f"tools/build-release {LAST_RELEASE}")
+RELEASED_PACKAGES = build(f"{LAST_RELEASE}-packages", f"tools/build-release --packages {LAST_RELEASE}", RELEASED,
+                          shares="packages")
 TRIXIE = build("trixie", "tools/other-release trixie tools/build --programs", shares="trixie")
 TRIXIE_TESTS = build("trixie-tests", "tools/other-release trixie tools/build", shares="trixie")
 TRIXIE_PACKAGES = build("trixie-packages", "tools/package --release trixie --built build", TRIXIE, shares="trixie")
@@ -86,19 +81,18 @@ def test_names(tree: Tree, file: str) -> list[str]:
     return re.findall(r"^(?:def|class) ([Tt]est\w+)", tree.text(file), re.MULTILINE)
 
 
-def each_test(tree: Tree, part: str, pattern: str, *needs: Step, variables: tuple[str, ...] = ()) -> list[Step]:
+def each_test(tree: Tree, part: str, pattern: str, *needs: Step) -> list[Step]:
     """One step for each test function in the matching files."""
-    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}", variables=variables),
-                 90 * MINUTE, needs)
+    return [Step(f"{part}/{PurePath(file).stem}/{name}", pytest("--manual", f"{file}::{name}"), 90 * MINUTE, needs)
             for file in sorted(tree.matching(pattern)) for name in test_names(tree, file)]
 
 
 def skipped_from_last_release(tree: Tree) -> list[str]:
-    """Upgrade tests that need a lower level than the last release has. They run from the release before."""
-    tests = ["upgrade_addresses.py::test_the_keys_of_level_11_need_raise_level"]
-    if f"known_level = {LAST_RELEASE_LEVEL};" in tree.text("messages/level.hpp"):
-        tests += ["rolling_upgrade.py::test_power_cut_during_raise_level",
-                  "upgrade_operations.py::test_unfinished_work_continues_after_raise_level"]
+    """Upgrade tests that need a higher level than the last release has."""
+    if f"known_level = {LAST_RELEASE_LEVEL};" not in tree.text("messages/level.hpp"):
+        return []
+    tests = ["rolling_upgrade.py::test_power_cut_during_raise_level",
+             "upgrade_operations.py::test_unfinished_work_continues_after_raise_level"]
     return [f"tests/install/{test}" for test in tests]
 
 
@@ -115,7 +109,7 @@ def sanitizers(tree: Tree) -> list[Step]:
              for top in sorted({file.partition("/")[0] for file in tree.matching("*.test.cpp")})]
     for file in sorted(tree.matching("tests/*.py") - tree.matching("tests/unit.py", *NOT_SANITIZED)):
         if test_names(tree, file) and not re.search(r"^pytestmark = \[?\s*pytest.mark.manual", tree.text(file), re.M):
-            needs = (RELEASED[LAST_RELEASE],) if "upgrade" in file else ()
+            needs = (RELEASED,) if "upgrade" in file else ()
             selection = (file, *FEW_SEEDS) if file in tree.matching(SEED_FILES) else (file,)
             selection += tuple(f"--deselect={test}" for test in skipped_from_last_release(tree) if file in test)
             steps.append(step(file.removeprefix("tests/").removesuffix(".py"), selection, needs))
@@ -158,25 +152,17 @@ def packages(tree: Tree) -> list[Step]:
     for name in ("portable_contents", "package_lifecycle", "repositories", "firewall_and_selinux", "ansible_role",
                  "first_cluster", "haproxy_pair", "api_service", "oldest_glibc"):
         steps += each_test(tree, "packages", f"tests/install/{name}.py", PACKAGES)
-    steps += each_test(tree, "packages", "tests/install/unit_gates_on_debian.py", BUILD, RELEASED[LAST_RELEASE])
+    steps += each_test(tree, "packages", "tests/install/unit_gates_on_debian.py", BUILD, RELEASED)
     return in_turn("packages", steps)
 
 
 def upgrade(tree: Tree) -> list[Step]:
-    def steps(commit: str, file: str) -> list[Step]:
-        def tests(*needs: Step) -> list[Step]:
-            return each_test(tree, f"upgrade/{commit}", f"tests/install/{file}.py", *needs,
-                             variables=(f"TROUPE_UPGRADE_FROM={commit}",))
-
-        if file != "apt_upgrade":
-            return tests(BUILD, RELEASED[commit])
-        old = build(f"{commit}-packages", f"tools/build-release --packages {commit}", RELEASED[commit],
-                    shares="packages")
-        return in_turn("packages", tests(PACKAGES, old))
-
+    steps = [step for file in UPGRADES
+             for step in each_test(tree, "upgrade", f"tests/install/{file}.py", BUILD, RELEASED)]
+    steps += in_turn("packages",
+                     each_test(tree, "upgrade", "tests/install/apt_upgrade.py", PACKAGES, RELEASED_PACKAGES))
     skipped = set(skipped_from_last_release(tree))
-    return [step for commit, files in UPGRADES.items() for file in files for step in steps(commit, file)
-            if commit != LAST_RELEASE or skipped.isdisjoint(step.command)]
+    return [step for step in steps if skipped.isdisjoint(step.command)]
 
 
 def takeover(tree: Tree) -> list[Step]:

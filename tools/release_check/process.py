@@ -14,7 +14,7 @@ MAX_TAIL_BYTES = 65536
 CANNOT_RUN_HERE = 77  # an exit status
 COUNTS = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$", re.MULTILINE)
 # These would select other programs or fewer tests than the record says.
-IGNORED_VARIABLES = ("TROUPE_BUILD", "TROUPE_PACKAGES", "TROUPE_RELEASE", "TROUPE_RELEASED_BIN", "TROUPE_UPGRADE_FROM",
+IGNORED_VARIABLES = ("TROUPE_BUILD", "TROUPE_PACKAGES", "TROUPE_RELEASE", "TROUPE_RELEASED_BIN",
                      "TROUPE_RELEASED_PACKAGES", "PYTEST_ADDOPTS")
 
 
