@@ -1,7 +1,6 @@
 // The examples are what people copy: each is read, has no warning, and says what its comments promise.
 #include "conf/check.hpp"
 #include "conf/cluster/cluster_file.hpp"
-#include "conf/cluster/required_level.hpp"
 #include "conf/file.hpp"
 #include "conf/node_file.hpp"
 #include "messages/types/random.hpp"
@@ -159,7 +158,6 @@ TEST_CASE("storage-pair.toml: both disks of the group can be promoted, and the f
   CHECK(c.groups.at(0).clone->notify);
   CHECK(std::ranges::count_if(c.resources, [](auto& r) { return r.promotable.has_value(); }) == 2);
   CHECK(c.colocations.at(0).with_role == config::role::promoted);
-  CHECK(level_for(required_level(c).needs) == 9); // the witness is restricted
 }
 
 TEST_CASE("sites.toml: conditions of nodes, and what follows a failure") {

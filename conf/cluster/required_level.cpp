@@ -10,13 +10,13 @@ struct search {
   const config::cluster& c;
   level_requirement highest{};
 
-  [[nodiscard]] bool raises(feature f) const { return level_for(f) > level_for(highest.needs); }
+  [[nodiscard]] bool raises(feature f) const { return !has(highest.level, f); }
 
   void in_keys(const key_specs& keys, const void* object, const key_path& at) {
     for (const auto& k : keys) {
       for (const auto& gate : k.gates) {
         auto v = raises(gate.needs) ? write_key(k, object, c, with_defaults::no) : std::nullopt;
-        if (v && (!gate.applies || gate.applies(*v))) highest = {gate.needs, (at / k.name).text()};
+        if (v && (!gate.applies || gate.applies(*v))) highest = {level_for(gate.needs), (at / k.name).text()};
       }
       if (!k.is_table()) continue;
       auto tables = k.tables(object);
@@ -31,7 +31,6 @@ struct search {
       key_path at{section.name};
       if (section.is == section_spec::form::named) at = at / name;
       if (section.is == section_spec::form::listed) at = at[index++];
-      if (raises(section.needs)) highest = {section.needs, at.text()};
       in_keys(section.keys, object.get(), at);
     });
   }
@@ -41,20 +40,8 @@ struct search {
     for (const auto& r : c.resources)
       for (const auto a : {config::action::start, config::action::stop})
         if (raises(feature::unit_timeouts) && config::uses_unit_limit(r, a))
-          highest = {feature::unit_timeouts,
+          highest = {level_for(feature::unit_timeouts),
                      (key_path{"resource", r.name.text} / std::string(name_of(a)) / "timeout").text()};
-  }
-
-  // This feature is a combination of keys in two sections, so no row can name it.
-  void in_group_members() {
-    if (!raises(feature::promotion_options)) return;
-    std::set<resource_name> members;
-    for (const auto& g : c.groups) members.insert(g.members.begin(), g.members.end());
-    for (const auto& r : c.resources)
-      if (r.promotable && members.contains(r.name)) {
-        highest = {feature::promotion_options, key_path{"resource", r.name.text, "promotable"}.text()};
-        return;
-      }
   }
 };
 
@@ -63,7 +50,6 @@ struct search {
 level_requirement required_level(const config::cluster& c) {
   level_detail::search found{c};
   for (const auto& section : key_table()) found.in_section(section);
-  found.in_group_members();
   found.in_unit_timeouts();
   return found.highest;
 }

@@ -7,8 +7,8 @@
 namespace troupe::conf {
 
 struct level_requirement {
-  feature needs = feature::base;
-  std::string key{}; // "resource.db.monitor.on-fail"; empty for feature::base
+  std::uint32_t level = oldest_level;
+  std::string key{}; // "resource.db.promotable.by-position"; empty for oldest_level
 };
 
 // The first of the keys that need the highest level.

@@ -61,32 +61,24 @@ section_spec alert_section() {
       key("timeout", &alert::timeout, time_span(1s, 10min), "Time limit of one call.").by_default(alert_timeout),
       key("min-severity", &alert::min_severity,
           one_of<rank>({{"info", rank::info}, {"warning", rank::warning}, {"critical", rank::critical}}),
-          "Send only events of this severity or higher.")
-          .since(feature::alert_options),
+          "Send only events of this severity or higher."),
       key("fold-repeats", &alert::fold_repeats, time_span(0s, 24h),
-          "Send an event once, count its repeats for this long, then send one summary. `0s` sends every repeat.")
-          .since(feature::alert_options),
+          "Send an event once, count its repeats for this long, then send one summary. `0s` sends every repeat."),
       key("user", &alert::user, text(config::max_user_name, {"nobody"}),
           "The user that runs `program` or calls `url`, with its groups.")
-          .if_unset("the daemon's user")
-          .since(feature::alert_user),
+          .if_unset("the daemon's user"),
       key("ca-file", &alert::ca_file, path("/etc/troupe/ca.pem"),
           "PEM file with the certificate authorities to trust for `url`.")
-          .if_unset("the system's")
-          .since(feature::alert_options),
+          .if_unset("the system's"),
       key("proxy", &alert::proxy, url_or_secret("http://proxy.example.com:3128"),
           "Proxy for `url`, such as `http://proxy:3128`.")
           .sensitive()
-          .since(feature::alert_options)
           .since(feature::alert_secrets, is_tagged("secret")),
       key("format", &alert::format, one_of<body>({{"json", body::json}, {"slack", body::slack}}),
-          "Body of the webhook. `json` has all fields. `slack` has only `text`.")
-          .since(feature::alert_options),
+          "Body of the webhook. `json` has all fields. `slack` has only `text`."),
   };
-  auto out = section_by_name("alert", &config::cluster::alerts, config::max_alerts, name({"mail", "chat"}),
-                             "Runs a program or calls a webhook when a node, a resource or fencing changes.", keys);
-  out.needs = feature::alerts;
-  return out;
+  return section_by_name("alert", &config::cluster::alerts, config::max_alerts, name({"mail", "chat"}),
+                         "Runs a program or calls a webhook when a node, a resource or fencing changes.", keys);
 }
 
 } // namespace troupe::conf::rows

@@ -24,8 +24,7 @@ row<config::resource> check_key() {
   return key_group("check", &config::resource::check,
                    "Health check that must pass after each start, promotion and monitor. Set one of `http`, `tcp` and "
                    "`command`. In them, `{node}` is the node's name and `{address}` its first IP address.",
-                   keys)
-      .since(feature::health_checks);
+                   keys);
 }
 
 row<config::resource> drill_key() {
@@ -41,8 +40,7 @@ row<config::resource> drill_key() {
   return key_group("drill", &config::resource::drill,
                    "A test that `troupe drill` and `troupe switchover` run on the nodes that could run the resource. A "
                    "change restarts nothing.",
-                   keys)
-      .since(feature::drill_tests);
+                   keys);
 }
 
 } // namespace troupe::conf::rows

@@ -10,14 +10,13 @@ namespace troupe::conf::rows {
 static row<config::cluster> health_key() {
   using scores = config::health_scores;
   return key_group(
-             "health", &config::cluster::health, "Add each node's `#health` attributes to all scores on that node.",
-             {
-                 key("red", &scores::red, any_score(), "Score of an attribute with the value `red`.").always_written(),
-                 key("yellow", &scores::yellow, any_score(), "Score of an attribute with the value `yellow`."),
-                 key("green", &scores::green, any_score(), "Score of an attribute with the value `green`."),
-                 key("base", &scores::base, any_score(), "Score that is added once for each node."),
-             })
-      .since(feature::node_health);
+      "health", &config::cluster::health, "Add each node's `#health` attributes to all scores on that node.",
+      {
+          key("red", &scores::red, any_score(), "Score of an attribute with the value `red`.").always_written(),
+          key("yellow", &scores::yellow, any_score(), "Score of an attribute with the value `yellow`."),
+          key("green", &scores::green, any_score(), "Score of an attribute with the value `green`."),
+          key("base", &scores::base, any_score(), "Score that is added once for each node."),
+      });
 }
 
 section_spec cluster_section() {
@@ -56,26 +55,21 @@ section_spec cluster_section() {
           one_of<placement>(
               {{"spread", placement::spread}, {"balanced", placement::balanced}, {"packed", placement::packed}}),
           "How to choose among nodes with equal scores. `spread`: fewest resources. `balanced`: most free capacity. "
-          "`packed`: the first node.")
-          .since(feature::capacity),
+          "`packed`: the first node."),
       key("shutdown-lock", &cluster::shutdown_lock, time_span(1s, config::longest_shutdown_lock),
-          "How long resources stay stopped and wait for a node that was shut down gracefully, instead of moving.")
-          .since(feature::shutdown_lock),
+          "How long resources stay stopped and wait for a node that was shut down gracefully, instead of moving."),
       key("on-removal", &cluster::on_removal, one_of<removal>({{"stop", removal::stop}, {"release", removal::release}}),
           "What happens to a resource that is removed from the configuration. `release` leaves healthy instances "
-          "running; those that have failed, are in transition or are on a lost node are still stopped.")
-          .since(feature::on_removal),
+          "running; those that have failed, are in transition or are on a lost node are still stopped."),
       key("max-operations", &cluster::max_operations,
           count(config::lowest_max_operations, config::highest_max_operations),
           "How many agent calls a node runs at a time, including those that only wait. Lower it if many simultaneous "
-          "starts overload the memory or the storage.")
-          .since(feature::operation_limit),
+          "starts overload the memory or the storage."),
       health_key(),
       key("attributes", &cluster::attributes, parameters(),
           "Initial values of cluster attributes, which agents read with `crm_attribute --type crm_config`. A value "
           "that "
-          "an agent sets overrides them.")
-          .since(feature::cluster_attributes),
+          "an agent sets overrides them."),
   };
   auto out = single_section("cluster", "Settings for the whole cluster.", keys);
   out.required = true;
@@ -103,35 +97,26 @@ section_spec node_section() {
           "Where other nodes reach this node, one address for each network. They are tried in this order.")
           .required(R"(["10.0.0.1:5410"])"),
       key("voter", &node::voter, boolean(), "Whether the node has a quorum vote.").if_unset("chosen automatically"),
-      key("witness", &node::witness, boolean(), "The node only votes and never runs resources, like a qdevice.")
-          .since(feature::witnesses),
+      key("witness", &node::witness, boolean(), "The node only votes and never runs resources, like a qdevice."),
       key("light", &node::light, boolean(), "The node runs resources, but does not vote or store the replicated log.")
-          .by_default("`false`; with `runs-in`, `true`", is_guest)
-          .since(feature::light_nodes),
+          .by_default("`false`; with `runs-in`, `true`", is_guest),
       key("runs-in", &node::runs_in, typed<resource_name>(name_of_resource()),
-          "Makes the node a guest. Names the resource that is its virtual machine.")
-          .since(feature::light_nodes),
+          "Makes the node a guest. Names the resource that is its virtual machine."),
       key("site", &node::site, name({"a", "b"}),
-          "The data centre that the node is in. It is also the attribute `site`.")
-          .since(feature::sites),
+          "The data centre that the node is in. It is also the attribute `site`."),
       key("restricted", &node::restricted, boolean(),
-          "The node may report on itself but not change the cluster, and gets only the secrets that it needs.")
-          .since(feature::restricted_nodes),
+          "The node may report on itself but not change the cluster, and gets only the secrets that it needs."),
       key("always-fence", &node::always_fence, boolean(),
-          "Fence the node when it is lost, even if it runs no resource. Use it for hypervisors.")
-          .since(feature::always_fence),
+          "Fence the node when it is lost, even if it runs no resource. Use it for hypervisors."),
       key("evacuate", &node::evacuate, boolean(),
-          "After the node is fenced, start nothing on it until its instances are evacuated. Implies `always-fence`.")
-          .since(feature::evacuation),
+          "After the node is fenced, start nothing on it until its instances are evacuated. Implies `always-fence`."),
       key("opt-in", &node::opt_in, boolean(),
-          "The node runs and probes only the resources that a location assigns to it.")
-          .since(feature::opt_in_nodes),
+          "The node runs and probes only the resources that a location assigns to it."),
       key("attributes", &node::attributes, parameters(),
           "Up to 64 node attributes for conditions and agents. Values from an agent or from `troupe attribute set` "
           "override them."),
       key("capacity", &node::capacity, amounts(),
-          "What the node offers to resources with `uses`, such as CPUs or memory.")
-          .since(feature::capacity),
+          "What the node offers to resources with `uses`, such as CPUs or memory."),
   };
   return section_by_name("node", &config::cluster::nodes, config::max_nodes, name_of_node(), "A cluster node.", keys);
 }
@@ -164,8 +149,7 @@ static row<config::cluster> right_key(config::right right, const char* descripti
   auto user = checked_text(string_type(type, config::max_user_name + 1, "^[^:]+$", {"alice", "%ops"}),
                            [right](const slot& s) { return read_user(s, right); });
   return computed_key<config::cluster>(name_of(right), get, set, collection_of<users>(user, 0, config::max_granted),
-                                       description)
-      .since(feature::access_rights);
+                                       description);
 }
 
 section_spec access_section() {

@@ -114,16 +114,13 @@ static void check_node_or_where(config::location& l, const slot& s) {
 section_spec location_section() {
   using config::location;
   row_list<location> keys{
-      subject_key<location>("The resource or group. With `promoted`, the constraint applies only to its promotion.")
-          .since(feature::location_conditions, is_tagged("promoted")),
+      subject_key<location>("The resource or group. With `promoted`, the constraint applies only to its promotion."),
       key("node", &location::node, typed<node_name>(name_of_node()), "The node. Set either `node` or `where`."),
-      key("where", &location::where, node_condition(), "Selects all nodes for which the condition is true.")
-          .since(feature::location_conditions),
+      key("where", &location::where, node_condition(), "Selects all nodes for which the condition is true."),
       location_score_key(),
       key("look", &location::look, boolean(),
           "If false, the resource is not probed on the banned nodes, so nothing waits for them and an instance started "
-          "there by hand is not detected. Needs the score `-infinity` and nodes selected by name.")
-          .since(feature::location_conditions),
+          "there by hand is not detected. Needs the score `-infinity` and nodes selected by name."),
   };
   return listed_section("location", &config::cluster::locations, "Makes a resource prefer or avoid nodes.", keys,
                         check_node_or_where);
@@ -142,10 +139,8 @@ section_spec ticket_section() {
           "Effect of `troupe ticket revoke`. `stop`: stop or demote the resource. `freeze`: keep it running in "
           "maintenance until the ticket is granted again or put in standby. `fence`: fence its nodes."),
   };
-  auto out = listed_section("ticket", &config::cluster::tickets,
-                            "Lets a resource run only while a ticket is granted to this cluster.", keys);
-  out.needs = feature::tickets;
-  return out;
+  return listed_section("ticket", &config::cluster::tickets,
+                        "Lets a resource run only while a ticket is granted to this cluster.", keys);
 }
 
 static row<config::colocation> colocated_key(const char* called, std::string config::colocation::* what,
@@ -158,8 +153,7 @@ static row<config::colocation> colocated_key(const char* called, std::string con
     c.*role = r.tag;
   };
   return computed_key<config::colocation>(called, get, set,
-                                          reference_with<config::role>({started, promoted, unpromoted}), description)
-      .since(feature::colocation_options, is_tagged("unpromoted"));
+                                          reference_with<config::role>({started, promoted, unpromoted}), description);
 }
 
 section_spec colocation_section() {
@@ -172,11 +166,9 @@ section_spec colocation_section() {
       key("score", &colocation::weight, any_score(),
           "`infinity`: only on the same node. `-infinity`: never on the same node. A number is a preference."),
       key("by", &colocation::by, name({"site"}),
-          "A node attribute. Nodes with the same value, such as a site, count as one place.")
-          .since(feature::colocation_options),
+          "A node attribute. Nodes with the same value, such as a site, count as one place."),
       key("influence", &colocation::influence, boolean(), "If false, `with` does not move to keep `resource` running.")
-          .if_unset("`critical` of `resource`")
-          .since(feature::colocation_options),
+          .if_unset("`critical` of `resource`"),
   };
   return listed_section("colocation", &config::cluster::colocations,
                         "Keeps resources together (affinity) or apart (anti-affinity).", keys);
@@ -201,11 +193,9 @@ section_spec order_section() {
       computed_key<order>("first", get_first, set_first, step, "The earlier action. A name alone means its start.")
           .required(R"("db")"),
       key("or", &order::or_first, list_of(name_of_resource(), 1, config::max_choices - 1),
-          "Alternatives to the resource in `first`. Any one of them is enough.")
-          .since(feature::order_options),
+          "Alternatives to the resource in `first`. Any one of them is enough."),
       key("at-least", &order::at_least, count(1, config::max_instances),
-          "How many instances of `first` and its alternatives are needed.")
-          .since(feature::order_options),
+          "How many instances of `first` and its alternatives are needed."),
       computed_key<order>("then", get_then, set_then, step,
                           "The later action. A name alone means its start after a start or promotion, and its stop "
                           "after a stop or demotion.")
@@ -213,8 +203,7 @@ section_spec order_section() {
       key("kind", &order::kind,
           one_of<kind>({{"mandatory", kind::mandatory}, {"optional", kind::optional}, {"serial", kind::serial}}),
           "`optional` applies only if both actions are due. With `serial`, neither resource depends on the other, but "
-          "they never start or stop at the same time, and `first` goes first.")
-          .since(feature::order_options, has_word("serial")),
+          "they never start or stop at the same time, and `first` goes first."),
       key("symmetrical", &order::symmetrical, boolean(), "Apply the reverse order when stopping."),
   };
   return listed_section("order", &config::cluster::orders, "Makes an action wait for an action of another resource.",

@@ -58,17 +58,13 @@ section_spec fence_section() {
       targets_key(),
       plugs_key(),
       key("shared-plugs", &fence_device::shared_plugs, boolean(),
-          "Allow a plug or BMC of this device to switch several nodes, such as two virtual machines on one host.")
-          .since(feature::intended_sharing),
+          "Allow a plug or BMC of this device to switch several nodes, such as two virtual machines on one host."),
       key("params", &fence_device::params, parameters(), "Agent parameters, such as the address and the user name.")
-          .sensitive()
-          .since(feature::secrets, has_secret),
+          .sensitive(),
       key("proves", &fence_device::proves, one_of<proof>({{"power", proof::power}, {"storage", proof::storage}}),
-          "`power`: the device powers a node off. `storage`: it revokes the node's access to storage or a network.")
-          .since(feature::storage_fencing),
+          "`power`: the device powers a node off. `storage`: it revokes the node's access to storage or a network."),
       key("site", &fence_device::site, name({"a", "b"}), "The site that the device is in, and fails with.")
-          .if_unset("the site of its targets")
-          .since(feature::sites),
+          .if_unset("the site of its targets"),
       key("action", &fence_device::reboot, one_of<bool>({{"reboot", true}, {"off", false}}),
           "`reboot`: power off, verify, then power on. `off`: leave the node off."),
       key("level", &fence_device::level, count(1, config::max_fence_level),
@@ -76,8 +72,7 @@ section_spec fence_section() {
           "succeed."),
       key("last-resort", &fence_device::last_resort, boolean(),
           "Use this device only after the lower levels have failed or used up their `timeout`. Set it on a device that "
-          "powers off more than its target.")
-          .since(feature::last_resort_devices),
+          "powers off more than its target."),
       key("retries", &fence_device::retries, count(0, config::max_fence_retries),
           "How often a failed call is repeated within one attempt. Other levels and nodes are tried first."),
       key("timeout", &fence_device::timeout, time_span(100ms, 1h),

@@ -38,8 +38,7 @@ row<config::resource> hook_key() {
   return key_group("hook", &config::resource::hooks, config::max_hooks,
                    "Programs that a node runs when a `troupe:address` changes its state there. A change restarts "
                    "nothing.",
-                   keys)
-      .since(feature::address_hooks);
+                   keys);
 }
 
 } // namespace troupe::conf::rows

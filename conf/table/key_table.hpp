@@ -68,7 +68,6 @@ struct section_spec {
   key_specs keys;
   value_type names{}; // of a named section
   bool required = false;
-  feature needs = feature::base;
   // Adds one section to the configuration. `fill` reads the keys.
   std::function<void(config::cluster&, const std::string& name, const slot&, const filler& fill)> add{};
   // Visits all sections of this kind.

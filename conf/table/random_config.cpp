@@ -90,7 +90,7 @@ std::string random_config::text(const value_type& type) {
   }
   if (!type.pattern.empty() || (!type.examples.empty() && !one_in(3)))
     return type.examples.at(random_.below(type.examples.size()));
-  // What needs quoting, looks like another TOML type, or is a marker in the encoding of levels up to 8.
+  // What needs quoting, looks like another TOML type, or could be taken for a separator.
   static constexpr const char* pieces[] = {"a",    "007", "1.10", "true", "unset", " ", "\"", "'", "\\", "\n",
                                            "\x7f", "é",   "#",    "~",    "?",     "|", "=",  "[", "{"};
   std::string out;
@@ -171,7 +171,7 @@ bool random_config::step(const section_spec& section, const key_spec& key) {
     if (key.name == "last-resort") random_detail::add_lower_level(root, std::move(content));
     diagnostics found;
     auto c = read_cluster_tree(root, {.many_on_a_node = true}, found);
-    if (!found.good() || !has(level_, required_level(c).needs)) continue;
+    if (!found.good() || required_level(c).level > level_) continue;
     bool written = false;
     section.each(c, [&](const std::string&, const section_object& object) {
       written = written || random_detail::is_written(section.keys, key, object.get(), c);

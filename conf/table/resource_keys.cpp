@@ -56,8 +56,7 @@ static row<resource> operation_key(duration resource::* timeout, const char* des
   row_list<resource> keys{
       computed_key<resource>("timeout", get_timeout, set_timeout, operation_time(), "Time limit of the action.")
           .by_default(described, by_agent),
-      computed_key<resource>("on-fail", get, set, responses_to(a), "What to do when the action fails.")
-          .since(feature::on_fail),
+      computed_key<resource>("on-fail", get, set, responses_to(a), "What to do when the action fails."),
   };
   return key_group<resource>(name_of(a), description, keys);
 }
@@ -84,13 +83,10 @@ static row<resource> monitor_key() {
       key("tolerate-timeouts", &monitor::tolerate_timeouts, count(0, config::max_timeouts),
           "Number of consecutive timeouts to ignore. If this key is set, one more timeout means that the resource "
           "hangs, and its processes are killed.")
-          .if_unset("`1`, or `tolerate-failures` if that is higher")
-          .since(feature::monitor_options),
+          .if_unset("`1`, or `tolerate-failures` if that is higher"),
       key("depth", &monitor::depth, count(0, config::max_depth),
-          "Thoroughness of the check, passed to the agent as `OCF_CHECK_LEVEL`.")
-          .since(feature::monitor_options),
-      key("on-fail", &monitor::on_fail, responses, "What to do when the monitor reports a failure.")
-          .since(feature::on_fail),
+          "Thoroughness of the check, passed to the agent as `OCF_CHECK_LEVEL`."),
+      key("on-fail", &monitor::on_fail, responses, "What to do when the monitor reports a failure."),
       key("role", &monitor::only_in, one_of<role>({{"started", role::started}, {"promoted", role::promoted}}),
           "Run the monitor only in this role. Two monitors need different intervals or different roles.")
           .if_unset("any role"),
@@ -103,20 +99,15 @@ static row<resource> monitor_key() {
 }
 
 static row<resource> migrate_key() {
-  auto has_seconds = [](const value& v) {
-    return parse_duration(std::get<std::string>(v.content)).value_or(1s) % 1min != 0s;
-  };
   row_list<resource> keys{
       key("timeout", &resource::migrate, time_span(1s, config::longest_migration),
           "Time limit of `migrate_to`, and of `migrate_from`.")
           .by_default(migration_timeout)
-          .always_written()
-          .since(feature::migrate_seconds, has_seconds),
+          .always_written(),
   };
   auto is_set = [](const resource& r) { return r.migrate > 0s; };
   return key_group<resource>("migrate", "Move the resource by live migration instead of a stop and a start.", keys,
-                             is_set)
-      .since(feature::live_migration);
+                             is_set);
 }
 
 template <class Owner>
@@ -142,8 +133,7 @@ template <class Owner>
 static row<Owner> clone_id_key() {
   return key("clone-id", &Owner::clone_id, name({"ms-db", "cl-web"}),
              "The ID of the clone in Pacemaker's commands, such as `crm_mon` and `crm_resource`.")
-      .if_unset("`NAME-clone`")
-      .since(feature::clone_ids);
+      .if_unset("`NAME-clone`");
 }
 
 static row<resource> numbered_key() {
@@ -152,8 +142,7 @@ static row<resource> numbered_key() {
     if (numbered) r.numbered.emplace();
   };
   return computed_key<resource>("numbered", get, set, boolean(),
-                                "Give each instance its own number, like Pacemaker's `globally-unique`. Needs `max`.")
-      .since(feature::numbered_clones);
+                                "Give each instance its own number, like Pacemaker's `globally-unique`. Needs `max`.");
 }
 
 static row<resource> promotable_key() {
@@ -164,15 +153,13 @@ static row<resource> promotable_key() {
           "Promoted instances on one node. Only `troupe simulate` supports more than one."),
       key("failure-threshold", &options::failure_threshold, count(0, config::max_failures),
           "Fail count, in any role, at which the resource is no longer promoted on a node. It may still run there. 0 "
-          "means no limit.")
-          .since(feature::promotion_options),
+          "means no limit."),
       key("score", &options::score, integer(-score::limit, score::limit),
           "Promotion score of an instance whose agent has set none. Without this key such an instance is never "
           "promoted, because it may lack the data."),
       key("agent-elects", &options::agent_elects, boolean(),
           "The agent scores a replica only after the primary is gone. A healthy replica without a score then counts "
-          "as a successor. It is still not promoted without a score.")
-          .since(feature::agent_elections),
+          "as a successor. It is still not promoted without a score."),
       key("by-position", &options::by_position, boolean(),
           "Promote only an instance that is shown to have all confirmed commits. The agent must have the action "
           "`position`. Promotion scores are ignored.")
@@ -284,12 +271,9 @@ section_spec resource_section() {
           "`ocf:PROVIDER:TYPE`, `systemd:UNIT`, `lsb:SCRIPT` for an init script in `/etc/init.d`, or `lsb:/PATH` (at "
           "most 63 bytes). An init script must support `start`, `stop` and `status`. `troupe:address` is the built-in "
           "virtual IP, with the parameters `ip` and `interface`.")
-          .required(R"("ocf:heartbeat:IPaddr2")")
-          .since(feature::addresses, has_word(text_of(config::address_agent())))
-          .since(feature::command_agent, has_word("ocf:troupe:command")),
+          .required(R"("ocf:heartbeat:IPaddr2")"),
       key("params", &resource::params, parameters(),
-          "Passed to the agent as `OCF_RESKEY_*`. A change restarts the resource.")
-          .since(feature::secrets, has_secret),
+          "Passed to the agent as `OCF_RESKEY_*`. A change restarts the resource."),
       monitor_key(),
       check_key(),
       track_key(),
@@ -318,38 +302,29 @@ section_spec resource_section() {
       key("failure-timeout", &resource::failure_timeout, time_span(1s, longest), "Time after which failures expire.")
           .if_unset("never"),
       key("accepts", &resource::accepts, proofs(), "Which proofs of fencing allow a failover from a lost node.")
-          .by_default(R"(`["power", "reboot", "operator"]`; with fencing off, also `"assumed"`)", usual_proofs)
-          .since(feature::storage_fencing, has_word("storage")),
-      key("uses", &resource::uses, amounts(), "How much of its node's `capacity` the resource needs.")
-          .since(feature::capacity),
+          .by_default(R"(`["power", "reboot", "operator"]`; with fencing off, also `"assumed"`)", usual_proofs),
+      key("uses", &resource::uses, amounts(), "How much of its node's `capacity` the resource needs."),
       key("on-twice", &resource::on_twice,
           one_of<twice>(
               {{"keep", twice::keep}, {"restart", twice::restart}, {"stop", twice::stop}, {"block", twice::block}}),
           "What to do when the resource is found running on two nodes.")
-          .if_unset(R"(`"keep"`)")
-          .since(feature::on_twice),
-      key("any-health", &resource::any_health, boolean(), "Ignore node health when placing this resource.")
-          .since(feature::node_health),
+          .if_unset(R"(`"keep"`)"),
+      key("any-health", &resource::any_health, boolean(), "Ignore node health when placing this resource."),
       key("critical", &resource::critical, boolean(),
           "If false, the resources that this one is colocated with, or follows in its group, do not move to keep it "
-          "running.")
-          .since(feature::colocation_options),
+          "running."),
       key("shared", &resource::shared, list_of(name({"ip", "device", "agent"}), 0, config::max_parameters),
           "Parameters whose value this resource deliberately shares with another resource or a node. `agent` stands "
           "for "
-          "a systemd unit or an init script.")
-          .since(feature::intended_sharing),
+          "a systemd unit or an init script."),
       key("monitored", &resource::monitored, boolean(),
-          "If false, the resource has no monitor, and `check` and `status` do not report that.")
-          .since(feature::unmonitored_resources),
+          "If false, the resource has no monitor, and `check` and `status` do not report that."),
       key("pair-failover", &resource::pair_failover, boolean(),
           "If true, this address survives the crash of either node of a pair that has no witness and no fence device. "
-          "If the nodes cannot reach each other at all, both serve it.")
-          .since(feature::pair_failover),
+          "If the nodes cannot reach each other at all, both serve it."),
       key("ignore-arp", &resource::ignore_arp, boolean(),
           "With `pair-failover`: take the address over even if ARP is answered for it, as a cloud does for a dead "
-          "machine. A firewall between the nodes then lets both serve it.")
-          .since(feature::pair_failover),
+          "machine. A firewall between the nodes then lets both serve it."),
   };
   return with_numbered_clones(with_default_monitors(
       section_by_name("resource", &config::cluster::resources, config::max_resources, name_of_resource(),

@@ -32,8 +32,7 @@ void for_random_steps(std::uint32_t level, std::uint64_t seeds,
                       const std::function<void(const config::cluster& before, const config::cluster& after)>& check) {
   constexpr std::uint64_t extra_seeds = 10;
   std::vector<goal> goals;
-  for (const auto& section : key_table())
-    if (has(level, section.needs)) add_goals(goals, section, section.name, section.keys, level);
+  for (const auto& section : key_table()) add_goals(goals, section, section.name, section.keys, level);
   std::set<std::string> covered;
   for (std::uint64_t seed = 1; seed <= seeds + extra_seeds; ++seed) {
     random_config walk(seed, level);
@@ -55,14 +54,15 @@ config::cluster read(const std::string& text, diagnostics& found) {
 }
 
 void check_round_trips(std::uint64_t seeds) {
-  for (std::uint32_t level : {8u, known_level})
+  for (std::uint32_t level : {oldest_level, known_level})
     for_random_steps(level, seeds, [&](const config::cluster&, const config::cluster& c) {
       diagnostics found;
       REQUIRE(read(toml_text(sections_of(c)), found) == c);
       REQUIRE(found.good());
-      auto decoded = config::decode_cluster(config::encode(c, level));
+      auto decoded = config::decode_cluster(config::encode(c));
       REQUIRE_MESSAGE(decoded.has_value(), decoded.error().text);
       REQUIRE(*decoded == c);
+      REQUIRE(config::can_encode(c, level));
     });
 }
 

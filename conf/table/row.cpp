@@ -4,14 +4,6 @@
 
 namespace troupe::conf::rows {
 
-std::function<bool(const value&)> has_word(std::string word) {
-  return [word = std::move(word)](const value& v) {
-    const value wanted{{}, word};
-    if (const auto* items = std::get_if<list>(&v.content)) return std::ranges::count(*items, wanted) > 0;
-    return v == wanted;
-  };
-}
-
 std::function<bool(const value&)> is_tagged(std::string tag) {
   return [tag = std::move(tag)](const value& v) {
     const auto* entries = std::get_if<table>(&v.content);

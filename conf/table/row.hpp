@@ -1,6 +1,6 @@
 // The notation for rows of the key table:
 //
-//   key("any-health", &resource::any_health, boolean(), "Ignore node health.").since(feature::node_health)
+//   key("any-health", &resource::any_health, boolean(), "Ignore node health.")
 //
 // The default is the member's initializer unless the row names another one. row<S> ensures at compile time that a key
 // is only used with its own struct S; all casts from the table's untyped objects are in this file.
@@ -15,7 +15,6 @@ using namespace formats;
 using namespace std::chrono_literals;
 
 // Conditions for since().
-std::function<bool(const value&)> has_word(std::string word); // "word" or ["word"]
 std::function<bool(const value&)> is_tagged(std::string tag); // { tag = ... }
 bool has_secret(const value& parameters);
 

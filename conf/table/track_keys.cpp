@@ -25,8 +25,7 @@ row<config::resource> track_key() {
           "With 0, the address avoids a node where the condition fails. A positive weight is added to the node's score "
           "while the condition holds, and a negative one while it fails."),
       key("required", &track::required, boolean(),
-          "If true, the address runs only where the condition holds, and stops if it fails everywhere.")
-          .since(feature::required_tracks),
+          "If true, the address runs only where the condition holds, and stops if it fails everywhere."),
       computed_key<track>(
           "nodes", &track::nodes,
           [](track& t, std::vector<node_name> nodes) {
@@ -34,14 +33,12 @@ row<config::resource> track_key() {
             t.nodes = std::move(nodes);
           },
           list_of(typed<node_name>(name_of_node()), 0, config::max_nodes), "The nodes that test the condition.")
-          .if_unset("all nodes")
-          .since(feature::required_tracks),
+          .if_unset("all nodes"),
   };
   return key_group("track", &config::resource::tracks, config::max_tracks,
                    "Conditions of a `troupe:address`, which every node that could hold it tests. Set one of `http`, "
                    "`tcp`, `command` and `interface` in each. A change restarts nothing.",
-                   keys)
-      .since(feature::addresses);
+                   keys);
 }
 
 } // namespace troupe::conf::rows

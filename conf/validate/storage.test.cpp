@@ -2,7 +2,6 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/cluster_text.hpp"
 #include "conf/cluster/cluster_writer.hpp"
-#include "conf/cluster/required_level.hpp"
 #include "messages/config/storage_fencing.hpp"
 
 #include <doctest/doctest.h>
@@ -33,7 +32,6 @@ TEST_CASE("it is read, written, and read again as the same; agents are told noth
   CHECK(config::shuts_out(c.devices.at(0)));
   CHECK_FALSE(config::shuts_out(c.devices.at(1)));
   CHECK(c.devices.at(0).params == config::parameters{{"devices", "/dev/sdb"}});
-  CHECK(level_for(required_level(c).needs) == 8);
   CHECK(parse_cluster_file(toml_text(sections_of(c)), found).value() == c);
   CHECK(config::reservation_key(c.devices.at(0), node_name{"n1"}) ==
         "78b37b07b558d4c0"); // it lies on disks: it never changes

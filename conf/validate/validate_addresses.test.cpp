@@ -1,12 +1,9 @@
 #include "conf/cluster/cluster_file.hpp"
 #include "conf/cluster/cluster_text.hpp"
 #include "conf/cluster/difference.hpp"
-#include "conf/cluster/required_level.hpp"
 #include "conf/conflicts/conflicts.hpp"
 #include "conf/secrets.hpp"
-#include "messages/config/config_codec.hpp"
 #include "messages/config/virtual_ip.hpp"
-#include "messages/wire_format.hpp"
 
 #include <doctest/doctest.h>
 
@@ -112,16 +109,6 @@ TEST_CASE("addresses and clones on all nodes need no fencing, but two nodes need
   CHECK(reported(address(), pair) == "fence node");
   CHECK(reported(address(), cluster_text::nodes + "witness = true\n") == "");
   CHECK(reported(address() + "[fence.f]\nagent = 'fence_x'\ntargets = ['n1', 'n2']\n", pair) == "");
-}
-
-TEST_CASE("an address needs its level, also without a track") {
-  const auto c = accepted(address());
-  CHECK(required_level(c).needs == feature::addresses);
-  CHECK(required_level(c).key == "resource.vip.agent");
-  CHECK_FALSE(config::can_encode(c, last_legacy_level));
-  CHECK_FALSE(config::can_encode(c, level_for(feature::addresses) - 1));
-  CHECK_THROWS(config::encode(c, last_legacy_level));
-  CHECK(config::decode_cluster(config::encode_compatible(c)).value() == c);
 }
 
 TEST_CASE("a changed track restarts nothing, and its passwords are masked") {
