@@ -33,16 +33,15 @@ struct fork_notice {
   bool can_lead = false;                  // the sender's log can continue without the receiver
   std::uint64_t offer = 0;                // not 0: the sender offers to give up its log
   std::uint64_t accepted = 0;             // the receiver's offer that the sender accepts
-  std::optional<milestone> last_change{}; // the sender's latest operator change; older daemons send none
+  std::optional<milestone> last_change{}; // the sender's latest operator change
   bool keeps_log = false;                 // only the sender's log has operator changes, so the sender will not yield
   bool operator==(const fork_notice&) const = default;
 };
 
 struct peer_message {
   std::variant<message, fork_notice> body;
-  std::optional<log_summary> summary{}; // always set with a notice; older daemons send none
-  // The answer to a heartbeat from a daemon that replays its journal. The body is a pre-vote, which is harmless to an
-  // older daemon that does not know this field.
+  std::optional<log_summary> summary{}; // always set with a notice
+  // The answer to a heartbeat from a daemon that replays its journal. The body is a pre-vote.
   bool replaying = false;
   bool operator==(const peer_message&) const = default;
 };

@@ -62,7 +62,6 @@ codec_sources += files(
   'console/status_fields.cpp',
   'console/bound_fields.cpp',
   'console/failovers.cpp',
-  'console/compat/level_11/guessed_failovers.cpp',
   'outages/text.cpp',
   'console/forecast.cpp',
   'console/health.cpp',
@@ -94,7 +93,7 @@ status_sources += files('findings/catalog.cpp', 'findings/published.cpp', 'findi
 # Cap'n Proto: schema/meson.build lists the schemas; capnp_guard.hpp is the door between bytes and values.
 subdir('schema')
 
-subdir('legacy')
+subdir('migrate')
 
 unit_tests += [['base', files(
   'binding/binding.test.cpp',
@@ -109,6 +108,7 @@ unit_tests += [['base', files(
   'console/console_codec.test.cpp',
   'findings/catalog.test.cpp',
   'frozen/commands.test.cpp',
+  'frozen/level_8.test.cpp',
   'frozen/records.test.cpp',
   'events/event.test.cpp',
   'gossip_codec.test.cpp',

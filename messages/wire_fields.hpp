@@ -115,7 +115,7 @@ private:
       set_bytes(to.init(at, list_size(value)).template as<capnp::Data>(), value);
     } else if constexpr (std::is_same_v<Value, config::cluster>) {
       to.clear(at); // selects the member of a union
-      config::embed_compatible(to.get(at).template as<capnp::AnyPointer>(), value);
+      config::embed(to.get(at).template as<capnp::AnyPointer>(), value);
     } else if constexpr (std::is_arithmetic_v<Value>) {
       to.set(at, value);
     } else if constexpr (std::is_enum_v<Value> || std::is_same_v<Value, stamp>) {

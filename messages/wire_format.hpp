@@ -1,15 +1,13 @@
-// The encoding of configurations, commands, records and the genesis from level 9 on: a marker, then one segment in
-// Cap'n Proto's canonical form (https://capnproto.org/encoding.html#canonicalization).
+// The encoding of configurations, commands, records and the genesis: a marker, then one segment in Cap'n Proto's
+// canonical form (https://capnproto.org/encoding.html#canonicalization).
 //
 // The canonical form omits trailing fields that have their default value, so appending a field to a schema changes no
 // existing digest. An empty text or list is not the default: set an appended pointer field only when it has content.
 //
-// No message of an earlier level starts with the marker. A decoder therefore needs no level, and one journal can hold
-// both encodings.
+// No message in the encoding of levels up to 8 (messages/migrate) starts with the marker, so a decoder needs no level.
 #pragma once
 
 #include "messages/capnp_guard.hpp"
-#include "messages/level.hpp"
 
 #include <capnp/any.h>
 
@@ -17,9 +15,6 @@ namespace troupe {
 
 // "troupe", then the format number. Read as a Cap'n Proto header, it announces an impossible number of segments.
 inline constexpr std::uint64_t canonical_marker = 0x0100'6570'756f'7274;
-
-// Messages to a program of unknown version use this level whenever it can hold their content.
-inline constexpr std::uint32_t last_legacy_level = level_for(feature::typed_schema) - 1;
 
 bool has_canonical_marker(byte_view bytes);
 byte_buffer canonical_bytes(capnp::AnyStruct::Reader root);

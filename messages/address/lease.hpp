@@ -1,4 +1,4 @@
-// The lease under which a node serves its addresses (feature::addresses). See docs/internals/safety-addresses.md.
+// The lease under which a node serves its addresses. See docs/internals/safety-addresses.md.
 #pragma once
 
 #include "messages/config/virtual_ip.hpp"
@@ -81,7 +81,7 @@ struct served_address {
   bool operator==(const served_address&) const = default;
 };
 
-// What has happened outside the log (feature::pair_failover). If `holder` is the author, it becomes the only holder of
+// What has happened outside the log. If `holder` is the author, it becomes the only holder of
 // these addresses. Otherwise it is the author's peer, which is cut off, and the list replaces its `observed`.
 struct addresses_served {
   node_name holder{};
@@ -109,7 +109,7 @@ struct claim_number {       // names one pair_claims
   bool operator==(const claim_number&) const = default;
 };
 using address_id = std::uint32_t; // a hash of the IP address, so that all claims fit one datagram
-// Each node of a pair sends this to the other, joined or not (feature::pair_failover).
+// Each node of a pair sends this to the other, joined or not.
 struct pair_claims {
   claim_number number{};
   claim_number heard{};             // the newest from the receiver

@@ -1,4 +1,4 @@
-// The command and the record keys of addresses (feature::addresses).
+// The command and the record keys of addresses.
 #pragma once
 
 #include "messages/address/lease.hpp"

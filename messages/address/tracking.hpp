@@ -1,4 +1,4 @@
-// What a node has found out about its fitness to hold addresses (feature::addresses).
+// What a node has found out about its fitness to hold addresses.
 //
 // A *condition* is one track, or the carrier of an address's own interface. Results name it by a hash of its
 // definition. A changed or reordered `track` list therefore never inherits the result of another condition, and a
@@ -44,8 +44,8 @@ inline constexpr std::size_t max_asked_peers = 3;
 inline constexpr std::size_t max_ip_text = 45;
 inline constexpr std::size_t max_hardware_address_text = 95; // 32 octets
 
-// What a node has learned by ARP or neighbour solicitation on the interface of one address
-// (feature::address_neighbours). A peer that has neither answered nor been silent for long is in neither list.
+// What a node has learned by ARP or neighbour solicitation on the interface of one address.
+// A peer that has neither answered nor been silent for long is in neither list.
 struct neighbourhood {
   condition_id link{};
   std::string own_ip{};             // for which peers can ask; empty: the interface has no address of its own

@@ -9,7 +9,7 @@
 #include <charconv>
 #include <sstream>
 
-namespace troupe::compat {
+namespace troupe::attribute_forms {
 
 namespace attribute_detail {
 
@@ -18,6 +18,7 @@ constexpr std::string_view fork_text =
     "Split brain: a forked log was set aside. Check the data of the resources. Journal: ";
 constexpr std::array<std::string_view, 9> access_names{"needless", "unasked", "asked",   "early", "again",
                                                        "failed",   "in",      "doubted", "out"};
+constexpr std::array<std::string_view, 3> storage_steps{"ask", "in", "failed"};
 
 cluster::attribute_key permanent(const node_name& node, std::string_view name) {
   return {node, command::lifetime::forever, std::string(name)};
@@ -68,6 +69,18 @@ void parse(const std::string& text, cluster::last_cleanup& out) {
 
 void parse(const std::string& text, cluster::recovery_record& out) {
   out.summary = text;
+}
+
+std::optional<command::body> storage_report_in(const command::attribute_item& item) {
+  std::istringstream in{item.value.value_or("")};
+  std::string step;
+  command::storage_report out{.node = item.node};
+  if (item.node.empty() || !(in >> step >> out.session.value >> out.devices)) return std::nullopt;
+  const auto* known = std::ranges::find(storage_steps, step);
+  if (known == storage_steps.end()) return std::nullopt;
+  out.step = static_cast<command::storage_step>(known - storage_steps.begin());
+  std::getline(in >> std::ws, out.note);
+  return out;
 }
 
 } // namespace attribute_detail
@@ -151,4 +164,23 @@ log_index leading_index(std::string_view text) {
   return log_index{attribute_detail::number(text, 10)};
 }
 
-} // namespace troupe::compat
+std::optional<command::body> command_in(const command::body& what) {
+  const auto* set = std::get_if<command::attributes>(&what);
+  if (set == nullptr || set->items.size() != 1) return std::nullopt;
+  const auto& item = set->items.front();
+  if (item.name == storage_attribute) return attribute_detail::storage_report_in(item);
+  auto key = record_key_of({item.node, item.lasts, item.name});
+  if (!key) return std::nullopt;
+  if (const auto* ticket = std::get_if<cluster::ticket_key>(&*key); ticket != nullptr && item.value) {
+    if (auto record = record_from(*ticket, *item.value)) return command::ticket_set{ticket->name, record->state};
+  } else if (const auto* forked = std::get_if<cluster::fork_key>(&*key)) {
+    if (!item.value) return command::fork_report{forked->node, std::nullopt};
+    if (auto record = record_from(*forked, *item.value)) return command::fork_report{forked->node, record->journal};
+  } else if (const auto* progress = std::get_if<cluster::alert_progress_key>(&*key)) {
+    if (!item.value) return command::alert_progress{progress->alert, std::nullopt};
+    if (auto record = record_from(*progress, *item.value)) return command::alert_progress{progress->alert, record};
+  }
+  return std::nullopt;
+}
+
+} // namespace troupe::attribute_forms

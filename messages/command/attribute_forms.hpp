@@ -1,13 +1,13 @@
-// Records that also have an attribute name and a text. Released programs set and list them in this form at every
-// level, and levels up to 8 store them in it, so the texts must not change.
+// Records that also have an attribute name and a text. `troupe attribute` sets them, and `troupe attributes` lists
+// them, in this form. The kernel converts such an attribute, so a change of a name or a text needs a new level.
 //
 // An attribute becomes a record only if the record converts back to the same text. Any other value stays an ordinary
-// attribute, so the conversion never changes a digest.
+// attribute.
 #pragma once
 
 #include "messages/command/records.hpp"
 
-namespace troupe::compat {
+namespace troupe::attribute_forms {
 
 inline constexpr std::string_view storage_attribute = "fencing/storage";
 inline constexpr std::string_view cleanup_attribute = "troupe-cleaned-up";
@@ -42,16 +42,7 @@ std::optional<cluster::record_of_t<Key>> record_from(const Key& key, const std::
 // The number at the start of a progress attribute that is not a valid position; 0 if there is none.
 log_index leading_index(std::string_view text);
 
-// Calls `put(key, record)` with the record that the attribute stands for, or with the attribute itself.
-template <class Put>
-void read_attribute(const cluster::attribute_key& key, const std::string& text, Put put) {
-  auto put_typed = [&](const auto& typed_key) {
-    auto record = record_from(typed_key, text);
-    if (record) put(typed_key, *record);
-    return record.has_value();
-  };
-  auto typed = record_key_of(key);
-  if (!typed || !std::visit(put_typed, *typed)) put(key, cluster::attribute{text});
-}
+// The command that `what` stands for, if it sets a single attribute of these. Unset: it stands only for itself.
+std::optional<command::body> command_in(const command::body& what);
 
-} // namespace troupe::compat
+} // namespace troupe::attribute_forms

@@ -1,4 +1,4 @@
-// What a report says about one agent call, in addition to its exit code (feature::call_details).
+// What a report says about one agent call, in addition to its exit code.
 #pragma once
 
 #include "messages/types/time.hpp"
@@ -19,7 +19,7 @@ struct call_details {
   std::chrono::milliseconds interval{}; // of a monitor
   std::int32_t expected_exit_code = 0;
   std::string output{}; // the last lines; only of a failed call
-  stamp served_until{}; // the last sign of health of an instance that has failed or is gone (feature::outages)
+  stamp served_until{}; // the last sign of health of an instance that has failed or is gone
   bool operator==(const call_details&) const = default;
 };
 

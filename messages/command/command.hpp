@@ -38,7 +38,7 @@ inline constexpr std::chrono::hours max_lease{1};
 inline constexpr std::size_t max_attribute_name = 255;   // bytes
 inline constexpr std::size_t max_attribute_value = 4096; // bytes
 inline constexpr std::size_t max_attribute_items = 256;  // of one command
-// With feature::size_limits, so that one command sets a secret on all nodes.
+// So that one command sets a secret on all nodes.
 inline constexpr std::size_t max_secret_items = config::max_nodes;
 inline constexpr std::size_t max_note = 1024; // bytes of an operator's reason, of evidence, of an agent's last words
 
@@ -60,7 +60,7 @@ struct provenance {
   std::uint64_t sequence = 0;        // of the client, rising
   // Of an operator's order on its way from a node's desk to the leader; never in the log (actors/cluster/ledger/wishes.hpp).
   std::chrono::milliseconds patience{}; // so long its caller still waits; 0: without a limit
-  log_index read_to{};                  // so far its desk has read the log; 0: it is of a version that does not say it
+  log_index read_to{};                  // so far its desk has read the log; 0: unknown
   bool operator==(const provenance&) const = default;
 };
 
@@ -71,7 +71,7 @@ struct node_joined {
   boot_id boot{};
   session_id replaces{};               // its session before, 0 for none: compare-and-set
   std::uint32_t max_level = known_level; // what its program knows
-  stamp last_contact{};                  // with a quorum, if it had lost that; 0: unknown (feature::outages)
+  stamp last_contact{};                  // with a quorum, if it had lost that; 0: unknown
   bool operator==(const node_joined&) const = default;
 };
 struct node_left { // it drained and holds nothing
@@ -97,7 +97,7 @@ struct node_lost {
   session_id session{};                // 0: it was configured at formation and never seen
   std::string evidence{};
   std::chrono::milliseconds silence{}; // how long it had not answered; only for the history
-  std::uint64_t off_plugs = 0;         // not 0: these proven plugs read off (cluster::level_identity; level 12)
+  std::uint64_t off_plugs = 0;         // not 0: these proven plugs read off (cluster::level_identity)
   bool operator==(const node_lost&) const = default;
 };
 
@@ -108,24 +108,13 @@ enum class directive_kind : std::uint8_t {
   maintenance,
   target_role,
   move,
-  fence,    // level 6. It stands until `boot` is fenced
-  shutdown, // level 6. Every member that is here is to stop what it runs, and leave; what stands of it are their standbys
+  fence,    // It stands until `boot` is fenced
+  shutdown, // Every member that is here is to stop what it runs, and leave; what stands of it are their standbys
   ban,      // from `node`; with the role `promoted`, only that role is banned
   restart,  // of the instances on `node`, or of all
   rolling,  // the progress of `troupe rolling`; it has no subject
 };
 inline constexpr directive_kind last_directive = directive_kind::rolling;
-inline constexpr directive_kind last_legacy_directive = directive_kind::shutdown; // that programs up to level 8 decode
-constexpr feature feature_of(directive_kind kind) {
-  switch (kind) {
-  case directive_kind::fence:
-  case directive_kind::shutdown: return feature::fence_and_shutdown_requests;
-  case directive_kind::ban: return feature::bans;
-  case directive_kind::restart: return feature::restarts;
-  case directive_kind::rolling: return feature::rolling_updates;
-  default: return feature::base;
-  }
-}
 inline constexpr std::string_view lock_owner = "shutdown-lock"; // of the orders that the cluster gives itself for that
 // A test is an operator's request for an online node. It ends after one round of all fence devices (level 13).
 enum class fence_mode : std::uint8_t {
@@ -154,7 +143,7 @@ struct cleanup { // forgets failures; an empty name means all
   bool operator==(const cleanup&) const = default;
 };
 
-// An order that its daemon has refused itself (level 8): it changes nothing, and is for the history. It is passed on as a
+// An order that its daemon has refused itself: it changes nothing, and is for the history. It is passed on as a
 // text only, so that no mistake here can carry it out.
 struct denied {
   std::string what{};  // "standby n1"
@@ -251,7 +240,7 @@ struct monitored { // a recurring monitor's answer has changed
   bool healthy = true;
   std::int32_t exit_code = 0;
   std::string note{};
-  config::consequence on_fail = config::consequence::usual; // as that monitor's definition says; level 8
+  config::consequence on_fail = config::consequence::usual; // as that monitor's definition says
   call_details call{};
   bool operator==(const monitored&) const = default;
 };
@@ -276,7 +265,7 @@ struct reloaded { // the result of `reload-agent`
   call_details call{};
   bool operator==(const reloaded&) const = default;
 };
-struct checked { // the health check of an instance that is not ready (feature::readiness)
+struct checked { // the health check of an instance that is not ready
   resource_name resource{};
   std::uint32_t ordinal = 0;
   log_index wait{}; // see cluster::check_wait; 0 with `pending`: the node begins a wait
@@ -320,7 +309,7 @@ struct fence_failed {
   node_name target{};
   log_index attempt{};
   std::string note{};
-  bool sent_no_off = false; // the executor has called no device to switch anything (level 12)
+  bool sent_no_off = false; // the executor has called no device to switch anything
   bool operator==(const fence_failed&) const = default;
 };
 // In an even split, half of the voters fences without a log, so no attempt stands for its `off`. If the split heals
@@ -341,7 +330,7 @@ struct fence_proof {
   bool operator==(const fence_proof&) const = default;
 };
 
-// A node's watchdog is armed, and is fed only while the log takes these (level 8, actors/watchdog). So whatever the node
+// A node's watchdog is armed, and is fed only while the log takes these (actors/watchdog). So whatever the node
 // held by `seen` has ended, or has died with the machine, when `lasts` is over since the stamp of this command.
 struct lease {
   node_name node{};
@@ -382,14 +371,14 @@ inline constexpr std::size_t max_restored_items = 65'536; // of each list
 struct restored_state {
   std::vector<directive> directives{};
   std::vector<attribute_item> attributes{};
-  log_index as_of{}; // of the state that the items were chosen for; 0: unconditional (feature::restore_conflicts)
+  log_index as_of{}; // of the state that the items were chosen for; 0: unconditional
   bool from_backup = false; // the synchronous sets become invalid (feature::positions)
   bool operator==(const restored_state&) const = default;
 };
 struct config_set {
   log_index replaces{};                // version of the configuration that this one was made from
   config::cluster configuration{};
-  std::string note{};                  // why, in the operator's words; level 8
+  std::string note{};                  // why, in the operator's words
   std::vector<resource_name> reloadable{}; // only their reloadable parameters change (actors/cluster/reload.hpp)
   restored_state restored{};
   token_id token{};                    // of a join: the token that authorizes the change
@@ -436,7 +425,7 @@ struct voters_elected {
   std::vector<voter> voters{}; // see fault_of
   bool operator==(const voters_elected&) const = default;
 };
-// What people's clocks show (level 6). Commands are stamped with cluster time, which hangs on no calendar.
+// What people's clocks show. Commands are stamped with cluster time, which hangs on no calendar.
 struct calendar_off {
   node_name node{};
   std::chrono::milliseconds by{}; // ahead of the middle one
@@ -447,7 +436,7 @@ struct calendars {
   std::vector<calendar_off> off{};   // whose differ from that by more than a second; by name
   bool operator==(const calendars&) const = default;
 };
-// The first command of a leader after a time without one (feature::outages).
+// The first command of a leader after a time without one.
 struct quorum_regained {
   std::chrono::milliseconds missing{};   // how long there was no leader
   std::chrono::milliseconds uncounted{}; // the part of it in which cluster time stood still

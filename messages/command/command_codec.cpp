@@ -4,10 +4,9 @@
 #include "messages/command/procedures_wire.hpp"
 #include "messages/command/findings_wire.hpp"
 #include "messages/command/updates_wire.hpp"
-#include "messages/config/config_codec.hpp"
 #include "messages/config/config_wire.hpp"
-#include "messages/legacy/legacy.hpp"
 #include "messages/embedded/wire.hpp"
+#include "messages/migrate/level_8.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
 
@@ -642,7 +641,6 @@ restored_state restored_from(wire::command::RestoredState::Reader r) {
 }
 
 byte_buffer encode(const command& c) {
-  if (!has(c.from.level, feature::typed_schema)) return legacy::encode(c);
   return encode_canonical<wire_command>([&](wire_command::Builder b) {
     fill(b, c.from);
     std::visit([&](auto& what) { fill(b, what); }, c.what);
@@ -650,49 +648,17 @@ byte_buffer encode(const command& c) {
 }
 
 result<command> decode(byte_view bytes) {
-  if (!has_canonical_marker(bytes)) return legacy::decode(bytes);
+  if (!has_canonical_marker(bytes)) return level_8::decode(bytes);
   return decode_canonical<wire_command>(bytes, {.max_bytes = max_encoded}, [](wire_command::Reader r) {
     return command{provenance_from(r), body_from(r)};
   });
 }
 
-byte_buffer encode_compatible(const body& what) {
-  return encode({{.level = can_encode(what, last_legacy_level) ? last_legacy_level : known_level}, what});
-}
-
 bool can_encode(const body& what, std::uint32_t level) {
-  if (const auto* token = std::get_if<token_created>(&what); token && token->grant.is_for_api())
-    return has(level, feature::api_tokens);
-  if (is_enrollment(what)) return has(level, feature::enrollment);
-  if (std::holds_alternative<address_report>(what)) return has(level, feature::addresses);
-  if (std::holds_alternative<quorum_regained>(what)) return has(level, feature::outages);
   if (std::holds_alternative<loss_accepted>(what)) return has(level, feature::positions);
-  if (const auto* set = std::get_if<config_set>(&what); set && set->patch)
-    return has(level, feature::configuration_patches);
-  if (const auto* set = std::get_if<config_set>(&what); set && config::needs_address_level(set->configuration))
-    return has(level, feature::addresses);
-  if (concerns_operation(what)) return has(level, feature::operations);
-  if (std::holds_alternative<findings_changed>(what)) return has(level, feature::node_findings);
-  if (std::holds_alternative<attribute_delayed>(what)) return has(level, feature::attribute_dampening);
-  if (const auto* noted = std::get_if<attributes>(&what); noted && noted->items.size() > max_attribute_items)
-    return has(level, feature::size_limits);
-  if (std::holds_alternative<plug_report>(what)) return has(level, feature::plug_records);
-  if (std::holds_alternative<evacuation>(what)) return has(level, feature::evacuation);
-  if (auto* d = std::get_if<directive>(&what); d && d->kind > last_legacy_directive) return has(level, feature_of(d->kind));
-  if (const auto* r = std::get_if<report>(&what)) {
-    auto is_too_new = [&](const report_item& item) {
-      return (std::holds_alternative<reloaded>(item) && !has(level, feature::reload_agent)) ||
-             (std::holds_alternative<checked>(item) && !has(level, feature::readiness)) ||
-             (std::holds_alternative<replication::report>(item) && !has(level, feature::positions));
-    };
-    return (!r->host || has(level, feature::host_status)) && std::ranges::none_of(r->items, is_too_new);
-  }
-  if (std::holds_alternative<secret_copies>(what)) return has(level, feature::secret_copies);
-  // Other commands lose only details for people, such as call_details. They must never be held back for that.
-  if (has(level, feature::typed_schema) || !std::holds_alternative<config_set>(what)) return true;
-  auto back = legacy::decode(legacy::encode({{.level = level}, what}));
-  // A command that no level can decode is not a question of the level. The receiver's decoder reports what is wrong.
-  return back ? back->what == what : !decode(encode({{}, what}));
+  const auto* r = std::get_if<report>(&what);
+  auto is_replication = [](const report_item& item) { return std::holds_alternative<replication::report>(item); };
+  return r == nullptr || has(level, feature::positions) || std::ranges::none_of(r->items, is_replication);
 }
 
 } // namespace troupe::command

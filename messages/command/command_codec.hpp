@@ -10,13 +10,10 @@ namespace troupe::command {
 
 inline constexpr std::size_t max_encoded = public_limits::configuration_bytes;
 
-// In the encoding of c.from.level. The body must pass can_encode() at that level.
 byte_buffer encode(const command& c);
-// For a program of unknown version: a command without provenance, in the oldest encoding that holds all of it.
-byte_buffer encode_compatible(const body& what);
-// Reads the encoding of any level.
+// Also reads the encoding of levels up to 8.
 result<command> decode(byte_view bytes);
-// False if the encoding of this level would lose part of the command.
+// False if a daemon of this level does not know the kind of the command, or of one of its items.
 bool can_encode(const body& what, std::uint32_t level);
 
 } // namespace troupe::command

@@ -15,16 +15,14 @@ static std::uint64_t name_of_whole(byte_view packed) {
   return get_le<std::uint64_t>(short_digest_of(packed), 0);
 }
 
-std::string carriage_fault(byte_view encoded, std::uint32_t level) {
+std::string carriage_fault(byte_view encoded) {
   auto fault = [](const char* how, std::size_t size, std::size_t most) {
     return std::string("the command takes ") + std::to_string(size) + " bytes" + how + ", at most " +
            std::to_string(most) + " can be carried";
   };
-  const auto flat_limit = has(level, feature::size_limits) ? max_encoded : released_max_encoded;
-  const auto packed_limit = has(level, feature::size_limits) ? max_packed : released_max_packed;
-  if (encoded.size() > flat_limit) return fault("", encoded.size(), flat_limit);
-  if (encoded.size() <= packed_limit / 2) return {}; // packing adds less than that
-  if (auto size = pack(encoded).size(); size > packed_limit) return fault(" in packed form", size, packed_limit);
+  if (encoded.size() > max_encoded) return fault("", encoded.size(), max_encoded);
+  if (encoded.size() <= max_packed / 2) return {}; // packing adds less than that
+  if (auto size = pack(encoded).size(); size > max_packed) return fault(" in packed form", size, max_packed);
   return {};
 }
 

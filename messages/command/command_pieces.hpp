@@ -16,7 +16,6 @@
 // 2^32 segments.
 #pragma once
 
-#include "messages/level.hpp"
 #include "messages/public_limits.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/result.hpp"
@@ -28,12 +27,10 @@
 namespace troupe::command {
 
 inline constexpr std::size_t max_packed = public_limits::packed_configuration_bytes;
-// What released daemons accept, and therefore the limits without feature::size_limits.
-inline constexpr std::size_t released_max_encoded = std::size_t{8} << 20, released_max_packed = std::size_t{3} << 20;
 inline constexpr std::size_t piece_head = 24; // bytes
 
-// Why an encoded command cannot be carried at this level; empty: it can.
-std::string carriage_fault(byte_view encoded, std::uint32_t level = known_level);
+// Why an encoded command cannot be carried; empty: it can.
+std::string carriage_fault(byte_view encoded);
 
 // What to say in a row, none of it longer than `most` (above piece_head): the command itself if it is short enough,
 // else its pieces.

@@ -9,7 +9,7 @@ namespace troupe::command_pieces_test {
 
 using namespace command;
 
-troupe::command::command large(std::size_t resources, std::uint32_t level = known_level) {
+troupe::command::command large(std::size_t resources) {
   config_set set;
   for (std::size_t i = 0; i < resources; ++i) {
     config::resource r;
@@ -18,7 +18,7 @@ troupe::command::command large(std::size_t resources, std::uint32_t level = know
     r.params["state"] = "/run/dummy-" + std::to_string(i) + ".state";
     set.configuration.resources.push_back(r);
   }
-  return {{.level = level}, std::move(set)};
+  return {{}, std::move(set)};
 }
 
 byte_buffer noise(std::size_t bytes) { // nothing to pack
@@ -43,9 +43,8 @@ TEST_CASE("pieces: a short command is itself, a long one comes back whole, and m
   auto bytes = encode(large(1));
   CHECK(cut(bytes, bytes.size()) == std::vector<byte_buffer>{1, bytes});
   CHECK_FALSE(is_piece(bytes));
-  bytes = encode(large(5000, 8));
+  bytes = encode(large(5000));
   CHECK(bytes.size() > std::size_t{1} << 20);
-  CHECK(cut(encode(large(5000)), 1000).size() <= cut(bytes, 1000).size()); // level 9 has fewer zeros to begin with
   for (std::size_t most : {std::size_t{1000}, std::size_t{8} << 10, std::size_t{255} << 10}) {
     auto row = cut(bytes, most);
     std::size_t sum = 0;
@@ -118,14 +117,6 @@ TEST_CASE("pieces: what can never be carried is known beforehand") {
   CHECK(carriage_fault(byte_buffer(max_encoded)).empty());
   CHECK(carriage_fault(byte_buffer(max_encoded + 8)) ==
         "the command takes 16777224 bytes, at most 16777216 can be carried");
-}
-
-TEST_CASE("pieces: below level 10 a command must fit the limits of released daemons") {
-  CHECK(carriage_fault(noise(released_max_packed), 9) ==
-        "the command takes 3148800 bytes in packed form, at most 3145728 can be carried");
-  CHECK(carriage_fault(byte_buffer(released_max_encoded), 9).empty());
-  CHECK(carriage_fault(byte_buffer(released_max_encoded + 8), 9) ==
-        "the command takes 8388616 bytes, at most 8388608 can be carried");
 }
 
 } // namespace troupe::command_pieces_test

@@ -1,4 +1,4 @@
-// A change of an attribute that waits for its delay (feature::attribute_dampening). See
+// A change of an attribute that waits for its delay. See
 // actors/attributes/dampening.hpp.
 #pragma once
 

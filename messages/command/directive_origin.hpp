@@ -1,4 +1,4 @@
-// Who holds a claim on a directive (feature::directive_claims).
+// Who holds a claim on a directive.
 #pragma once
 
 #include "messages/config/config.hpp"

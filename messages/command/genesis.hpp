@@ -78,7 +78,7 @@ struct refused {
 struct seek {
   bool operator==(const seek&) const = default;
 };
-// Between members, from level 10 on (actors/links/member_certificate.hpp).
+// Between members (actors/links/member_certificate.hpp).
 struct ask_certificate {
   bool operator==(const ask_certificate&) const = default;
 };
@@ -86,7 +86,7 @@ struct certificate {
   byte_buffer encoded{};
   bool operator==(const certificate&) const = default;
 };
-// In place of a `form` that released daemons could not receive (actors/node/genesis_transfer.hpp).
+// In place of a `form` that is too large for one message (actors/node/genesis_transfer.hpp).
 struct genesis_part {
   lineage_id lineage{};
   std::uint64_t size = 0; // of the result of encode_genesis()

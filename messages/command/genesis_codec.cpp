@@ -1,8 +1,7 @@
 #include "messages/command/command_wire.hpp"
 #include "messages/command/genesis.hpp"
-#include "messages/config/config_codec.hpp"
 #include "messages/config/config_wire.hpp"
-#include "messages/legacy/legacy.hpp"
+#include "messages/migrate/level_8.hpp"
 #include "messages/wire_format.hpp"
 
 #include <formation.capnp.h>
@@ -67,11 +66,7 @@ void fill_body(wire_message::Builder b, const taken& m) {
   b.setTaken();
 }
 void fill_body(wire_message::Builder b, const form& m) {
-  // An older daemon must be able to read the level, so that it can say why it refuses to join.
-  if (!has(m.of.level, feature::typed_schema) || config::can_encode(m.of.configuration, last_legacy_level))
-    legacy::embed(b.initLegacyForm(), m.of);
-  else
-    fill(b.initForm(), m.of);
+  fill(b.initForm(), m.of);
   b.setMember(m.member);
 }
 void fill_body(wire_message::Builder b, const formed& m) {
@@ -115,7 +110,7 @@ message message_from(wire_message::Reader r) {
   case wire_message::RESERVE: return reserve{r.getRound()};
   case wire_message::RESERVED: return reserved{r.getRound(), journal_id{r.getReserved()}};
   case wire_message::TAKEN: return taken{r.getRound(), lineage()};
-  case wire_message::LEGACY_FORM: return form{legacy::embedded_genesis(r.getLegacyForm()), r.getMember()};
+  case wire_message::LEVEL8_FORM: return form{level_8::embedded_genesis(r.getLevel8Form()), r.getMember()};
   case wire_message::FORM: return form{genesis_from(r.getForm()), r.getMember()};
   case wire_message::FORMED: return formed{lineage()};
   case wire_message::REFUSED: return refused{lineage(), text_from(r.getRefused(), 1024, "reason")};
@@ -145,12 +140,11 @@ result<message> decode(byte_view bytes) {
 }
 
 byte_buffer encode_genesis(const genesis& g) {
-  if (!has(g.level, feature::typed_schema)) return legacy::encode_genesis(g);
   return encode_canonical<wire::formation::Genesis>([&](wire::formation::Genesis::Builder b) { fill(b, g); });
 }
 
 result<genesis> decode_genesis(byte_view bytes) {
-  if (!has_canonical_marker(bytes)) return legacy::decode_genesis(bytes);
+  if (!has_canonical_marker(bytes)) return level_8::decode_genesis(bytes);
   return decode_canonical<wire::formation::Genesis>(bytes, {.max_bytes = max_genesis}, genesis_from);
 }
 

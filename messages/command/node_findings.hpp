@@ -1,4 +1,4 @@
-// Findings that a daemon publishes, so that every node shows them and alerts report them (feature::node_findings).
+// Findings that a daemon publishes, so that every node shows them and alerts report them.
 // They contain no sentences: the reader describes them with its own catalog (messages/findings).
 #pragma once
 

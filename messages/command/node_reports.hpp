@@ -1,4 +1,4 @@
-// Parts of a node's report that came with level 10.
+// Parts of a node's report: health checks and the status of the host.
 #pragma once
 
 #include "messages/types/ids.hpp"
@@ -9,7 +9,7 @@
 
 namespace troupe::command {
 
-// The event after which an instance must pass its health check (feature::readiness).
+// The event after which an instance must pass its health check.
 enum class check_after : std::uint8_t {
   start,
   promote,
@@ -22,7 +22,7 @@ enum class check_result : std::uint8_t { pending, passed, failed };
 
 inline constexpr std::size_t max_late_monitors = 16; // names in one host_status
 
-// What keeps a node from running or monitoring resources (feature::host_status).
+// What keeps a node from running or monitoring resources.
 struct host_status {
   std::string launch_error{};                 // why agents cannot be launched; empty: they can
   std::vector<resource_name> late_monitors{}; // sorted

@@ -47,9 +47,9 @@ enum class refusal : std::uint8_t {
   not_promotable = 33,      // nothing of what it names can be promoted
   nothing_changes = 34,     // the configuration is that one already
   key_in_use = 35,          // a member would be cut off, and fenced for its silence
-  is_voter = 36,            // before level 5 a voter never leaves the configuration
+  is_voter = 36,            // no longer given; old histories have it
   few_voters = 37,          // of those who vote no majority would be left to elect others
-  broken = 38,              // from level 6 on: it breaks an assertion, which is a bug of ours
+  broken = 38,              // it breaks an assertion, which is a bug of ours
   not_allowed = 39,         // a user asked for what he has no right to (command::denied)
   lapsed = 40,              // nobody waited for the order any more (command::denied)
   state_full = 41,          // the state would grow beyond public_limits::state_bytes

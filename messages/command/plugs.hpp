@@ -1,4 +1,4 @@
-// What the cluster knows about the plug of one node on one fence device (feature::plug_records).
+// What the cluster knows about the plug of one node on one fence device.
 #pragma once
 
 #include "messages/types/ids.hpp"
@@ -18,8 +18,8 @@ enum class plug_event : std::uint8_t {
   powered_on,
   power_on_failed,
   power_on_dropped, // a pending power-on is no longer needed
-  supply_on,        // the plug and another one of its level were on while the node was online (level 11)
-  no_off_sent,      // of an attempt that was closed before its executor had sent an `off` (level 12)
+  supply_on,        // the plug and another one of its level were on while the node was online
+  no_off_sent,      // of an attempt that was closed before its executor had sent an `off`
 };
 
 struct plug_report {
@@ -64,7 +64,7 @@ struct plug_record { // removed when all parts are unset
   std::optional<plug_distrust> distrust{};
   std::optional<pending_power_on> power_on{};
   std::uint64_t seen_on = 0; // the identity of the plug at the last `supply_on`; 0: none
-  std::uint64_t proven = 0;  // the level_identity with which it has passed a fence test; 0: none (level 12)
+  std::uint64_t proven = 0;  // the level_identity with which it has passed a fence test; 0: none
   bool operator==(const plug_record&) const = default;
 };
 

@@ -1,4 +1,4 @@
-// Records and snapshots from level 9 on (schema/state.capnp). actors/cluster/state_codec.hpp is the entry point.
+// Records and snapshots (schema/state.capnp). actors/cluster/state_codec.hpp is the entry point.
 #pragma once
 
 #include "messages/command/snapshot.hpp"

@@ -185,8 +185,8 @@ directive claim_from(wire::state::StoredDirective::Reader r) {
                 text_from(r.getOrigin().getName(), command::max_note, "origin"),
                 log_index{r.getOrigin().getOperation()}};
   else
-    d.origin = compat::implied_origin(enum_from(r.getKind(), command::last_directive, "directive"),
-                                      text_from(r.getSubject(), config::max_name, "subject"), d);
+    d.origin = command::implied_origin(enum_from(r.getKind(), command::last_directive, "directive"),
+                                       text_from(r.getSubject(), config::max_name, "subject"), d);
   return d;
 }
 

@@ -198,7 +198,7 @@ void fill_claim(wire::state::StoredDirective::Builder w, const directive_key& ke
   w.setExpires(d.expires ? to_wire(*d.expires) : 0);
   w.setIsTest(d.test_from.has_value());
   w.setTestFrom(d.test_from ? to_wire(*d.test_from) : 0);
-  if (d.origin == compat::implied_origin(key.kind, key.subject, d)) return; // always up to level 9
+  if (d.origin == command::implied_origin(key.kind, key.subject, d)) return;
   auto origin = w.initOrigin();
   origin.setKind(to_wire(d.origin.kind));
   origin.setName(d.origin.name);

@@ -80,7 +80,7 @@ struct under_suspicion { // beyond the brake [K8]: no acts, no fencing
 struct lost { // what it holds is unclean until its boot is proved dead or it joins again
   stamp since{};
   std::string evidence{};
-  bool braked = false; // it was suspected until its watchdog lease expired, so [K8] still forbids fencing (level 9)
+  bool braked = false; // it was suspected until its watchdog lease expired, so [K8] still forbids fencing
   bool operator==(const lost&) const = default;
 };
 struct down { // proved dead
@@ -130,11 +130,11 @@ struct holder_key {
 };
 
 struct starting { // may run already
-  // It comes from another node, where it runs until it is here (level 8): both hold it, and no third.
+  // It comes from another node, where it runs until it is here: both hold it, and no third.
   bool arriving = false;
   bool operator==(const starting&) const = default;
 };
-struct check_wait { // feature::readiness
+struct check_wait {
   log_index id{}; // the command that began the wait
   command::check_after after{};
   std::string error{}; // of the first attempt that failed
@@ -143,7 +143,7 @@ struct check_wait { // feature::readiness
 struct running {
   bool healthy = true;                // by its monitors
   std::int32_t exit_code = 0;
-  bool to_demote = false; // it has failed as the promoted one, and is to run on unpromoted (level 8)
+  bool to_demote = false; // it has failed as the promoted one, and is to run on unpromoted
   std::optional<check_wait> unready{}; // its health check has not passed yet
   bool operator==(const running&) const = default;
 };
@@ -155,10 +155,9 @@ struct failed { // its start, promote or demote failed, or its probe found it so
 struct stop_failed { // only a proof of death, or a later good stop, helps
   std::int32_t exit_code = 0;
   bool stuck = false;
-  // Fence or block: that is what its definition wants when it fails, and nobody tries to stop it before a cleanup. From
-  // level 8 on.
+  // Fence or block: that is what its definition wants when it fails, and nobody tries to stop it before a cleanup.
   config::consequence instead = config::consequence::usual;
-  std::uint32_t retries = 0; // automatic stops that have failed since the first one (feature::stop_retries)
+  std::uint32_t retries = 0; // automatic stops that have failed since the first one
   bool operator==(const stop_failed&) const = default;
 };
 struct unknown { // left over from a boot or session that nobody could ask
@@ -190,10 +189,10 @@ struct holder {
   std::optional<open_act> open;              // [K3]
   log_index definition{};                      // under which it was started
   // A look found it on this boot, and the cluster had not started it there: systemd did, or an operator, or nobody can
-  // tell. From level 6 on.
+  // tell.
   bool found = false;
-  bool doubtful = false; // and that look had failed: nobody has seen it run there. From level 8 on.
-  bool debug = false;    // started by `troupe debug-start`, and not in regular use (feature::spared_debug_starts)
+  bool doubtful = false; // and that look had failed: nobody has seen it run there.
+  bool debug = false;    // started by `troupe debug-start`, and not in regular use
   std::optional<retired_settings> retired{};
   bool operator==(const holder&) const = default;
 };
@@ -234,15 +233,15 @@ struct attempt {
   enum class end : std::uint8_t { open, proved, failed, executor_lost } ended = end::open;
   std::string note{};
   bool by_operator = false; // proved: an operator confirmed that it is off; failed: an operator cancelled it
-  std::uint32_t failures = 0; // consecutive failed attempts, including this one (feature::fence_failure_counts)
+  std::uint32_t failures = 0; // consecutive failed attempts, including this one
   std::string last_error{};   // of the latest of them
   bool tests_plugs = false;   // an operator fences an online node again to test its distrusted plugs
-  stamp gate_without_off{};   // once closed: the gate, should it turn out that no `off` was sent; 0: unset (level 12)
+  stamp gate_without_off{};   // once closed: the gate, should it turn out that no `off` was sent; 0: unset
   bool is_test = false;       // only a fence test has asked for it (level 13)
   bool operator==(const attempt&) const = default;
 };
 
-// --- what a node answers for by its watchdog (level 8), as it last said; gone with its session ---
+// --- what a node answers for by its watchdog, as it last said; gone with its session ---
 struct lease_key {
   node_name node{};
   auto operator<=>(const lease_key&) const = default;
@@ -272,11 +271,11 @@ struct failures {
   // it did not, or it has started there since.
   std::optional<std::chrono::sys_seconds> died_with_it{};
   std::uint32_t failed_promotes = 0; // since the last one that succeeded here; also after a start that did
-  std::uint32_t bygone = 0;          // of `count`: it has been well for a while after these (level 8)
-  failed_operation operation{};      // of the last failure (feature::failure_records)
-  std::string output{};              // of its agent call (feature::call_details)
-  bool unrecovered = false;          // the resource has not been healthy since (feature::recovery_tracking)
-  std::uint32_t lost_starts = 0;     // of `count`: the node was lost during a start (feature::lost_starts)
+  std::uint32_t bygone = 0;          // of `count`: it has been well for a while after these
+  failed_operation operation{};      // of the last failure
+  std::string output{};              // of its agent call
+  bool unrecovered = false;          // the resource has not been healthy since
+  std::uint32_t lost_starts = 0;     // of `count`: the node was lost during a start
   bool shared_loss = false;          // the latest of those losses also counted for another resource
   [[nodiscard]] std::uint32_t in_a_row() const { return count - bygone; }
   bool operator==(const failures&) const = default;
@@ -294,7 +293,7 @@ struct directive {
   std::string owner{};
   std::string note{};
   std::optional<stamp> expires{};
-  std::string ticket{}; // maintenance, up to level 9: the ticket whose revocation caused it
+  std::string ticket{}; // maintenance, in a record without an origin: the ticket whose revocation caused it
   std::optional<command::restart_progress> restart{};
   std::optional<command::rolling_progress> rolling{};
   command::directive_origin origin{};
@@ -331,7 +330,7 @@ struct notices {
   bool operator==(const notices&) const = default;
 };
 
-// --- whose instances went with their node: a proof of its death has freed them (level 8). The others of a clone with
+// --- whose instances went with their node: a proof of its death has freed them. The others of a clone with
 // notices are told of it as of a stop; then the record goes ---
 struct untold_key {
   resource_name resource;
@@ -347,7 +346,7 @@ struct untold {
   bool operator==(const untold&) const = default;
 };
 
-// --- a primary was demoted for a promotion that is still to come (level 8). The notices of that promotion name it as the
+// --- a primary was demoted for a promotion that is still to come. The notices of that promotion name it as the
 // primary that was: by this an agent tells a recovery in place, or a planned move, from the loss of a primary ---
 struct succession_key {
   resource_name resource;
@@ -358,13 +357,13 @@ struct succession {
   bool operator==(const succession&) const = default;
 };
 
-// --- what people's clocks show, as a leader last found them (level 6); no record: cluster time is theirs ---
+// --- what people's clocks show, as a leader last found them; no record: cluster time is theirs ---
 struct calendars_key {
   auto operator<=>(const calendars_key&) const = default;
 };
 using calendars = command::calendars;
 
-// Earlier values of calendars::ahead (feature::stable_dates). Cluster time stands still while all nodes are off, so the
+// Earlier values of calendars::ahead. Cluster time stands still while all nodes are off, so the
 // offset grows at each cold start. A past moment keeps its date only if it is converted with the offset of its time.
 inline constexpr std::size_t max_clock_periods = 512; // the oldest is dropped
 struct clock_history_key {
@@ -380,7 +379,7 @@ struct clock_history {
   bool operator==(const clock_history&) const = default;
 };
 
-// --- configurations that are or were in force (level 8). No rule reads them: they are for who wants one back ---
+// --- configurations that are or were in force. No rule reads them: they are for who wants one back ---
 inline constexpr std::size_t max_kept_versions = 20;
 inline constexpr std::size_t max_kept_bytes = std::size_t{4} << 20; // of old ones, roughly; the newest of them stays
 struct kept_version_key {
@@ -401,7 +400,7 @@ struct kept_version {
   }
 };
 
-// --- what alerts have yet to tell (level 8): see kept_news.hpp ---
+// --- what alerts have yet to tell: see kept_news.hpp ---
 struct news_key {
   log_index at{};
   auto operator<=>(const news_key&) const = default;
@@ -412,7 +411,7 @@ struct kept_news {
   std::vector<config::action> actions{}; // of the acts whose ends it reports, in their order
   bool after_gap = false;                // older ones were dropped untold
   bool rests = false;                    // it tells of a loss after which its node does (rests_until)
-  byte_buffer effects{};                 // an encoded outages::news, if the command has any (feature::outages)
+  byte_buffer effects{};                 // an encoded outages::news, if the command has any
   bool operator==(const kept_news&) const = default;
 };
 
@@ -445,7 +444,7 @@ struct charter { // what makes it this cluster
   std::uint32_t level = 1;
   std::vector<voter> voters{};          // sorted
   std::vector<loss> recent_losses{};    // within the brake's window [K8]
-  operator_change last_change{};        // the latest one with a lasting effect (level 10)
+  operator_change last_change{};        // the latest one with a lasting effect
   bool operator==(const charter&) const = default;
 };
 

@@ -89,7 +89,7 @@ struct recovery_record {
   std::string user{};
   node_name node{};
   std::vector<gone_node> gone{};
-  std::string summary{}; // replaces the other members if the recovery preceded feature::typed_schema
+  std::string summary{}; // replaces the other members in a record that was converted from an attribute
   bool operator==(const recovery_record&) const = default;
 };
 

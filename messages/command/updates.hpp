@@ -46,7 +46,7 @@ struct event_position {
 };
 
 inline constexpr std::size_t max_sent_exceptions = 64; // of each list below
-// What a recipient has received although an earlier event is still waiting (feature::outages).
+// What a recipient has received although an earlier event is still waiting.
 struct sent_events {
   event_position up_to{};
   std::vector<event_position> unsent{}; // exceptions: their calls have failed

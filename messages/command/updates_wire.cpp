@@ -2,7 +2,7 @@
 
 namespace troupe::updates_wire {
 
-// Whatever fitted into an attribute at level 8 must still be readable after the level is raised.
+// A record can be set as an attribute (attribute_forms.hpp), so its texts can be as long as a value.
 constexpr std::size_t max_text = command::max_attribute_value;
 
 void write(wire::command::StorageReport::Builder w, const command::storage_report& c) {

@@ -71,8 +71,8 @@ struct node {
   std::vector<address> addresses; // at least one; tried in order
   std::optional<bool> voter;      // see voters()
   std::map<std::string, std::string> attributes;
-  bool witness = false; // keeps the log, may vote, and never runs anything; then `voter` says nothing (level 8)
-  // From here on: level 8. See node_kinds.hpp.
+  bool witness = false; // keeps the log, may vote, and never runs anything; then `voter` says nothing
+  // For the following, see node_kinds.hpp.
   bool light = false;      // runs services, and neither votes nor keeps the log; a guest is one
   resource_name runs_in{}; // of a guest: the virtual machine that it is
   amounts capacity{};
@@ -95,10 +95,10 @@ struct agent_ref { // "ocf:heartbeat:IPaddr2"; "systemd:keystone" has no provide
   auto operator<=>(const agent_ref&) const = default;
 };
 
-// Unpromoted: of a promotable one that is not promoted; only a colocation says it (level 8).
+// Unpromoted: of a promotable one that is not promoted; only a colocation says it.
 enum class role : std::uint8_t { stopped, started, promoted, unpromoted };
 
-// What follows when an operation fails (level 8).
+// What follows when an operation fails.
 enum class consequence : std::uint8_t {
   usual,   // stopped and started again, elsewhere by its failures; of a stop: the node is fenced
   ignore,  // nothing; of a monitor only
@@ -115,7 +115,7 @@ struct monitor {
   duration timeout{};
   std::optional<role> only_in;         // unset: whenever it runs
   std::uint32_t tolerate_failures = 0; // in a row, before the service counts as failed
-  std::uint32_t depth = 0;             // how thoroughly the agent looks: its OCF_CHECK_LEVEL (level 8)
+  std::uint32_t depth = 0;             // how thoroughly the agent looks: its OCF_CHECK_LEVEL
   std::optional<std::uint32_t> tolerate_timeouts{}; // the same of calls without an answer; unset: one, or as of failures
   consequence on_fail = consequence::usual;
   bool operator==(const monitor&) const = default;
@@ -135,7 +135,7 @@ struct promotable_options { // implies a clone
   std::uint32_t node_max = 1;
   std::optional<std::int32_t> score{}; // of an instance whose agent has said none; unset: that one is not promoted
   std::uint32_t failure_threshold = 0; // after so many failures on a node it is not promoted there; 0: no limit
-  bool agent_elects = false;           // the agent scores a replica only when the primary is gone (level 12)
+  bool agent_elects = false;           // the agent scores a replica only when the primary is gone
   bool by_position = false;            // the primary is chosen by the action `position`, not by scores (level 13)
   bool operator==(const promotable_options&) const = default;
 };
@@ -170,7 +170,7 @@ struct health_check {
   bool operator==(const health_check&) const = default;
 };
 
-// A condition of an address, which each node that could hold the address tests all the time (level 10).
+// A condition of an address, which each node that could hold the address tests all the time.
 // Exactly one of `http`, `tcp`, `command` and `interface` is set.
 inline constexpr std::size_t max_tracks = 16; // of one address
 struct track {
@@ -188,7 +188,7 @@ struct track {
   bool operator==(const track&) const = default;
 };
 
-// A program that a node runs when an address enters one of these states there (level 12).
+// A program that a node runs when an address enters one of these states there.
 enum class hook_state : std::uint8_t { active, backup, fault, stopped };
 inline constexpr std::size_t max_hooks = 16; // of one address
 inline constexpr std::uint32_t max_hook_retries = 100;
@@ -202,7 +202,7 @@ struct hook {
   bool operator==(const hook&) const = default;
 };
 
-// A test of a node that `troupe drill` runs, such as `nginx -t` (level 10).
+// A test of a node that `troupe drill` runs, such as `nginx -t`.
 inline constexpr std::chrono::seconds longest_drill_test{60};
 struct drill_test {
   std::vector<std::string> command;
@@ -230,7 +230,6 @@ struct resource {
   std::set<proof_kind> accepts;
   std::map<action, consequence> on_fail{}; // what is not here follows as usual
   duration migrate{}; // timeout of each half of a live migration; 0: no live migration
-  // From here on: level 8.
   amounts uses{};                         // of its node's capacity
   std::optional<twice_policy> on_twice{}; // unset: keep
   bool any_health = false;                // its node's health does not count for it
@@ -238,11 +237,11 @@ struct resource {
   std::optional<instance_number> numbered{};
   std::optional<health_check> check{};
   std::string clone_id{}; // see clone_id.hpp
-  std::vector<std::string> shared{}; // parameters that are exempt from conf/conflicts (level 10)
-  std::vector<track> tracks{};       // of an address (level 10)
+  std::vector<std::string> shared{}; // parameters that are exempt from conf/conflicts
+  std::vector<track> tracks{};       // of an address
   std::optional<drill_test> drill{};
-  bool monitored = true; // false: it has no monitor on purpose (level 11)
-  // Of an address (level 12):
+  bool monitored = true; // false: it has no monitor on purpose
+  // Of an address:
   bool pair_failover = false; // either node of a pair may serve it without quorum
   bool ignore_arp = false;    // an answer to ARP does not show that the peer serves it
   std::vector<hook> hooks{};
@@ -253,7 +252,7 @@ struct group { // members run on one node, in this order
   group_name name;
   std::vector<resource_name> members; // at least one; a resource is in one group at most
   std::optional<clone_options> clone;
-  bool numbered = false; // no group at all: its members are the instances of a numbered clone (level 8)
+  bool numbered = false; // no group at all: its members are the instances of a numbered clone
   std::string clone_id{}; // see clone_id.hpp
   bool operator==(const group&) const = default;
 };
@@ -263,7 +262,6 @@ struct location {
   std::string what;
   node_name node; // empty: those that `where` speaks of
   score weight;
-  // From here on: level 8.
   std::string where{};    // a condition (condition.hpp)
   std::string score_of{}; // the attribute of a node that says how much, in place of `weight`; unset there: it must not
   bool promoted = false;  // it says where it is promoted, not where it runs
@@ -279,8 +277,8 @@ struct ticket { // see ticket.hpp
   std::string what;      // the resource or group that needs the ticket
   bool promoted = false; // only the promoted role needs it
   ticket_loss on_loss = ticket_loss::stop;
-  // Below level 9 tickets and locations share one list, whose order is part of the digest. This many locations follow
-  // the ticket there. It has no effect on placement.
+  // Of a ticket that was written as a location: how many locations follow it. It is part of the digest, and has no
+  // effect on placement.
   std::uint32_t locations_after = 0;
   bool operator==(const ticket&) const = default;
 };
@@ -291,13 +289,12 @@ struct colocation { // `what` goes where `with` is
   std::string with;
   std::optional<role> with_role;
   score weight = score::infinity();
-  // From here on: level 8.
   std::string by{};                // an attribute: nodes that have the same value count as one place
   std::optional<bool> influence{}; // whether `with` moves for the sake of `what`; unset: if that is critical
   bool operator==(const colocation&) const = default;
 };
 
-// Serial: neither needs the other, but the two are never started or stopped at the same time (level 8).
+// Serial: neither needs the other, but the two are never started or stopped at the same time.
 enum class order_kind : std::uint8_t { mandatory, optional, serial };
 
 struct order {
@@ -307,7 +304,6 @@ struct order {
   action then_action = action::start;
   order_kind kind = order_kind::mandatory;
   bool symmetrical = true; // the inverse order for stopping
-  // From here on: level 8.
   std::vector<std::string> or_first{}; // any of these does as well as `first`
   std::uint32_t at_least = 0;          // so many instances of them do; 0: not said
   bool operator==(const order&) const = default;
@@ -327,12 +323,12 @@ struct fence_device {
   duration budget{};  // of one attempt: all calls, retries and the read-back
   proof_kind proves = proof_kind::power; // or storage: see storage_fencing.hpp
   std::string site{};                    // empty: the site of its targets
-  bool shared_plugs = false;             // its plugs are exempt from conf/conflicts (level 10)
-  bool last_resort = false;              // used only after the other levels have had their full timeouts (level 12)
+  bool shared_plugs = false;             // its plugs are exempt from conf/conflicts
+  bool last_resort = false;              // used only after the other levels have had their full timeouts
   bool operator==(const fence_device&) const = default;
 };
 
-// --- alerts: who is told of what happens (level 8) ---
+// --- alerts: who is told of what happens ---
 enum class alert_event : std::uint8_t { node, fencing, resource, attribute };
 enum class alert_severity : std::uint8_t { info, warning, critical };
 enum class alert_format : std::uint8_t { json, slack };
@@ -355,7 +351,7 @@ struct alert {
   bool operator==(const alert&) const = default;
 };
 
-// --- what users may change who are neither root nor the daemon's own (level 8) ---
+// --- what users may change who are neither root nor the daemon's own ---
 enum class right : std::uint8_t { standby, maintenance, move, start, cleanup, fence, attributes, values };
 inline constexpr right last_right = right::values;
 inline constexpr std::size_t max_granted = 64;   // users and groups that have one right
@@ -414,7 +410,7 @@ struct cluster {
   std::vector<fence_device> devices;
   std::vector<alert> alerts;
   access_rights access;
-  placement_policy placement = placement_policy::spread; // from here on: level 8
+  placement_policy placement = placement_policy::spread;
   std::optional<health_scores> health;                   // unset: it does not count
   std::optional<duration> shutdown_lock; // so long services wait for a node that has left in order; unset: they move
   removal_policy on_removal = removal_policy::stop;
@@ -432,7 +428,7 @@ struct cluster {
 // do not say false: the first ones by name, an odd number up to max_voters, because the last of an even number raises
 // the majority without raising the losses that can be borne. Of an even number a witness makes an odd one.
 std::vector<node_name> voters(const cluster& c);
-// Who should vote once the cluster runs and half of the voters may go on alone (feature::even_split): the same, but both of
+// Who should vote once the cluster runs and half of the voters may go on alone: the same, but both of
 // two nodes if each can be proved dead by a device. One of them at the forming: the other one may come later.
 std::vector<node_name> electors(const cluster& c);
 // A device of the cluster can read that its power is off.

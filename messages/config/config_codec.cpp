@@ -3,8 +3,7 @@
 #include "messages/binding/binding.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/config/secret_reference.hpp"
-#include "messages/config/virtual_ip.hpp"
-#include "messages/legacy/legacy.hpp"
+#include "messages/migrate/level_8.hpp"
 #include "messages/wire_format.hpp"
 
 #include <algorithm>
@@ -86,43 +85,34 @@ resource resource_from(schema::Resource::Reader r) {
   return binding::read<resource>(r);
 }
 
-byte_buffer encode(const cluster& c, std::uint32_t level) {
-  auto bytes = has(level, feature::typed_schema) ? encode_canonical<schema::Cluster>([&](auto b) { fill(b, c); })
-                                                 : legacy::encode(c);
+byte_buffer encode(const cluster& c) {
+  auto bytes = encode_canonical<schema::Cluster>([&](auto b) { fill(b, c); });
   TROUPE_ASSERT(bytes.size() <= max_encoded, "a configuration that no other node could decode");
   return bytes;
 }
 
 result<cluster> decode_cluster(byte_view bytes) {
-  if (!has_canonical_marker(bytes)) return legacy::decode_cluster(bytes);
+  if (!has_canonical_marker(bytes)) return level_8::decode_cluster(bytes);
   return decode_canonical<schema::Cluster>(bytes, {.max_bytes = max_encoded}, cluster_from);
 }
 
-bool needs_address_level(const cluster& c) {
-  return std::ranges::any_of(c.resources, [](const resource& r) { return is_address(r) || !r.tracks.empty(); });
-}
-
-// A round trip needs no list of the newer settings, so it cannot miss one. The name of an agent survives it, though.
 bool can_encode(const cluster& c, std::uint32_t level) {
-  if (!has(level, feature::addresses) && needs_address_level(c)) return false;
-  if (has(level, feature::typed_schema)) return true;
-  auto back = legacy::decode_cluster(legacy::encode(c));
-  // A value that no level can decode is not a question of the level. The receiver's decoder reports what is wrong.
-  return back ? *back == c : !decode_cluster(encode(c));
+  auto fits = [&](const resource& r) {
+    const bool by_position = r.promotable && r.promotable->by_position;
+    const bool unit_limit = uses_unit_limit(r, action::start) || uses_unit_limit(r, action::stop);
+    return (!by_position || has(level, feature::positions)) && (!unit_limit || has(level, feature::unit_timeouts));
+  };
+  return std::ranges::all_of(c.resources, fits) &&
+         (!c.access.contains(right::values) || has(level, feature::value_access));
 }
 
-byte_buffer encode_compatible(const cluster& c) {
-  return encode(c, can_encode(c, last_legacy_level) ? last_legacy_level : known_level);
-}
-
-void embed_compatible(capnp::AnyPointer::Builder to, const cluster& c) {
-  if (can_encode(c, last_legacy_level)) return legacy::embed(to, c);
+void embed(capnp::AnyPointer::Builder to, const cluster& c) {
   auto bytes = encode(c);
   set_bytes(to.initAs<capnp::Data>(list_size(bytes)), bytes);
 }
 
 cluster embedded_cluster(capnp::AnyPointer::Reader from) {
-  if (!from.isList()) return legacy::embedded_cluster(from);
+  if (!from.isList()) return level_8::embedded_cluster(from);
   return or_malformed(decode_cluster(bytes_in(from.getAs<capnp::Data>())));
 }
 

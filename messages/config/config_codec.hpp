@@ -17,15 +17,11 @@ namespace troupe::config {
 // bytes ("ab=1,"), takes 40.
 inline constexpr std::size_t max_encoded = std::size_t{64} << 20;
 
-// `c` must pass can_encode() at this level.
-byte_buffer encode(const cluster& c, std::uint32_t level = known_level);
-// For a program of unknown version: the oldest encoding that holds all of `c`.
-byte_buffer encode_compatible(const cluster& c);
-// Reads the encoding of any level.
+byte_buffer encode(const cluster& c);
+// Also reads the encoding of levels up to 8.
 result<cluster> decode_cluster(byte_view bytes);
-// False if the encoding of this level would lose a setting.
+// False if the decoder of a daemon of this level would refuse a setting. conf::required_level() names the key, and
+// also finds the settings that such a daemon would misread.
 bool can_encode(const cluster& c, std::uint32_t level);
-// Below feature::addresses, a node would take an address for an agent that is not installed.
-bool needs_address_level(const cluster& c);
 
 } // namespace troupe::config

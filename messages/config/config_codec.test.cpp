@@ -183,13 +183,11 @@ TEST_CASE("every configuration comes back, and equal ones give equal bytes") {
   CHECK(generator(1).make() != generator(2).make());
   for (std::uint64_t seed = 0; seed < 500; ++seed) {
     auto c = generator(seed).make();
-    for (auto level : {last_legacy_level, known_level}) {
-      auto bytes = encode(c, level);
-      auto back = decode_cluster(bytes);
-      REQUIRE_MESSAGE(back.has_value(), why(back));
-      CHECK(*back == c);
-      CHECK(encode(*back, level) == bytes);
-    }
+    auto bytes = encode(c);
+    auto back = decode_cluster(bytes);
+    REQUIRE_MESSAGE(back.has_value(), why(back));
+    CHECK(*back == c);
+    CHECK(encode(*back) == bytes);
   }
 }
 
@@ -197,7 +195,7 @@ TEST_CASE("any bytes end in a configuration or an error; what is accepted can be
   random_source random{11};
   unsigned accepted = 0, refused = 0;
   for (int i = 0; i < 20'000; ++i) {
-    auto bytes = encode(generator(random.below(50)).make(), i % 2 == 0 ? last_legacy_level : known_level);
+    auto bytes = encode(generator(random.below(50)).make());
     for (auto n = 1 + random.below(4); n > 0; --n)
       bytes[random.below(bytes.size())] = static_cast<std::byte>(random.below(256));
     if (random.below(8) == 0) bytes.resize(random.below(bytes.size()));
@@ -219,9 +217,7 @@ TEST_CASE("what the schema allows and config.hpp does not is refused") {
   auto with = [&](auto change) {
     auto other = c;
     change(other);
-    auto old = decode_cluster(encode(other, last_legacy_level));
-    CHECK(decode_cluster(encode(other)).has_value() == old.has_value());
-    return why(old);
+    return why(decode_cluster(encode(other)));
   };
   auto device = [](const char* name) {
     fence_device d;
@@ -314,31 +310,21 @@ TEST_CASE("the generated reader finds each setting in the field of its name") {
   CHECK(decode_canonical<schema::Cluster>(encode(one_of_each()), {.max_bytes = max_encoded}, inspect));
 }
 
-TEST_CASE("the golden digest of a configuration at level 9, which a new key must not change") {
-  CHECK(to_hex(byte_view(digest_of({encode(one_of_each(), 9)})).first(4)) == "7b8366ea");
+TEST_CASE("the golden digest of a configuration, which a new key must not change") {
+  CHECK(to_hex(byte_view(digest_of({encode(one_of_each())})).first(4)) == "7b8366ea");
 }
 
-TEST_CASE("a setting that level 8 cannot hold is never dropped") {
+TEST_CASE("the previous release cannot decode the new settings") {
   auto c = one_of_each();
-  CHECK(can_encode(c, last_legacy_level));
-  CHECK(encode_compatible(c) == encode(c, last_legacy_level));
-  SUBCASE("migrate") { c.resources[0].migrate = 90s; }
-  SUBCASE("proxy") { c.alerts[0].proxy = "http://proxy:3128"; }
-  CHECK_FALSE(can_encode(c, last_legacy_level));
+  CHECK(can_encode(c, oldest_level));
+  SUBCASE("by-position") { c.resources[0].promotable = promotable_options{.by_position = true}; }
+  SUBCASE("values") { c.access[right::values] = {"alice"}; }
+  SUBCASE("the limit of a unit") {
+    c.resources[0].agent = {"systemd", "", "nginx"};
+    c.resources[0].stop_timeout = {};
+  }
+  CHECK_FALSE(can_encode(c, oldest_level));
   CHECK(can_encode(c, known_level));
-  CHECK(decode_cluster(encode_compatible(c)).value() == c);
-}
-
-TEST_CASE("tickets keep their place among the locations of level 8") {
-  auto c = one_of_each();
-  location ban{"vm", node_name{"n1"}, score::minus_infinity()};
-  location compound{"vm", {}, score::minus_infinity(), "not ticket:a or not pingd"};
-  c.locations = {compound, ticket_as_location({"a", "vm"}), ban};
-  auto bytes = encode(c, last_legacy_level);
-  auto back = decode_cluster(bytes).value();
-  CHECK(back.locations == std::vector{compound, ban});
-  CHECK(back.tickets == std::vector<ticket>{{"a", "vm", false, ticket_loss::stop, 1}, c.tickets[0]});
-  CHECK(encode(back, last_legacy_level) == bytes);
 }
 
 } // namespace troupe::config_codec_test

@@ -13,8 +13,9 @@ void fill(wire::config::Resource::Builder b, const resource& r);
 cluster cluster_from(wire::config::Cluster::Reader r);
 resource resource_from(wire::config::Resource::Reader r);
 
-// For a program of unknown version: the struct of level 8 if it holds all of `c`, otherwise the bytes of encode().
-void embed_compatible(capnp::AnyPointer::Builder to, const cluster& c);
+// Writes the bytes of encode().
+void embed(capnp::AnyPointer::Builder to, const cluster& c);
+// Also reads the struct of levels up to 8.
 cluster embedded_cluster(capnp::AnyPointer::Reader from);
 
 } // namespace troupe::config

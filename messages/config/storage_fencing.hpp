@@ -1,4 +1,4 @@
-// Fence devices that shut a node out of a storage or a network (`proves = "storage"`, level 8), and what a node
+// Fence devices that shut a node out of a storage or a network (`proves = "storage"`), and what a node
 // says about its being let in by them. What that proves is in actors/cluster/fencing/storage_access.hpp.
 #pragma once
 

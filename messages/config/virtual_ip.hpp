@@ -1,4 +1,4 @@
-// The built-in agent troupe:address, and its parameters (feature::addresses).
+// The built-in agent troupe:address, and its parameters.
 #pragma once
 
 #include "messages/config/config.hpp"

@@ -59,8 +59,7 @@ static void fields(wire_fields& w, step_line& x) {
   w("because", x.because);
   std::string action(x.action ? name_of(*x.action) : "");
   w("action", action, config::max_name);
-  if (w.reads() && x.kind == step_kind::act)
-    x.action = action.empty() ? action_of_released_step(x.what) : enum_named<step_action>(action);
+  if (w.reads() && !action.empty()) x.action = enum_named<step_action>(action);
 }
 static void fields(wire_fields& w, running_line& x) {
   w("resource", x.resource);
@@ -118,7 +117,7 @@ static void fields(wire_fields& w, version_list& x) {
   w("versions", x.versions);
 }
 static void fields(wire_fields& w, config_answer& x) {
-  auto packed = w.reads() ? byte_buffer{} : pack(config::encode_compatible(x.configuration));
+  auto packed = w.reads() ? byte_buffer{} : pack(config::encode(x.configuration));
   w("version", x.version);
   w("packed", packed);
   w.maybe("hasApplied", "applied", x.applied);

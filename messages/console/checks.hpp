@@ -19,8 +19,8 @@ enum class check_task : std::uint8_t {
   device,       // could this node fence with it?
   probe,        // does the resource run here although the cluster has not started it?
   start_result, // of a debug start
-  new_address,  // is this IP address in use? The subject is IP/PREFIX (level 11)
-  stability,    // has the resource stayed up here, and passed a monitor after that? (level 12)
+  new_address,  // is this IP address in use? The subject is IP/PREFIX
+  stability,    // has the resource stayed up here, and passed a monitor after that?
 };
 
 // For check_task::stability, counted from the end of the last start, promotion or demotion.
@@ -45,8 +45,8 @@ enum class check_kind : std::uint8_t {
   plug,
   probe,
   start,
-  interface, // of an address (level 10)
-  command,   // the resource's key `drill` (level 10)
+  interface, // of an address
+  command,   // the resource's key `drill`
   monitor,   // of check_task::stability
 };
 inline const char* check_name(check_kind kind) {

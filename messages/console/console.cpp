@@ -55,7 +55,7 @@ bool may_order(const command::body& what) {
          std::holds_alternative<command::evacuation>(what) || command::is_enrollment(what) ||
          (command::concerns_operation(what) && !std::holds_alternative<command::operation_advanced>(what)) ||
          std::holds_alternative<command::attributes>(what) || std::holds_alternative<command::ticket_set>(what) ||
-         // What `troupe attribute` sends for these names is decoded as the typed command.
+         // `troupe attribute` sends these for their names (messages/command/attribute_forms.hpp).
          std::holds_alternative<command::fork_report>(what) || std::holds_alternative<command::alert_progress>(what) ||
          std::holds_alternative<command::storage_report>(what);
 }

@@ -72,7 +72,7 @@ struct config_answer {
   std::optional<event> applied{}; // none: this node's history does not have it any more
   bool past = false;              // it is in force no more
   command::restored_state restored{}; // what a rollback to it sets again for removed resources
-  std::optional<version_line> origin{}; // of the active one, without note and changes; not sent up to level 9
+  std::optional<version_line> origin{}; // of the active one, without note and changes
   bool operator==(const config_answer&) const = default;
 };
 

@@ -1,9 +1,7 @@
 #include "messages/console/console_codec.hpp"
 
-#include "messages/command/command_codec.hpp"
-#include "messages/config/config_codec.hpp"
+#include "messages/capnp_guard.hpp"
 #include "messages/console/console_fields.hpp"
-#include "messages/wire_format.hpp"
 
 #include <console.capnp.h>
 
@@ -26,16 +24,15 @@ static Said read(capnp::DynamicStruct::Reader in) {
   return said;
 }
 
-// A request that needs the encoding of level 9 announces it, so that an older daemon reports a version mismatch.
+// A request with a configuration or a command announces their encoding. A daemon that cannot read it then reports a
+// version mismatch.
 constexpr std::uint32_t canonical_protocol = protocol + 1;
 // So does a request with an API token. A daemon that skipped the unknown field would use the socket's credentials.
 constexpr std::uint32_t token_protocol = protocol + 2;
 
 static bool needs_canonical_encoding(const request& r) {
-  if (auto* i = std::get_if<init>(&r)) return !config::can_encode(i->configuration, last_legacy_level);
-  if (auto* o = std::get_if<order>(&r)) return !command::can_encode(o->what, last_legacy_level);
-  auto* plan = std::get_if<ask_plan>(&r);
-  return plan && plan->configuration && !config::can_encode(*plan->configuration, last_legacy_level);
+  if (const auto* plan = std::get_if<ask_plan>(&r)) return plan->configuration || !plan->tried.empty();
+  return std::holds_alternative<init>(r) || std::holds_alternative<order>(r);
 }
 
 byte_buffer encode(const request& r, std::chrono::milliseconds wait, bool read_only,

@@ -189,6 +189,16 @@ TEST_CASE("requests come back as they were") {
   }
 }
 
+TEST_CASE("a single attribute that stands for a record arrives as the command of that record") {
+  auto arrives_as = [](const char* node, const char* name, const std::optional<std::string>& value) {
+    const command::attributes set{{{node_name{node}, command::lifetime::forever, name, value}}};
+    return std::get<order>(decode_request(encode(order{set})).value().what).what;
+  };
+  CHECK(arrives_as("", "ticket:a", "granted") == command::body{command::ticket_set{"a", command::ticket_state::granted}});
+  CHECK(arrives_as("n1", "trouble/fork", {}) == command::body{command::fork_report{node_name{"n1"}, {}}});
+  CHECK(std::holds_alternative<command::attributes>(arrives_as("", "ticket:a", "other")));
+}
+
 TEST_CASE("a request with an API token has the token, even an empty one") {
   CHECK(decode_request(encode(ask_status{}, 30s, false, "word")).value().api_token == "word");
   CHECK(decode_request(encode(ask_status{}, 30s, false, "")).value().api_token == "");
@@ -300,7 +310,7 @@ TEST_CASE("what only a node may say is refused, and another protocol as well") {
   CHECK(refused);
 }
 
-TEST_CASE("settings of level 9 reach the daemon and come back") {
+TEST_CASE("the options of an alert reach the daemon and come back") {
   auto shown = full_config();
   auto& c = shown.configuration;
   c.alerts = {{config::alert_name{"chat"}, "", "https://chat", {}, {}, {}, "", duration{1}}};
@@ -381,16 +391,15 @@ TEST_CASE("frames: cut anywhere, joined, too large") {
   }
 }
 
-TEST_CASE("forecasts survive the wire, and the steps of a released daemon get their action") {
+TEST_CASE("forecasts survive the wire") {
   plan_answer p;
   p.obstacle = {obstacle_kind::fence_device_failing, node_name{"n1"}, device_name{"kvm"}, "db", {node_name{"n2"}},
                 {resource_name{"db"}}, 3};
   p.watchdog_wait = 22s;
   p.dead_addresses = {{node_name{"n2"}, 1}};
   p.waits = {{resource_name{"web"}, 0, node_name{"n1"}, wait_reason::replaces, "", node_name{"n2"}, resource_name{"db"}}};
+  p.steps = {{.kind = step_kind::act, .what = "stop db on n1", .action = step_action::stop}};
   CHECK(decode_answer(encode(p)).value() == answer{p});
-  p.steps = {{.kind = step_kind::act, .what = "stop db on n1"}};
-  CHECK(std::get<plan_answer>(decode_answer(encode(p)).value()).steps.at(0).action == step_action::stop);
 }
 
 } // namespace troupe::console_codec_test

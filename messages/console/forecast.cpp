@@ -67,13 +67,4 @@ step_action step_action_of(config::action action) {
   return step_action::unknown;
 }
 
-std::optional<step_action> action_of_released_step(std::string_view text) {
-  auto verb = text.substr(0, text.find(' '));
-  for (auto action : {step_action::start, step_action::stop, step_action::promote, step_action::demote})
-    if (verb == name_of(action)) return action;
-  if (verb == "move") return step_action::migrate_to;
-  if (verb == "see") return step_action::migrate_from;
-  return std::nullopt;
-}
-
 } // namespace troupe::console

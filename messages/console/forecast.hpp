@@ -15,8 +15,6 @@ enum class step_action : std::uint8_t { start, stop, promote, demote, migrate_to
 std::string_view name_of(step_kind kind);
 std::string_view name_of(step_action action);
 step_action step_action_of(config::action action);
-// Daemons up to level 8 send only the text of a step.
-std::optional<step_action> action_of_released_step(std::string_view text);
 
 enum class obstacle_kind : std::uint8_t {
   resources_down,       // before any loss

@@ -40,7 +40,7 @@ struct failover_summary {
   bool over = false;
   std::uint32_t recovered = 0, not_recovered = 0; // resources
   resource_name resource{};                       // if set, this resource failed on `node`, and the node was not lost
-  std::uint64_t outage = 0;                       // its record; 0 below feature::outages
+  std::uint64_t outage = 0;                       // its record
   bool operator==(const failover_summary&) const = default;
 };
 

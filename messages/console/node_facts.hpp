@@ -64,7 +64,7 @@ struct build_line {
   bool operator==(const build_line&) const = default;
 };
 struct node_facts {                // of what was asked; by node
-  std::vector<node_name> silent{}; // did not answer in time, or are of an older version
+  std::vector<node_name> silent{}; // did not answer in time
   std::vector<actor_line> actors{};
   std::vector<passed_line> passed{}; // oldest first
   std::vector<path_line> paths{};

@@ -15,8 +15,8 @@ struct ordered { // it stands in the log, applied or refused
   outcome what{};
   std::vector<std::string> conflicts{}; // of a change with terms: what has changed since it was made
   std::optional<log_index> replaced{};  // the version that such a change was merged with
-  bool unchanged = false; // it was applied, and the state had all of it already. Daemons up to level 9 never say so
-  // What the request costs (actors/operations/cost.hpp). Daemons up to level 10 send none.
+  bool unchanged = false;               // it was applied, and the state had all of it already
+  // What the request costs (actors/operations/cost.hpp).
   std::vector<operations::explained_cause> warnings{};
   bool operator==(const ordered&) const = default;
 };

@@ -16,7 +16,7 @@ using refusal_subjects = std::map<std::string, std::string>; // "node" -> "n1"
 
 // The kind travels as a word, so a client also passes on the kinds of a newer daemon.
 struct refusal_cause {
-  std::string kind{}; // empty: a daemon up to level 9 has not named one
+  std::string kind{}; // empty: no cause was named
   refusal_subjects subjects{};
   [[nodiscard]] bool is(refusal_kind k) const { return kind == k; }
   bool operator==(const refusal_cause&) const = default;

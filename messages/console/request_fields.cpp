@@ -1,4 +1,5 @@
 // The requests to the daemon, field by field, as schema/console.capnp names them.
+#include "messages/command/attribute_forms.hpp"
 #include "messages/console/shared_fields.hpp"
 
 namespace troupe {
@@ -161,7 +162,8 @@ static bool is(wire_fields& w, leave& x) {
   return w.member("leave");
 }
 static bool is(wire_fields& w, order& x) {
-  auto bytes = w.reads() ? byte_buffer{} : command::encode_compatible(x.what);
+  byte_buffer bytes;
+  if (!w.reads()) bytes = command::encode({{}, attribute_forms::command_in(x.what).value_or(x.what)});
   if (!w.member("order", bytes)) return false;
   w.maybe("hasTerms", "terms", x.terms);
   if (!w.reads()) return true;

@@ -17,7 +17,7 @@
 namespace troupe::console {
 
 // A part of the status costs only the records that it shows, and waits for no other query. It has no health, and is
-// never combined with a forecast or a goal. Daemons up to level 9 always send the whole status.
+// never combined with a forecast or a goal.
 enum class status_scope : std::uint8_t {
   whole,
   nodes,   // members, voters, fence attempts, and the directives for nodes and for the cluster
@@ -26,10 +26,10 @@ enum class status_scope : std::uint8_t {
 struct ask_status {
   bool with_survival = false; // costs one plan for each node
   bool up_to_date = false;    // includes all that was committed before the request; costs a log entry and needs quorum
-  std::optional<settle_question> settling{}; // costs one plan; daemons up to level 9 ignore it
+  std::optional<settle_question> settling{}; // costs one plan
   status_scope scope = status_scope::whole;
   std::string resource{};               // limits status_scope::records as in ask_config
-  std::optional<failure_tally> tally{}; // with `settling`; daemons up to level 11 ignore it
+  std::optional<failure_tally> tally{}; // with `settling`
   std::string caller{}; // the resource whose agent asks; the answer has the settings of its instance on this node
   bool operator==(const ask_status&) const = default;
 };
@@ -37,18 +37,17 @@ struct ask_actors {
   bool operator==(const ask_actors&) const = default;
 };
 struct ask_history {
-  std::uint32_t last = 20;   // how many lines, the newest; at most max_history
-  event_filter filter{};     // daemons up to level 8 ignore it
-  bool only_fencing = false; // the retained fencing entries, without the filter; daemons up to level 9 ignore it
-  bool of_outages = false;   // answered with the whole outage_list instead; daemons up to level 11 ignore it
+  std::uint32_t last = 20; // how many lines, the newest; at most max_history
+  event_filter filter{};
+  bool only_fencing = false; // the retained fencing entries, without the filter
+  bool of_outages = false;   // answered with the whole outage_list instead
   bool operator==(const ask_history&) const = default;
 };
 struct init { // form a cluster
   config::cluster configuration{};
   bool operator==(const init&) const = default;
 };
-// With these, the daemon decides which resources a new configuration reloads, and names any conflict. Daemons up to
-// level 9 ignore them.
+// With these, the daemon decides which resources a new configuration reloads, and names any conflict.
 struct change_terms {
   // The configuration that the new one was made from. The change then conflicts only with changes of the same keys
   // (conf/cluster/rebase.hpp). Unset: it depends on the whole version that it replaces.
@@ -88,7 +87,7 @@ struct ask_plan { // what would be done; what if
   command::restored_state restored{};       // with `configuration`
   std::optional<change_terms> terms{};      // with `configuration`; they replace `reloadable`
   // A dry run: the daemon handles these as usual, but commits them to a copy of the state. It needs their rights and
-  // quorum, and ignores the fields above. Daemons up to level 9 ignore them, and leave plan_answer::tried empty.
+  // quorum, and ignores the fields above.
   std::vector<change_request> tried{};
   bool only_outcomes = false; // with `tried`: no plan is made
   bool operator==(const ask_plan&) const = default;
@@ -100,14 +99,14 @@ struct ask_attribute { // from agents, through their commands
   bool operator==(const ask_attribute&) const = default;
 };
 struct ask_attributes {
-  // Without the copies of secrets, and without the limits max_rows and max_listed. Released daemons ignore it.
+  // Without the copies of secrets, and without the limits max_rows and max_listed.
   bool complete = false;
   bool operator==(const ask_attributes&) const = default;
 };
 struct ask_config {
   std::optional<log_index> version{}; // one that is kept; unset: the one that is in force
   // The name or clone ID of a resource or group. If set, the active configuration is answered with an excerpt
-  // (actors/console/inquiry/excerpt.hpp), which must not be applied. Daemons up to level 9 ignore it.
+  // (actors/console/inquiry/excerpt.hpp), which must not be applied.
   std::string resource{};
   std::string caller{}; // the resource whose agent asks; the answer has the settings of its instance on this node
   bool operator==(const ask_config&) const = default;
@@ -179,7 +178,7 @@ struct ask_node {
 inline constexpr duration pulse = std::chrono::seconds{1};
 struct watch {
   std::optional<ask_node> node{}; // unset: the cluster
-  bool without_survival = false;  // omits the failover forecast; daemons up to level 9 ignore it
+  bool without_survival = false;  // omits the failover forecast
   bool operator==(const watch&) const = default;
 };
 using any_request =

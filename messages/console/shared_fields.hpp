@@ -2,9 +2,7 @@
 #pragma once
 
 #include "messages/command/command_codec.hpp"
-#include "messages/command/directive_owners.hpp"
 #include "messages/command/procedures_wire.hpp"
-#include "messages/command/released_notes.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/console/bound_fields.hpp"
 #include "messages/console/console_fields.hpp"

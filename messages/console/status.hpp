@@ -58,7 +58,7 @@ struct holder_line {
   config::role role{};
   std::int32_t exit_code = 0;
   std::optional<config::action> open{}; // the act that is on its way
-  bool unready = false;                 // it waits for its health check; not sent by daemons up to level 9
+  bool unready = false;                 // it waits for its health check
   bool pair_failover = false;           // the key acts, so nothing waits for the fencing of this holder
   bool observed = false;                // the answering node sees that it serves, whatever the log says of its node
   bool stands_in = false;               // the answering node serves it outside the log
@@ -173,7 +173,7 @@ struct proof_line { // a boot that something waits for: that it is proved dead, 
   std::string last_failure{};         // of the newest attempt
   std::vector<resource_name> held{};  // what may run there; at most max_held_shown
   std::uint32_t more = 0;             // how many more
-  std::string spared{};               // the text of `obstacle`, for clients up to level 8
+  std::string spared{};               // the text of `obstacle`
   std::optional<finding> obstacle{};  // why ordinary fencing does not proceed
   bool operator==(const proof_line&) const = default;
 };
@@ -207,12 +207,12 @@ struct cluster_status { // from the state
   std::string halted{};            // why this node applies no more commands; empty: it does
   std::vector<finding> findings{}; // from the state
   std::vector<calendar_line> calendars{};
-  std::optional<survival> survives{};                  // unset: not requested, no quorum, or an older daemon
-  std::optional<config::no_quorum_policy> no_quorum{}; // not sent by daemons up to level 8
-  std::vector<operations::summary> operations{};       // those that are open or need attention
-  bool fails_over_by_lease = false;                    // no failover needs fencing
-  std::vector<outages::account> outages{};             // the newest unplanned ones, oldest first
-  std::vector<replication::sync_set> sync_sets{};      // of the resources with `promotable.by-position`
+  std::optional<survival> survives{}; // unset: not requested, or no quorum
+  std::optional<config::no_quorum_policy> no_quorum{};
+  std::vector<operations::summary> operations{};  // those that are open or need attention
+  bool fails_over_by_lease = false;               // no failover needs fencing
+  std::vector<outages::account> outages{};        // the newest unplanned ones, oldest first
+  std::vector<replication::sync_set> sync_sets{}; // of the resources with `promotable.by-position`
   TROUPE_DECLARE_SPECIAL_MEMBERS(cluster_status);
   bool operator==(const cluster_status&) const = default;
 };
@@ -258,7 +258,7 @@ struct node_status {
   std::vector<finding> findings{};   // of this node itself
   std::optional<duration> unled{};   // it hears no leader, for so long; unset: it does
   std::vector<node_name> unproved{}; // its half of the voters needs their deaths; first who needs an operator's word
-  std::optional<health_report> health{}; // judged before the lists were cut; not sent by daemons up to level 9
+  std::optional<health_report> health{};           // judged before the lists were cut
   std::optional<failover_summary> last_failover{}; // only sent with the survival forecast
   std::optional<settle_answer> settling{};         // see ask_status
   std::optional<failure_tally> tally{};            // likewise

@@ -132,16 +132,12 @@ static void fields(wire_fields& w, directive_line& x) {
   w("node", x.node);
   w.maybe("hasRestart", "restart", x.restart);
   w.maybe("hasRolling", "rolling", x.rolling);
-  if (w.reads() && x.ticket.empty()) x.ticket = compat::ticket_in_note(x.kind, x.note); // from a released daemon
   w("origin", x.origin);
-  if (w.reads() && x.origin == command::directive_origin{}) x.origin = compat::implied_origin(x.kind, x.subject, x);
   w("otherClaims", x.other_claims);
 }
 static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
-  std::vector<directive_line> legacy, newer;
-  for (const auto& d : all) (d.kind > command::last_legacy_directive ? newer : legacy).push_back(d);
-  w("directives", w.reads() ? all : legacy);
-  w("newerDirectives", w.reads() ? all : newer); // reading appends
+  w("directives", all);
+  if (w.reads()) w("newerDirectives", all); // from version 0.4.0; reading appends
 }
 static void fields(wire_fields& w, calendar_line& x) {
   w("node", x.node);

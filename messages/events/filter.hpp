@@ -10,7 +10,6 @@ namespace troupe::console {
 struct event_filter {
   std::vector<std::string> subjects{}; // nodes, resources, groups, fence devices or tickets; empty: all
   std::optional<stamp> since{};
-  // Daemons up to level 10 ignore the rest.
   std::optional<stamp> until{};
   log_index before{};           // only older entries, for the next page; 0: no limit
   bool without_routine = false; // omits notifications, and probes that found nothing

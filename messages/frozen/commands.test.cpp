@@ -277,6 +277,9 @@ TEST_CASE("level 13: the bytes of the commands for replicas") {
   const replication::report of_replica{db, 1, replication::position_report{log_index{2}, 0, "error"}};
   const notified failure{db, 1, log_index{2}, notice_stage::after, true};
   p.pin("f71323cf", report{.node = n1, .session = session, .number = 7, .items = {of_primary, of_replica, failure}});
+  CHECK_FALSE(can_encode(loss_accepted{db, n1}, oldest_level));
+  CHECK_FALSE(can_encode(report{.node = n1, .session = session, .items = {of_replica}}, oldest_level));
+  CHECK(can_encode(report{.node = n1, .session = session, .items = {failure}}, oldest_level));
   p.pin("9b5d6226", config_set{.configuration = level_12::a_cluster({}), .restored = {.from_backup = true}});
   p.check_digests();
 }

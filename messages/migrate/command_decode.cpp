@@ -1,20 +1,20 @@
+#include "messages/command/attribute_forms.hpp"
 #include "messages/command/command_codec.hpp"
-#include "messages/legacy/command_forms.hpp"
-#include "messages/legacy/command_parts.hpp"
-#include "messages/legacy/config_wire.hpp"
-#include "messages/legacy/legacy.hpp"
+#include "messages/migrate/command_parts.hpp"
+#include "messages/migrate/config_wire.hpp"
+#include "messages/migrate/level_8.hpp"
 
-namespace troupe::command::legacy {
+namespace troupe::command::level_8 {
 
-using namespace legacy_parts;
-using wire_command = wire::legacy_command::Command;
+using namespace level_8_parts;
+using wire_command = wire::level_8_command::Command;
 
 namespace {
 
 provenance provenance_from(wire_command::Reader command) {
   auto pointers = capnp::AnyStruct::Reader(command).getPointerSection();
-  wire::legacy_command::CarriedProvenance::Reader r; // of one that says nothing
-  if (pointers.size() > 0) r = pointers[0].getAs<wire::legacy_command::CarriedProvenance>();
+  wire::level_8_command::CarriedProvenance::Reader r; // of one that says nothing
+  if (pointers.size() > 0) r = pointers[0].getAs<wire::level_8_command::CarriedProvenance>();
   provenance p;
   p.level = r.getLevel();
   p.at = stamp_from(r.getAt());
@@ -31,12 +31,12 @@ provenance provenance_from(wire_command::Reader command) {
   return p;
 }
 
-cell cell_from(wire::legacy_command::Cell::Reader r) {
+cell cell_from(wire::level_8_command::Cell::Reader r) {
   return {name_from<resource_name>(r.getResource(), "resource"), r.getOrdinal(),
           name_from<node_name>(r.getNode(), "node")};
 }
 
-directive directive_from(wire::legacy_command::Directive::Reader r) {
+directive directive_from(wire::level_8_command::Directive::Reader r) {
   directive d;
   d.kind = enum_from(r.getKind(), directive_kind::shutdown, "directive");
   d.subject = text_from(r.getSubject(), config::max_name, "subject");
@@ -48,7 +48,7 @@ directive directive_from(wire::legacy_command::Directive::Reader r) {
   return d;
 }
 
-assigned assigned_from(capnp::List<wire::legacy_command::Assignment>::Reader list) {
+assigned assigned_from(capnp::List<wire::level_8_command::Assignment>::Reader list) {
   assigned a;
   bounded(list.size(), config::max_resources, "assignments");
   for (auto item : list)
@@ -56,7 +56,7 @@ assigned assigned_from(capnp::List<wire::legacy_command::Assignment>::Reader lis
   return a;
 }
 
-act act_from(wire::legacy_command::Act::Reader r) {
+act act_from(wire::level_8_command::Act::Reader r) {
   act a;
   a.at = cell_from(r.getAt());
   a.action = enum_from(r.getAction(), config::action::demote, "action");
@@ -69,31 +69,31 @@ act act_from(wire::legacy_command::Act::Reader r) {
   return a;
 }
 
-report_item item_from(wire::legacy_command::ReportItem::Reader r) {
+report_item item_from(wire::level_8_command::ReportItem::Reader r) {
   auto resource = name_from<resource_name>(r.getResource(), "resource");
   auto note = text_from(r.getNote(), max_note, "note");
   switch (r.which()) {
-  case wire::legacy_command::ReportItem::ACT_DONE:
+  case wire::level_8_command::ReportItem::ACT_DONE:
     return act_done{resource,
                     r.getOrdinal(),
                     log_index{r.getActDone().getAct()},
                     enum_from(r.getActDone().getEnd(), act_end::stuck, "end of an act"),
                     r.getExitCode(),
                     note};
-  case wire::legacy_command::ReportItem::PROBED:
+  case wire::level_8_command::ReportItem::PROBED:
     return probed{resource, r.getOrdinal(), enum_from(r.getProbed(), finding::failed, "finding"), r.getExitCode()};
-  case wire::legacy_command::ReportItem::MONITORED:
+  case wire::level_8_command::ReportItem::MONITORED:
     return monitored{
         resource,        r.getOrdinal(), r.getMonitored(),
         r.getExitCode(), note,           enum_from(r.getOnFail(), config::consequence::demote, "consequence")};
-  case wire::legacy_command::ReportItem::NOTIFIED:
+  case wire::level_8_command::ReportItem::NOTIFIED:
     return notified{resource, r.getOrdinal(), log_index{r.getNotified().getRound()},
                     enum_from(r.getNotified().getStage(), notice_stage::after, "stage")};
   }
   throw malformed{"unknown item of a report"};
 }
 
-report report_from(wire::legacy_command::Report::Reader r) {
+report report_from(wire::level_8_command::Report::Reader r) {
   report out{name_from<node_name>(r.getNode(), "node"), session_id{r.getSession()}, r.getNumber(), {}};
   bounded(r.getItems().size(), max_report_items, "items of a report");
   for (auto item : r.getItems()) out.items.push_back(item_from(item));
@@ -147,29 +147,29 @@ body fencing_from(wire_command::Reader r) {
   }
 }
 
-lease lease_from(wire::legacy_command::Lease::Reader r) {
+lease lease_from(wire::level_8_command::Lease::Reader r) {
   return {name_from<node_name>(r.getNode(), "node"), session_id{r.getSession()}, log_index{r.getSeen()},
           std::chrono::milliseconds{r.getLasts()}};
 }
 
-attributes attributes_from(capnp::List<wire::legacy_command::AttributeItem>::Reader list) {
+attributes attributes_from(capnp::List<wire::level_8_command::AttributeItem>::Reader list) {
   attributes a;
   bounded(list.size(), max_attribute_items, "attributes");
   for (auto r : list) a.items.push_back(attribute_from(r));
   return a;
 }
 
-notice_begun notice_from(wire::legacy_command::NoticeBegun::Reader r) {
+notice_begun notice_from(wire::level_8_command::NoticeBegun::Reader r) {
   return {name_from<resource_name>(r.getResource(), "resource"),
           enum_from(r.getOperation(), config::action::demote, "operation"), planned_from(r.getWhat())};
 }
 
-notice_turned turned_from(wire::legacy_command::NoticeTurned::Reader r) {
+notice_turned turned_from(wire::level_8_command::NoticeTurned::Reader r) {
   return {name_from<resource_name>(r.getResource(), "resource"), log_index{r.getRound()},
           enum_from(r.getFrom(), notice_stage::after, "stage")};
 }
 
-voters_elected voters_from(capnp::List<wire::legacy_command::Voter>::Reader list) {
+voters_elected voters_from(capnp::List<wire::level_8_command::Voter>::Reader list) {
   voters_elected e;
   bounded(list.size(), max_voters, "voters");
   for (auto r : list) e.voters.push_back({name_from<node_name>(r.getNode(), "node"), journal_id{r.getJournal()}});
@@ -186,11 +186,11 @@ body body_from(wire_command::Reader r) {
   case wire_command::NODE_LOST: return membership_from(r);
   case wire_command::CONFIG_SET:
     return config_set{log_index{r.getConfigSet().getReplaces()},
-                      config::legacy::cluster_from(r.getConfigSet().getConfiguration()),
+                      config::level_8::cluster_from(r.getConfigSet().getConfiguration()),
                       {}};
   case wire_command::CONFIG_SET_NOTED:
     return config_set{log_index{r.getConfigSetNoted().getReplaces()},
-                      config::legacy::cluster_from(r.getConfigSetNoted().getConfiguration()),
+                      config::level_8::cluster_from(r.getConfigSetNoted().getConfiguration()),
                       text_from(r.getConfigSetNoted().getNote(), max_note, "note")};
   case wire_command::DIRECTIVE: return directive_from(r.getDirective());
   case wire_command::CLEANUP:
@@ -217,12 +217,47 @@ body body_from(wire_command::Reader r) {
   throw malformed{"unknown command; this cluster has a newer level"};
 }
 
+std::optional<node_name> migration_target(const act& a) {
+  if (a.action != config::action::stop) return std::nullopt;
+  for (const auto& r : a.ifs)
+    if (r.kind == relies_on::what::cell && r.resource == a.at.resource && r.node != a.at.node &&
+        r.version == log_index{})
+      return r.node;
+  return std::nullopt;
+}
+
+// Below this level, attribute_forms::storage_attribute was an ordinary attribute.
+constexpr std::uint32_t first_storage_level = 8;
+
+// This encoding carries some commands and fields in another form:
+//
+//   late_power_off                                           the failure of fence attempt 0
+//   storage_report, ticket_set, fork_report, alert_progress  a single attribute
+//   act::migrate_to                                          the precondition that the target has no instance
+//   directive::boot                                          the first cause of the command
+//   directive::ticket                                        the note
+command typed_command(command stored) {
+  if (auto* a = std::get_if<act>(&stored.what)) {
+    a->migrate_to = migration_target(*a);
+  } else if (auto* d = std::get_if<directive>(&stored.what)) {
+    if (d->kind == directive_kind::fence && !d->lifted && !stored.from.causes.empty())
+      d->boot = stored.from.causes.front();
+    d->ticket = ticket_in_note(d->kind, d->note);
+  } else if (const auto* failed = std::get_if<fence_failed>(&stored.what)) {
+    if (failed->attempt == log_index{}) stored.what = late_power_off{failed->target};
+  } else if (auto typed = attribute_forms::command_in(stored.what)) {
+    if (!std::holds_alternative<storage_report>(*typed) || stored.from.level >= first_storage_level)
+      stored.what = std::move(*typed);
+  }
+  return stored;
+}
+
 } // namespace
 
 result<command> decode(byte_view bytes) {
   return decode_message<wire_command>(bytes, {.max_bytes = max_encoded}, [](wire_command::Reader r) {
-    return compat::typed_command({provenance_from(r), body_from(r)});
+    return typed_command({provenance_from(r), body_from(r)});
   });
 }
 
-} // namespace troupe::command::legacy
+} // namespace troupe::command::level_8

@@ -4,20 +4,11 @@
 #include "messages/command/command.hpp"
 #include "messages/wire_values.hpp"
 
-#include <legacy_command.capnp.h>
+#include <level_8_command.capnp.h>
 
-namespace troupe::legacy_parts {
+namespace troupe::level_8_parts {
 
-inline void fill_places(capnp::List<wire::legacy_command::Placement>::Builder w,
-                        const std::vector<command::placement>& places) {
-  for (unsigned i = 0; i < w.size(); ++i) {
-    w[i].setNode(places[i].node.text);
-    w[i].setOrdinal(places[i].ordinal);
-    w[i].setRole(to_wire(places[i].role));
-  }
-}
-
-inline std::vector<command::placement> places_from(capnp::List<wire::legacy_command::Placement>::Reader r) {
+inline std::vector<command::placement> places_from(capnp::List<wire::level_8_command::Placement>::Reader r) {
   bounded(r.size(), config::max_nodes * config::max_instances, "places");
   std::vector<command::placement> places;
   for (auto place : r)
@@ -26,15 +17,7 @@ inline std::vector<command::placement> places_from(capnp::List<wire::legacy_comm
   return places;
 }
 
-inline void fill_attribute(wire::legacy_command::AttributeItem::Builder w, const command::attribute_item& item) {
-  w.setNode(item.node.text);
-  w.setLasts(to_wire(item.lasts));
-  w.setName(item.name);
-  w.setIsGone(!item.value);
-  w.setValue(item.value.value_or(""));
-}
-
-inline command::attribute_item attribute_from(wire::legacy_command::AttributeItem::Reader r) {
+inline command::attribute_item attribute_from(wire::level_8_command::AttributeItem::Reader r) {
   command::attribute_item item{name_from<node_name>(r.getNode(), "node"),
                                enum_from(r.getLasts(), command::lifetime::forever, "lifetime"),
                                text_from(r.getName(), command::max_attribute_name, "attribute"), std::nullopt};
@@ -42,16 +25,7 @@ inline command::attribute_item attribute_from(wire::legacy_command::AttributeIte
   return item;
 }
 
-inline void fill_calendars(wire::legacy_command::Calendars::Builder w, const command::calendars& c) {
-  w.setAhead(c.ahead.count());
-  auto off = w.initOff(list_size(c.off));
-  for (unsigned i = 0; i < off.size(); ++i) {
-    off[i].setNode(c.off[i].node.text);
-    off[i].setBy(c.off[i].by.count());
-  }
-}
-
-inline command::calendars calendars_from(wire::legacy_command::Calendars::Reader r) {
+inline command::calendars calendars_from(wire::level_8_command::Calendars::Reader r) {
   command::calendars c{std::chrono::milliseconds{r.getAhead()}, {}};
   bounded(r.getOff().size(), config::max_nodes, "calendars");
   for (auto off : r.getOff())
@@ -59,16 +33,17 @@ inline command::calendars calendars_from(wire::legacy_command::Calendars::Reader
   return c;
 }
 
-inline void fill_planned(wire::legacy_command::Planned::Builder w, const command::planned& p) {
-  fill_places(w.initStarting(list_size(p.starting)), p.starting);
-  fill_places(w.initStopping(list_size(p.stopping)), p.stopping);
-  fill_places(w.initPromoting(list_size(p.promoting)), p.promoting);
-  fill_places(w.initDemoting(list_size(p.demoting)), p.demoting);
-}
-
-inline command::planned planned_from(wire::legacy_command::Planned::Reader r) {
+inline command::planned planned_from(wire::level_8_command::Planned::Reader r) {
   return {places_from(r.getStarting()), places_from(r.getStopping()), places_from(r.getPromoting()),
           places_from(r.getDemoting())};
 }
 
-} // namespace troupe::legacy_parts
+// The note of a maintenance that the revocation of a ticket has caused names the ticket. Empty: this note names none.
+inline std::string ticket_in_note(command::directive_kind kind, const std::string& note) {
+  auto begin = note.find(' ') + 1;
+  auto name = note.substr(begin, note.find(' ', begin) - begin);
+  const bool matches = kind == command::directive_kind::maintenance && note == "ticket " + name + " was taken back";
+  return matches ? name : std::string();
+}
+
+} // namespace troupe::level_8_parts

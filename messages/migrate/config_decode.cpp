@@ -2,18 +2,18 @@
 #include "messages/config/condition.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/config/ticket.hpp"
-#include "messages/legacy/config_more.hpp"
-#include "messages/legacy/config_wire.hpp"
-#include "messages/legacy/legacy.hpp"
+#include "messages/migrate/config_more.hpp"
+#include "messages/migrate/config_wire.hpp"
+#include "messages/migrate/level_8.hpp"
 
 #include <algorithm>
-#include <legacy_config.capnp.h>
+#include <level_8_config.capnp.h>
 
-namespace troupe::config::legacy {
+namespace troupe::config::level_8 {
 
 namespace decoding {
 
-namespace schema = wire::legacy_config;
+namespace schema = wire::level_8_config;
 
 constexpr std::size_t max_host = 45; // INET6_ADDRSTRLEN less its NUL
 
@@ -354,20 +354,20 @@ cluster cluster_from(schema::Cluster::Reader c) {
 
 } // namespace decoding
 
-cluster cluster_from(wire::legacy_config::Cluster::Reader r) {
+cluster cluster_from(wire::level_8_config::Cluster::Reader r) {
   return decoding::cluster_from(r);
 }
 
-resource resource_from(wire::legacy_config::Resource::Reader r) {
+resource resource_from(wire::level_8_config::Resource::Reader r) {
   return decoding::resource_from(r);
 }
 
 cluster embedded_cluster(capnp::AnyPointer::Reader from) {
-  return decoding::cluster_from(from.getAs<wire::legacy_config::Cluster>());
+  return decoding::cluster_from(from.getAs<wire::level_8_config::Cluster>());
 }
 
 result<cluster> decode_cluster(byte_view bytes) {
-  return decode_message<wire::legacy_config::Cluster>(bytes, {.max_bytes = max_encoded}, decoding::cluster_from);
+  return decode_message<wire::level_8_config::Cluster>(bytes, {.max_bytes = max_encoded}, decoding::cluster_from);
 }
 
-} // namespace troupe::config::legacy
+} // namespace troupe::config::level_8

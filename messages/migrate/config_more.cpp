@@ -1,23 +1,16 @@
-#include "messages/legacy/config_more.hpp"
+#include "messages/migrate/config_more.hpp"
 
 #include "messages/capnp_guard.hpp"
 
 #include <charconv>
 #include <limits>
 
-namespace troupe::config::legacy {
+namespace troupe::config::level_8 {
 
 namespace more {
 
 constexpr std::string_view amount_mark = "~="; // before the name of a kind
 constexpr std::chrono::milliseconds lock_unit{1};
-
-void put(parameters& pairs, const amounts& all) {
-  // The kind is in the value, as its name may be as long as a name can be.
-  std::size_t place = 0;
-  for (const auto& [kind, amount] : all)
-    pairs[std::string(amount_mark) + std::to_string(place++)] = std::to_string(amount) + " " + kind;
-}
 
 class reader {
 public:
@@ -69,33 +62,12 @@ private:
 
 } // namespace more
 
-parameters with_more(parameters pairs, const node& n) {
-  if (!n.runs_in.empty()) pairs["~runs-in"] = n.runs_in.text;
-  more::put(pairs, n.capacity);
-  return pairs;
-}
-
 parameters take_more(parameters pairs, node& n) {
   more::reader in(std::move(pairs));
   n.runs_in = resource_name{in.text("~runs-in").value_or("")};
   if (n.runs_in.text.size() > max_name || (!n.runs_in.empty() && !n.light)) throw malformed{"a guest that is none"};
   n.capacity = in.all_amounts();
   return in.rest(max_attributes);
-}
-
-parameters with_more(parameters pairs, const resource& r) {
-  more::put(pairs, r.uses);
-  if (r.on_twice) pairs["~on-twice"] = std::to_string(static_cast<int>(*r.on_twice));
-  if (r.any_health) pairs["~any-health"] = "";
-  if (!r.critical) pairs["~not-critical"] = "";
-  if (r.promotable && r.promotable->failure_threshold > 0)
-    pairs["~promoted-failures"] = std::to_string(r.promotable->failure_threshold);
-  if (r.numbered) {
-    pairs["~number"] = std::to_string(r.numbered->number);
-    pairs["~number-max"] = std::to_string(r.numbered->max);
-    pairs["~number-node-max"] = std::to_string(r.numbered->node_max);
-  }
-  return pairs;
 }
 
 parameters take_more(parameters pairs, resource& r) {
@@ -116,19 +88,6 @@ parameters take_more(parameters pairs, resource& r) {
   return in.rest(max_parameters);
 }
 
-parameters with_more(parameters pairs, const cluster& c) {
-  if (c.placement != placement_policy::spread) pairs["~placement"] = std::to_string(static_cast<int>(c.placement));
-  if (c.shutdown_lock) pairs["~shutdown-lock"] = std::to_string(*c.shutdown_lock / more::lock_unit);
-  if (c.on_removal == removal_policy::release) pairs["~release"] = "";
-  if (c.health) {
-    pairs["~red"] = std::to_string(c.health->red.value());
-    pairs["~yellow"] = std::to_string(c.health->yellow.value());
-    pairs["~green"] = std::to_string(c.health->green.value());
-    pairs["~base"] = std::to_string(c.health->base.value());
-  }
-  return pairs;
-}
-
 parameters take_more(parameters pairs, cluster& c) {
   more::reader in(std::move(pairs));
   c.placement =
@@ -143,4 +102,4 @@ parameters take_more(parameters pairs, cluster& c) {
   return in.rest(0);
 }
 
-} // namespace troupe::config::legacy
+} // namespace troupe::config::level_8

@@ -4,18 +4,13 @@
 
 #include "messages/config/config.hpp"
 
-namespace troupe::config::legacy {
+namespace troupe::config::level_8 {
 
 inline constexpr std::size_t max_more = max_amounts + 8; // pairs of one node or resource
-
-// `pairs`, and these.
-parameters with_more(parameters pairs, const node& n);
-parameters with_more(parameters pairs, const resource& r);
-parameters with_more(parameters pairs, const cluster& c);
 
 // Reads these, and gives back the others. Throw `malformed`.
 parameters take_more(parameters pairs, node& n);
 parameters take_more(parameters pairs, resource& r);
 parameters take_more(parameters pairs, cluster& c);
 
-} // namespace troupe::config::legacy
+} // namespace troupe::config::level_8

@@ -3,9 +3,9 @@
 
 #include "messages/config/config.hpp"
 
-#include <legacy_config.capnp.h>
+#include <level_8_config.capnp.h>
 
-namespace troupe::config::legacy {
+namespace troupe::config::level_8 {
 
 inline constexpr unsigned on_fail_shift = 12; // in a monitor's tolerateFailures
 
@@ -19,11 +19,8 @@ inline constexpr const char* storage_mark = "=proves"; // a parameter of a devic
 inline constexpr char between_choices = '|', before_attribute = '?', numbered_mark = ':'; // which no name has
 inline constexpr char between_names = ':'; // which no name of a user or group has (passwd(5))
 
-void fill(wire::legacy_config::Cluster::Builder b, const cluster& c);
-void fill(wire::legacy_config::Resource::Builder b, const resource& r);
-
 // Throw `malformed`: inside of decode_message only.
-cluster cluster_from(wire::legacy_config::Cluster::Reader r);
-resource resource_from(wire::legacy_config::Resource::Reader r);
+cluster cluster_from(wire::level_8_config::Cluster::Reader r);
+resource resource_from(wire::level_8_config::Resource::Reader r);
 
-} // namespace troupe::config::legacy
+} // namespace troupe::config::level_8

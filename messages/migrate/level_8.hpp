@@ -1,35 +1,30 @@
-// The encodings of levels up to 8. They are frozen: digests at these levels cover the raw bytes, which depend on the
-// size of each struct and on the order in which its pointers are set. Never add a field or reorder a statement here.
+// Decoders for the encodings of levels up to 8. Nothing here writes these forms, but they still arrive:
 //
-// Only the codec entry points include this header (tests/source_rules.py lists them). The encoders omit anything that
-// level 8 cannot express, so a new value must first pass config::can_encode() or command::can_encode().
+// - Old journals, snapshots and genesis files have them, and so do the commands that the state keeps for alerts.
+// - Version 0.4.0 sends a configuration, a command or a genesis in this form whenever the form can hold it.
+//
+// Only the codec entry points and tools/migrate include this header (tests/source_rules.py lists them).
 #pragma once
 
 #include "messages/command/snapshot.hpp"
 
 #include <capnp/any.h>
 
-namespace troupe::config::legacy {
-byte_buffer encode(const cluster& c);
+namespace troupe::config::level_8 {
 result<cluster> decode_cluster(byte_view bytes);
-void embed(capnp::AnyPointer::Builder to, const cluster& c);
 cluster embedded_cluster(capnp::AnyPointer::Reader from); // throws `malformed`
-} // namespace troupe::config::legacy
+} // namespace troupe::config::level_8
 
-namespace troupe::command::legacy {
-byte_buffer encode(const command& c);
+namespace troupe::command::level_8 {
 result<command> decode(byte_view bytes);
-} // namespace troupe::command::legacy
+} // namespace troupe::command::level_8
 
-namespace troupe::formation::legacy {
-byte_buffer encode_genesis(const genesis& g);
+namespace troupe::formation::level_8 {
 result<genesis> decode_genesis(byte_view bytes);
-void embed(capnp::AnyPointer::Builder to, const genesis& g);
 genesis embedded_genesis(capnp::AnyPointer::Reader from); // throws `malformed`
-} // namespace troupe::formation::legacy
+} // namespace troupe::formation::level_8
 
-namespace troupe::cluster::legacy {
-byte_buffer encode_record(const record_view& record);
-byte_buffer encode_entries(const snapshot_header& header, const std::vector<snapshot_entry>& entries);
+namespace troupe::cluster::level_8 {
+// The digest in the header covers the old encoding of the records, so it cannot be verified.
 result<snapshot_header> decode_entries(byte_view bytes, const entry_sink& sink);
-} // namespace troupe::cluster::legacy
+} // namespace troupe::cluster::level_8

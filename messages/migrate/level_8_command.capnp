@@ -1,10 +1,10 @@
-# The commands up to level 8. Frozen: see legacy.hpp.
+# The commands up to level 8. Frozen: see level_8.hpp.
 @0xb94e07a3d15c82f6;
 
 using Cxx = import "/capnp/c++.capnp";
-$Cxx.namespace("troupe::wire::legacy_command");
+$Cxx.namespace("troupe::wire::level_8_command");
 
-using Config = import "legacy_config.capnp";
+using Config = import "level_8_config.capnp";
 
 struct Principal {
   node @0 :Text;

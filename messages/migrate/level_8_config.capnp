@@ -1,8 +1,8 @@
-# The configuration up to level 8. Frozen: see legacy.hpp.
+# The configuration up to level 8. Frozen: see level_8.hpp.
 @0xa8f3c61d92e7405b;
 
 using Cxx = import "/capnp/c++.capnp";
-$Cxx.namespace("troupe::wire::legacy_config");
+$Cxx.namespace("troupe::wire::level_8_config");
 
 enum Role { stopped @0; started @1; promoted @2; unpromoted @3; }
 enum ProofKind { power @0; reboot @1; storage @2; watchdog @3; operatorWord @4; assumed @5; }

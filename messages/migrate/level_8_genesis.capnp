@@ -1,10 +1,10 @@
-# The genesis up to level 8. Frozen: see legacy.hpp.
+# The genesis up to level 8. Frozen: see level_8.hpp.
 @0xd5619ec4f83a07b2;
 
 using Cxx = import "/capnp/c++.capnp";
-$Cxx.namespace("troupe::wire::legacy_genesis");
+$Cxx.namespace("troupe::wire::level_8_genesis");
 
-using Config = import "legacy_config.capnp";
+using Config = import "level_8_config.capnp";
 
 struct Voter {
   node @0 :Text;

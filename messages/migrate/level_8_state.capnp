@@ -1,11 +1,11 @@
-# The records and snapshots up to level 8. Frozen: see legacy.hpp.
+# The records and snapshots up to level 8. Frozen: see level_8.hpp.
 @0xc27d5b80e64f913a;
 
 using Cxx = import "/capnp/c++.capnp";
-$Cxx.namespace("troupe::wire::legacy_state");
+$Cxx.namespace("troupe::wire::level_8_state");
 
-using Config = import "legacy_config.capnp";
-using Command = import "legacy_command.capnp";
+using Config = import "level_8_config.capnp";
+using Command = import "level_8_command.capnp";
 
 struct Entry {
   version @0 :UInt64;

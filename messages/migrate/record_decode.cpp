@@ -1,18 +1,16 @@
 #include "messages/command/attribute_forms.hpp"
 #include "messages/command/directive_owners.hpp"
-#include "messages/command/released_notes.hpp"
-#include "messages/legacy/attempt_note.hpp"
-#include "messages/legacy/command_parts.hpp"
-#include "messages/legacy/config_wire.hpp"
-#include "messages/legacy/legacy.hpp"
+#include "messages/migrate/command_parts.hpp"
+#include "messages/migrate/config_wire.hpp"
+#include "messages/migrate/level_8.hpp"
 
-#include <legacy_state.capnp.h>
+#include <level_8_state.capnp.h>
 
-namespace troupe::cluster::legacy {
+namespace troupe::cluster::level_8 {
 
-using namespace legacy_parts;
-using wire_entry = wire::legacy_state::Entry;
-using wire_snapshot = wire::legacy_state::Snapshot;
+using namespace level_8_parts;
+using wire_entry = wire::level_8_state::Entry;
+using wire_snapshot = wire::level_8_state::Snapshot;
 
 namespace {
 
@@ -23,8 +21,8 @@ resource_name resource_from(capnp::Text::Reader text) {
   return name_from<resource_name>(text, "resource");
 }
 
-configuration configuration_from(wire::legacy_state::Configuration::Reader r) {
-  configuration c{config::legacy::cluster_from(r.getValue()), {}};
+configuration configuration_from(wire::level_8_state::Configuration::Reader r) {
+  configuration c{config::level_8::cluster_from(r.getValue()), {}};
   bounded(r.getResources().size(), config::max_resources, "resources");
   for (auto item : r.getResources())
     c.resources[resource_from(item.getResource())] = {
@@ -33,7 +31,7 @@ configuration configuration_from(wire::legacy_state::Configuration::Reader r) {
   return c;
 }
 
-presence presence_from(wire::legacy_state::Member::Reader r) {
+presence presence_from(wire::level_8_state::Member::Reader r) {
   auto since = stamp_from(r.getSince());
   auto evidence = text_from(r.getEvidence(), command::max_note, "evidence");
   switch (r.getPresence()) {
@@ -48,7 +46,7 @@ presence presence_from(wire::legacy_state::Member::Reader r) {
   }
 }
 
-member member_from(wire::legacy_state::Member::Reader r) {
+member member_from(wire::level_8_state::Member::Reader r) {
   member m;
   m.configured = r.getConfigured();
   m.machine = machine_id{bytes_from<16>(r.getMachine(), "machine")};
@@ -65,7 +63,7 @@ member member_from(wire::legacy_state::Member::Reader r) {
   return m;
 }
 
-phase phase_from(wire::legacy_state::Holder::Reader r) {
+phase phase_from(wire::level_8_state::Holder::Reader r) {
   switch (r.getPhase()) {
   case 0: return starting{r.getFlag()};
   case 1: return running{r.getFlag(), r.getExitCode(), r.getInstead() == to_wire(config::consequence::demote)};
@@ -78,7 +76,7 @@ phase phase_from(wire::legacy_state::Holder::Reader r) {
   }
 }
 
-holder holder_from(wire::legacy_state::Holder::Reader r) {
+holder holder_from(wire::level_8_state::Holder::Reader r) {
   holder h;
   h.now = phase_from(r);
   h.role = enum_from(r.getRole(), config::role::promoted, "role");
@@ -91,7 +89,7 @@ holder holder_from(wire::legacy_state::Holder::Reader r) {
   return h;
 }
 
-attempt attempt_from(wire::legacy_state::Attempt::Reader r) {
+attempt attempt_from(wire::level_8_state::Attempt::Reader r) {
   return {log_index{r.getId()},
           log_index{r.getBoot()},
           node_from(r.getExecutor()),
@@ -102,7 +100,17 @@ attempt attempt_from(wire::legacy_state::Attempt::Reader r) {
           text_from(r.getNote(), command::max_note, "note")};
 }
 
-charter charter_from(wire::legacy_state::Charter::Reader r) {
+// The note has a fixed sentence for some ends of an attempt.
+attempt typed_attempt(attempt a) {
+  const bool executor_lost = a.ended == attempt::end::executor_lost;
+  const auto* by_operator = a.ended == attempt::end::proved ? "an operator's word" : "the order was taken back";
+  if (a.note != (executor_lost ? "the executor's session is over" : by_operator)) return a;
+  a.note.clear();
+  a.by_operator = !executor_lost;
+  return a;
+}
+
+charter charter_from(wire::level_8_state::Charter::Reader r) {
   charter c;
   c.lineage = lineage_id{bytes_from<16>(r.getLineage(), "lineage")};
   c.level = r.getLevel();
@@ -113,14 +121,14 @@ charter charter_from(wire::legacy_state::Charter::Reader r) {
   return c;
 }
 
-inventory inventory_from(wire::legacy_state::Inventory::Reader r) {
+inventory inventory_from(wire::level_8_state::Inventory::Reader r) {
   inventory i{log_index{r.getBoot()}, {}};
   bounded(r.getPending().size(), config::max_resources, "resources");
   for (auto name : r.getPending()) i.pending.push_back(resource_from(name));
   return i;
 }
 
-notices notices_from(wire::legacy_state::Notices::Reader r) {
+notices notices_from(wire::level_8_state::Notices::Reader r) {
   notices n;
   n.id = log_index{r.getId()};
   n.operation = enum_from(r.getOperation(), config::action::demote, "operation");
@@ -132,27 +140,27 @@ notices notices_from(wire::legacy_state::Notices::Reader r) {
   return n;
 }
 
-untold untold_from(wire::legacy_state::Untold::Reader r) {
+untold untold_from(wire::level_8_state::Untold::Reader r) {
   untold u;
   bounded(r.getGone().size(), config::max_nodes, "nodes");
   for (auto name : r.getGone()) u.gone.push_back(node_from(name));
   return u;
 }
 
-directive stored_directive_from(wire::legacy_state::StoredDirective::Reader r) {
+directive stored_directive_from(wire::level_8_state::StoredDirective::Reader r) {
   directive d{enum_from(r.getRole(), config::role::promoted, "role"), node_from(r.getTo()),
               text_from(r.getOwner(), command::max_note, "owner"), text_from(r.getNote(), command::max_note, "note"),
               std::nullopt};
-  d.ticket = compat::ticket_in_note(static_cast<command::directive_kind>(r.getKind()), d.note);
-  d.origin = compat::implied_origin(static_cast<command::directive_kind>(r.getKind()),
-                                    text_from(r.getSubject(), config::max_name, "subject"), d);
+  d.ticket = ticket_in_note(static_cast<command::directive_kind>(r.getKind()), d.note);
+  d.origin = command::implied_origin(static_cast<command::directive_kind>(r.getKind()),
+                                     text_from(r.getSubject(), config::max_name, "subject"), d);
   if (r.getHasExpiry()) d.expires = stamp_from(r.getExpires());
   return d;
 }
 
-kept_version kept_version_from(wire::legacy_state::KeptVersion::Reader r) {
+kept_version kept_version_from(wire::level_8_state::KeptVersion::Reader r) {
   kept_version v;
-  if (r.hasWhat()) v.what = std::make_shared<const config::cluster>(config::legacy::cluster_from(r.getWhat()));
+  if (r.hasWhat()) v.what = std::make_shared<const config::cluster>(config::level_8::cluster_from(r.getWhat()));
   if (r.getHasAt()) v.at = stamp_from(r.getAt());
   v.node = node_from(r.getNode());
   v.user = text_from(r.getUser(), command::max_note, "user");
@@ -166,7 +174,7 @@ std::chrono::sys_seconds moment_from(std::uint32_t low, stamp now) {
   return newest - std::chrono::seconds{static_cast<std::uint32_t>(newest.time_since_epoch().count()) - low};
 }
 
-kept_news news_from(wire::legacy_state::News::Reader r) {
+kept_news news_from(wire::level_8_state::News::Reader r) {
   auto* bytes = reinterpret_cast<const std::byte*>(r.getWhat().begin());
   kept_news n{enum_from(r.getKind(), config::alert_event::attribute, "event"),
               {bytes, bytes + r.getWhat().size()},
@@ -179,6 +187,18 @@ kept_news news_from(wire::legacy_state::News::Reader r) {
 }
 
 // Calls `put(key, value)` with the record of this entry; `now` is the state's.
+// Calls `put(key, record)` with the record that the attribute stands for, or with the attribute itself.
+template <class Put>
+void read_attribute(const attribute_key& key, const std::string& text, Put put) {
+  auto put_typed = [&](const auto& typed_key) {
+    auto record = attribute_forms::record_from(typed_key, text);
+    if (record) put(typed_key, *record);
+    return record.has_value();
+  };
+  auto typed = attribute_forms::record_key_of(key);
+  if (!typed || !std::visit(put_typed, *typed)) put(key, attribute{text});
+}
+
 template <class Put>
 void read_entry(wire_entry::Reader e, stamp now, Put put) {
   switch (e.which()) {
@@ -186,7 +206,7 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
   case wire_entry::DEFINITION: {
     auto d = e.getDefinition();
     return put(definition_key{resource_from(d.getResource()), log_index{d.getDefinedAt()}},
-               config::legacy::resource_from(d.getValue()));
+               config::level_8::resource_from(d.getValue()));
   }
   case wire_entry::MEMBER: return put(member_key{node_from(e.getMember().getNode())}, member_from(e.getMember()));
   case wire_entry::INVENTORY:
@@ -229,10 +249,9 @@ void read_entry(wire_entry::Reader e, stamp now, Put put) {
   case wire_entry::CHARTER: return put(charter_key{}, charter_from(e.getCharter()));
   case wire_entry::ATTRIBUTE: {
     auto a = e.getAttribute();
-    return compat::read_attribute({node_from(a.getNode()),
-                                   enum_from(a.getLasts(), command::lifetime::forever, "lifetime"),
-                                   text_from(a.getName(), command::max_attribute_name, "attribute")},
-                                  text_from(a.getValue(), command::max_attribute_value, "value"), put);
+    return read_attribute({node_from(a.getNode()), enum_from(a.getLasts(), command::lifetime::forever, "lifetime"),
+                           text_from(a.getName(), command::max_attribute_name, "attribute")},
+                          text_from(a.getValue(), command::max_attribute_value, "value"), put);
   }
   case wire_entry::NOTICES:
     return put(notices_key{resource_from(e.getNotices().getResource())}, notices_from(e.getNotices()));
@@ -271,4 +290,4 @@ result<snapshot_header> decode_entries(byte_view bytes, const entry_sink& sink) 
   });
 }
 
-} // namespace troupe::cluster::legacy
+} // namespace troupe::cluster::level_8

@@ -49,17 +49,15 @@ TEST_CASE("each kind of operation survives its encoding, and has a description")
   CHECK(from_bytes<record>(to_bytes(full_record())) == full_record());
 }
 
-TEST_CASE("the commands of operations survive their encoding, and need level 10") {
+TEST_CASE("the commands of operations survive their encoding") {
   const change next{.step = leave_progress{},
                     .effects = {claim{claim_kind::move, "db", {}, {}, n3}, release{}, shut_down{n3}},
                     .timeout = duration{}};
   for (const command::body& what : std::vector<command::body>{
            command::operation_requested{leave{n3}, "note", std::chrono::seconds{9}},
            command::operation_cancelled{log_index{3}, "leave"}, command::operation_reported{log_index{3}},
-           command::operation_advanced{log_index{3}, log_index{5}, next}}) {
+           command::operation_advanced{log_index{3}, log_index{5}, next}})
     CHECK(command::decode(command::encode({{}, what})).value().what == what);
-    CHECK_FALSE(command::can_encode(what, level_for(feature::operations) - 1));
-  }
 }
 
 TEST_CASE("the console messages of operations survive their encoding") {

@@ -1,4 +1,4 @@
-// An operation is a request that takes several steps (feature::operations). Its record is replicated, so it survives
+// An operation is a request that takes several steps. Its record is replicated, so it survives
 // the client and the leader. The schema is operation.capnp.
 //
 // Each kind has a header with its request, which declares:

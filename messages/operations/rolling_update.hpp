@@ -36,7 +36,7 @@ struct expected_score {
   bool operator==(const expected_score&) const = default;
 };
 
-// What an update remembers from node to node, and passes to its resumption (level 11).
+// What an update remembers from node to node, and passes to its resumption.
 struct rolling_history {
   std::vector<awaited_resource> without_fallback{}; // these had no other node when the update began
   std::vector<patched_node> patched{};
@@ -67,7 +67,7 @@ struct rolling_update_progress {
   std::vector<resource_name> lost_primaries{}; // the drain has left these without a primary
   std::string failure{};                       // of the command; only for display
 
-  std::optional<rolling_history> history{}; // unset until the first check at level 11
+  std::optional<rolling_history> history{}; // unset until the first check
   bool operator==(const rolling_update_progress&) const = default;
 };
 

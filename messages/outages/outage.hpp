@@ -1,4 +1,4 @@
-// The records of outages (feature::outages). actors/cluster/outages derives them, and docs/reference/outages.md has the
+// The records of outages. actors/cluster/outages derives them, and docs/reference/outages.md has the
 // rules. They contain no sentences of ours: text.hpp renders them.
 //
 // Times are dates, because cluster time stands still while all nodes are off.

@@ -155,7 +155,7 @@ struct ConfigSet {
   reloadable @3 :List(Text);
   restored @4 :RestoredState;
   token @5 :Text;
-  patch @6 :ConfigPatch; # level 10; instead of `configuration`
+  patch @6 :ConfigPatch; # instead of `configuration`
 }
 
 struct ConfigPatch {
@@ -282,7 +282,7 @@ struct ReportItem {
     }
     replication @18 :Data;  # see messages/embedded/codec.hpp
   }
-  onFail @10 :UInt8;          # monitored: what its definition wants to follow; level 8
+  onFail @10 :UInt8;          # monitored: what its definition wants to follow
   call @11 :CallDetails;
 }
 

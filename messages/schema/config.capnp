@@ -1,4 +1,4 @@
-# The configuration from level 9 on. Each struct mirrors one of messages/config/config.hpp, which explains the fields:
+# The configuration. Each struct mirrors one of messages/config/config.hpp, which explains the fields:
 # same order, same types, same defaults (see messages/binding/binding.hpp). Durations are nanoseconds.
 # Append only. Never change a default or lower a limit, because stored data depends on them.
 @0xc5d0b6f1a37e4d28;

@@ -13,7 +13,7 @@ struct Request @0xc3a58e2f70d1964b {
     status @1 :Void;
     actors @2 :Void;
     history @3 :UInt32;
-    init @4 :AnyPointer;    # a configuration: see config::embed_compatible()
+    init @4 :AnyPointer;    # a configuration: see config::embed()
     order @5 :Data;         # a command of command.capnp; of its provenance nothing counts
     fence @6 :Fence;
     why @7 :Text;
@@ -69,7 +69,7 @@ struct Request @0xc3a58e2f70d1964b {
 
 struct ChangeTerms {
   hasBasis @0 :Bool;
-  basis @1 :AnyPointer; # see config::embed_compatible()
+  basis @1 :AnyPointer; # see config::embed()
 }
 
 # Data holds a value of messages/operations/codec.hpp.
@@ -108,7 +108,7 @@ struct NodeQuestion @0xb8a4e153e69ef4c0 {
 
 struct PlanQuestion @0xa70c4e3d95e186ab {
   hasConfiguration @0 :Bool;
-  configuration @1 :AnyPointer; # see config::embed_compatible()
+  configuration @1 :AnyPointer; # see config::embed()
   failing @2 :List(Text);
   standby @3 :List(Text);
   reloadable @4 :List(Text);
@@ -127,7 +127,7 @@ struct Reseal {
 
 struct BackupData {
   version @0 :UInt64;
-  configuration @1 :AnyPointer; # see config::embed_compatible()
+  configuration @1 :AnyPointer; # see config::embed()
   ofOperators @2 :Command.RestoredState;
   ofAgents @3 :List(Command.AttributeItem);
   secrets @4 :List(Command.AttributeItem);
@@ -171,7 +171,7 @@ struct Event @0xe5c7a04192f3b86d {
   what @5 :Text;
   refused @6 :UInt8;
   causes @7 :List(UInt64);
-  data @8 :EventData;       # absent up to level 8
+  data @8 :EventData;
   parts @9 :List(EventData);
   partsLeftOut @10 :UInt32;
 }
@@ -381,7 +381,7 @@ struct Cluster @0xdc3e17b8096a2fd4 {
   survival @26 :Survival;
   hasNoQuorum @27 :Bool;
   noQuorum @28 :UInt8;
-  newerDirectives @29 :List(Directive); # of kinds that clients up to level 8 would reject
+  newerDirectives @29 :List(Directive); # only read: version 0.4.0 sends the kinds after `shutdown` here
   operations @30 :List(Data);
   failsOverByLease @31 :Bool;
   outages @32 :List(Data);

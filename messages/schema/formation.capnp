@@ -38,7 +38,7 @@ struct Message {
     reserve @2 :Void;
     reserved @3 :UInt64;    # the journal
     taken @4 :Void;
-    legacyForm @5 :AnyPointer; # a genesis in the encoding of level 8
+    level8Form @5 :AnyPointer; # only read: see messages/migrate/level_8.hpp
     formed @6 :Void;
     refused @7 :Text;
     seek @8 :Void;

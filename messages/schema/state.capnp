@@ -239,7 +239,7 @@ struct StoredDirective {
   node @9 :Text;
   restart @10 :Command.RestartProgress;
   rolling @11 :Command.RollingProgress;
-  origin @12 :Command.DirectiveOrigin;    # none: compat::implied_origin()
+  origin @12 :Command.DirectiveOrigin;    # none: command::implied_origin()
   otherClaims @13 :List(StoredDirective);
   isTest @14 :Bool;
   testFrom @15 :Int64;
