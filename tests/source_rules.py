@@ -30,10 +30,12 @@ RULES = [
      "client programs call spawn_child(); the daemon uses agents/runner"),
     ("no .await", r"\)\s*\.await\(", ("actors",), ("actors/threads/offload.cpp",),
      "an actor in .await is immune to kill; offload() needs that, and its work is bounded"),
-    ("frozen encodings", r'#include\s*("messages/legacy/|<legacy_)', ROOMS + ("tests",),
-     ("messages/legacy/", "messages/config/config_codec.cpp", "messages/command/command_codec.cpp",
-      "messages/command/genesis_codec.cpp", "actors/cluster/state_codec.cpp"),
-     "only the codec entry points know the encodings of levels up to 8"),
+    ("old encodings", r'#include\s*("messages/migrate/|<level_8_)', ROOMS + ("tests",),
+     ("messages/migrate/", "messages/config/config_codec.cpp", "messages/command/command_codec.cpp",
+      "messages/command/genesis_codec.cpp", "messages/frozen/", "tools/migrate/"),
+     "only the codec entry points and the importer know the encodings of levels up to 8"),
+    ("actors know no old data", r'#include\s*("(messages|tools)/migrate/|<level_8_)', ("actors",), (),
+     "trouped passes the importer to node_main as an interface"),
     ("cores know no CAF", r'#include\s*[<"]caf/', ("messages", "conf", "transport", "agents"), (),
      "CAF stays in actors/ and in the simulator"),
     ("one way to hold a message", r'#include\s*[<"]caf/(all|make_message|message|send|event_based_actor)\.hpp',
@@ -107,6 +109,29 @@ def test_pattern(texts, pattern, where, exempt, reason):
             continue
         found += [f"{p}:{n}" for n, line in enumerate(lines, 1) if re.search(pattern, line.split("//")[0])]
     assert not found, f"{reason}: {found}"
+
+
+def test_every_exemption_matches_a_file(texts):
+    exempt = [prefix for _, _, _, prefixes, _ in RULES for prefix in prefixes] + [*READS_CONSTRAINTS, *USES_PACEMAKER]
+    paths = [path.as_posix() for path in texts]
+    assert [prefix for prefix in exempt if not any(path.startswith(prefix) for path in paths)] == []
+
+
+def test_only_the_newest_level_has_features(texts):
+    """The daemon runs its own level and that of the previous release, whose features are unconditional."""
+    header = "\n".join(line.split("//")[0] for line in texts[pathlib.Path("messages/level.hpp")])
+    known, oldest = (int(re.search(rf"\b{name}_level = (\d+);", header)[1]) for name in ("known", "oldest"))
+    assert oldest == known - 1
+    listed = re.search(r"enum class feature\b[^{]*\{(.*?)\};", header, re.DOTALL)[1]
+    features = [each.strip() for each in listed.split(",") if each.strip()]
+    assert [each for each in features if not re.fullmatch(rf"\w+ = {known}", each)] == []
+
+
+def test_no_directory_is_for_old_levels():
+    """Delete the code of an old level. What reads old data belongs in a directory migrate."""
+    files = [path.relative_to(SOURCE) for room in ROOMS + ("tests", "docs", "packaging", "debian", "bin")
+             for path in (SOURCE / room).rglob("*") if path.is_file()]
+    assert [path for path in files if {"compat", "legacy"} & set(path.parent.parts)] == []
 
 
 def lines_with(pattern, texts, is_chosen):
