@@ -51,12 +51,12 @@ void book::row(const cluster::row_change<cluster::configuration_key>& c) {
     if (!n.site.empty()) configured_[{n.name, command::lifetime::forever, std::string(config::site_attribute)}] = n.site;
 }
 
-static std::string listed_text(const auto& record) { return compat::attribute_text(record); }
+static std::string listed_text(const auto& record) { return attribute_forms::attribute_text(record); }
 static std::string listed_text(const cluster::recovery_record& record) { return cluster::recovery_text(record); }
 
 template <class Key>
 static void list_record(std::map<attribute_key, std::string>& list, const cluster::row_change<Key>& c) {
-  auto key = compat::attribute_key_of(c.key);
+  auto key = attribute_forms::attribute_key_of(c.key);
   if (c.now)
     list[key] = console::cut(listed_text(c.now->value), command::max_attribute_value);
   else

@@ -1,13 +1,12 @@
 #include "actors/cluster/state_codec.hpp"
 
 #include "messages/command/record_codec.hpp"
-#include "messages/legacy/legacy.hpp"
 #include "messages/wire_format.hpp"
 
 namespace troupe::cluster {
 
-byte_buffer encode_record(const record_view& record, std::uint32_t level) {
-  return has(level, feature::typed_schema) ? canonical::encode_record(record) : legacy::encode_record(record);
+byte_buffer encode_record(const record_view& record, std::uint32_t) {
+  return canonical::encode_record(record);
 }
 
 byte_buffer encode_snapshot(const state& s) {
@@ -17,8 +16,7 @@ byte_buffer encode_snapshot(const state& s) {
     entries.push_back({std::pair{&key, &found.value}, found.version, found.origin.why, found.origin.cause});
   });
   snapshot_header header{s.index(), s.now(), s.content()};
-  if (has(s.encoding_level(), feature::typed_schema)) return canonical::encode_entries(header, entries);
-  return legacy::encode_entries(header, entries);
+  return canonical::encode_entries(header, entries);
 }
 
 result<state> decode_snapshot(byte_view bytes) {
@@ -26,8 +24,8 @@ result<state> decode_snapshot(byte_view bytes) {
   auto restore = [&](const snapshot_entry& e) {
     std::visit([&](auto view) { into.put(*view.first, *view.second, e.version, {e.why, e.cause}); }, e.record);
   };
-  auto decode_entries = has_canonical_marker(bytes) ? canonical::decode_entries : legacy::decode_entries;
-  auto header = decode_entries(bytes, restore);
+  if (!has_canonical_marker(bytes)) return failure("malformed message: not a snapshot in the canonical form");
+  auto header = canonical::decode_entries(bytes, restore);
   if (!header) return std::unexpected(header.error());
   auto s = into.finish(header->index, header->now);
   if (s.content() != header->content) return failure("malformed message: the digest does not match the records");

@@ -19,7 +19,8 @@ constexpr std::size_t longest_part = std::size_t{960} << 10; // of a genesis, wh
 static std::optional<formation::genesis_part> offer_for(root_actor* self, const formation::form& f) {
   auto& offered = self->state.offered;
   if (!offered || offered->first != f.of.lineage) {
-    if (command::carriage_fault(formation::encode(f), level_for(feature::base)).empty()) return std::nullopt;
+    const auto whole = formation::encode(f);
+    if (whole.size() <= formation::max_encoded && command::carriage_fault(whole).empty()) return std::nullopt;
     offered.emplace(f.of.lineage, formation::encode_genesis(f.of));
   }
   return formation::genesis_part{.lineage = f.of.lineage, .size = offered->second.size(), .member = f.member};

@@ -40,7 +40,7 @@ TEST_CASE("a unit has its own limits, unless a timeout is given") {
   const auto own = read_bare("systemd:app");
   CHECK(uses_unit_limit(own.resources.at(0), config::action::start));
   CHECK(timeout_of(own.resources.at(0), config::action::stop) == config::longest_unit_timeout);
-  CHECK(conf::required_level(own).needs == feature::unit_timeouts);
+  CHECK(conf::required_level(own).level == level_for(feature::unit_timeouts));
   const auto given = read_bare("systemd:app", "start.timeout = \"100s\"\nstop.timeout = \"5s\"\n").resources.at(0);
   CHECK_FALSE(uses_unit_limit(given, config::action::start));
   CHECK(timeout_of(given, config::action::stop) == 5s);

@@ -1,7 +1,7 @@
 #include "tools/troupe/change.hpp"
 
 #include "conf/cluster/rebase.hpp"
-#include "messages/command/command_pieces.hpp"
+#include "messages/command/command_codec.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/events/text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
@@ -143,7 +143,7 @@ void show_plan(const change_options& o, const console::plan_answer& plan) {
 int change_part(change_options o, const console::config_answer& read, config::cluster next,
                 const conf::diagnostics& found) {
   // One request has room for both, except near the size limit.
-  if (config::encode(read.configuration).size() + config::encode(next).size() < command::released_max_encoded / 2)
+  if (config::encode(read.configuration).size() + config::encode(next).size() < command::max_encoded / 2)
     o.basis = read.configuration;
   return change_to(o, read.version.value, std::move(next), found);
 }

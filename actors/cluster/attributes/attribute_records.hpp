@@ -7,9 +7,9 @@
 
 namespace troupe::cluster {
 
-template <compat::has_attribute_form Key>
+template <attribute_forms::has_attribute_form Key>
 void set_record(transaction& t, const Key& key, std::optional<record_of_t<Key>> record) {
-  t.erase(compat::attribute_key_of(key));
+  t.erase(attribute_forms::attribute_key_of(key));
   if (record)
     t.put(key, std::move(*record));
   else

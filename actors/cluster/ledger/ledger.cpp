@@ -98,9 +98,9 @@ static std::string encoding_fault(command::command c, std::uint32_t level) {
   if (!command::can_encode(c.what, level))
     return "cluster level " + std::to_string(level) +
            " cannot store this change. Upgrade all nodes, then run `troupe raise-level`";
-  auto why = command::carriage_fault(command::encode(c), level);
+  auto why = command::carriage_fault(command::encode(c));
   c.from.level = level;
-  if (why.empty()) why = command::carriage_fault(command::encode(c), level);
+  if (why.empty()) why = command::carriage_fault(command::encode(c));
   if (why.empty()) return why;
   return why + " at level " + std::to_string(level) + ". Upgrade all nodes, then run `troupe raise-level`";
 }

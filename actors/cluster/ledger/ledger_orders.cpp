@@ -14,7 +14,7 @@ namespace troupe::cluster::ledger_parts {
 static std::pair<feature, std::string> feature_needed(const command::body& what) {
   auto* d = std::get_if<command::directive>(&what);
   if (d && d->mode != command::fence_mode::until_fenced) return {feature::single_fence_tests, "a fence test"};
-  if (d) return {command::feature_of(d->kind), "this request"};
+  if (d) return {feature::base, "this request"};
   if (const auto* token = std::get_if<command::token_created>(&what); token && token->grant.is_for_api())
     return {feature::api_tokens, "an API token"};
   if (command::is_enrollment(what)) return {feature::enrollment, "this request"};
@@ -23,9 +23,9 @@ static std::pair<feature, std::string> feature_needed(const command::body& what)
   if (!c) return {feature::base, {}};
   if (c->restored != command::restored_state{}) return {feature::restore, "`troupe restore`"};
   auto keys = conf::required_level(c->configuration);
-  if (!c->note.empty() && keys.needs < feature::configuration_versions)
+  if (!c->note.empty() && keys.level < level_for(feature::configuration_versions))
     return {feature::configuration_versions, "a change message (-m)"};
-  return {keys.needs, keys.key};
+  return {feature{keys.level}, keys.key};
 }
 
 // Members of a lower level could not read it in the log, and would halt.

@@ -252,7 +252,9 @@ void keep_expiry_news(transaction& t, const command::command& c) {
 void forget_told_news(transaction& t, const command::command& c) {
   const auto& s = t.now();
   const auto* noted = std::get_if<command::attributes>(&c.what);
-  auto is_progress = [](const command::attribute_item& i) { return i.name.starts_with(compat::alert_progress_prefix); };
+  auto is_progress = [](const command::attribute_item& i) {
+    return i.name.starts_with(attribute_forms::alert_progress_prefix);
+  };
   bool concerns = noted != nullptr ? std::ranges::any_of(noted->items, is_progress)
                                    : std::holds_alternative<command::config_set>(c.what) ||
                                          std::holds_alternative<command::alert_progress>(c.what);

@@ -53,7 +53,7 @@ void effect(transaction& t, const provenance& from, const command::attributes& c
     // This attribute counts by its author, so a write must take effect even if the value stays the same.
     if (item.name == slowest_off_attribute && t.now().has(feature::serving_survivor)) t.erase(key);
     set_attribute(t, key, item.value);
-    if (auto typed = compat::record_key_of(key); typed && std::holds_alternative<ticket_key>(*typed))
+    if (auto typed = attribute_forms::record_key_of(key); typed && std::holds_alternative<ticket_key>(*typed))
       apply_ticket_policies(t, std::get<ticket_key>(*typed).name, from.by.user.value_or(from.by.node.text));
   }
 }

@@ -9,7 +9,7 @@ namespace troupe::cluster::rules {
 
 template <class Key>
 static refusal check_room(const state& s, const Key& typed_key) {
-  auto key = compat::attribute_key_of(typed_key);
+  auto key = attribute_forms::attribute_key_of(typed_key);
   bool has_room =
       attribute_exists(s, key) || attribute_count(s, key.node) < max_attributes || is_always_accepted(s, key.name);
   return has_room && key.name.size() <= command::max_attribute_name ? refusal::none : refusal::too_large;
