@@ -229,20 +229,22 @@ TEST_CASE("what the schema allows and config.hpp does not is refused") {
   CHECK(with([&](cluster& o) { o.devices = {device("a"), device("b")}; }) == "accepted");
   CHECK(with([&](cluster& o) {
           o.devices = {device("b"), device("a")};
-        }) == "malformed message: devices out of order: 'b'");
+        }) == "malformed message: devices out of order");
   CHECK(with([&](cluster& o) {
           o.devices = {device("a"), device("a")};
-        }) == "malformed message: devices out of order: 'a'");
-  CHECK(with([](cluster& o) { o.name = ""; }) == "malformed message: a name is empty");
+        }) == "malformed message: devices out of order");
+  CHECK(with([](cluster& o) { o.name = ""; }) == "malformed message: name is too short");
   CHECK(with([](cluster& o) { o.name = std::string(64, 'x'); }) == "malformed message: name of 64 bytes, at most 63");
   CHECK(with([](cluster& o) { o.name = "\xff"; }) == "malformed message: name is not UTF-8");
-  CHECK(with([](cluster& o) { o.tolerate = duration{0}; }) == "malformed message: tolerate is not positive");
+  CHECK(with([](cluster& o) { o.tolerate = duration{0}; }) == "malformed message: tolerate 0, at least 1");
   CHECK(with([](cluster& o) { o.fencing = static_cast<fencing_policy>(3); }) ==
-        "malformed message: unknown fencing policy 3");
-  CHECK(with([](cluster& o) { o.nodes.resize(max_nodes + 1); }) == "malformed message: nodes 1025, at most 1024");
+        "malformed message: fencing 3, at most 2");
+  node named;
+  named.name = node_name{"n"};
+  CHECK(with([&](cluster& o) { o.nodes.assign(max_nodes + 1, named); }) == "malformed message: 1025 nodes, at most 1024 are allowed");
   CHECK(with([](cluster& o) {
           o.orders = {{"a", static_cast<action>(4), "b"}};
-        }) == "malformed message: unknown action 4");
+        }) == "malformed message: firstAction 4, at most 3");
   CHECK(with([&](cluster& o) {
           o.devices = {device("a")};
           o.devices[0].level = 10;

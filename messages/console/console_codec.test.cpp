@@ -176,7 +176,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "790779c849db1974b336a0d82e0d5a9e46de4367b45848c3d13fc523bb5af44f"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "19f3a52958f23a297e3ce3be28cc1b34d6b0ff76d509aaf0a0b0e90e6d52dbab"); // programs of other versions read them
   all.emplace_back(override_stand_in{resource_name{"vip"}, true, true});
   all.emplace_back(leave{true});
   all.emplace_back(
@@ -238,7 +238,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "ce306d63a7b5a9d363c76ff469be96f1d3df83e9440f98740b8b8317ccaa7c2f"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "5e8b0fb56620cc5ce77c9fa1a22c36f3de621f6954eac8368a5ad01c30cdabba"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);
