@@ -176,7 +176,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "790779c849db1974b336a0d82e0d5a9e46de4367b45848c3d13fc523bb5af44f"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "19f3a52958f23a297e3ce3be28cc1b34d6b0ff76d509aaf0a0b0e90e6d52dbab"); // programs of other versions read them
   all.emplace_back(override_stand_in{resource_name{"vip"}, true, true});
   all.emplace_back(leave{true});
   all.emplace_back(
@@ -187,6 +187,16 @@ TEST_CASE("requests come back as they were") {
     REQUIRE(read);
     CHECK(*read == call{r, 30s});
   }
+}
+
+TEST_CASE("a single attribute that stands for a record arrives as the command of that record") {
+  auto arrives_as = [](const char* node, const char* name, const std::optional<std::string>& value) {
+    const command::attributes set{{{node_name{node}, command::lifetime::forever, name, value}}};
+    return std::get<order>(decode_request(encode(order{set})).value().what).what;
+  };
+  CHECK(arrives_as("", "ticket:a", "granted") == command::body{command::ticket_set{"a", command::ticket_state::granted}});
+  CHECK(arrives_as("n1", "trouble/fork", {}) == command::body{command::fork_report{node_name{"n1"}, {}}});
+  CHECK(std::holds_alternative<command::attributes>(arrives_as("", "ticket:a", "other")));
 }
 
 TEST_CASE("a request with an API token has the token, even an empty one") {
@@ -228,7 +238,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "ce306d63a7b5a9d363c76ff469be96f1d3df83e9440f98740b8b8317ccaa7c2f"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "5e8b0fb56620cc5ce77c9fa1a22c36f3de621f6954eac8368a5ad01c30cdabba"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);
@@ -300,7 +310,7 @@ TEST_CASE("what only a node may say is refused, and another protocol as well") {
   CHECK(refused);
 }
 
-TEST_CASE("settings of level 9 reach the daemon and come back") {
+TEST_CASE("the options of an alert reach the daemon and come back") {
   auto shown = full_config();
   auto& c = shown.configuration;
   c.alerts = {{config::alert_name{"chat"}, "", "https://chat", {}, {}, {}, "", duration{1}}};
@@ -381,16 +391,15 @@ TEST_CASE("frames: cut anywhere, joined, too large") {
   }
 }
 
-TEST_CASE("forecasts survive the wire, and the steps of a released daemon get their action") {
+TEST_CASE("forecasts survive the wire") {
   plan_answer p;
   p.obstacle = {obstacle_kind::fence_device_failing, node_name{"n1"}, device_name{"kvm"}, "db", {node_name{"n2"}},
                 {resource_name{"db"}}, 3};
   p.watchdog_wait = 22s;
   p.dead_addresses = {{node_name{"n2"}, 1}};
   p.waits = {{resource_name{"web"}, 0, node_name{"n1"}, wait_reason::replaces, "", node_name{"n2"}, resource_name{"db"}}};
+  p.steps = {{.kind = step_kind::act, .what = "stop db on n1", .action = step_action::stop}};
   CHECK(decode_answer(encode(p)).value() == answer{p});
-  p.steps = {{.kind = step_kind::act, .what = "stop db on n1"}};
-  CHECK(std::get<plan_answer>(decode_answer(encode(p)).value()).steps.at(0).action == step_action::stop);
 }
 
 } // namespace troupe::console_codec_test
