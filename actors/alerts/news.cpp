@@ -1,6 +1,6 @@
 #include "actors/alerts/news.hpp"
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "agents/ocf/exit_codes.hpp"

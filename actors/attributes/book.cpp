@@ -1,7 +1,7 @@
 #include "actors/attributes/book.hpp"
 
 #include "actors/cluster/attributes/attribute_records.hpp"
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "messages/config/secret_reference.hpp"

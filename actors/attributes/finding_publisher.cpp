@@ -1,6 +1,6 @@
 #include "actors/attributes/finding_publisher.hpp"
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
 #include "messages/findings/catalog.hpp"

@@ -2,7 +2,7 @@
 //
 // It compares with the state, not with what it has sent. A restart, the loss of this node and `raise-level` therefore
 // need no rule of their own. Below feature::node_findings it writes attributes
-// (cluster/compat/level_9/trouble_attributes.hpp).
+// (cluster/reports/trouble_attributes.hpp).
 #pragma once
 
 #include "actors/cluster/changes.hpp"

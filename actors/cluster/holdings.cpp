@@ -1,6 +1,6 @@
 #include "actors/cluster/holdings.hpp"
 
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
+#include "actors/cluster/attributes/leaving_mark.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/failures/lost_starts.hpp"

@@ -88,7 +88,7 @@ kernel_sources += files(
   'rules/rules_orders.cpp',
   'rules/rules_operations.cpp',
   'requests/restarts.cpp',
-  'compat/level_9/restart_steps.cpp',
+  'requests/restart_steps.cpp',
   'rules/rules_updates.cpp',
   'rules/operator_changes.cpp',
   'rules/request_effect.cpp',
@@ -123,13 +123,13 @@ operation_sources += files(
   'operations/votes.cpp',
   'operations/leave_rules.cpp',
   'operations/remove_node_rules.cpp',
-  'compat/level_9/released_directives.cpp',
+  'operations/progress_directives.cpp',
   'operations/restart_rules.cpp',
   'operations/revoke_ticket_rules.cpp',
   'operations/rolling_update_rules.cpp',
   'operations/switchover_rules.cpp',
 )
-status_sources += files('fencing/device_reach.cpp', 'reports/node_findings.cpp', 'compat/level_9/trouble_attributes.cpp')
+status_sources += files('fencing/device_reach.cpp', 'reports/node_findings.cpp', 'reports/trouble_attributes.cpp')
 actor_sources += files(
   'ledger/history_context.cpp',
   'ledger/ledger.cpp',

@@ -15,7 +15,7 @@
 // An empty node waits until it has given up its vote, if the others need that (supervisor/node_loss/departures.hpp).
 //
 // Rejected: a command of its own for draining. It would be a second way to say that a node should hold nothing.
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
+#include "actors/cluster/attributes/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"

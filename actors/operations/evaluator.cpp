@@ -1,6 +1,6 @@
 #include "actors/operations/evaluator.hpp"
 
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
+#include "actors/cluster/attributes/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/cluster/reports/node_findings.hpp"

@@ -1,6 +1,6 @@
 #include "actors/supervisor/director.hpp"
 
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
+#include "actors/cluster/attributes/leaving_mark.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/large.hpp"

@@ -1,6 +1,6 @@
 #include "actors/cluster/fencing/device_reach.hpp"
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/node_findings.hpp"

@@ -1,7 +1,7 @@
 // The kernel chooses the nodes, takes the client's reports, and records what happens to the current node. The leader
 // could miss that: a fenced node may have rejoined before it looks.
 #include "actors/cluster/addresses/pair_loss.hpp"
-#include "actors/cluster/compat/level_9/released_directives.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/operations/votes.hpp"

@@ -1,7 +1,7 @@
 // The kernel's rules for the records of operations. The rules of each kind are in KIND_rules.cpp.
 #include "actors/cluster/rules/rules.hpp"
 
-#include "actors/cluster/compat/level_9/released_directives.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/operations/votes.hpp"
@@ -119,7 +119,7 @@ void store_operation(transaction& t, operations::record r) {
   const bool begins = r.admitted && (before == nullptr || !before->admitted);
   const bool ends = r.result && (before == nullptr || !before->result);
   if (begins) dismiss_results(t, [&](const record& earlier) { return have_same_subject(earlier, r); });
-  update_released_directive(t, r);
+  update_progress_directive(t, r);
   if (ends) close(t, r);
   const operation_key key{r.id};
   t.put(key, std::move(r));

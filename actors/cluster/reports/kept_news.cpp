@@ -5,7 +5,7 @@
 #include "actors/cluster/attributes/attribute_records.hpp"
 #include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"

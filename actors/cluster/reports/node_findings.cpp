@@ -1,6 +1,6 @@
 #include "actors/cluster/reports/node_findings.hpp"
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/cluster/requests/restarts.hpp"
 
-#include "actors/cluster/compat/level_9/released_directives.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -209,7 +209,7 @@ void rules::forget_aborted_restarts(transaction& t, const resource_name& cleaned
   for (const auto& key : all_restarts(t.now()))
     if (const auto& p = progress_of(t.now(), key);
         p.state != restart_state::running && (cleaned.empty() || awaits(p, cleaned)))
-      erase_released_directive(t, key);
+      erase_progress_directive(t, key);
 }
 
 } // namespace troupe::cluster

@@ -5,7 +5,7 @@
 // restart cannot leave a resource stopped. Rejected: a client that sends `stop`, waits, and sends `start`.
 //
 // From level 10 on, every new restart is an operation, and the leader checks each step (actors/operations/restart.cpp).
-// The kernel takes the steps only of a restart that began below level 10 (compat/level_9/restart_steps.hpp).
+// The kernel takes the steps only of a restart that began below level 10 (requests/restart_steps.hpp).
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -1,6 +1,6 @@
-// The directives of level 9: bans, restarts and rolling updates. See also compat/level_9/released_directives.hpp.
-#include "actors/cluster/compat/level_9/released_directives.hpp"
-#include "actors/cluster/compat/level_9/restart_steps.hpp"
+// The directives of level 9: bans, restarts and rolling updates. See also operations/progress_directives.hpp.
+#include "actors/cluster/operations/progress_directives.hpp"
+#include "actors/cluster/requests/restart_steps.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/requests/restarts.hpp"
@@ -62,7 +62,7 @@ void apply_operation(transaction& t, const provenance& from, const command::dire
   if (c.lifted) {
     if (const auto* open = open_operation_behind(t.now(), {c.kind, c.subject}))
       effect(t, with_user(from), command::operation_cancelled{open->id, std::string(operations::kind_of(open->what))});
-    for (const auto& key : operations_lifted_by(t.now(), c)) erase_released_directive(t, key);
+    for (const auto& key : operations_lifted_by(t.now(), c)) erase_progress_directive(t, key);
     return;
   }
   directive_key key{c.kind, c.subject};

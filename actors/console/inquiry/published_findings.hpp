@@ -2,7 +2,7 @@
 // the same ones. Pure.
 #pragma once
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "messages/console/console.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/supervisor/node_loss/election.hpp"
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/cluster/fencing/fence_conflicts.hpp"
 #include "actors/cluster/testing/script.hpp"

@@ -1,6 +1,6 @@
 #include "actors/supervisor/survival/survival.hpp"
 
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/supervisor/survival/failover.hpp"

@@ -1,7 +1,7 @@
 #include "actors/console/compat/level_9/leave_by_mark.hpp"
 
 #include "actors/attributes/attributes.hpp"
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
+#include "actors/cluster/attributes/leaving_mark.hpp"
 
 namespace troupe::console::operation_request_detail {
 

@@ -1,4 +1,4 @@
-#include "actors/cluster/compat/level_9/trouble_attributes.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 
 #include "messages/console/console.hpp"
 #include "messages/findings/kinds.hpp"

@@ -17,10 +17,10 @@ std::optional<command::rolling_progress> resume_point_before(const state& s, log
 namespace rules {
 
 // `next` is about to replace the stored record, and still has its claims.
-void update_released_directive(transaction& t, const operations::record& next);
+void update_progress_directive(transaction& t, const operations::record& next);
 
 // Also dismisses the results that the directive stands for.
-void erase_released_directive(transaction& t, const directive_key& key);
+void erase_progress_directive(transaction& t, const directive_key& key);
 
 // Another client continues the rolling update: ends its operation, and dismisses earlier results.
 void supersede_update(transaction& t, log_index successor);

@@ -1,6 +1,6 @@
-#include "actors/cluster/compat/level_9/restart_steps.hpp"
+#include "actors/cluster/requests/restart_steps.hpp"
 
-#include "actors/cluster/compat/level_9/released_directives.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/requests/restarts.hpp"
 
 #include <algorithm>

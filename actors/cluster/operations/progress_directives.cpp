@@ -1,4 +1,4 @@
-#include "actors/cluster/compat/level_9/released_directives.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
@@ -7,7 +7,7 @@
 
 namespace troupe::cluster {
 
-namespace released_directives_detail {
+namespace progress_directive_detail {
 
 using command::directive_kind, command::restart_state, command::rolling_step;
 using operations::command_state, operations::ending;
@@ -109,11 +109,11 @@ void update_rolling(transaction& t, const operations::record& next) {
   t.put(key, {.owner = next.owner, .note = next.note, .rolling = shown});
 }
 
-} // namespace released_directives_detail
+} // namespace progress_directive_detail
 
 const operations::record* open_operation_behind(const state& s, const directive_key& key) {
   for (const auto* r : open_operations(s))
-    if (released_directives_detail::stands_for(key, *r) && !released_directives_detail::is_cancelled_update(*r))
+    if (progress_directive_detail::stands_for(key, *r) && !progress_directive_detail::is_cancelled_update(*r))
       return r;
   return nullptr;
 }
@@ -121,16 +121,16 @@ const operations::record* open_operation_behind(const state& s, const directive_
 std::optional<command::rolling_progress> resume_point_before(const state& s, log_index id) {
   const directive_key key{command::directive_kind::rolling};
   if (const auto* open = open_operation_behind(s, key); open != nullptr && open->id != id) {
-    auto point = released_directives_detail::stopped_progress(s, *open);
-    if (released_directives_detail::has_client(*open)) point.runner = open->origin;
+    auto point = progress_directive_detail::stopped_progress(s, *open);
+    if (progress_directive_detail::has_client(*open)) point.runner = open->origin;
     return point;
   }
   const auto* stored = s.find(key);
   return stored != nullptr ? stored->value.rolling : std::nullopt;
 }
 
-void rules::update_released_directive(transaction& t, const operations::record& next) {
-  using namespace released_directives_detail;
+void rules::update_progress_directive(transaction& t, const operations::record& next) {
+  using namespace progress_directive_detail;
   const auto* stored = find_operation(t.now(), next.id);
   // The directive belongs to another operation if this one has ended earlier, or is refused at once.
   if (stored != nullptr ? stored->result.has_value() : next.result.has_value()) return;
@@ -138,9 +138,9 @@ void rules::update_released_directive(transaction& t, const operations::record& 
   if (std::holds_alternative<operations::rolling_update>(next.what)) update_rolling(t, next);
 }
 
-void rules::erase_released_directive(transaction& t, const directive_key& key) {
+void rules::erase_progress_directive(transaction& t, const directive_key& key) {
   t.erase(key);
-  released_directives_detail::dismiss_results(t, key);
+  progress_directive_detail::dismiss_results(t, key);
 }
 
 void rules::supersede_update(transaction& t, log_index successor) {
@@ -150,7 +150,7 @@ void rules::supersede_update(transaction& t, log_index successor) {
     earlier.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::taken_over)}};
     store_operation(t, std::move(earlier));
   }
-  released_directives_detail::dismiss_results(t, key);
+  progress_directive_detail::dismiss_results(t, key);
 }
 
 } // namespace troupe::cluster
