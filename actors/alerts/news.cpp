@@ -1,8 +1,8 @@
 #include "actors/alerts/news.hpp"
 
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reports/record_text.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/model.hpp"

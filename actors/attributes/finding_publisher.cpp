@@ -1,8 +1,8 @@
 #include "actors/attributes/finding_publisher.hpp"
 
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/followed_rows.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "messages/findings/catalog.hpp"
 #include "messages/findings/published.hpp"
 

@@ -120,7 +120,7 @@ bool is_held(const state& s, const resource_name& resource) {
 static bool is_promoted_beyond(const state& s, const holder_key& key, std::uint32_t most) {
   auto leads = [](const holder& h) { return h.role == config::role::promoted && std::holds_alternative<running>(h.now); };
   auto* assigned = s.find(assignment_key{key.resource});
-  if (!s.has(feature::stray_primary_demotion) || most == 0 || !assigned || !leads(s.find(key)->value)) return false;
+  if (most == 0 || !assigned || !leads(s.find(key)->value)) return false;
   std::uint32_t all = 0;
   for_each_holder_of(s, key.resource, [&](const holder_key&, const holder& h) { all += leads(h); });
   return all > most && std::ranges::none_of(assigned->value.places, [&](auto& p) {
@@ -179,7 +179,7 @@ bool is_braked(const state& s, const member& m) {
 
 bool may_be_revived(const state& s, const node_name& node) {
   auto* m = member_of(s, node);
-  if (!s.has(feature::empty_node_reboot) || !m || !std::holds_alternative<lost>(m->here)) return false;
+  if (!m || !std::holds_alternative<lost>(m->here)) return false;
   if (is_unclean_if_lost(s, node) || is_braked(s, *m)) return false;
   if (config::is_witness(s.config().value, node)) return false; // other clusters may need its machine
   if (m->dead_up_to && m->boot <= *m->dead_up_to) return false;
@@ -195,7 +195,6 @@ bool may_be_revived(const state& s, const node_name& node) {
 }
 
 std::optional<stamp> rests_until(const state& s, const node_name& node) {
-  if (!s.has(feature::flapping_penalty)) return std::nullopt;
   std::vector<stamp> lost; // in their order
   for (auto& l : s.constitution().recent_losses)
     if (l.node == node) lost.push_back(l.at);
@@ -463,10 +462,6 @@ log_index version_of(const state& s, const command::relies_on& what) {
   }
   }
   return log_index{};
-}
-
-bool is_orphaned(const state& s, const failure_key& key) {
-  return !member_of(s, key.node) || (!standing_of(s, key.resource) && !is_held(s, key.resource));
 }
 
 } // namespace troupe::cluster

@@ -77,7 +77,7 @@ bool is_stray(const state& s, const holder_key& key);
 // is held somewhere: then nothing stops it before that is decided.
 bool is_news(const state& s, const command::assignment& a);
 
-// --- what moves while it runs (level 8) ---
+// --- what moves while it runs ---
 // It is wanted to, is well there, and was started as it is configured now.
 bool can_migrate(const state& s, const holder_key& key);
 bool arrives(const holder& h);
@@ -94,13 +94,13 @@ bool is_unclean_if_lost(const state& s, const node_name& node);
 
 // It is lost and holds nothing, so that nobody waits for a proof of its death. But its machine may have crashed and lie
 // there until it is switched on again, which is the last part of a fencing. Not while an operator has taken the node out
-// of service, nor by devices that would leave it off. From level 6 on.
+// of service, nor by devices that would leave it off.
 // The whole cluster is in maintenance: nothing would be started elsewhere, so nobody is fenced for it, unless an operator
 // orders that. `now` is cluster time, which may have gone on since the newest command.
 bool fencing_rests(const state& s, stamp now);
 bool may_be_revived(const state& s, const node_name& node);
 
-// Three times within an hour it was lost, and at last less than an hour ago (level 8). It keeps the log and its vote, and
+// Three times within an hour it was lost, and at last less than an hour ago. It keeps the log and its vote, and
 // services rather go elsewhere: until when. An operator may end that (cleanup).
 inline constexpr std::size_t losses_until_rest = 3;
 inline constexpr std::chrono::hours rest_for{1};
@@ -189,8 +189,5 @@ bool failed_stops_are_left_alone(const state& s, const node_name& node);
 
 // The version of what an act may rely on [K5].
 log_index version_of(const state& s, const command::relies_on& what);
-
-// The node was removed from the configuration, or the resource was removed and no instance of it is left.
-bool is_orphaned(const state& s, const failure_key& key);
 
 } // namespace troupe::cluster

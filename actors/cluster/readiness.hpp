@@ -1,4 +1,4 @@
-// Readiness: an instance with a health check is ready when that check has passed (feature::readiness).
+// Readiness: an instance with a health check is ready when that check has passed.
 //
 // Until then it is `running` with a `check_wait`, and has no open action. So it can be stopped at any time, and the
 // wait survives a new session. Only its node ends the wait: it reports that the check has passed or has timed out.

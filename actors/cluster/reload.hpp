@@ -1,4 +1,4 @@
-// Parameter changes without a restart (feature::reload_agent).
+// Parameter changes without a restart.
 //
 // The daemon that submits a configuration reads its agents' metadata, and lists the resources of which only reloadable
 // parameters change (conf/cluster/reloads.hpp). It does the same for a plan. No other change waits for metadata.

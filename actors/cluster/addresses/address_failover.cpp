@@ -63,7 +63,7 @@ bool fails_over_by_lease(const state& s) {
 // The machine may still run. But nothing starts there without an action in the log, and no voter grants it a lease.
 bool is_lost_and_removable(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
-  if (!s.has(feature::addresses) || m == nullptr || !std::holds_alternative<lost>(m->here)) return false;
+  if (m == nullptr || !std::holds_alternative<lost>(m->here)) return false;
   // A node of a plain pair can stand in without an action in the log.
   if (is_plain_pair(s) && std::ranges::any_of(s.config().value.resources, &config::resource::pair_failover))
     return false;

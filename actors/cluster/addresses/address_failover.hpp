@@ -17,7 +17,7 @@ namespace troupe::cluster {
 // The holder keeps its lease if only these nodes answer it.
 [[nodiscard]] bool can_be_renewed(const address::lease_record& lease, const std::set<node_name>& answering);
 
-// The addresses that a node keeps serving without quorum, whatever `no-quorum` says (feature::lone_holders).
+// The addresses that a node keeps serving without quorum, whatever `no-quorum` says.
 [[nodiscard]] std::set<resource_name> served_without_quorum(const config::model& m, const node_name& holder,
                                                             const address::lease_record& lease);
 

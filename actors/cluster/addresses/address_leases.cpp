@@ -7,7 +7,7 @@
 namespace troupe::cluster {
 
 bool is_address(const state& s, const resource_name& resource) {
-  const auto* configured = s.has(feature::addresses) ? standing_of(s, resource) : nullptr;
+  const auto* configured = standing_of(s, resource);
   const auto* defined = configured != nullptr ? definition_of(s, resource, configured->defined_at) : nullptr;
   return defined != nullptr && config::is_address(*defined);
 }
@@ -31,8 +31,8 @@ std::vector<node_name> lease_voters(const state& s) {
   for (const auto& v : s.constitution().voters) out.push_back(v.node);
   const auto& nodes = s.config().value.nodes;
   const auto could_vote = [](const config::node& n) { return !n.witness && !n.light && n.voter.value_or(true); };
-  if (!s.has(feature::lone_holders) || out.size() != 1 || nodes.size() != 2 ||
-      !std::ranges::all_of(nodes, could_vote) || config::find_node(s.config().value, out.front()) == nullptr)
+  if (out.size() != 1 || nodes.size() != 2 || !std::ranges::all_of(nodes, could_vote) ||
+      config::find_node(s.config().value, out.front()) == nullptr)
     return out;
   return {std::min(nodes[0].name, nodes[1].name), std::max(nodes[0].name, nodes[1].name)};
 }
@@ -44,7 +44,7 @@ std::vector<node_name> lease_voters(const state& s, const node_name& holder) {
     return m == nullptr || // removed, but still a voter
            std::holds_alternative<left>(m->here) || std::holds_alternative<detached>(m->here) || is_lost_or_dead(*m);
   };
-  if (!s.has(feature::lone_holders) || is_gone(holder)) return all;
+  if (is_gone(holder)) return all;
   const auto remaining = all.size() - static_cast<std::size_t>(std::ranges::count_if(all, is_gone));
   return remaining < votes_to_grant(all.size()) ? std::vector{holder} : all;
 }

@@ -60,7 +60,7 @@ std::set<resource_name> stopped_addresses(const state& s) {
 bool is_plain_pair(const state& s) {
   const auto& nodes = s.config().value.nodes;
   const auto& voters = s.constitution().voters;
-  return s.has(feature::pair_failover) && nodes.size() == 2 && voters.size() == 1 &&
+  return nodes.size() == 2 && voters.size() == 1 &&
          std::ranges::none_of(nodes, [](const config::node& n) { return n.witness || n.light; }) &&
          config::find_node(s.config().value, voters.front().node) != nullptr;
 }

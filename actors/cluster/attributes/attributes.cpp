@@ -18,7 +18,7 @@ const standing* promoted_by(const state& s, const std::string& attribute) {
 }
 
 bool is_always_accepted(const state& s, const std::string& attribute) {
-  return s.has(feature::size_limits) && promoted_by(s, attribute) != nullptr;
+  return promoted_by(s, attribute) != nullptr;
 }
 
 const std::string* attribute_of(const state& s, const node_name& node, lifetime lasts, const std::string& name) {

@@ -22,10 +22,9 @@ decisive_attributes::decisive_attributes(const state& s)
   : state_(s)
   , in_constraints_(attributes_in_constraints(s)) {}
 
-// Below level 10, many records of the cluster itself are attributes.
 bool decisive_attributes::contains(const std::string& name) const {
-  return !state_.has(feature::operations) || in_constraints_.contains(name) || name.starts_with(health_prefix) ||
-         !promoted_resource(name).empty() || find_reserved_attribute(name) != nullptr;
+  return in_constraints_.contains(name) || name.starts_with(health_prefix) || !promoted_resource(name).empty() ||
+         find_reserved_attribute(name) != nullptr;
 }
 
 digest digest_for_plans(const state& s) {

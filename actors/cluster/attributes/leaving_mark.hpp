@@ -1,5 +1,4 @@
-// Below level 10, the attribute by which a node announces that it is about to leave. From level 10 on, a departure is
-// an operation, or the node's own claim on its standby.
+// The attribute by which a node announces that it is about to leave, if its standby is not its own claim.
 #pragma once
 
 #include "messages/command/command.hpp"

@@ -6,7 +6,6 @@
 #include "actors/cluster/attributes/attributes.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/ticket.hpp"
-#include "messages/level.hpp"
 
 #include <array>
 
@@ -18,22 +17,19 @@ inline constexpr std::string_view sbd_attribute = "sbd/";                // foll
 struct reserved_attribute {
   std::string_view name;
   bool is_prefix = false;
-  std::optional<feature> no_alert_since{}; // unset: changes cause alerts
-  bool self_reported = false;              // a restricted node may set it for itself
+  bool causes_alerts = false;
+  bool self_reported = false; // a restricted node may set it for itself
 };
 
 inline constexpr std::array reserved_attributes{
-    reserved_attribute{.name = compat::alert_progress_prefix, .is_prefix = true, .no_alert_since = feature::base},
-    reserved_attribute{.name = "trouble/", .is_prefix = true, .no_alert_since = feature::base, .self_reported = true},
-    reserved_attribute{.name = config::secret_attribute, .is_prefix = true, .no_alert_since = feature::base},
-    reserved_attribute{.name = compat::storage_attribute, .no_alert_since = feature::base},
-    reserved_attribute{.name = sbd_attribute,
-                       .is_prefix = true,
-                       .no_alert_since = feature::reserved_attributes,
-                       .self_reported = true},
-    reserved_attribute{.name = compat::cleanup_attribute, .no_alert_since = feature::reserved_attributes},
-    reserved_attribute{.name = slowest_off_attribute},
-    reserved_attribute{.name = config::ticket_prefix, .is_prefix = true},
+    reserved_attribute{.name = compat::alert_progress_prefix, .is_prefix = true},
+    reserved_attribute{.name = "trouble/", .is_prefix = true, .self_reported = true},
+    reserved_attribute{.name = config::secret_attribute, .is_prefix = true},
+    reserved_attribute{.name = compat::storage_attribute},
+    reserved_attribute{.name = sbd_attribute, .is_prefix = true, .self_reported = true},
+    reserved_attribute{.name = compat::cleanup_attribute},
+    reserved_attribute{.name = slowest_off_attribute, .causes_alerts = true},
+    reserved_attribute{.name = config::ticket_prefix, .is_prefix = true, .causes_alerts = true},
 };
 
 // nullptr: users and agents may use the name.

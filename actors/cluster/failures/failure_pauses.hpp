@@ -17,8 +17,7 @@ inline std::uint32_t failed_tries(const failures& f) {
   return std::max(f.failed_starts, f.failed_promotes);
 }
 
-// `failure-timeout` has reset the fail count, and only the failed starts are remembered
-// (feature::lasting_failed_starts).
+// `failure-timeout` has reset the fail count, and only the failed starts are remembered.
 inline bool has_expired(const failures& f) {
   return f.count == 0 && f.failed_starts > 0;
 }
@@ -31,7 +30,6 @@ inline stamp failure_pause_end(const failures& f) {
 // The placement may change then, although no record does.
 inline std::optional<stamp> next_failure_pause_end(const state& s) {
   std::optional<stamp> first;
-  if (!s.has(feature::placement_repair)) return first;
   for (const auto& [key, f] : s.all<failure_key>())
     if (const auto end = failure_pause_end(f.value); failed_tries(f.value) > 0 && end > s.now())
       first = std::min(first.value_or(end), end);

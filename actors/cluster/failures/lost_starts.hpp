@@ -1,4 +1,4 @@
-// A node that is lost during a start or a promotion (feature::lost_starts).
+// A node that is lost during a start or a promotion.
 //
 // The start may have crashed the machine, so the loss counts as a failure of that start. But a crash looks like a power
 // cut or a network cut. Such a failure therefore moves and delays the resource, and never leaves it without a node.

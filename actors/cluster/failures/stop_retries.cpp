@@ -30,9 +30,8 @@ bool has_failed(const command::act_done& done) {
 // The operator is promised a stop that begins after the cleanup.
 bool predates_cleanup(const state& s, const holder_key& key) {
   const auto& h = s.find(key)->value;
-  return s.has(feature::stop_retries) && std::holds_alternative<stop_failed>(h.now) &&
-         s.find(failure_key{key.resource, key.node}) == nullptr && h.open && h.open->id < s.version_of(cleanup_key{}) &&
-         (!s.has(feature::outages) || h.open->id < s.version_of(key));
+  return std::holds_alternative<stop_failed>(h.now) && s.find(failure_key{key.resource, key.node}) == nullptr &&
+         h.open && h.open->id < s.version_of(cleanup_key{}) && h.open->id < s.version_of(key);
 }
 
 // Beyond this fail count a node stays avoided, so a resource cannot circle between nodes that recover only for a stop.
@@ -54,7 +53,7 @@ void excuse_failed_starts(transaction& t, const failure_key& here) {
 bool is_retryable_stop(const state& s, const holder_key& key) {
   const auto* h = s.find(key);
   const auto* stop = h != nullptr ? std::get_if<stop_failed>(&h->value.now) : nullptr;
-  if (stop == nullptr || stop->instead != config::consequence::usual || !s.has(feature::stop_retries)) return false;
+  if (stop == nullptr || stop->instead != config::consequence::usual) return false;
   const auto* failure = s.find(failure_key{key.resource, key.node});
   return failure != nullptr && !stop_retry_detail::on_fail_forbids_stop(s, key, h->value, failure->value.operation);
 }
@@ -64,7 +63,6 @@ bool is_failed_retry(const state& s, const holder_key& key, const command::act_d
 }
 
 void rules::note_cleanup_during_stops(transaction& t, const command::cleanup& c) {
-  if (!t.now().has(feature::outages)) return;
   std::map<holder_key, holder> stopping;
   for (const auto& [key, h] : t.now().all<holder_key>())
     if (h.value.open && std::holds_alternative<stop_failed>(h.value.now) &&

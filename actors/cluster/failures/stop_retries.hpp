@@ -1,5 +1,4 @@
-// Automatic retries of a failed stop (feature::stop_retries). The leader decides when: see
-// supervisor/node_loss/stop_retry_plan.hpp.
+// Automatic retries of a failed stop. The leader decides when: see supervisor/node_loss/stop_retry_plan.hpp.
 //
 // A retry that fails is the same failure, not a new one. It leaves the failure record unchanged, so a long outage does
 // not raise the fail count, send more alerts, or end the reason for which fencing is withheld.

@@ -1,9 +1,9 @@
 #include "actors/cluster/fencing/device_reach.hpp"
 
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/findings/kinds.hpp"
 

@@ -190,7 +190,7 @@ bool quorum_depends_on(const state& s, const node_name& node) {
 }
 
 bool can_give_up_vote(const state& s, const node_name& node) {
-  if (!s.has(feature::fence_tests) || !quorum_depends_on(s, node)) return false;
+  if (!quorum_depends_on(s, node)) return false;
   const auto& c = s.config().value;
   const auto others = other_online_voters(s, node);
   const auto may_go = [&](const node_name& other) {

@@ -2,7 +2,6 @@
 
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "messages/level.hpp"
 
 namespace troupe::cluster {
 
@@ -10,7 +9,7 @@ bool accepts_proof(const state& s, const resource_name& resource, log_index defi
   const auto* then = definition_of(s, resource, defined_at);
   if (then == nullptr || then->accepts.contains(kind)) return true; // nobody defines it any more: nobody objects
   const auto* configured = standing_of(s, resource);
-  return kind == config::proof_kind::operator_word && s.has(feature::repeated_fencing) && configured != nullptr &&
+  return kind == config::proof_kind::operator_word && configured != nullptr &&
          definition_of(s, resource, configured->defined_at)->accepts.contains(kind);
 }
 
@@ -27,8 +26,8 @@ bool would_free_left_over(const state& s, const node_name& node, config::proof_k
 bool is_past_fencing(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (m == nullptr || !m->dead_up_to || *m->dead_up_to < m->boot) return false;
-  return !s.has(feature::repeated_fencing) || s.config().value.fencing != config::fencing_policy::devices ||
-         is_guest(s, node) || !would_free_left_over(s, node, config::proof_kind::power);
+  return s.config().value.fencing != config::fencing_policy::devices || is_guest(s, node) ||
+         !would_free_left_over(s, node, config::proof_kind::power);
 }
 
 } // namespace troupe::cluster

@@ -1,6 +1,6 @@
 // What is left on a boot that is proved dead, because it did not accept that proof [K6], and what could still free it.
-// The machine may never boot again, so from level 8 on there are two more ways: an operator has it fenced all the same,
-// or he lets the resource accept his word, and gives that once more.
+// The machine may never boot again, so there are two more ways: an operator has it fenced all the same, or he lets the
+// resource accept his word, and gives that once more.
 #pragma once
 
 #include "actors/cluster/state.hpp"

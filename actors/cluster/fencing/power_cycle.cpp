@@ -7,7 +7,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/storage_fencing.hpp"
-#include "messages/level.hpp"
 
 #include <algorithm>
 #include <set>
@@ -59,7 +58,7 @@ bool could_be_fenced_now(const state& s, const node_name& node) {
 }
 
 bool is_unblocked_by_cycle(const state& s, const node_name& node) {
-  if (!s.has(feature::serial_fencing) || s.config().value.fencing != config::fencing_policy::devices) return false;
+  if (s.config().value.fencing != config::fencing_policy::devices) return false;
   if (!acting_session(s, node) || !dead_but_held(s, node) || last_power_level(s, node) == 0) return false;
   const auto& m = *member_of(s, node);
   if (stays_off_when_fenced(s, node) || quorum_depends_on(s, node) || leaves_alone(s, node) || is_told_to_go(s, m))
@@ -80,11 +79,6 @@ bool needs_power_cycle(const state& s, const node_name& node) {
   if (!cycle_detail::is_unblocked_by_cycle(s, node)) return false;
   const auto* configured = config::find_node(s.config().value, node);
   return configured == nullptr || !configured->is_always_fenced();
-}
-
-bool allows_power_cycle(const state& s, const node_name& node) {
-  return s.has(feature::requested_power_cycles) ? needs_power_cycle(s, node)
-                                                : cycle_detail::is_unblocked_by_cycle(s, node);
 }
 
 bool is_drained(const state& s, const node_name& node) {

@@ -1,5 +1,5 @@
 // A resource that accepts `power` but not `reboot` stays blocked when its node reboots without being fenced, as after a
-// power cut. The cluster then drains that node and fences it, to get the proof from the fence device (level 9).
+// power cut. The cluster then drains that node and fences it, to get the proof from the fence device.
 //
 // Everything here is derived from the state, so a new leader continues where the old one stopped.
 #pragma once
@@ -14,9 +14,6 @@ inline constexpr std::chrono::minutes power_cycle_retry{5};
 // The node is online, fencing it would unblock a resource, and it can be fenced without harm once it is drained.
 // A node with `always-fence` cannot be drained: it runs a workload that the cluster does not manage.
 bool needs_power_cycle(const state& s, const node_name& node);
-
-// The kernel's rule. Before feature::requested_power_cycles it ignores `always-fence`.
-bool allows_power_cycle(const state& s, const node_name& node);
 
 // Nothing runs on the node's present boot, and all probes have answered.
 bool is_drained(const state& s, const node_name& node);

@@ -1,5 +1,5 @@
-// The access of a node to shared storage, as storage fence devices control it (level 8,
-// docs/internals/safety-fencing.md#storage-fencing).
+// The access of a node to shared storage, as storage fence devices control it
+// (docs/internals/safety-fencing.md#storage-fencing).
 //
 //   unasked -> asked -> in -> doubted -> out        a node that is out stays out until it reboots
 //                |  ^           |

@@ -160,7 +160,7 @@ console::cluster_status status_of(const state& s, std::size_t rows) {
   for (auto& [key, found] : s.all<holder_key>())
     console::append(out.holders, out.left_out, holder_line_of(s, key, found.value), rows);
   for (auto& [key, found] : s.all<failure_key>())
-    if (found.value.count > 0 && !is_orphaned(s, key)) // orphans are kept without feature::failure_records
+    if (found.value.count > 0)
       console::append(out.failures, out.left_out, failure_line_of(key, found.value), rows);
   for (auto& [key, found] : s.all<directive_key>())
     console::append(out.directives, out.left_out, directive_line_of(key, found.value), rows);

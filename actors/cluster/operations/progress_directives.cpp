@@ -35,12 +35,12 @@ void update_restart(transaction& t, const operations::record& next, const operat
   const directive_key key{directive_kind::restart, what.subject};
   const auto* stored = find_operation(t.now(), next.id);
   if (stored != nullptr && std::get<command::restart_progress>(stored->step).state != restart_state::running) return;
-  // An older client's request has its directive from the start. That client would take its absence for success.
+  // A restart that was requested as a directive has that directive before it is admitted.
   const auto* shown = t.now().find(key);
   if (!next.admitted && (shown == nullptr || shown->value.restart.value().state != restart_state::running)) return;
   if (next.result && leaves_no_directive(*next.result)) return t.erase(key);
   auto p = std::get<command::restart_progress>(next.step);
-  if (next.result && p.state == restart_state::running) { // released clients know no other state for this
+  if (next.result && p.state == restart_state::running) { // the directive has no other state for this
     const auto& why = next.result->why;
     p.state = restart_state::resource_failed;
     p.resource = why.resource.empty() ? resource_name{what.subject} : why.resource;
@@ -113,8 +113,7 @@ void update_rolling(transaction& t, const operations::record& next) {
 
 const operations::record* open_operation_behind(const state& s, const directive_key& key) {
   for (const auto* r : open_operations(s))
-    if (progress_directive_detail::stands_for(key, *r) && !progress_directive_detail::is_cancelled_update(*r))
-      return r;
+    if (progress_directive_detail::stands_for(key, *r) && !progress_directive_detail::is_cancelled_update(*r)) return r;
   return nullptr;
 }
 

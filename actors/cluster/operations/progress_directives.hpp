@@ -1,7 +1,7 @@
-// The directives `restart` and `rolling`, which released versions show in `status` and use to resume an update.
+// The directives `restart` and `rolling`, which show the progress of these operations and let an update be resumed.
 //
-// The kernel derives them from the operation whenever it stores one. They outlive an operation that has failed. Only
-// those that an older client or an earlier level has written have no operation behind them.
+// The kernel derives them from the operation whenever it stores one. They outlive an operation that has failed. One
+// that a command has written directly, or that predates operations, has no operation behind it.
 #pragma once
 
 #include "actors/cluster/operations/records.hpp"

@@ -25,12 +25,12 @@ command::directive_origin origin_of(const operations::revoke_ticket& what) {
 }
 
 void revoke(transaction& t, const command::command& c, const operations::revoke_ticket& what, operations::record& r) {
-  // Alerts and the comparison of forked logs see the same change as from a released client.
+  // Alerts and the comparison of forked logs see the same change as from a ticket_set.
   const command::ticket_set revoked{what.ticket, command::ticket_state::revoked};
-  const command::command as_released{c.from, revoked};
-  keep_news(t, as_released);
+  const command::command as_ticket_set{c.from, revoked};
+  keep_news(t, as_ticket_set);
   effect(t, c.from, revoked);
-  note_operator_change(t, as_released);
+  note_operator_change(t, as_ticket_set);
 
   const auto& p = std::get<operations::revocation_progress>(r.step);
   for (const auto& node : p.fenced)

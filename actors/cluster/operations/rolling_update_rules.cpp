@@ -1,9 +1,9 @@
 // The kernel chooses the nodes, takes the client's reports, and records what happens to the current node. The leader
 // could miss that: a fenced node may have rejoined before it looks.
 #include "actors/cluster/addresses/pair_loss.hpp"
-#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "messages/causes/kinds.hpp"
@@ -79,7 +79,7 @@ void resume_at(const state& s, const command::rolling_progress& earlier, bool sk
   p.boot = earlier.boot;
 }
 
-// The operator has seen the failures so far. Records below level 11 have no history.
+// The operator has seen the failures so far.
 std::optional<operations::rolling_history> inherited_history(const state& s, log_index successor) {
   std::optional<operations::rolling_history> latest;
   for (const auto& [key, found] : s.all<operation_key>())

@@ -1,9 +1,9 @@
 // The kernel's rules for the records of operations. The rules of each kind are in KIND_rules.cpp.
 #include "actors/cluster/rules/rules.hpp"
 
-#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
@@ -139,8 +139,7 @@ void apply_effect(transaction& t, operations::record& r, const operations::effec
   }
 }
 
-refusal check(const state& s, const provenance& from, const command::operation_requested&) {
-  if (!s.has(feature::operations)) return refusal::bad_level;
+refusal check(const state&, const provenance& from, const command::operation_requested&) {
   return from.by.user ? refusal::none : refusal::not_its_own;
 }
 

@@ -12,7 +12,7 @@ namespace vote_detail {
 
 using operations::cause;
 
-// A rolling update that was begun below level 10, or by an older client.
+// A rolling update that its client runs through the directive `rolling`, without an operation.
 bool is_updated_by_client(const state& s, const node_name& node) {
   const auto* update = s.find(directive_key{command::directive_kind::rolling});
   if (update == nullptr || !update->value.rolling) return false;
@@ -70,7 +70,7 @@ vote_check can_spare(const state& s, const node_name& going, const node_faults& 
   const auto& voters = s.constitution().voters;
   if (std::ranges::count(voters, going, &voter::node) == 0) return {};
   // Of an even number of voters, one that shuts down gives up its vote first.
-  const auto total = voters.size() - (s.has(feature::even_split) && voters.size() % 2 == 0 ? 1 : 0);
+  const auto total = voters.size() - (voters.size() % 2 == 0 ? 1 : 0);
   const auto needed = total / 2 + 1;
 
   std::vector<node_name> staying;

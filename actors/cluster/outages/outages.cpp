@@ -280,7 +280,6 @@ private:
 } // namespace outages_detail
 
 void follow_outages(transaction& t, const command::command& c) {
-  if (!t.now().has(feature::outages)) return;
   outages_detail::tracker(t, c).run();
 }
 

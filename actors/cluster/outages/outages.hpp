@@ -1,5 +1,5 @@
-// Keeps the records of outages (feature::outages) in step with the rest of the state. docs/reference/outages.md has the
-// rules. No other rule reads these records, and they never cause a refusal.
+// Keeps the records of outages in step with the rest of the state. docs/reference/outages.md has the rules. No other
+// rule reads these records, and they never cause a refusal.
 //
 // After each command, the resources whose rows it has touched (scope.hpp) are compared with their `availability`:
 //   1. One that has stopped serving (onset.hpp) joins an outage with the same cause, or begins one (grouping.hpp).

@@ -9,8 +9,7 @@
 
 namespace troupe::cluster::rules {
 
-refusal check(const state& s, const provenance& from, const command::quorum_regained& c) {
-  if (!s.has(feature::outages)) return refusal::bad_level;
+refusal check(const state&, const provenance& from, const command::quorum_regained& c) {
   const bool is_valid = !from.by.user && c.uncounted >= outages::span{} && c.uncounted <= c.missing &&
                         c.missing <= outage_rules::longest_age;
   return is_valid ? refusal::none : refusal::not_its_own;
@@ -58,7 +57,7 @@ std::optional<stamp> unprobed_absence(const state& s, const node_name& node) {
 void note_absence(transaction& t, const command::command& c) {
   const auto& s = t.now();
   const auto* joins = std::get_if<command::node_joined>(&c.what);
-  if (joins == nullptr || !s.has(feature::outages)) return;
+  if (joins == nullptr) return;
   // A session that ended before its probes has not told what the absence before it has stopped.
   const auto unexplained = unprobed_absence(s, joins->node);
   t.erase(absence_key{joins->node}); // so that its version is always that of the session

@@ -45,7 +45,7 @@ void announce_first_due(transaction& t, const command::command& c) {
 void remember_findings(transaction& t, const findings_key& key) {
   const auto& s = t.now();
   const auto* published = s.find(key);
-  if (published == nullptr || !s.has(feature::outages) || !alerts_want(s, alert_kind_of(key.source))) return;
+  if (published == nullptr || !alerts_want(s, alert_kind_of(key.source))) return;
   const auto* before = s.find(former_findings_key{key.node, key.source});
   auto items = before != nullptr ? before->value.items : std::vector<command::published_finding>{};
   for (const auto& f : published->value.items) {

@@ -1,4 +1,4 @@
-// Announces the end of warnings that a node had published before it was lost or rebooted (feature::outages).
+// Announces the end of warnings that a node had published before it was lost or rebooted.
 //
 // A node's findings are removed at that moment, but nobody knows yet whether they have ended. They are kept here until
 // the node has been back long enough to publish them again. Those that it does not are then sent as cleared.

@@ -5,7 +5,6 @@
 #include "actors/cluster/attributes/attribute_records.hpp"
 #include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/calendars.hpp"
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -28,18 +27,9 @@ constexpr std::size_t small_news = max_kept_news_bytes / max_kept_news / 2; // s
 // Both sides of a fork report it. Only the first report is sent as an alert.
 bool is_new_fork(const state& s, const command::body& what) {
   const auto* report = std::get_if<command::fork_report>(&what);
-  if (report == nullptr || !report->journal || !s.has(feature::fork_reports)) return false;
+  if (report == nullptr || !report->journal) return false;
   const auto* before = s.find(fork_key{report->node});
   return before == nullptr || before->value.journal != *report->journal;
-}
-
-// A node can no longer use a fence device, or can again. A different error from the same device is not news.
-bool is_device_news(const state& s, const command::attribute_item& i) {
-  if (!i.name.starts_with(fence_trouble_attribute) || !s.has(feature::device_alerts)) return false;
-  auto device = finding_from_attribute({i.node, i.lasts, i.name}, {}).device;
-  bool had_failed = s.find(attribute_key{i.node, i.lasts, i.name}) != nullptr;
-  return had_failed != i.value.has_value() && !s.has(feature::node_findings) && alerts_want(s, alert_event::fencing) &&
-         std::ranges::count(s.config().value.devices, device, &config::fence_device::name) > 0;
 }
 
 std::optional<alert_event> kind_of(const state& s, const command::body& what) {
@@ -49,18 +39,15 @@ std::optional<alert_event> kind_of(const state& s, const command::body& what) {
   if (std::holds_alternative<command::fence_failed>(what) || std::holds_alternative<command::fence_proof>(what))
     return alert_event::fencing;
   if (const auto* found = std::get_if<command::findings_changed>(&what)) return alert_kind_of(found->source);
-  const auto* noted = std::get_if<command::attributes>(&what);
-  if (noted != nullptr && std::ranges::any_of(noted->items, [&](const auto& i) { return is_device_news(s, i); }))
-    return alert_event::fencing;
   if (std::holds_alternative<command::report>(what)) return alert_event::resource;
   if (std::holds_alternative<command::attributes>(what) || std::holds_alternative<command::ticket_set>(what))
     return alert_event::attribute;
   return std::nullopt;
 }
 
-bool is_own(const state& s, const command::attribute_item& i) {
+bool is_own(const command::attribute_item& i) {
   const auto* reserved = find_reserved_attribute(i.name);
-  return reserved != nullptr && reserved->no_alert_since && s.has(*reserved->no_alert_since) && !is_device_news(s, i);
+  return reserved != nullptr && !reserved->causes_alerts;
 }
 
 // The alert for a start or a promotion with a health check waits for that check.
@@ -212,7 +199,7 @@ void keep_news(transaction& t, const command::command& c) {
     if (r->items.empty()) return;
   }
   if (auto* a = std::get_if<command::attributes>(&told.what)) {
-    std::erase_if(a->items, [&](const auto& item) { return news_detail::is_own(s, item); });
+    std::erase_if(a->items, news_detail::is_own);
     if (a->items.empty()) return;
   }
   if (auto* f = std::get_if<command::findings_changed>(&told.what)) {
@@ -220,9 +207,8 @@ void keep_news(transaction& t, const command::command& c) {
     if (f->raised.empty() && f->cleared.empty()) return;
   }
   kept.what = command::encode(told);
-  if (s.has(feature::outages))
-    if (const auto ended = news_detail::ended_faults(s, told.what); ended != outages::news{})
-      kept.effects = embedded::encode(ended);
+  if (const auto ended = news_detail::ended_faults(s, told.what); ended != outages::news{})
+    kept.effects = embedded::encode(ended);
   news_detail::put(t, std::move(kept));
 }
 
@@ -244,7 +230,7 @@ void keep_expiry_news(transaction& t, const command::command& c) {
     if (ended.items.size() < command::max_report_items)
       ended.items.emplace_back(command::monitored{key.resource, 0, false, not_running, "the address lease expired"});
   keep_news(t, {c.from, std::move(ended)});
-  if (t.now().has(feature::outages) && t.now().find(news_key{t.at()}) != nullptr)
+  if (t.now().find(news_key{t.at()}) != nullptr)
     t.update(news_key{t.at()},
              [](kept_news& n) { n.effects = embedded::encode(outages::news{.lease_expired = true}); });
 }

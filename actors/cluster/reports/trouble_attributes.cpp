@@ -56,7 +56,7 @@ std::optional<std::string> trouble_name(const console::finding& f) {
   if (f.kind == finding_kind::fence_target_failing)
     return std::string(fence_trouble_attribute) + f.device.text + "/" + f.node.text;
   const auto* found = std::ranges::find(attribute_kinds, f.kind, &attribute_kind::kind);
-  // Released daemons would show a notice as a warning.
+  // The attribute of a notice would read as a warning.
   if (found == attribute_kinds.end() || urgency_of(describe(f)) == console::urgency::notice) return std::nullopt;
   return std::string(found->prefix) + f.device.text + f.name;
 }

@@ -1,6 +1,6 @@
-// The released form of a node's findings: attributes named "trouble/...". Levels up to 9 store findings in this form,
-// and `troupe attributes` lists them in it at every level. The name gives the kind and the subject. The value is the
-// text, which released daemons show unchanged; for a fence device it is only the cause.
+// A node's findings as attributes named "trouble/...". `troupe attributes` lists findings in this form, and a stored
+// attribute of this form counts as a finding. The name gives the kind and the subject. The value is the text; for a
+// fence device it is only the cause.
 #pragma once
 
 #include "messages/command/records.hpp"
@@ -12,7 +12,7 @@ inline constexpr std::string_view trouble_attribute = "trouble/";
 inline constexpr std::string_view fence_trouble_attribute = "trouble/fence/"; // followed by DEVICE or DEVICE/TARGET
 inline constexpr std::string_view failed_disk_attribute = "trouble/disk/";    // followed by DEVICE
 
-// Unset: the kind has no released form.
+// Unset: the kind has no attribute.
 [[nodiscard]] std::optional<std::string> trouble_name(const console::finding& f);
 [[nodiscard]] std::string trouble_text(const console::finding& f);
 

@@ -1,7 +1,6 @@
 #include "actors/cluster/requests/directive_claims.hpp"
 
 #include "actors/cluster/rules/rules.hpp"
-#include "messages/command/directive_owners.hpp"
 
 #include <algorithm>
 #include <array>
@@ -51,7 +50,6 @@ void store(transaction& t, const directive_key& key, std::vector<directive> clai
 
 void end_last_claim(transaction& t, const directive_key& key) {
   rules::end_directive(t, key);
-  if (!t.now().has(feature::directive_claims)) return;
   if (key.kind == directive_kind::fence) rules::take_back_fencing(t, node_name{key.subject});
   if (key.kind == directive_kind::maintenance) rules::drop_claims_of(t, {origin_kind::former_group, key.subject});
 }
@@ -98,10 +96,6 @@ std::optional<command::directive> lasting_request(const directive_key& key, cons
 void rules::put_claim(transaction& t, const directive_key& key, const command::directive_origin& origin,
                       directive claim) {
   claim.other_claims.clear();
-  if (!t.now().has(feature::directive_claims)) {
-    claim.origin = compat::implied_origin(key.kind, key.subject, claim);
-    return t.put(key, std::move(claim));
-  }
   auto claims = claim_detail::copy_claims(t.now(), key);
   std::erase_if(claims, [&](const directive& earlier) { return earlier.origin == origin; });
   claim.origin = origin;
@@ -120,8 +114,7 @@ void rules::drop_claims_if(transaction& t, const directive_key& key,
 }
 
 void rules::drop_claim(transaction& t, const directive_key& key, const command::directive_origin& origin) {
-  const bool any = !t.now().has(feature::directive_claims);
-  drop_claims_if(t, key, [&](const directive& claim) { return any || claim.origin == origin; });
+  drop_claims_if(t, key, [&](const directive& claim) { return claim.origin == origin; });
 }
 
 void rules::drop_claims_of(transaction& t, const command::directive_origin& origin) {

@@ -1,7 +1,6 @@
-// Several origins can hold the same directive, and each ends only its own claim (feature::directive_claims).
+// Several origins can hold the same directive, and each ends only its own claim.
 //
-// The record under a directive_key is the effective claim, so its readers need not know about the others. Below level
-// 10 a directive has one claim, which any origin replaces or ends.
+// The record under a directive_key is the effective claim, so its readers need not know about the others.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -111,7 +111,7 @@ std::vector<command::directive> requests_for_rollback(const state& s, log_index 
       if (out.size() < command::max_restored_items) out.push_back(std::move(d));
     }
   }
-  if (s.has(feature::lasting_stops)) removed_request_detail::adjust_stops(s, first, out);
+  removed_request_detail::adjust_stops(s, first, out);
   if (out.size() > command::max_restored_items) out.resize(command::max_restored_items);
   for (auto& d : out)
     if (d.expires) d.expires = date_of(s, *d.expires);

@@ -1,8 +1,8 @@
 #include "actors/cluster/requests/restarts.hpp"
 
-#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "messages/config/model.hpp"
 
@@ -91,6 +91,16 @@ void abort_if_disturbed(const state& s, restart_progress& p) {
 bool is_numbered(const state& s, const resource_name& resource) {
   const auto* configured = standing_of(s, resource);
   return configured != nullptr && definition_of(s, resource, configured->defined_at)->numbered;
+}
+
+// Returns false when the restart is complete.
+bool advance_one(const state& s, restart_progress& p) {
+  note_restart_progress(s, p);
+  if (p.state != restart_state::running || std::ranges::any_of(p.remaining, &restart_instance::due)) return true;
+  if (first_not_back(s, p) != nullptr) return true;
+  if (p.remaining.empty()) return false;
+  take_restart_step(s, p);
+  return true;
 }
 
 } // namespace restart_detail
@@ -183,11 +193,23 @@ refusal rules::check_restart(const state& s, const command::directive& c) {
   if (p.remaining.empty()) return refusal::not_held;
   // An instance of an earlier boot cannot be stopped, and its restart would count as complete at once.
   auto is_in_current_boot = [&](const restart_instance& i) { return holder_on(s, i.resource, i.node) != nullptr; };
-  if (s.has(feature::restart_needs_instance) && std::ranges::none_of(p.remaining, is_in_current_boot))
-    return refusal::not_held;
+  if (std::ranges::none_of(p.remaining, is_in_current_boot)) return refusal::not_held;
   abort_if_disturbed(s, p);
   if (p.state == restart_state::running) return refusal::none;
   return p.state == restart_state::node_lost ? refusal::not_joined : refusal::wrong_phase;
+}
+
+void rules::advance_restarts(transaction& t) {
+  using namespace restart_detail;
+  for (const auto& key : all_restarts(t.now())) {
+    if (progress_of(t.now(), key).state != restart_state::running) continue;
+    if (open_operation_behind(t.now(), key) != nullptr) continue;
+    auto record = t.now().find(key)->value;
+    if (advance_one(t.now(), *record.restart))
+      t.put(key, std::move(record));
+    else
+      t.erase(key);
+  }
 }
 
 void rules::abort_restarts(transaction& t, const resource_name& failing, const node_name& node) {

@@ -1,11 +1,11 @@
-// Restarts that an operator has requested (feature::restarts).
+// Restarts that an operator has requested.
 //
 // Each step marks the instances of one node as due. The planner treats a due instance like one with outdated
 // parameters: it stops its dependents, stops it, and starts them all again. No target role changes, so an interrupted
 // restart cannot leave a resource stopped. Rejected: a client that sends `stop`, waits, and sends `start`.
 //
-// From level 10 on, every new restart is an operation, and the leader checks each step (actors/operations/restart.cpp).
-// The kernel takes the steps only of a restart that began below level 10 (requests/restart_steps.hpp).
+// The leader checks each step of the operation (actors/operations/restart.cpp). The kernel takes the steps only of a
+// directive that has no open operation behind it (operations/progress_directives.hpp).
 #pragma once
 
 #include "actors/cluster/state.hpp"
@@ -23,17 +23,11 @@ const command::restart_baseline* first_not_back(const state& s, const command::r
 void note_restart_progress(const state& s, command::restart_progress& p);
 void take_restart_step(const state& s, command::restart_progress& p); // some instances remain
 
-namespace restart_detail {
-
-std::vector<directive_key> all_restarts(const state& s);
-const command::restart_progress& progress_of(const state& s, const directive_key& key);
-
-} // namespace restart_detail
-
 namespace rules {
 
 refusal check_restart(const state& s, const command::directive& c);
 command::restart_progress begin_restart(const state& s, const command::directive& c);
+void advance_restarts(transaction& t); // after every command
 void abort_restarts(transaction& t, const resource_name& failing, const node_name& node);
 void forget_aborted_restarts(transaction& t, const resource_name& cleaned); // empty: of all resources
 

@@ -46,17 +46,16 @@ void count_failure(transaction& t, const failure_key& key, const reported_failur
   const auto& s = t.now();
   const auto* found = s.find(key);
   auto f = found != nullptr ? found->value : failures{};
-  if (s.has(feature::failure_streaks) && has_been_well(f, s.now())) f.bygone = f.count;
+  if (has_been_well(f, s.now())) f.bygone = f.count;
   ++f.count;
   f.last = s.now();
   f.exit_code = failure.exit_code;
   f.note = failure.note;
   f.failed_starts = up_one(f.failed_starts, failure.operation == failed_operation::start);
-  if (s.has(feature::promote_failure_counts))
-    f.failed_promotes = up_one(f.failed_promotes, failure.operation == failed_operation::promote);
-  if (s.has(feature::failure_records)) f.operation = failure.operation;
-  if (s.has(feature::call_details)) f.output = failure.output;
-  if (s.has(feature::recovery_tracking) && interrupts_service(s, key, failure.operation)) f.unrecovered = true;
+  f.failed_promotes = up_one(f.failed_promotes, failure.operation == failed_operation::promote);
+  f.operation = failure.operation;
+  f.output = failure.output;
+  if (interrupts_service(s, key, failure.operation)) f.unrecovered = true;
   t.put(key, std::move(f));
   if (failure.operation != failed_operation::probe) abort_restarts(t, key.resource, key.node);
 }
@@ -66,9 +65,7 @@ void count_failure(transaction& t, const failure_key& key, const reported_failur
 static void clear_failed_starts(transaction& t, const failure_key& key) {
   const auto* before = t.now().find(key);
   if (before == nullptr) return;
-  if (agents::ocf::reach_of(before->value.exit_code) == agents::ocf::reach::node &&
-      t.now().has(feature::start_lifts_ban))
-    return t.erase(key);
+  if (agents::ocf::reach_of(before->value.exit_code) == agents::ocf::reach::node) return t.erase(key);
   t.update(key, [](failures& f) {
     f.failed_starts = 0;
     f.died_with_it.reset();

@@ -1,4 +1,4 @@
-// Limits the size of the state, so that every node can store, send and read it (feature::size_limits).
+// Limits the size of the state, so that every node can store, send and read it.
 //
 // Only configuration changes and attributes can be refused, and only if they make the state larger. Reports, actions,
 // fencing, directives and promotion scores keep the cluster running, and are always accepted.

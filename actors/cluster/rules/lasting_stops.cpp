@@ -111,7 +111,7 @@ earlier_stops find_stops(const state& s, const command::provenance& from, const 
   earlier_stops out;
   const auto& all = s.all<directive_key>();
   const auto first = all.lower_bound(key_of(""));
-  if (!s.has(feature::lasting_stops) || first == all.end() || first->first.kind != key_of("").kind) return out;
+  if (first == all.end() || first->first.kind != key_of("").kind) return out;
   const stop_finder finder(s, change);
   const auto earlier = predecessors(s.config().value, change.configuration);
   const config::model names(change.configuration);

@@ -1,4 +1,4 @@
-// A configuration change starts nothing that is stopped on request (feature::lasting_stops).
+// A configuration change starts nothing that is stopped on request.
 //
 // A stop request names a resource or a group. If a change takes a stopped resource out of its reach, the resource or
 // its new group gets a copy of the request.

@@ -1,7 +1,6 @@
 #include "actors/cluster/rules/lease_coverage.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "messages/level.hpp"
 
 #include <algorithm>
 
@@ -48,7 +47,7 @@ std::vector<node_name> targets_reached_after_expiry(const state& s, const comman
 } // namespace
 
 lease_coverage::lease_coverage(const state& before, const command::command& c) {
-  if (!before.has(feature::strict_leases) || before.all<lease_key>().empty()) return;
+  if (before.all<lease_key>().empty()) return;
   if (std::holds_alternative<command::lease>(c.what)) return;
   covered_ = guarded_holders(before);
   std::erase_if(covered_, [&](const auto& on) { return !lease_covers_all(before, on.first, on.second); });

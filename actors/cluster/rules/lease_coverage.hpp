@@ -1,4 +1,4 @@
-// Keeps a watchdog lease valid across commands that its node has not read (level 9).
+// Keeps a watchdog lease valid across commands that its node has not read.
 //
 // A lease covers the holders whose version is at most `seen`. A stop for a node that has just died gives the holder a
 // newer version, although the watchdog still guards it. So the kernel advances `seen` over a command if the lease

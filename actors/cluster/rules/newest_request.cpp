@@ -61,7 +61,7 @@ void end_moves(transaction& t, const command::directive& request) {
 } // namespace newest_request
 
 void end_overruled_requests(transaction& t, const command::directive& request) {
-  if (!t.now().has(feature::newest_request_wins) || request.lifted) return;
+  if (request.lifted) return;
   if (request.kind == command::directive_kind::target_role) newest_request::end_target_roles(t, request);
   if (request.kind == command::directive_kind::move) newest_request::end_moves(t, request);
 }
@@ -69,7 +69,7 @@ void end_overruled_requests(transaction& t, const command::directive& request) {
 // The group's request may end at any time, so the configuration must agree too.
 bool is_needless_start(const state& s, const command::directive& request) {
   using namespace newest_request;
-  if (!s.has(feature::newest_request_wins) || request.kind != directive_kind::target_role) return false;
+  if (request.kind != directive_kind::target_role) return false;
   if (request.lifted || request.role == role::stopped) return false;
   const auto* of_group = s.find(directive_key{request.kind, group_of(s, resource_name{request.subject})});
   return std::ranges::all_of(resources_of(s, request.subject), [&](const resource_name& r) {

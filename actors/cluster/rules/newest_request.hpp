@@ -1,4 +1,4 @@
-// An operator's newer request wins over an older one for the same resources (feature::newest_request_wins).
+// An operator's newer request wins over an older one for the same resources.
 //
 // The request of a member overrides that of its group, whatever their age, so readers need not compare them. These
 // rules end the older request instead.

@@ -13,10 +13,10 @@ using config::role;
 
 constexpr auto not_running = static_cast<std::int32_t>(agents::ocf::code::not_running);
 
-// 0: the resource is not promotable, or the level records no roles.
+// 0: the resource is not promotable.
 std::uint32_t most_promoted(const state& s, const resource_name& resource) {
   const auto* configured = standing_of(s, resource);
-  return configured != nullptr && s.has(feature::observed_roles) ? configured->may.promoted_max : 0;
+  return configured != nullptr ? configured->may.promoted_max : 0;
 }
 
 std::uint32_t count_promoted(const state& s, const resource_name& resource) {

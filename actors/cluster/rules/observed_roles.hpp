@@ -1,5 +1,5 @@
-// While the cluster leaves a promotable resource alone, an operator may change its roles by hand. Monitors record them
-// (feature::observed_roles), so that the cluster continues from these roles afterwards.
+// While the cluster leaves a promotable resource alone, an operator may change its roles by hand. Monitors record them,
+// so that the cluster continues from these roles afterwards.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -16,7 +16,7 @@ static bool has_lasting_effect(const command::command& c) {
 }
 
 void note_operator_change(transaction& t, const command::command& c) {
-  if (!t.now().has(feature::operator_changes) || !c.from.by.user || !has_lasting_effect(c)) return;
+  if (!c.from.by.user || !has_lasting_effect(c)) return;
   auto fingerprint = c.from.client.value ^ static_cast<std::uint64_t>(t.now().now().time_since_epoch().count());
   t.update(charter_key{}, [&](charter& ch) { ch.last_change = {t.at(), fingerprint}; });
 }

@@ -215,7 +215,7 @@ void inherit_maintenance(transaction& t, const resource_name& resource, const st
 
 removals prepare_removals(transaction& t, const config::cluster& next) {
   const auto& s = t.now();
-  if (!s.has(feature::orphan_removal) || s.find(configuration_key{}) == nullptr) return {};
+  if (s.find(configuration_key{}) == nullptr) return {};
   removals removed;
   for (const auto& [name, configured] : s.config().resources) removed.resources.insert(name);
   removed.tickets = configured_tickets(s.config().value);
@@ -236,7 +236,6 @@ removals prepare_removals(transaction& t, const config::cluster& next) {
 }
 
 void finish_removals(transaction& t, const removals& removed) {
-  if (!t.now().has(feature::orphan_removal)) return;
   for (const auto& [r, group] : removed.former_groups)
     if (standing_of(t.now(), r) != nullptr || is_held(t.now(), r)) orphan_rules::inherit_maintenance(t, r, group);
   auto ended = removed.resources;
@@ -246,7 +245,6 @@ void finish_removals(transaction& t, const removals& removed) {
 
 void forget_stopped_orphans(transaction& t) {
   const auto& s = t.now();
-  if (!s.has(feature::orphan_removal)) return;
   std::set<resource_name> ended;
   for (const auto& key : t.touched())
     if (const auto* at = std::get_if<holder_key>(&key))
@@ -254,21 +252,7 @@ void forget_stopped_orphans(transaction& t) {
   if (!ended.empty()) orphan_rules::sweep(t, {ended});
 }
 
-void forget_earlier_orphans(transaction& t) {
-  const auto& s = t.now();
-  orphan_rules::ended_objects ended;
-  for (const auto& [key, version] : s.all<kept_version_key>()) {
-    if (!version.value.what) continue;
-    for (const auto& r : version.value.what->resources)
-      if (standing_of(s, r.name) == nullptr && !is_held(s, r.name)) ended.resources.insert(r.name);
-    ended.tickets.merge(configured_tickets(*version.value.what));
-  }
-  for (const auto& kept : configured_tickets(s.config().value)) ended.tickets.erase(kept);
-  orphan_rules::sweep(t, ended);
-}
-
 void forget_scores_of_machine(transaction& t, const node_name& node) {
-  if (!t.now().has(feature::orphan_removal)) return;
   for (const auto& [r, configured] : t.now().config().resources) {
     const attribute_key key{node, command::lifetime::forever, promotion_attribute(r)};
     if (const auto* found = t.now().find(key); found != nullptr && found->origin.why == reason::result) t.erase(key);

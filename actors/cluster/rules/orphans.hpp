@@ -1,5 +1,5 @@
-// No record outlives the resource, group, node, site or ticket that it belongs to (feature::orphan_removal). Otherwise
-// a new object would inherit the records of a removed one with the same name.
+// No record outlives the resource, group, node, site or ticket that it belongs to. Otherwise a new object would inherit
+// the records of a removed one with the same name.
 //
 // A removed resource exists until its last instance is gone. Until then it keeps its maintenance, failures and
 // promotion scores, but not the requests that say where and whether it should run.
@@ -24,9 +24,6 @@ void finish_removals(transaction& t, const removals& removed);
 
 // After every command: the records of removed resources whose last instance it has freed.
 void forget_stopped_orphans(transaction& t);
-
-// When the level is raised: what earlier levels have left behind.
-void forget_earlier_orphans(transaction& t);
 
 // The promotion scores that agents have set describe the data of the machine that another one has replaced.
 void forget_scores_of_machine(transaction& t, const node_name& node);

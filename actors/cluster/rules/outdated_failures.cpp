@@ -2,7 +2,6 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
-#include "messages/level.hpp"
 
 namespace troupe::cluster::rules {
 
@@ -18,7 +17,6 @@ static void expire_failure(transaction& t, const failure_key& key) {
 }
 
 void expire_failures(transaction& t, const resource_name& resource) {
-  if (!t.now().has(feature::failures_expire_with_definition)) return;
   const auto& all = t.now().all<failure_key>();
   std::vector<failure_key> keys;
   for (auto at = all.lower_bound({resource, {}}); at != all.end() && at->first.resource == resource; ++at)
@@ -29,7 +27,7 @@ void expire_failures(transaction& t, const resource_name& resource) {
 void expire_failures_of_instance(transaction& t, const holder_key& freed, log_index definition) {
   const auto& s = t.now();
   const auto* configured = standing_of(s, freed.resource);
-  if (!s.has(feature::failures_expire_with_definition) || configured == nullptr) return;
+  if (configured == nullptr) return;
   const auto* failure = s.find(failure_key{freed.resource, freed.node});
   if (failure == nullptr || failure->value.operation == failed_operation::reload) return; // it had the new parameters
   const auto* had = definition_of(s, freed.resource, definition);

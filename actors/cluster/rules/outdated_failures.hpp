@@ -1,6 +1,5 @@
 // A failure says nothing about a resource whose agent or parameters have changed since, so its record expires.
 // Records of failures that cost a node stay: they keep a resource from taking down one node after another.
-// No effect below feature::failures_expire_with_definition.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -5,7 +5,6 @@
 #include "actors/cluster/rules/outdated_failures.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/rules/start_probes.hpp"
-#include "messages/level.hpp"
 
 #include <algorithm>
 
@@ -20,16 +19,12 @@ void request_probes(transaction& t, const node_name& node, std::vector<resource_
 
 bool has_never_joined(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
-  return s.has(feature::new_node_probes) && m != nullptr && m->session == session_id{};
+  return m != nullptr && m->session == session_id{};
 }
 
 bool is_unfenced_offline(const state& s, const node_name& node) {
-  if (!s.has(feature::unprobed_nodes)) return false;
   const auto& here = member_of(s, node)->here;
-  // Below feature::new_node_probes only founding nodes are awaited. They have probes pending until they join.
-  bool awaited = std::holds_alternative<never_seen>(here) &&
-                 (s.has(feature::new_node_probes) || s.find(inventory_key{node}) != nullptr);
-  return awaited || std::holds_alternative<lost>(here);
+  return std::holds_alternative<never_seen>(here) || std::holds_alternative<lost>(here);
 }
 
 void await_offline_probes(transaction& t, const node_name& node, std::vector<resource_name> added) {
@@ -68,7 +63,7 @@ static bool may_have_changed_unseen(const state& s, const resource_name& resourc
 
 void after_redefinitions(transaction& t, const std::vector<redefinition>& changes) {
   const auto& s = t.now();
-  if (changes.empty() || !s.has(feature::unprobed_nodes)) return;
+  if (changes.empty()) return;
   std::set<resource_name> changed;
   for (const auto& change : changes) {
     if (!change.parameters_changed) continue;
@@ -93,7 +88,6 @@ void after_redefinitions(transaction& t, const std::vector<redefinition>& change
 
 void reprobe_after_stop(transaction& t, const holder_key& stopped) {
   const auto& s = t.now();
-  if (!s.has(feature::unprobed_nodes)) return;
   auto defined_at = s.find(stopped)->value.definition;
   const auto* configured = standing_of(s, stopped.resource);
   if (configured != nullptr && configured->defined_at == defined_at) return;

@@ -1,5 +1,4 @@
 // Kernel rules for the cases in which the state of a resource on a node becomes unknown and must be probed again.
-// None of them has an effect below feature::unprobed_nodes.
 #pragma once
 
 #include "actors/cluster/state.hpp"

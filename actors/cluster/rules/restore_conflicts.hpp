@@ -1,4 +1,4 @@
-// A restore must not undo a request that its preview did not show (feature::restore_conflicts).
+// A restore must not undo a request that its preview did not show.
 #pragma once
 
 #include "actors/cluster/state.hpp"

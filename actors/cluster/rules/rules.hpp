@@ -35,13 +35,12 @@ void effect(transaction& t, const provenance& from, const command::level_set& c)
 void effect(transaction& t, const provenance& from, const command::voters_elected& c);
 void effect(transaction& t, const provenance& from, const command::tick& c);
 
-// rules_orders.cpp: directives that came with feature::fence_and_shutdown_requests
+// rules_orders.cpp: the directives `fence` and `shutdown`
 refusal check_order(const state& s, const provenance& from, const command::directive& c);
 void take_back_fencing(transaction& t, const node_name& node);
 void shut_down(transaction& t, const command::directive& c);
 // A standby request for a site applies to all its nodes at once, so that no resource moves within the site.
 bool is_site_standby(const state& s, const command::directive& c);
-std::vector<command::directive> standby_of_each_node(const state& s, const command::directive& of_site);
 void end_shutdown(transaction& t); // if all who were told to go have gone, or come back
 
 // rules_operations.cpp
@@ -84,7 +83,6 @@ void effect(transaction& t, const provenance& from, const command::report& c);
 config::consequence consequence_of(const state& s, const resource_name& resource, log_index defined_at,
                                    config::action failed);
 void answer_failure(transaction& t, const holder_key& at, config::consequence then, std::int32_t exit_code);
-void forget_orphaned_failures(transaction& t); // see is_orphaned()
 
 void answer_twice(transaction& t, const resource_name& resource); // a look has just found it where it was not known
 
@@ -216,8 +214,8 @@ void effect(transaction& t, const provenance& from, const command::fence_proof& 
 // it.
 void prove_dead(transaction& t, const node_name& node, log_index boot, config::proof_kind kind);
 void mark_lost(transaction& t, const node_name& node, const lost& how);
-// When its failure-timeout has passed, if that runs. At level 2 not while what it counts cannot be stopped, nor before
-// the next boot of a node that died with it can have shown whether that has mended it.
+// When its failure-timeout has passed, if that runs. Not while what it counts cannot be stopped, nor before the next
+// boot of a node that died with it can have shown whether that has mended it.
 std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const failures& f);
 // When an attempt is closed, is a call of its device known to have ended? Whoever executed it says so with what it came
 // to; others close it while the power may still be switched.
@@ -225,8 +223,8 @@ enum class device_call : std::uint8_t { never_made, has_ended, may_go_on };
 // The session is over: what it executed for others will not be reported.
 void end_attempt_by_operator(transaction& t, const node_name& target, attempt::end how);
 void end_attempts_of(transaction& t, const node_name& executor, device_call its);
-// Ends the open attempt on the target, and closes the gate behind it [K7]: for late-margin; from level 6 on, where a call
-// may go on, after as long as one may take.
+// Ends the open attempt on the target, and closes the gate behind it [K7]: for late-margin; where a call may go on,
+// after as long as one may take.
 void end_attempt(transaction& t, const node_name& target, attempt::end how, const std::string& note, device_call its);
 // Erases a holder, and its definition if nothing else needs it.
 void free_holder(transaction& t, const holder_key& key);
@@ -237,7 +235,7 @@ void install_configuration(transaction& t, const config::cluster& next, const st
 void set_definition(transaction& t, const holder_key& key, log_index defined_at);
 // Empty: every reference leads somewhere and every limit is kept. Else which does not.
 std::string unsound(const config::cluster& c);
-// The same of times, from level 6 on.
+// The same of times.
 std::string beyond_limits(const config::cluster& c);
 // Sets what has still to be probed on a node; an empty list erases the record.
 void put_inventory(transaction& t, const node_name& node, log_index boot, std::vector<resource_name> pending);

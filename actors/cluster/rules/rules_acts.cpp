@@ -107,7 +107,6 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
   auto& to = c.migrate_to;
   if (!to) return refusal::none;
   auto* m = member_of(s, *to);
-  if (!s.has(feature::live_migration)) return refusal::bad_level;
   if (!can_migrate(s, {c.at.resource, 0, c.at.node, member_of(s, c.at.node)->boot})) return refusal::wrong_phase;
   if (!m || !std::holds_alternative<joined>(m->here) || has_no_room_for(s, c.at.resource, *to))
     return refusal::not_joined;
@@ -120,7 +119,6 @@ refusal check_stop(const state& s, const command::act& c, const holder* here) {
 // An act may be long on its way: its leader was deposed, and the next one proposes it again. Who has said "maintenance"
 // meanwhile, or "not managed", may be at work already.
 bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
-  if (!s.has(feature::maintenance_blocks_actions)) return false;
   auto group = s.all<directive_key>().empty() ? std::string{} : group_of(s, c.at.resource);
   auto& to = c.migrate_to;
   return left_alone(s, c.at.resource, c.at.node, group) || (to && left_alone(s, c.at.resource, *to, group));
@@ -128,7 +126,6 @@ bool is_overtaken_by_maintenance(const state& s, const command::act& c) {
 
 // No assignment stands behind an operator's start, so a ticket is checked here.
 refusal check_debug(const state& s, const provenance& from, const command::act& c) {
-  if (!s.has(feature::debug_start)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
   if (c.action != config::action::start || present_holder(s, c.at)) return refusal::wrong_phase;
   return missing_ticket(s, c.at.resource).empty() ? refusal::none : refusal::would_run_twice;
@@ -176,9 +173,8 @@ void effect(transaction& t, const provenance&, const command::act& c) {
     auto* before = t.now().find(key);
     bool lands = before && arrives(before->value);
     // A migrated instance still runs with the parameters of its start. A reload or a restart follows if they have changed.
-    bool keeps_definition = lands && t.now().has(feature::reload_after_migration);
-    auto defined_at = keeps_definition ? before->value.definition : standing_of(t.now(), c.at.resource)->defined_at;
-    bool debug = c.debug != command::debug_mode::none && t.now().has(feature::spared_debug_starts);
+    auto defined_at = lands ? before->value.definition : standing_of(t.now(), c.at.resource)->defined_at;
+    bool debug = c.debug != command::debug_mode::none;
     t.put(key, {starting{lands}, config::role::started, open, defined_at, false, false, debug});
     return;
   }

@@ -207,10 +207,7 @@ struct relevant_changes {
   }
   void operator()(const member_key& key) {
     nodes.insert(key.node);
-    const auto* lease = s.find(address_lease_key{key.node});
-    const auto* m = member_of(s, key.node);
-    if (lease != nullptr && (m == nullptr || lease->value.revoked != is_written_off(*m))) affects_leases = true;
-    if (s.has(feature::lone_holders)) affects_leases = true; // see lease_voters()
+    affects_leases = true; // see lease_voters()
   }
   void operator()(const inventory_key& key) { nodes.insert(key.node); }
   template <class Key>
@@ -224,7 +221,6 @@ struct relevant_changes {
 } // namespace address_detail
 
 refusal check(const state& s, const provenance& from, const command::address_report& c) {
-  if (!s.has(feature::addresses)) return refusal::bad_level;
   const auto* m = member_of(s, c.node);
   if (m == nullptr) return refusal::unknown_node;
   if (from.by.node != c.node || from.by.user) return refusal::not_its_own;
@@ -243,7 +239,6 @@ void end_address_lease(transaction& t, const holder_key& freed) {
 }
 
 void follow_addresses(transaction& t) {
-  if (!t.now().has(feature::addresses)) return;
   address_detail::relevant_changes changes{t.now()};
   for (const auto& key : t.touched()) std::visit(changes, key);
   if (!changes.holders.empty())

@@ -33,12 +33,11 @@ void forget(transaction& t, const node_name& node, Which which) {
 } // namespace
 
 refusal check(const state& s, const provenance&, const command::attributes& c) {
-  const auto most = s.has(feature::size_limits) ? command::max_secret_items : command::max_attribute_items;
-  if (c.items.size() > most) return refusal::too_large;
+  if (c.items.size() > command::max_secret_items) return refusal::too_large;
   std::map<node_name, std::size_t> more;
   for (auto& item : c.items) {
     if (auto bad = check_item(s, item); bad != refusal::none) return bad;
-    if (item.name == compat::storage_attribute && s.has(feature::storage_fencing)) return refusal::not_its_own;
+    if (item.name == compat::storage_attribute) return refusal::not_its_own;
     if (item.value && !attribute_exists(s, {item.node, item.lasts, item.name}) && !is_always_accepted(s, item.name))
       ++more[item.node];
   }
@@ -51,7 +50,7 @@ void effect(transaction& t, const provenance& from, const command::attributes& c
   for (auto& item : c.items) {
     const attribute_key key{item.node, item.lasts, item.name};
     // This attribute counts by its author, so a write must take effect even if the value stays the same.
-    if (item.name == slowest_off_attribute && t.now().has(feature::serving_survivor)) t.erase(key);
+    if (item.name == slowest_off_attribute) t.erase(key);
     set_attribute(t, key, item.value);
     if (auto typed = compat::record_key_of(key); typed && std::holds_alternative<ticket_key>(*typed))
       apply_ticket_policies(t, std::get<ticket_key>(*typed).name, from.by.user.value_or(from.by.node.text));
@@ -76,7 +75,6 @@ void effect(transaction& t, const provenance& from, const command::secret_copies
 }
 
 void forget_secrets(transaction& t, const node_name& node) {
-  if (!t.now().has(feature::secret_copies)) return;
   forget(t, node, [](const attribute_key& key) { return key.name.starts_with(config::secret_attribute); });
 }
 
@@ -91,7 +89,6 @@ void forget_transient(transaction& t, const node_name& node) {
 // and all may be off by then. An operator's score is no word about data, and stays; but not where the agent gives such
 // scores, too. That takes it for its own, and never writes it again.
 void forget_outdated_scores(transaction& t, const resource_name& resource) {
-  if (!t.now().has(feature::stale_score_removal)) return;
   std::set<node_name> there;
   bool led = false;
   for_each_holder_of(t.now(), resource, [&](const holder_key& at, const holder& h) {

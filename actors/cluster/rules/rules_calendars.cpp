@@ -12,7 +12,6 @@ namespace troupe::cluster {
 namespace rules {
 
 refusal check(const state& s, const provenance&, const command::calendars& c) {
-  if (!s.has(feature::cluster_time)) return refusal::bad_level;
   auto beyond = [](std::chrono::milliseconds by) { return by < -millennium || by > millennium; };
   if (beyond(c.ahead) || c.off.size() > config::max_nodes) return refusal::too_large;
   for (auto& off : c.off) {
@@ -28,7 +27,7 @@ void effect(transaction& t, const provenance&, const command::calendars& c) {
   const auto& s = t.now();
   auto before = date_of(s, s.now()) - s.now();
   if (s.has(feature::steady_outage_dates) && c.ahead < before) outage_rules::keep_present_dates(t);
-  if (s.has(feature::stable_dates) && before != c.ahead) {
+  if (before != c.ahead) {
     auto* found = s.find(clock_history_key{});
     auto periods = found ? found->value.periods : std::vector<clock_period>{};
     if (periods.size() == max_clock_periods) periods.erase(periods.begin());

@@ -46,12 +46,8 @@ bool removes_all_on(const state& s, const config::cluster& next, const node_name
          std::ranges::none_of(s.all<holder_key>(), [&](const auto& h) { return h.first.node == node; });
 }
 
-// A node may leave the configuration when it can no longer run anything. Before level 5 voters stayed for good, and
-// that was said first, so that nobody emptied one for nothing.
+// A node may leave the configuration when it can no longer run anything.
 refusal check_removal(const state& s, const config::cluster& next, const node_name& node) {
-  auto& voters = s.constitution().voters;
-  bool votes = std::any_of(voters.begin(), voters.end(), [&](auto& v) { return v.node == node; });
-  if (votes && !s.has(feature::voter_changes)) return refusal::is_voter;
   if (is_only_configured(s, node) && removes_all_on(s, next, node)) return refusal::none;
   if (is_lost_and_removable(s, node)) return refusal::none;
   return !is_away(*member_of(s, node)) || holds_anything(s, node) ? refusal::still_holds : refusal::none;
@@ -69,7 +65,6 @@ refusal check_key(const state& s, const config::node& next) {
 // Who is thought dead may vote all the same, and be needed for it. So of those who are cut off, by a removal or by
 // another key, there are never so many that the others could not elect new ones.
 refusal check_voters(const state& s, const config::cluster& next) {
-  if (!s.has(feature::voter_changes)) return refusal::none;
   auto find = [](const config::cluster& c, const node_name& name) {
     auto it = std::ranges::find(c.nodes, name, &config::node::name);
     return it == c.nodes.end() ? nullptr : &*it;
@@ -192,10 +187,9 @@ void install_resources(transaction& t, const config::cluster& next, const std::s
     if (!keeps_notifications(t.now(), name)) t.erase(notices_key{name});
   }
   // What is new may run wherever somebody has not looked yet. Who is lost looks for everything when it joins again.
-  bool suspects_too = t.now().has(feature::probes_on_suspected_nodes);
   for (auto& [key, m] : std::map(t.now().all<member_key>())) {
     bool offline = is_unfenced_offline(t.now(), key.node) && config::find_node(next, key.node);
-    if (!offline && !is_trusted(m.value) && !(suspects_too && is_present(m.value))) continue;
+    if (!offline && !is_present(m.value)) continue;
     if (config::is_witness(next, key.node)) continue;
     auto* open = t.now().find(inventory_key{key.node});
     auto pending = open && !offline ? open->value.pending : std::vector<resource_name>{};
@@ -268,7 +262,6 @@ void free_holder(transaction& t, const holder_key& key) {
   expire_failures_of_instance(t, key, defined_at);
   forget_definition(t, key.resource, defined_at);
   forget_outdated_scores(t, key.resource);
-  if (!standing_of(t.now(), key.resource)) forget_orphaned_failures(t);
 }
 
 void set_definition(transaction& t, const holder_key& key, log_index defined_at) {
@@ -282,7 +275,6 @@ void install_configuration(transaction& t, const config::cluster& next, const st
   add_members(t, next); // first, so that a new node must probe the new resources
   install_resources(t, next, reloadable);
   remove_members(t, next);
-  forget_orphaned_failures(t);
   share_distrust(t);
   forget_outdated_proofs(t);
   finish_removals(t, removed);
@@ -294,12 +286,7 @@ refusal check(const state& s, const provenance& from, const command::config_set&
   if (c.replaces != s.version_of(configuration_key{})) return refusal::stale_config;
   if (!c.token.empty() && !is_valid_token(s, c.token)) return refusal::not_allowed;
   if (c.patch || !unsound(c.configuration).empty()) return refusal::bad_config;
-  bool conditions = std::ranges::any_of(c.configuration.locations, [](auto& l) { return l.node.empty(); });
-  if (conditions && !s.has(feature::location_conditions)) return refusal::bad_config;
-  if (!c.reloadable.empty() && !s.has(feature::reload_agent)) return refusal::bad_level;
-  if (!c.configuration.tickets.empty() && !s.has(feature::tickets)) return refusal::bad_config;
-  if (!c.configuration.alerts.empty() && !s.has(feature::alerts)) return refusal::bad_config;
-  if (s.has(feature::configuration_limits) && !beyond_limits(c.configuration).empty()) return refusal::bad_config;
+  if (!beyond_limits(c.configuration).empty()) return refusal::bad_config;
   for (auto& n : c.configuration.nodes) {
     if (auto bad = check_key(s, n); bad != refusal::none) return bad;
     bool becomes_witness = n.witness && !config::is_witness(s.config().value, n.name);
@@ -318,7 +305,6 @@ refusal check(const state& s, const provenance& from, const command::config_set&
 // Another key is another machine, which takes the place of one that is away.
 static std::vector<node_name> replaced_machines(const state& s, const config::cluster& next) {
   std::vector<node_name> list;
-  if (!s.has(feature::node_replacement)) return list;
   for (auto& before : s.config().value.nodes)
     for (auto& n : next.nodes)
       if (n.name == before.name && n.key != before.key) list.push_back(n.name);
@@ -327,7 +313,7 @@ static std::vector<node_name> replaced_machines(const state& s, const config::cl
 
 void effect(transaction& t, const provenance& from, const command::config_set& c) {
   auto replaced = replaced_machines(t.now(), c.configuration);
-  if (t.now().has(feature::configuration_versions)) keep_version(t, from, c);
+  keep_version(t, from, c);
   const auto stops = find_stops(t.now(), from, c);
   install_configuration(t, c.configuration, {c.reloadable.begin(), c.reloadable.end()});
   keep_stops(t, stops);
@@ -358,8 +344,8 @@ void effect(transaction& t, const provenance&, const command::cleanup& c) {
   note_cleanup_during_stops(t, c);
   forget_double_runs(t, c);
   probe_before_retry(t, c.resource);
-  if (t.now().has(feature::background_probes)) set_record(t, cleanup_key{}, last_cleanup{t.at(), c.resource});
-  if (!c.resource.empty() || !t.now().has(feature::flapping_penalty)) return;
+  set_record(t, cleanup_key{}, last_cleanup{t.at(), c.resource});
+  if (!c.resource.empty()) return;
   // A node that was lost too often rests no more. Its last loss still counts for the brake [K8].
   std::vector<loss> kept;
   auto& all = t.now().constitution().recent_losses;
@@ -394,12 +380,7 @@ refusal check(const state& s, const provenance&, const command::level_set& c) {
 }
 
 void effect(transaction& t, const provenance&, const command::level_set& c) {
-  const auto before = t.now().constitution().level;
-  const auto introduces = [&](feature f) { return !has(before, f) && has(c.level, f); };
   t.update(charter_key{}, [&](charter& ch) { ch.level = c.level; });
-  forget_orphaned_failures(t);
-  if (introduces(feature::directive_claims)) convert_released_directives(t);
-  if (introduces(feature::orphan_removal)) forget_earlier_orphans(t);
 }
 
 // The consensus has gone over to them already: whatever the level is by now, or who said it.
@@ -422,22 +403,20 @@ static bool promoted_elsewhere(const state& s, const failure_key& key) {
 
 // Otherwise the node would count as untried after each expiry, and healthy resources would move there again and again.
 static bool keeps_failed_starts(const state& s, const failure_key& key, const failures& f) {
-  if (!s.has(feature::lasting_failed_starts) || f.failed_starts == 0 || !f.unrecovered) return false;
+  if (f.failed_starts == 0 || !f.unrecovered) return false;
   bool serves = false;
   for_each_holder_of(s, key.resource, [&](const holder_key&, const holder& h) { serves = serves || is_ready(h); });
   return !serves;
 }
 
 std::optional<stamp> forgotten_at(const state& s, const failure_key& key, const failures& f) {
-  if (s.has(feature::lasting_failed_starts) && has_expired(f))
-    return keeps_failed_starts(s, key, f) ? std::nullopt : std::optional(f.last);
+  if (has_expired(f)) return keeps_failed_starts(s, key, f) ? std::nullopt : std::optional(f.last);
   auto* configured = standing_of(s, key.resource);
   auto* defined = configured ? definition_of(s, key.resource, configured->defined_at) : nullptr;
   if (!defined || !defined->failure_timeout) return std::nullopt;
   auto ends = f.last + std::chrono::ceil<std::chrono::milliseconds>(*defined->failure_timeout);
-  if (!s.has(feature::stop_failure_records)) return ends;
   if (unstopped_since(s, key.resource, key.node)) return std::nullopt;
-  if (s.has(feature::promote_failure_counts) && f.failed_promotes > 0 && promoted_elsewhere(s, key)) return std::nullopt;
+  if (f.failed_promotes > 0 && promoted_elsewhere(s, key)) return std::nullopt;
   return f.died_with_it ? std::max(ends, stamp{*f.died_with_it + boot_mends_within}) : ends;
 }
 

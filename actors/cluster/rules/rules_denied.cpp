@@ -6,7 +6,6 @@
 namespace troupe::cluster::rules {
 
 refusal check(const state& s, const provenance& from, const command::denied& c) {
-  if (!s.has(feature::denied_requests)) return refusal::bad_level;
   if (!from.by.user && !config::is_restricted(s.config().value, from.by.node)) return refusal::not_its_own;
   return c.lapsed ? refusal::lapsed : refusal::not_allowed;
 }

@@ -60,8 +60,8 @@ refusal check_subject(const state& s, const command::directive& c) {
 }
 
 // Restarts and rolling updates are records of progress, with one owner.
-bool uses_claims(const state& s, const command::directive& c) {
-  return s.has(feature::directive_claims) && c.kind != directive_kind::restart && c.kind != directive_kind::rolling;
+bool uses_claims(const command::directive& c) {
+  return c.kind != directive_kind::restart && c.kind != directive_kind::rolling;
 }
 
 directive_origin origin_of(const state& s, const provenance& from, const command::directive& c) {
@@ -111,9 +111,7 @@ std::set<directive_origin> lifted_origins(const state& s, const directive_key& k
 refusal check_lift(const state& s, const provenance& from, const command::directive& c) {
   const auto origin = origin_of(s, from, c);
   // A start may have left no request. Scripts that cancel it afterwards must still succeed.
-  if (c.kind == directive_kind::target_role && s.has(feature::newest_request_wins) &&
-      follows_configured_target(s, c.subject))
-    return refusal::none;
+  if (c.kind == directive_kind::target_role && follows_configured_target(s, c.subject)) return refusal::none;
   bool held_by_operation = false;
   for (const auto& key : keys_of(s, c)) {
     if (!lifted_origins(s, key, origin).empty()) return refusal::none;
@@ -164,41 +162,6 @@ void set_claims(transaction& t, const provenance& from, const command::directive
   if (c.kind == directive_kind::shutdown) shut_down(t, c);
 }
 
-// Up to level 9.
-void replace_directive(transaction& t, const provenance& from, const command::directive& c) {
-  if (is_site_standby(t.now(), c)) {
-    for (const auto& of_node : standby_of_each_node(t.now(), c)) replace_directive(t, from, of_node);
-    return;
-  }
-  note_standby_during_update(t, from, c);
-  const directive_key key{c.kind, c.subject};
-  if (c.lifted) {
-    end_directive(t, key);
-  } else {
-    if (t.now().has(feature::renewed_directives)) t.erase(key);
-    put_claim(t, key, {}, {c.role, c.to, from.by.user.value_or(from.by.node.text), c.note, c.expires, c.ticket});
-  }
-  if (c.kind == directive_kind::fence && c.lifted) take_back_fencing(t, node_name{c.subject});
-  if (c.kind == directive_kind::shutdown) shut_down(t, c);
-  if (c.kind == directive_kind::standby) lock_by_standby(t, from, c);
-}
-
-// Only a request for a site writes the same standby for several of its nodes in one log entry.
-void convert_site_standby(transaction& t, const std::string& site) {
-  std::map<log_index, std::vector<directive_key>> by_entry;
-  for (const auto& node : config::nodes_in(t.now().config().value, site)) {
-    const directive_key key{directive_kind::standby, node.text};
-    if (find_claim(t.now(), key, {}) != nullptr) by_entry[t.now().version_of(key)].push_back(key);
-  }
-  for (const auto& together : by_entry) {
-    const auto& keys = together.second;
-    const auto first = t.now().find(keys.front())->value;
-    const auto is_same = [&](const directive_key& key) { return t.now().find(key)->value == first; };
-    if (keys.size() < 2 || !std::ranges::all_of(keys, is_same)) continue;
-    for (const auto& key : keys) t.update(key, [&](directive& d) { d.origin = {origin_kind::site, site}; });
-  }
-}
-
 } // namespace directive_rules
 
 refusal check(const state& s, const provenance& from, const command::directive& c) {
@@ -207,22 +170,18 @@ refusal check(const state& s, const provenance& from, const command::directive& 
   if (overrides_standby(s, from, c)) return refusal::not_allowed;
   if (c.kind == directive_kind::fence || c.kind == directive_kind::shutdown) {
     const auto bad = check_order(s, from, c);
-    if (bad != refusal::none || !c.lifted || !directive_rules::uses_claims(s, c)) return bad;
+    if (bad != refusal::none || !c.lifted) return bad;
   }
-  if (c.lifted && directive_rules::uses_claims(s, c)) return directive_rules::check_lift(s, from, c);
-  if (c.kind > command::last_legacy_directive) return check_operation(s, c);
-  if (is_site_standby(s, c)) return standby_of_each_node(s, c).empty() ? refusal::no_directive : refusal::none;
-  if (c.lifted) return s.find(directive_key{c.kind, c.subject}) != nullptr ? refusal::none : refusal::no_directive;
-  return directive_rules::check_subject(s, c);
+  if (c.lifted && directive_rules::uses_claims(c)) return directive_rules::check_lift(s, from, c);
+  if (c.kind == directive_kind::ban || !directive_rules::uses_claims(c)) return check_operation(s, c);
+  return is_site_standby(s, c) ? refusal::none : directive_rules::check_subject(s, c);
 }
 
 void apply_directive(transaction& t, const provenance& from, const command::directive& c) {
-  if (directive_rules::uses_claims(t.now(), c)) return directive_rules::set_claims(t, from, c);
-  if (c.kind > command::last_legacy_directive) return apply_operation(t, from, c);
-  directive_rules::replace_directive(t, from, c);
+  if (directive_rules::uses_claims(c)) return directive_rules::set_claims(t, from, c);
+  apply_operation(t, from, c);
 }
 
-// Up to level 10, a member that an operator has stopped stays stopped when its group is started.
 void effect(transaction& t, const provenance& from, const command::directive& c) {
   end_overruled_requests(t, c);
   if (is_needless_start(t.now(), c)) {
@@ -231,7 +190,7 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
   } else {
     apply_directive(t, from, c);
   }
-  if (!t.now().has(feature::directive_claims) || !directive_rules::is_start(c)) return;
+  if (!directive_rules::is_start(c)) return;
   if (const auto* group = directive_rules::group_named(t.now(), c.subject))
     for (const auto& r : group->members) directive_rules::end_automatic_stops(t, r.text);
 }
@@ -254,13 +213,6 @@ std::optional<stamp> next_claim_expiry(const state& s) {
     std::ranges::for_each(found.value.other_claims, consider);
   }
   return first;
-}
-
-void convert_released_directives(transaction& t) {
-  for (const auto& site : config::sites_of(t.now().config().value)) directive_rules::convert_site_standby(t, site);
-  for (const auto& [key, found] : std::map(t.now().all<directive_key>()))
-    if (found.value.origin.kind == command::origin_kind::ticket)
-      freeze_for_ticket(t, key.subject, found.value.origin.name, found.value.owner);
 }
 
 } // namespace troupe::cluster::rules

@@ -11,7 +11,4 @@ void apply_directive(transaction& t, const command::provenance& from, const comm
 void end_expired_claims(transaction& t);
 std::optional<stamp> next_claim_expiry(const state& s);
 
-// Gives the directives of earlier levels the origins that those levels could not store.
-void convert_released_directives(transaction& t);
-
 } // namespace troupe::cluster::rules

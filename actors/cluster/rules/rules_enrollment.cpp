@@ -18,9 +18,7 @@ static std::optional<token_key> token_to_forget(const state& s) {
 }
 
 refusal check(const state& s, const provenance& from, const command::token_created& c) {
-  if (!s.has(feature::enrollment)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
-  if (c.grant.is_for_api() && !s.has(feature::api_tokens)) return refusal::bad_level;
   if (c.grant.is_for_api() && c.grant != command::token_grant{.api = c.grant.api}) return refusal::bad_config;
   if (s.find(token_key{command::id_of_token(c.key)}) != nullptr) return refusal::nothing_changes;
   if (c.lifetime.count() <= 0 || c.lifetime > c.grant.max_lifetime()) return refusal::too_large;
@@ -49,17 +47,15 @@ bool is_valid_token(const state& s, const command::token_id& id) {
 }
 
 refusal check(const state& s, const provenance& from, const command::node_removal& c) {
-  if (!s.has(feature::enrollment)) return refusal::bad_level;
   if (!from.by.user) return refusal::not_its_own;
   const auto* m = member_of(s, c.node);
   if (m == nullptr) return refusal::unknown_node;
   if (m->session != c.session || !is_present(*m)) return refusal::stale_if;
-  return s.has(feature::operations) && can_spare(s, c.node).obstacle ? refusal::few_voters : refusal::none;
+  return can_spare(s, c.node).obstacle ? refusal::few_voters : refusal::none;
 }
 
 // The node's ledger notifies its root. The standby is set at once, so that no other departure counts on this vote.
 void effect(transaction& t, const provenance&, const command::node_removal& c) {
-  if (!t.now().has(feature::operations)) return;
   put_claim(t, {command::directive_kind::standby, c.node.text}, {command::origin_kind::node_shutdown},
             {.owner = c.node.text, .note = "the node is being removed"});
 }

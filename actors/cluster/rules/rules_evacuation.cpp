@@ -17,7 +17,6 @@ static bool may_follow(command::evacuation_state now, command::evacuation_state 
   return false;
 }
 
-// The key `evacuate` does not exist below feature::evacuation, so neither does the record.
 void request_evacuation(transaction& t, const node_name& node, config::proof_kind method) {
   bool is_off = method == config::proof_kind::power || method == config::proof_kind::operator_word;
   const auto* configured = config::find_node(t.now().config().value, node);

@@ -20,10 +20,7 @@ consequence consequence_of(const state& s, const resource_name& resource, log_in
 static void order(transaction& t, const directive_key& key, const std::string& what,
                   const char* by = command::on_fail_owner) {
   const command::directive_origin origin{command::origin_kind::failure_policy};
-  auto* before = t.now().find(key);
-  bool stands = t.now().has(feature::directive_claims) ? find_claim(t.now(), key, origin) != nullptr
-                                                       : before && before->value.role == config::role::stopped;
-  if (!stands) put_claim(t, key, origin, {config::role::stopped, {}, by, what, {}});
+  if (find_claim(t.now(), key, origin) == nullptr) put_claim(t, key, origin, {config::role::stopped, {}, by, what, {}});
 }
 
 void answer_failure(transaction& t, const holder_key& at, consequence then, std::int32_t exit_code) {
@@ -46,14 +43,6 @@ void answer_failure(transaction& t, const holder_key& at, consequence then, std:
   case consequence::stop: return order(t, {command::directive_kind::target_role, at.resource.text}, what);
   case consequence::standby: return order(t, {command::directive_kind::standby, at.node.text}, what);
   }
-}
-
-void forget_orphaned_failures(transaction& t) {
-  if (!t.now().has(feature::failure_records) || t.now().has(feature::orphan_removal)) return; // see orphans.hpp
-  std::vector<failure_key> orphaned;
-  for (const auto& [key, found] : t.now().all<failure_key>())
-    if (is_orphaned(t.now(), key)) orphaned.push_back(key);
-  for (const auto& key : orphaned) t.erase(key);
 }
 
 void answer_twice(transaction& t, const resource_name& resource) {

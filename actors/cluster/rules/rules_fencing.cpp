@@ -14,7 +14,6 @@
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "messages/config/storage_fencing.hpp"
-#include "messages/level.hpp"
 
 #include <algorithm>
 #include <set>
@@ -43,7 +42,7 @@ refusal check_power(const state& s, const provenance& from, const command::fence
 // be power-cycled again.
 bool is_overtaken_power_proof(const state& s, const provenance& from, const command::fence_proof& c) {
   auto* last = s.find(attempt_key{c.target});
-  if (!s.has(feature::serial_fencing) || c.kind != config::proof_kind::power || !last) return false;
+  if (c.kind != config::proof_kind::power || !last) return false;
   return last->value.id == c.attempt && last->value.boot == c.boot && last->value.executor == from.by.node &&
          c.boot < member_of(s, c.target)->boot && would_free_left_over(s, c.target, c.kind) &&
          plugs_can_prove(s, c.target, last->value);
@@ -64,9 +63,8 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   auto* open = open_attempt(t.now(), target);
   if (!open) return;
   auto& c = t.now().config().value;
-  bool follows_calls = t.now().has(feature::fence_call_gate);
   auto gate = c.late_margin;
-  if (follows_calls && its == device_call::may_go_on) gate += longest_call(c, target, open->level);
+  if (its == device_call::may_go_on) gate += longest_call(c, target, open->level);
   if (machine_is_to_be_shot(t.now(), target)) gate = {}; // what stops it is an act, which everybody sees
   if (its == device_call::never_made) gate = {};
   if (how != attempt::end::proved && (how == attempt::end::executor_lost || its == device_call::may_go_on))
@@ -74,12 +72,11 @@ void end_attempt(transaction& t, const node_name& target, attempt::end how, cons
   t.update(attempt_key{target}, [&](attempt& a) {
     a.ended = how;
     a.note = note;
-    if (t.now().has(feature::attempts_without_off))
-      a.gate_without_off = std::max(member_of(t.now(), target)->acts_from, t.now().now());
+    a.gate_without_off = std::max(member_of(t.now(), target)->acts_from, t.now().now());
   });
   auto opens = t.now().now() + std::chrono::ceil<std::chrono::milliseconds>(gate);
   // The call of an earlier attempt may still go on.
-  t.update(member_key{target}, [&](member& m) { m.acts_from = follows_calls ? std::max(m.acts_from, opens) : opens; });
+  t.update(member_key{target}, [&](member& m) { m.acts_from = std::max(m.acts_from, opens); });
 }
 
 void end_attempt_by_operator(transaction& t, const node_name& target, attempt::end how) {
@@ -121,14 +118,12 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
     if (is_to_be_stopped(h)) unstopped.insert({key.resource, node});
     if (accepts_proof(t.now(), key.resource, h.definition, kind)) freed.push_back(key);
   });
-  if (t.now().has(feature::stop_failure_records)) {
-    auto died = std::chrono::floor<std::chrono::seconds>(t.now().now());
-    for (auto& key : unstopped)
-      if (t.now().find(key)) t.update(key, [&](failures& f) { f.died_with_it = died; });
-  }
+  auto died = std::chrono::floor<std::chrono::seconds>(t.now().now());
+  for (auto& key : unstopped)
+    if (t.now().find(key)) t.update(key, [&](failures& f) { f.died_with_it = died; });
   for (auto& key : freed) {
     free_by_proof(t, key);
-    if (t.now().has(feature::loss_notifications)) note_untold(t, key.resource, node);
+    note_untold(t, key.resource, node);
   }
 
   if (auto* open = t.now().find(inventory_key{node}); open && open->value.boot <= boot) {
@@ -145,9 +140,8 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   }
   auto* before = member_of(t.now(), node);
   auto present_dies = before->boot <= boot;
-  bool by_word = kind == config::proof_kind::operator_word && t.now().has(feature::confirmed_attempts);
   if (auto* open = open_attempt(t.now(), node); open && open->boot <= boot) {
-    if (by_word)
+    if (kind == config::proof_kind::operator_word)
       end_attempt_by_operator(t, node, attempt::end::proved);
     else
       end_attempt(t, node, attempt::end::proved, {},
@@ -156,12 +150,12 @@ void prove_dead(transaction& t, const node_name& node, log_index boot, config::p
   if (present_dies) request_evacuation(t, node, kind);
   if (present_dies) end_attempts_of(t, node, device_call::has_ended); // its processes have died with it
   if (present_dies) t.erase(directive_key{command::directive_kind::fence, node.text}); // it was meant for this boot
-  if (present_dies && t.now().has(feature::fencing_clears_attributes)) forget_transient(t, node); // if it was never lost
+  if (present_dies) forget_transient(t, node); // if it was never lost
   t.update(member_key{node}, [&](member& m) {
     m.dead_up_to = std::max(m.dead_up_to.value_or(log_index{}), boot);
     if (!present_dies) return;
-    // What is only assumed to be dead may live, and joins again (rules_membership.cpp). Until level 6 it did not.
-    bool proved = kind != config::proof_kind::assumed || !t.now().has(feature::rejoin_after_assumed_death);
+    // What is only assumed to be dead may live, and joins again (rules_membership.cpp).
+    bool proved = kind != config::proof_kind::assumed;
     if (proved && !m.boot_mark.bytes.empty() && !m.boot_mark.none()) m.dead_marks.push_back(m.boot_mark);
     if (m.dead_marks.size() > max_dead_boots) m.dead_marks.erase(m.dead_marks.begin());
     if (!std::holds_alternative<left>(m.here)) m.here = down{t.now().now()};
@@ -178,12 +172,11 @@ refusal check(const state& s, const provenance& from, const command::fence_attem
   if (open_attempt(s, c.target)) return refusal::attempt_open;
   if (c.boot != target->boot || is_past_fencing(s, c.target)) return refusal::boot_gone;
   // One that was proposed for an order which has been taken back since: nothing would end it any more.
-  bool outdated = from.why == reason::operator_request && s.has(feature::cancelled_fencing);
+  bool outdated = from.why == reason::operator_request;
   bool revives = may_be_revived(s, c.target) && !outdated;
   bool wanted = needs_proof(s, c.target) || revives || fencing_ordered(s, c.target) || from.by.user;
-  if (!wanted && !(allows_power_cycle(s, c.target) && is_drained(s, c.target))) return refusal::no_need;
-  bool conflicts = s.has(feature::serial_fencing) && fence_conflict(s, c);
-  return conflicts ? refusal::attempt_open : refusal::none;
+  if (!wanted && !(needs_power_cycle(s, c.target) && is_drained(s, c.target))) return refusal::no_need;
+  return fence_conflict(s, c) ? refusal::attempt_open : refusal::none;
 }
 
 void effect(transaction& t, const provenance&, const command::fence_attempt& c) {
@@ -197,7 +190,7 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
   }
   // The lost attempt may have switched a plug, so a reading of "off" no longer shows an unused outlet.
   bool was_interrupted = last && last->value.boot == c.boot && last->value.ended == attempt::end::executor_lost;
-  if (was_interrupted && t.now().has(feature::plug_records) && acting_session(t.now(), c.target)) {
+  if (was_interrupted && acting_session(t.now(), c.target)) {
     ++opened.failures;
     opened.last_error = last->value.executor.text + " was lost or restarted during the attempt";
   }
@@ -211,7 +204,6 @@ void effect(transaction& t, const provenance&, const command::fence_attempt& c) 
 }
 
 refusal check(const state& s, const provenance&, const command::late_power_off& c) {
-  if (!s.has(feature::late_power_off)) return refusal::attempt_closed; // as released versions answer
   return member_of(s, c.target) ? refusal::none : refusal::unknown_node;
 }
 
@@ -232,9 +224,8 @@ refusal check(const state& s, const provenance&, const command::fence_failed& c)
 void effect(transaction& t, const provenance& from, const command::fence_failed& c) {
   bool its_own = from.by.node == open_attempt(t.now(), c.target)->executor;
   auto its_call = its_own ? device_call::has_ended : device_call::may_go_on;
-  if (its_own && c.sent_no_off && t.now().has(feature::attempts_without_off)) its_call = device_call::never_made;
+  if (its_own && c.sent_no_off) its_call = device_call::never_made;
   end_attempt(t, c.target, attempt::end::failed, c.note, its_call);
-  if (!t.now().has(feature::fence_failure_counts)) return;
   t.update(attempt_key{c.target}, [&](attempt& a) {
     ++a.failures;
     a.last_error = c.note;

@@ -26,7 +26,6 @@ static findings_record findings_after(const state& s, const command::findings_ch
 }
 
 refusal check(const state& s, const provenance& from, const command::findings_changed& c) {
-  if (!s.has(feature::node_findings)) return refusal::bad_level;
   if (from.by.user) return refusal::not_its_own;
   if (acting_session(s, c.node) != c.session) return refusal::stale_if;
   return findings_after(s, c).items.size() > command::max_published_findings ? refusal::too_large : refusal::none;
@@ -49,7 +48,6 @@ static std::vector<delayed_key> delayed_keys_of(const state& s, const node_name&
 }
 
 refusal check(const state& s, const provenance&, const command::attribute_delayed& c) {
-  if (!s.has(feature::attribute_dampening)) return refusal::bad_level;
   const auto* m = member_of(s, c.node);
   if (m == nullptr || !m->configured) return refusal::unknown_node;
   if (c.name.empty() || find_reserved_attribute(c.name) != nullptr) return refusal::not_its_own;
@@ -67,7 +65,6 @@ void effect(transaction& t, const provenance&, const command::attribute_delayed&
 }
 
 void finish_delayed_deletions(transaction& t, const node_name& node) {
-  if (!t.now().has(feature::deletions_at_rejoin)) return;
   for (const auto& key : delayed_keys_of(t.now(), node)) {
     if (t.now().find(key)->value.value) continue;
     t.erase(attribute_key{node, command::lifetime::reboot, key.name});

@@ -14,7 +14,7 @@ namespace troupe::cluster {
 
 // The source of a live migration can still start the resource here, even after a reset.
 static bool may_still_land(const state& s, const holder_key& key, const holder& h) {
-  if (!s.has(feature::strict_leases) || !arrives(h)) return false;
+  if (!arrives(h)) return false;
   bool migrating = false;
   for_each_holder_of(s, key.resource, [&](const holder_key& other, const holder& source) {
     migrating = migrating || (other.node != key.node && source.open);
@@ -39,7 +39,7 @@ std::vector<holder_key> leased_by(const state& s, const node_name& node) {
 std::optional<stamp> watchdog_proves_at(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   if (m == nullptr) return std::nullopt;
-  bool suspected = s.has(feature::suspected_leases) && std::holds_alternative<under_suspicion>(m->here);
+  bool suspected = std::holds_alternative<under_suspicion>(m->here);
   if (!(suspected || std::holds_alternative<lost>(m->here)) || leased_by(s, node).empty()) return std::nullopt;
   const auto& its = s.find(lease_key{node})->value;
   return its.renewed + its.lasts;
@@ -48,7 +48,6 @@ std::optional<stamp> watchdog_proves_at(const state& s, const node_name& node) {
 namespace rules {
 
 refusal check(const state& s, const provenance& from, const command::lease& c) {
-  if (!s.has(feature::watchdog_leases)) return refusal::bad_level;
   const auto* m = member_of(s, c.node);
   if (m == nullptr) return refusal::unknown_node;
   if (from.by.node != c.node) return refusal::not_its_own;
@@ -61,7 +60,7 @@ refusal check(const state& s, const provenance& from, const command::lease& c) {
 void effect(transaction& t, const provenance&, const command::lease& c) {
   auto seen = c.seen;
   const auto* before = t.now().find(lease_key{c.node});
-  if (t.now().has(feature::strict_leases) && before != nullptr && seen != log_index{})
+  if (before != nullptr && seen != log_index{})
     seen = std::max(seen, before->value.seen); // the kernel may have advanced it while this renewal was under way
   t.put(lease_key{c.node}, {c.session, seen, t.now().now(), c.lasts});
 }

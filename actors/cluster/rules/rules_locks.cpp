@@ -6,7 +6,6 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "messages/command/released_notes.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -24,18 +23,11 @@ bool runs_once(const config::cluster& c, const config::resource& r, const std::s
   return !r.clone && !r.promotable && !r.numbered && std::ranges::none_of(c.groups, is_cloned);
 }
 
-// Up to level 9, a lock replaces an operator's request for the resource itself, and leaves none behind.
-bool runs_without_own_order(const state& s, const config::resource& r, const std::string& group) {
-  const auto* of_group = s.find(directive_key{directive_kind::target_role, group});
-  return (of_group ? of_group->value.role : r.target) != config::role::stopped;
-}
-
 void put_all(transaction& t, const node_name& node) {
   const auto& s = t.now();
   const auto& c = s.config().value;
   auto ends = s.now() + std::chrono::ceil<stamp::duration>(*c.shutdown_lock);
-  auto note =
-      s.has(feature::typed_schema) ? "waiting for " + node.text + " to rejoin" : compat::shutdown_lock_note(node);
+  auto note = "waiting for " + node.text + " to rejoin";
   for (const auto& r : c.resources) {
     const auto* assigned = s.find(assignment_key{r.name});
     if (!assigned || assigned->value.places.size() != 1 || assigned->value.places[0].node != node) continue;
@@ -43,7 +35,6 @@ void put_all(transaction& t, const node_name& node) {
     auto group = group_of(s, r.name);
     if (!runs_once(c, r, group) || left_alone(s, r, node, group)) continue;
     if (wanted_role(s, r, group) == config::role::stopped) continue;
-    if (!s.has(feature::directive_claims) && !runs_without_own_order(s, r, group)) continue;
     put_claim(t, {directive_kind::target_role, r.name.text}, origin,
               {config::role::stopped, node, std::string(command::lock_owner), note, ends});
   }

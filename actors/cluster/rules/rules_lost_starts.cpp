@@ -110,7 +110,7 @@ void mark_shared_loss(transaction& t, const node_name& node) {
 void count_lost_start(transaction& t, const holder_key& key) {
   using namespace lost_start_rules;
   const auto& s = t.now();
-  const auto* held = s.has(feature::lost_starts) ? s.find(key) : nullptr;
+  const auto* held = s.find(key);
   const auto start = held != nullptr ? unfinished_start(held->value) : std::nullopt;
   if (!start || standing_of(s, key.resource) == nullptr) return;
   if (is_address(s, key.resource)) return; // its start runs no program that could crash the machine
@@ -135,7 +135,6 @@ void count_lost_start(transaction& t, const holder_key& key) {
 void review_lost_starts(transaction& t, const node_name& node, const member& before, bool same_boot) {
   using namespace lost_start_rules;
   const auto& s = t.now();
-  if (!s.has(feature::lost_starts)) return;
   // After a power cut the nodes join one by one, and the first one seems to have failed alone.
   const bool unnoticed_reboot =
       !same_boot && is_present(before) && !is_in_standby(s, node) && attempt_on(s, node, before.boot) == nullptr;

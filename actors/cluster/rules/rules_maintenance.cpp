@@ -1,11 +1,10 @@
-// Maintenance, from level 6 on: monitors go on, so that everybody knows what has died meanwhile. What they find is no
-// failure, as somebody works on it. When the maintenance ends nobody acts on what they found last, because it may have
-// been mended since: they begin anew, and what they find then counts.
+// Maintenance: monitors go on, so that everybody knows what has died meanwhile. What they find is no failure, as
+// somebody works on it. When the maintenance ends nobody acts on what they found last, because it may have been mended
+// since: they begin anew, and what they find then counts.
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/rules/observed_roles.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules.hpp"
-#include "messages/level.hpp"
 
 #include <algorithm>
 #include <map>
@@ -15,8 +14,7 @@
 namespace troupe::cluster::rules {
 
 bool in_watched_maintenance(const state& s, const resource_name& resource, const node_name& node) {
-  return s.has(feature::watched_maintenance) && !s.all<directive_key>().empty() &&
-         in_maintenance(s, resource, node, group_of(s, resource));
+  return !s.all<directive_key>().empty() && in_maintenance(s, resource, node, group_of(s, resource));
 }
 
 // Whoever works on a service may start it by hand, also where the cluster would not. So each node on which nothing is
@@ -58,8 +56,7 @@ void end_directive(transaction& t, const directive_key& key) {
       continue;
     t.update(at, [](holder& h) { h.now = running{}; });
   }
-  if (key.kind == command::directive_kind::maintenance && t.now().has(feature::probe_after_maintenance))
-    look_again(t, key.subject);
+  if (key.kind == command::directive_kind::maintenance) look_again(t, key.subject);
 }
 
 } // namespace troupe::cluster::rules

@@ -35,10 +35,9 @@ std::chrono::milliseconds brake_window(const state& s) {
   return std::chrono::ceil<std::chrono::milliseconds>(10 * s.config().value.tolerate);
 }
 
-// From level 8 on also those for which a node may rest (rests_until).
+// Also those for which a node may rest (rests_until).
 std::vector<loss> losses_that_count(const state& s) {
-  auto window = brake_window(s);
-  if (s.has(feature::flapping_penalty)) window = std::max<std::chrono::milliseconds>(window, 2 * rest_for);
+  auto window = std::max<std::chrono::milliseconds>(brake_window(s), 2 * rest_for);
   auto kept = s.constitution().recent_losses;
   std::erase_if(kept, [&](const loss& l) { return l.at + window < s.now(); });
   return kept;
@@ -74,8 +73,8 @@ void end_acts_of(transaction& t, const node_name& node, log_index boot) {
   }
 }
 
-// Taken for dead without a proof, which only `fencing = "off"` does, and not before level 6: it lives, and is a boot of
-// its own from now on, so that a number that was declared dead stays so. What did not accept the assumption may be there.
+// Taken for dead without a proof, which only `fencing = "off"` does: it lives, and is a boot of its own from now on, so
+// that a number that was declared dead stays so. What did not accept the assumption may be there.
 bool was_assumed_dead(const member& m) {
   return m.dead_up_to && m.boot <= *m.dead_up_to;
 }
@@ -123,8 +122,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
   review_lost_starts(t, c.node, before, same_boot);
   t.erase(lease_key{c.node});
   // A new daemon ends what an earlier one has left. But on the same boot it may be the same one, whose `off` goes on.
-  bool may_call = same_boot && t.now().has(feature::late_power_off);
-  end_attempts_of(t, c.node, may_call ? device_call::may_go_on : device_call::has_ended);
+  end_attempts_of(t, c.node, same_boot ? device_call::may_go_on : device_call::has_ended);
   if (!same_boot) forget_transient(t, c.node);
   finish_delayed_deletions(t, c.node);
   bool revives = same_boot && was_assumed_dead(before);
@@ -141,7 +139,7 @@ void effect(transaction& t, const provenance&, const command::node_joined& c) {
     m.max_level = c.max_level;
   });
   put_inventory(t, c.node, boot, everything_to_probe(t.now(), c.node));
-  if (same_boot && t.now().has(feature::notification_recovery)) ask_anew(t, c.node);
+  if (same_boot) ask_anew(t, c.node);
   end_shutdown(t);
 }
 
@@ -200,16 +198,14 @@ refusal check(const state& s, const provenance& from, const command::node_lost& 
   // Its word that it will be away has overtaken the verdict on its silence.
   auto* away = std::get_if<detached>(&m->here);
   bool by_silence = from.why == reason::node_silent || from.why == reason::daemon_away;
-  if (away && by_silence && s.has(feature::detach_overrides_silence) && from.at < away->until &&
-      holds_only_what_is_left_alone(s, c.node))
+  if (away && by_silence && from.at < away->until && holds_only_what_is_left_alone(s, c.node))
     return refusal::stale_if;
   return is_written_off(*m) ? refusal::not_joined : refusal::none;
 }
 
-// From level 3 on: how many others. One that dies again and again is not a mass of them, and there is nothing else for
-// the brake to protect. The nodes of one site are one loss; sites exist only from level 9 on.
+// How many others. One that dies again and again is not a mass of them, and there is nothing else for the brake to
+// protect. The nodes of one site are one loss.
 static std::size_t lost_beside(const state& s, const std::vector<loss>& losses, const node_name& node) {
-  if (!s.has(feature::brake_counts_nodes)) return losses.size();
   std::set<config::failure_domain> others;
   for (auto& l : losses) {
     // A node that has never joined says nothing about the network, and must not block the failover of another node.
@@ -233,7 +229,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
   auto losses = losses_that_count(t.now());
   // Nothing is there that the brake protects.
   bool empty = config::is_witness(t.now().config().value, c.node) || machine_is_off(t.now(), c.node);
-  bool read_as_off = c.off_plugs != 0 || (from.why == reason::result && t.now().has(feature::powered_off_loss));
+  bool read_as_off = c.off_plugs != 0 || from.why == reason::result;
   bool spoken_for = from.by.user || empty || read_as_off || t.now().config().value.mass_loss == config::mass_loss_policy::fence;
   auto now = t.now().now();
   if (lost_beside(t.now(), losses, c.node) >= brake(t.now(), is_guest(t.now(), c.node)) && !spoken_for) {
@@ -243,7 +239,7 @@ void effect(transaction& t, const provenance& from, const command::node_lost& c)
     return;
   }
   if (!empty) losses.push_back({c.node, now});
-  if (t.now().has(feature::flapping_penalty)) forget_oldest(losses, c.node);
+  forget_oldest(losses, c.node);
   t.update(charter_key{}, [&](charter& ch) { ch.recent_losses = losses; });
   mark_lost(t, c.node, lost{now, c.evidence});
 }

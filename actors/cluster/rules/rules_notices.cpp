@@ -2,9 +2,9 @@
 // granted all the same, its neighbours have then just not been told.
 //
 // Told are the instances that run when a stage begins, each on the session that it has then. Who is lost meanwhile is
-// not waited for: that is ready()'s to see; a daemon that is back before the stage is over is asked anew (level 8).
+// not waited for: that is ready()'s to see; a daemon that is back before the stage is over is asked anew.
 // Time ends no stage: a node reports when its agent ends or is ended.
-// Told is also one that a probe has found failed (level 8): after a loss of power PostgreSQL's pgsqlms recovers the
+// Told is also one that a probe has found failed: after a loss of power PostgreSQL's pgsqlms recovers the
 // database in the notice before its stop, which fails without that.
 //
 // An instance that went with its node was never stopped by anybody, and for the others that is a stop all the same: some
@@ -35,7 +35,7 @@ std::map<node_name, session_id> to_be_told(const state& s, const resource_name& 
     if (only_retired && !keeps_notifications(h)) return;
     auto session = acting_session(s, key.node);
     bool here = session && member_of(s, key.node)->boot == key.boot;
-    bool found_crashed = h.found && std::holds_alternative<failed>(h.now) && s.has(feature::notification_recovery);
+    bool found_crashed = h.found && std::holds_alternative<failed>(h.now);
     if (here && (std::holds_alternative<running>(h.now) || found_crashed)) out[key.node] = *session;
   });
   return out;
@@ -59,7 +59,7 @@ bool in_bounds(const command::planned& p) {
 
 // The round tells of what a proof has ended, and of nothing else.
 bool tells_of_the_gone(const state& s, const command::notice_begun& c) {
-  auto* waits = s.has(feature::loss_notifications) ? s.find(untold_key{c.resource}) : nullptr;
+  auto* waits = s.find(untold_key{c.resource});
   return waits && !waits->value.gone.empty() && c.operation == config::action::stop &&
          std::ranges::equal(c.what.stopping, waits->value.gone, {}, &command::placement::node);
 }
@@ -194,7 +194,7 @@ void effect(transaction& t, const provenance&, const command::notice_turned& c) 
   auto told = to_be_told(t.now(), c.resource);
   if (c.from == command::notice_stage::before)
     return t.update(key, [](notices& n) { n.stage = command::notice_stage::acting, n.asked.clear(); });
-  if (c.from == command::notice_stage::acting && t.now().has(feature::notification_recovery)) {
+  if (c.from == command::notice_stage::acting) {
     auto round = t.now().find(key)->value;
     if (was_in_vain(t.now(), c.resource, round)) return t.erase(key);
     if (has_stepped_down(t.now(), c.resource, round)) t.put(succession_key{c.resource}, {std::move(round.what)});

@@ -1,7 +1,6 @@
-// The directives of level 9: bans, restarts and rolling updates. See also operations/progress_directives.hpp.
-#include "actors/cluster/operations/progress_directives.hpp"
-#include "actors/cluster/requests/restart_steps.hpp"
+// Bans, and the directives of restarts and rolling updates. See also operations/progress_directives.hpp.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/rules/rules.hpp"
@@ -10,7 +9,6 @@
 
 namespace troupe::cluster::rules {
 
-// Without a node, all bans of the subject are lifted.
 static std::vector<directive_key> operations_lifted_by(const state& s, const command::directive& c) {
   std::vector<directive_key> keys;
   for (const auto& [key, found] : s.all<directive_key>())
@@ -25,7 +23,7 @@ static refusal check_rolling(const state& s, const command::directive& c) {
   return c.rolling->sequence == last + 1 ? refusal::none : refusal::stale_if;
 }
 
-// From level 10 on, the directive of an older client requests an operation.
+// The directive `restart` requests an operation.
 static command::operation_requested as_request(const command::directive& restart) {
   return {operations::restart{restart.subject, restart.node}, restart.note};
 }
@@ -44,7 +42,6 @@ static refusal check_restart_operation(const state& s, const command::directive&
 }
 
 refusal check_operation(const state& s, const command::directive& c) {
-  if (!s.has(command::feature_of(c.kind))) return refusal::bad_level;
   if (c.lifted && open_operation_behind(s, {c.kind, c.subject}) != nullptr) return refusal::none;
   if (c.lifted) return operations_lifted_by(s, c).empty() ? refusal::no_directive : refusal::none;
   if (c.kind == command::directive_kind::rolling) return check_rolling(s, c);
@@ -55,7 +52,7 @@ refusal check_operation(const state& s, const command::directive& c) {
   if ((bans || !c.node.empty()) && member_of(s, c.node) == nullptr) return refusal::unknown_node;
   if (bans) return refusal::none;
   const auto bad = check_restart(s, c);
-  return bad == refusal::none && s.has(feature::operations) ? check_restart_operation(s, c) : bad;
+  return bad == refusal::none ? check_restart_operation(s, c) : bad;
 }
 
 void apply_operation(transaction& t, const provenance& from, const command::directive& c) {
@@ -65,14 +62,10 @@ void apply_operation(transaction& t, const provenance& from, const command::dire
     for (const auto& key : operations_lifted_by(t.now(), c)) erase_progress_directive(t, key);
     return;
   }
-  directive_key key{c.kind, c.subject};
+  const directive_key key{c.kind, c.subject};
   directive record{.owner = from.by.user.value_or(from.by.node.text), .note = c.note};
-  if (c.kind == command::directive_kind::ban) {
-    key.node = c.node;
-    record.role = c.role;
-    record.expires = c.expires;
-  } else if (c.kind == command::directive_kind::restart) {
-    if (t.now().has(feature::operations)) effect(t, with_user(from), as_request(c));
+  if (c.kind == command::directive_kind::restart) {
+    effect(t, with_user(from), as_request(c));
     record.restart = begin_restart(t.now(), c);
   } else {
     supersede_update(t, {});
@@ -90,8 +83,7 @@ void note_standby_during_update(transaction& t, const provenance& from, const co
   const auto& p = update->value.rolling.value();
   if (p.remaining.at(0).text != c.subject) return;
   const bool on_top = earlier != nullptr && (earlier->value.owner != from.by.user || earlier->value.note != c.note);
-  const bool has_no_client = t.now().has(feature::operations) && p.runner.empty();
-  if (on_top || has_no_client) t.update(key, [](directive& d) { d.rolling->keep_standby = true; });
+  if (on_top || p.runner.empty()) t.update(key, [](directive& d) { d.rolling->keep_standby = true; });
 }
 
 void forget_bans(transaction& t, const node_name& node) {
@@ -99,8 +91,8 @@ void forget_bans(transaction& t, const node_name& node) {
     if (key.node == node) t.erase(key);
 }
 
-// An older `troupe rolling` takes its own node last. If the command reboots that node, no client is left to end the
-// standby.
+// An update without an operation takes its client's node last. If the command reboots that node, no client is left to
+// end the standby.
 static void finish_rolling_after_reboot(transaction& t) {
   const directive_key key{command::directive_kind::rolling};
   const auto* stored = t.now().find(key);

@@ -25,7 +25,7 @@ static refusal check_fencing(const state& s, const command::directive& c) {
 // cannot decide that: after a power cut in the middle of a shutdown, it looks the same and must start the cluster.
 static bool repeats_shutdown(const state& s, const provenance& from, const command::directive& c) {
   auto* m = member_of(s, from.by.node);
-  return s.has(feature::complete_shutdowns) && c.kind == kind::shutdown && m && is_told_to_go(s, *m);
+  return c.kind == kind::shutdown && m && is_told_to_go(s, *m);
 }
 
 // The leader names the request as the cause, so that it cannot end a newer one.
@@ -36,7 +36,6 @@ static bool ends_fence_test(const state& s, const provenance& from, const comman
 }
 
 refusal check_order(const state& s, const provenance& from, const command::directive& c) {
-  if (!s.has(feature::fence_and_shutdown_requests)) return refusal::bad_level;
   if (c.mode != command::fence_mode::until_fenced && !s.has(feature::single_fence_tests)) return refusal::bad_level;
   if (!from.by.user && !repeats_shutdown(s, from, c) && !ends_fence_test(s, from, c)) return refusal::not_its_own;
   if (c.kind == kind::fence) return check_fencing(s, c);
@@ -55,24 +54,13 @@ void shut_down(transaction& t, const command::directive& c) {
   std::vector<node_name> here;
   for (auto& [key, m] : t.now().all<member_key>())
     if (is_present(m.value)) here.push_back(key.node);
-  for (auto& node : here) {
-    directive_key standby{kind::standby, node.text};
-    bool stands =
-        t.now().has(feature::directive_claims) ? has_own_standby(t.now(), node) : t.now().find(standby) != nullptr;
-    if (!stands) put_claim(t, standby, {command::origin_kind::node_shutdown}, {{}, {}, node.text, c.note, {}});
-  }
+  for (auto& node : here)
+    if (!has_own_standby(t.now(), node))
+      put_claim(t, {kind::standby, node.text}, {command::origin_kind::node_shutdown}, {{}, {}, node.text, c.note, {}});
 }
 
 bool is_site_standby(const state& s, const command::directive& c) {
-  return c.kind == kind::standby && s.has(feature::sites) && config::names_site(s.config().value, c.subject);
-}
-
-std::vector<command::directive> standby_of_each_node(const state& s, const command::directive& of_site) {
-  std::vector<command::directive> each;
-  for (const auto& node : config::nodes_in(s.config().value, of_site.subject))
-    if (!of_site.lifted || s.find(directive_key{kind::standby, node.text}))
-      each.emplace_back(of_site).subject = node.text;
-  return each;
+  return c.kind == kind::standby && config::names_site(s.config().value, c.subject);
 }
 
 void end_shutdown(transaction& t) {

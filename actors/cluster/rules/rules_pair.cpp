@@ -39,7 +39,6 @@ void adopt(transaction& t, const resource_name& resource, const node_name& node)
 } // namespace pair_rules
 
 refusal check_served(const state& s, const node_name& author, const address::addresses_served& c) {
-  if (!s.has(feature::pair_failover)) return refusal::bad_level;
   if (!acting_session(s, author)) return refusal::not_joined;
   if (c.holder != author && c.holder != peer_in_pair(s, author)) return refusal::not_its_own;
   const auto& all = c.addresses;

@@ -82,7 +82,6 @@ void distrust_earlier_victims(transaction& t, const plug_key& switched) {
 }
 
 refusal check_no_off_sent(const state& s, const provenance& from, const command::plug_report& c) {
-  if (!s.has(feature::attempts_without_off)) return refusal::bad_level;
   const auto* a = s.find(attempt_key{c.target});
   if (a == nullptr || a->value.id != c.about || a->value.gate_without_off == stamp{}) return refusal::stale_if;
   if (from.by.node != a->value.executor) return refusal::not_its_own;
@@ -105,7 +104,6 @@ bool may_have_met_another_off(const state& s, const node_name& target, const att
 
 refusal check(const state& s, const provenance& from, const command::plug_report& c) {
   using command::plug_event;
-  if (!s.has(feature::plug_records)) return refusal::bad_level;
   if (c.note.size() > command::max_note) return refusal::too_large;
   const auto* target = member_of(s, c.target);
   const auto* device = power_device_of(s.config().value, {c.target, c.device});
@@ -117,7 +115,6 @@ refusal check(const state& s, const provenance& from, const command::plug_report
     return target->boot == c.about ? refusal::none : refusal::boot_gone; // else the answers may be the new boot's
   case plug_event::reads_on: return is_same_plug ? plug_detail::check_good_reading(s, c) : refusal::stale_config;
   case plug_event::supply_on:
-    if (!s.has(feature::redundant_supplies)) return refusal::bad_level;
     if (!is_same_plug) return refusal::stale_config;
     return was_seen_on(s, *device, c.target) ? refusal::nothing_changes : refusal::none;
   case plug_event::call_failed: {
@@ -200,7 +197,7 @@ void forget_outdated_proofs(transaction& t) {
 
 void note_fence_test(transaction& t, const command::fence_proof& proof, const attempt& a) {
   const auto& c = t.now().config().value;
-  if (!t.now().has(feature::early_power_readings) || proof.tested_plugs == 0) return;
+  if (proof.tested_plugs == 0) return;
   if (a.ended != attempt::end::open || proof.tested_plugs != level_identity(c, proof.target, a.level)) return;
   if (plug_detail::may_have_met_another_off(t.now(), proof.target, a)) return;
   for (const auto& d : c.devices)
@@ -210,7 +207,6 @@ void note_fence_test(transaction& t, const command::fence_proof& proof, const at
 
 // During a maintenance an operator may be changing the cables.
 refusal check_off_plugs(const state& s, const command::node_lost& c) {
-  if (!s.has(feature::early_power_readings)) return refusal::bad_level;
   if (!acting_session(s, c.node)) return refusal::not_joined;
   const bool is_proven =
       std::ranges::any_of(proven_levels(s, c.node), [&](const auto& level) { return level.second == c.off_plugs; });
@@ -225,7 +221,6 @@ bool plugs_can_prove(const state& s, const node_name& target, const attempt& a) 
 }
 
 void note_power_off(transaction& t, const node_name& target, const attempt& a) {
-  if (!t.now().has(feature::plug_records)) return;
   for (const auto& d : t.now().config().value.devices) {
     if (d.level != a.level || !config::switches_power_of(d, target)) continue;
     plug_detail::change_plug(t, {target, d.name}, [&](plug_record& plug) {

@@ -9,7 +9,6 @@
 namespace troupe::cluster::rules {
 
 static bool is_checked(const state& s, const resource_name& resource, const holder& h) {
-  if (!s.has(feature::readiness)) return false;
   const auto* defined = definition_of(s, resource, h.definition);
   return defined != nullptr && has_check(*defined, h.role);
 }

@@ -16,7 +16,6 @@
 #include "actors/cluster/trust/restrictions.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "messages/command/released_notes.hpp"
 #include "messages/console/limits.hpp"
 
 #include <algorithm>
@@ -48,11 +47,7 @@ void count_failure(transaction& t, const node_name& node, const Item& reported, 
 }
 
 void count_failed_probe(transaction& t, const node_name& node, const command::probed& p) {
-  count_failure(t, node, p, failed_operation::probe, t.now().has(feature::failure_records) ? "" : compat::probe_note(p));
-}
-
-bool bans_nodes_alone(const state& s) {
-  return s.has(feature::unusable_node_bans);
+  count_failure(t, node, p, failed_operation::probe, "");
 }
 
 // So that nobody starts it there, whatever its agent has to say.
@@ -68,7 +63,6 @@ bool is_kept_away(const state& s, const resource_name& r, const node_name& node)
 // What an agent says of its node when it is asked to look: that nothing can be done with the service there. The node is
 // ruled out by that, nothing else is. A look that says otherwise takes it back, if nothing but looks had said it.
 void note_whether_usable(transaction& t, const command::probed& p, const node_name& node) {
-  if (!bans_nodes_alone(t.now())) return;
   failure_key key{p.resource, node};
   if (agents::ocf::reach_of(p.exit_code) == agents::ocf::reach::node) {
     bool told = p.found == command::finding::failed; // with the holder
@@ -125,10 +119,8 @@ void item(reading& in, const command::act_done& done) {
   bool gone = (done.end == act_end::ok && action == action::stop) ||
               (done.end == act_end::not_run && action == action::start && !arriving);
   if (gone) {
-    // From level 6 on a start that could not even begin comes so, with the reason: nothing was started, so nothing is to
-    // be stopped.
-    if (done.exit_code != 0 && bans_nodes_alone(t.now()))
-      count_failure(t, r.node, done, failed_operation::start, done.note);
+    // A start that could not even begin comes so, with the reason: nothing was started, so nothing is to be stopped.
+    if (done.exit_code != 0) count_failure(t, r.node, done, failed_operation::start, done.note);
     if (action == action::stop) reprobe_after_stop(t, key);
     return free_holder(t, key);
   }
@@ -166,12 +158,12 @@ void item(reading& in, const command::act_done& done) {
   if (done.end == act_end::failed && action != action::stop) answer_failure(t, key, then, done.exit_code);
 }
 
-// Nobody had asked: the node looks now and then for what it does not hold (level 8). That only ever adds a holder.
+// Nobody had asked: the node looks now and then for what it does not hold. That only ever adds a holder.
 void note_unasked(transaction& t, const command::probed& p, const node_name& node) {
   bool runs = p.found == command::finding::started || p.found == command::finding::promoted;
   auto* configured = standing_of(t.now(), p.resource);
   holder_key key{p.resource, p.ordinal, node, member_of(t.now(), node)->boot};
-  if (!t.now().has(feature::background_probes) || !runs || !configured || t.now().find(key)) return;
+  if (!runs || !configured || t.now().find(key)) return;
   if (config::is_witness(t.now().config().value, node) || !may_report_stray(t.now(), node, p)) return;
   auto role = p.found == command::finding::promoted ? config::role::promoted : config::role::started;
   t.put(key, {running{}, role, std::nullopt, configured->defined_at, true});
@@ -182,7 +174,7 @@ void note_unasked(transaction& t, const command::probed& p, const node_name& nod
 
 // It ran, and has ended while nobody looked; and no round is open that will tell its peers of that anyway.
 bool ends_untold(const state& s, const holder_key& key, const holder& h) {
-  if (!s.has(feature::loss_notifications) || std::holds_alternative<starting>(h.now)) return false;
+  if (std::holds_alternative<starting>(h.now)) return false;
   auto* round = s.find(notices_key{key.resource});
   return !round || round->value.operation != config::action::stop ||
          std::ranges::count(round->value.what.stopping, key.node, &command::placement::node) == 0;
@@ -191,13 +183,12 @@ bool ends_untold(const state& s, const holder_key& key, const holder& h) {
 // `on-fail = "block"` lasts until a cleanup, whether or not anything is left of the instance.
 bool is_blocked(const state& s, const holder_key& key, const holder& h) {
   auto* stuck = std::get_if<stop_failed>(&h.now);
-  return s.has(feature::probes_keep_failures) && stuck && stuck->instead == config::consequence::block &&
-         s.find(failure_key{key.resource, key.node});
+  return stuck && stuck->instead == config::consequence::block && s.find(failure_key{key.resource, key.node});
 }
 
 // A probe shows whether an instance is present. What an action, a monitor or a check has shown stays true.
-std::optional<phase> phase_kept_by_probe(const state& s, const holder& before, const command::probed& p) {
-  if (!s.has(feature::probes_keep_failures) || before.doubtful) return std::nullopt;
+std::optional<phase> phase_kept_by_probe(const holder& before, const command::probed& p) {
+  if (before.doubtful) return std::nullopt;
   if (std::holds_alternative<failed>(before.now) || std::holds_alternative<stop_failed>(before.now)) return before.now;
   auto* up = std::get_if<running>(&before.now);
   if (!up || p.found == command::finding::failed) return std::nullopt;
@@ -232,10 +223,9 @@ void item(reading& in, const command::probed& p) {
     if (p.found == command::finding::failed && before) role = before->value.role;
     if (p.exit_code == command::exit_failed_promoted) role = config::role::promoted;
     phase now = p.found == command::finding::failed ? phase{failed{p.exit_code}} : phase{running{}};
-    bool found = before ? before->value.found : bans_nodes_alone(t.now());
-    bool doubtful = p.found == command::finding::failed &&
-                    (before ? before->value.doubtful : t.now().has(feature::failed_probe_tracking));
-    auto kept = before ? phase_kept_by_probe(t.now(), before->value, p) : std::nullopt;
+    bool found = !before || before->value.found;
+    bool doubtful = p.found == command::finding::failed && (!before || before->value.doubtful);
+    auto kept = before ? phase_kept_by_probe(before->value, p) : std::nullopt;
     auto after = before && !before->value.found ? command::check_after::start : command::check_after::discovery;
     t.put(key, {kept.value_or(now), role, std::nullopt, defined_at, found, doubtful, before && before->value.debug,
                 before ? before->value.retired : std::nullopt});
@@ -328,7 +318,6 @@ refusal check(const state& s, const provenance& from, const command::report& r) 
   if (!is_present(*m)) return refusal::not_joined;
   if (r.number != m->reports + 1) return refusal::out_of_order;
   if (r.items.size() > command::max_report_items) return refusal::too_large;
-  if (!s.has(feature::host_status) && r.host) return refusal::bad_level;
   for (auto& i : r.items)
     if (auto* done = std::get_if<command::act_done>(&i); done && !find_open(s, r, *done)) return refusal::act_closed;
   return refusal::none;

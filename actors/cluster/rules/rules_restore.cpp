@@ -27,8 +27,7 @@ static refusal try_restore(transaction& t, const provenance& from, const command
 // The items refer to the new configuration, so they are tried on a copy of the state.
 refusal check_restored(const state& s, const provenance& from, const command::config_set& c) {
   if (c.restored == command::restored_state{}) return refusal::none;
-  if (!s.has(feature::restore)) return refusal::bad_level;
-  if (s.has(feature::restore_conflicts) && !restore_conflicts(s, c).empty()) return refusal::stale_if;
+  if (!restore_conflicts(s, c).empty()) return refusal::stale_if;
   state copy = s;
   transaction trial(copy, s.index().next(), from.at, {});
   install_configuration(trial, c.configuration);

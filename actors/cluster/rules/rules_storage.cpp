@@ -44,7 +44,6 @@ void put_access(transaction& t, const node_name& node, const storage_access& a) 
 
 refusal check(const state& s, const provenance& from, const command::storage_report& c) {
   using namespace storage_rules;
-  if (!s.has(feature::storage_fencing)) return refusal::bad_level;
   const auto* m = member_of(s, c.node);
   if (m == nullptr || !m->configured) return refusal::unknown_node;
   if (from.by.user || from.by.node != c.node) return refusal::not_its_own;

@@ -1,4 +1,4 @@
-// The `on-loss` policies of tickets, from level 10 on. They apply to every command that changes a ticket.
+// The `on-loss` policies of tickets. They apply to every command that changes a ticket.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -33,8 +33,7 @@ bool fits(const address::neighbourhood& n) {
          n.reached.size() + n.silent.size() <= address::max_asked_peers;
 }
 
-refusal check_networks(const state& s, const std::vector<address::neighbourhood>& all) {
-  if (!all.empty() && !s.has(feature::address_neighbours)) return refusal::bad_level;
+refusal check_networks(const std::vector<address::neighbourhood>& all) {
   if (std::ranges::adjacent_find(all, std::greater_equal{}, &address::neighbourhood::link) != all.end())
     return refusal::bad_config;
   return all.size() <= config::max_virtual_ips && std::ranges::all_of(all, fits) ? refusal::none : refusal::too_large;
@@ -44,8 +43,7 @@ refusal check_networks(const state& s, const std::vector<address::neighbourhood>
 
 refusal check_tracking(const state& s, const node_name& node, const address::tracking_results& results) {
   if (is_written_off(*member_of(s, node))) return refusal::not_joined;
-  if (const auto refused = tracking_rules::check_networks(s, results.networks); refused != refusal::none)
-    return refused;
+  if (const auto refused = tracking_rules::check_networks(results.networks); refused != refusal::none) return refused;
   const auto& all = results.conditions;
   std::size_t causes = 0;
   for (std::size_t i = 0; i < all.size(); ++i) {

@@ -35,7 +35,6 @@ void effect(transaction& t, const provenance&, const command::fork_report& c) {
 }
 
 refusal check(const state& s, const provenance&, const command::alert_progress& c) {
-  if (c.position && !c.position->sent.empty() && !s.has(feature::outages)) return refusal::bad_level;
   return c.position ? check_room(s, alert_progress_key{c.alert}) : refusal::none;
 }
 

@@ -63,7 +63,7 @@ bool take_ordered(std::set<std::string>& names, const config::cluster& c) {
 
 void forget_oldest(transaction& t) {
   std::size_t count = 0, bytes = 0, for_stops = 0;
-  auto stopping = t.now().has(feature::kept_stop_orders) ? removed_but_active(t.now()) : std::set<std::string>{};
+  auto stopping = removed_but_active(t.now());
   const auto for_agents = versions_for_agents(t.now());
   std::vector<kept_version_key> gone;
   const auto& all = t.now().all<kept_version_key>();

@@ -79,7 +79,7 @@ bool owns_client_id(const node_name& node, client_id client) {
 
 bool overrides_standby(const state& s, const command::provenance& from, const command::directive& d) {
   if (d.kind != command::directive_kind::standby || from.by.user) return false;
-  if (s.has(feature::directive_claims) && d.subject == from.by.node.text) return false; // it has its own claim
+  if (d.subject == from.by.node.text) return false; // it has its own claim
   const auto* present = s.find(directive_key{d.kind, d.subject});
   return present != nullptr && present->value.owner != from.by.node.text &&
          config::is_restricted(s.config().value, from.by.node);

@@ -66,7 +66,7 @@ std::vector<command::attribute_item> secret_holders::corrections(const state& s,
 }
 
 std::optional<command::secret_copies> secret_holders::next(const state& s) {
-  if (!std::exchange(outdated_, false) || !s.has(feature::secret_copies)) return std::nullopt;
+  if (!std::exchange(outdated_, false)) return std::nullopt;
   if (config::is_restricted(s.config().value, self_)) return std::nullopt;
   const auto version = s.version_of(configuration_key{});
   if (std::exchange(configuration_, version) != version) entitled_.clear();

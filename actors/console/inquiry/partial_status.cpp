@@ -83,8 +83,7 @@ private:
   }
 
   void add_failure(const cluster::failure_key& key, const cluster::failures& f) {
-    if (f.count > 0 && !cluster::is_orphaned(s_, key))
-      append(out_.failures, out_.left_out, cluster::failure_line_of(key, f));
+    if (f.count > 0) append(out_.failures, out_.left_out, cluster::failure_line_of(key, f));
   }
 
   // Those for a node or for the cluster are always wanted.

@@ -2,8 +2,8 @@
 // the same ones. Pure.
 #pragma once
 
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "messages/console/console.hpp"
 
 namespace troupe::console {
