@@ -147,18 +147,16 @@ TEST_CASE("what lasts until a restart goes with the node; a new session on the s
   CHECK(said(c, "n3", lifetime::forever, "a"));
 }
 
-TEST_CASE("what lasts until a restart goes with a node that is fenced without having been lost, from level 8 on") {
-  for (auto level : {std::uint32_t{7}, known_level}) {
-    script c{three_nodes(), level};
-    c.assemble();
-    note(c, "n1", lifetime::reboot, "master-redis", "100");
-    c.run("db", "n1");
-    c.stop("db", "n1");
-    c.done("db", "n1", command::act_end::failed);
-    REQUIRE(c.attempt("n1") == refusal::none);
-    REQUIRE(c.prove("n1") == refusal::none);
-    CHECK(bool(said(c, "n1", lifetime::reboot, "master-redis")) == (!has(level, feature::fencing_clears_attributes)));
-  }
+TEST_CASE("what lasts until a restart goes with a node that is fenced without having been lost") {
+  script c;
+  c.assemble();
+  note(c, "n1", lifetime::reboot, "master-redis", "100");
+  c.run("db", "n1");
+  c.stop("db", "n1");
+  c.done("db", "n1", command::act_end::failed);
+  REQUIRE(c.attempt("n1") == refusal::none);
+  REQUIRE(c.prove("n1") == refusal::none);
+  CHECK_FALSE(said(c, "n1", lifetime::reboot, "master-redis"));
 }
 
 TEST_CASE("promotion scores: what an agent said until a restart goes first, then for ever, then as configured") {
@@ -275,18 +273,16 @@ TEST_CASE("of what went with its node the others are told when that is proved de
   CHECK_FALSE(c.s.find(untold_key{redis}));
 }
 
-TEST_CASE("before level 8, and without notices, nobody notes who is gone") {
+TEST_CASE("without notices, nobody notes who is gone") {
   auto with = three_nodes();
   for (auto& r : with.resources) r.clone = config::clone_options{.max = {}, .notify = r.name.text == "redis"};
-  for (auto level : {std::uint32_t{7}, known_level}) {
-    script c{with, level};
-    c.assemble();
-    c.run("redis", "n1");
-    c.run("db", "n1");
-    c.lose("n1");
-    c.join("n1", 2);
-    CHECK(c.s.all<untold_key>().size() == (!has(level, feature::loss_notifications) ? 0 : 1));
-  }
+  script c{with};
+  c.assemble();
+  c.run("redis", "n1");
+  c.run("db", "n1");
+  c.lose("n1");
+  c.join("n1", 2);
+  CHECK(c.s.all<untold_key>().size() == 1);
 }
 
 TEST_CASE("where nobody runs there is nobody to tell") {

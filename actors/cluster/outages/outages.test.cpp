@@ -46,8 +46,8 @@ config::cluster sorted(config::cluster c) {
 }
 
 struct site : test::script {
-  explicit site(config::cluster c = shop(), std::uint32_t level = known_level)
-    : script(sorted(std::move(c)), level) {
+  explicit site(config::cluster c = shop())
+    : script(sorted(std::move(c))) {
     for (const auto* name : {"n1", "n2", "n3"}) boot(name, 1);
     run("db", "n1");
     run("app", "n1");
@@ -440,13 +440,12 @@ TEST_CASE("outages: one that began without quorum includes the time that neither
   CHECK(c.of("solo").unplanned == outages::totals{1, 20s});
 }
 
-TEST_CASE("outages: the times without quorum are bounded, and need their level") {
+TEST_CASE("outages: the times without quorum are bounded") {
   site c;
   for (std::size_t i = 0; i < outages::max_quorum_gaps + 2; ++i) c.lack_quorum(1s);
   CHECK(c.s.all<quorum_gap_key>().size() == outages::max_quorum_gaps);
   CHECK(decode_snapshot(encode_snapshot(c.s))->content() == c.s.content());
   CHECK(c.operator_says(command::quorum_regained{1s}) == refusal::not_its_own);
-  CHECK(site(shop(), 11).say(command::quorum_regained{1s}) == refusal::bad_level);
 }
 
 TEST_CASE("outages: a stop of what was down already is not planned") {
@@ -708,10 +707,8 @@ TEST_CASE("outages: the records are bounded, and the totals outlast them") {
   CHECK_FALSE(next_deadline(c.s)); // without an alert
 }
 
-TEST_CASE("outages: recording begins when the level is raised, and ends with the resource") {
-  site c(shop(), 11);
-  CHECK(c.s.all<availability_key>().empty());
-  REQUIRE(c.operator_says(command::level_set{12}) == refusal::none);
+TEST_CASE("outages: recording ends with the resource") {
+  site c;
   c.crash("app", "n1");
   CHECK_FALSE(c.only().what.is_over());
   auto without = shop();

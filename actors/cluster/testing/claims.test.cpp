@@ -83,14 +83,13 @@ TEST_CASE("claims: a stop after a failure outlasts an operator's temporary stop,
   CHECK(c.claims(kind::target_role, "db").empty());
 }
 
-TEST_CASE("claims: at level 10, the start of a group ends automatic stops of its members, but not an operator's") {
-  claim_script c(test::with_site_and_group(), 10);
+TEST_CASE("claims: the start of a group ends the automatic stops of its members") {
+  claim_script c;
   c.run("db", "n1");
   c.fail("db", "n1", config::consequence::stop);
-  c.set(kind::target_role, "app");
+  REQUIRE(c.claims(kind::target_role, "db") == origins{origin::failure_policy});
   c.set(kind::target_role, "shop", role::started);
   CHECK(c.claims(kind::target_role, "db").empty());
-  CHECK(c.claims(kind::target_role, "app") == origins{origin::operator_request});
 }
 
 TEST_CASE("claims: a stop wins over a start, and an operation's move over an operator's") {
@@ -104,27 +103,6 @@ TEST_CASE("claims: a stop wins over a start, and an operation's move over an ope
   transaction t(c.s, c.s.index().next(), c.s.now(), {});
   rules::drop_claims_of(t, of_operation);
   CHECK(c.s.find(directive_key{kind::move, "db"})->value.to.text == "n2");
-}
-
-TEST_CASE("claims: earlier levels keep one claim, and their origins survive a snapshot") {
-  for (const std::uint32_t level : {8U, 9U}) {
-    claim_script c(test::three_nodes(), level);
-    c.run("db", "n1");
-    c.fail("db", "n1", config::consequence::stop);
-    c.set(kind::standby, "n2");
-    c.say(command::directive{.kind = kind::standby, .subject = "n2"}, "n2");
-    CHECK(c.claims(kind::standby, "n2") == origins{origin::node_shutdown});
-    CHECK(c.claims(kind::target_role, "db") == origins{origin::failure_policy});
-    CHECK(c.survives_snapshot());
-  }
-}
-
-TEST_CASE("claims: a site's standby from level 9 can be lifted after the level is raised") {
-  claim_script c(test::with_site_and_group(), 9);
-  c.set(kind::standby, "a");
-  REQUIRE(c.operator_says(command::level_set{10}) == refusal::none);
-  CHECK(c.lift(kind::standby, "a") == refusal::none);
-  CHECK(c.s.all<directive_key>().empty());
 }
 
 } // namespace troupe::cluster::claims_test

@@ -12,8 +12,7 @@ using namespace test;
 const failure_key db_on_n3{resource_name{"db"}, node_name{"n3"}};
 
 struct failed_start : script {
-  explicit failed_start(std::uint32_t level = known_level)
-    : script(three_nodes(), level) {
+  failed_start() {
     assemble();
     start("db", "n3");
     done("db", "n3", command::act_end::failed, 1);
@@ -53,40 +52,25 @@ TEST_CASE("failures are removed with their resource or node") {
   CHECK(c.s.all<failure_key>().empty());
 }
 
-TEST_CASE("from level 12, failed starts outlast failure-timeout until the resource runs") {
+TEST_CASE("failed starts outlast failure-timeout until the resource runs") {
   auto configuration = three_nodes();
   std::ranges::find(configuration.resources, db_on_n3.resource, &config::resource::name)->failure_timeout = 10s;
-  for (const std::uint32_t level : {11U, 12U}) {
-    script c(configuration, level);
-    c.assemble();
-    c.start("db", "n3");
-    c.done("db", "n3", command::act_end::failed, 1);
-    c.stop("db", "n3");
-    c.done("db", "n3");
-    c.clock += 11s;
-    c.say(command::tick{});
-    CHECK(status_of(c.s).failures.empty());
-    CHECK(next_deadline(c.s).value_or(stamp::max()) > c.s.now());
-    REQUIRE((c.s.find(db_on_n3) != nullptr) == (level == 12));
-    if (level == 11) continue;
-    CHECK(c.s.find(db_on_n3)->value.count == 0);
-    CHECK(c.s.find(db_on_n3)->value.failed_starts == 1);
-    c.run("db", "n1");
-    CHECK(next_deadline(c.s).value() <= c.s.now());
-    c.say(command::tick{});
-    CHECK(c.s.all<failure_key>().empty());
-  }
-}
-
-TEST_CASE("level 8 hides the failures of a removed resource until raise-level removes them") {
-  failed_start c(8);
-  c.stop_db();
-  c.remove("db");
-  CHECK(c.s.find(db_on_n3));
+  script c(configuration);
+  c.assemble();
+  c.start("db", "n3");
+  c.done("db", "n3", command::act_end::failed, 1);
+  c.stop("db", "n3");
+  c.done("db", "n3");
+  c.clock += 11s;
+  c.say(command::tick{});
   CHECK(status_of(c.s).failures.empty());
-  for (const char* name : {"n1", "n2", "n3"})
-    c.say(command::node_joined{node_name{name}, c.node(name).machine, c.node(name).boot_mark, c.session(name)}, name);
-  REQUIRE(c.operator_says(command::level_set{9}) == refusal::none);
+  CHECK(next_deadline(c.s).value_or(stamp::max()) > c.s.now());
+  REQUIRE(c.s.find(db_on_n3) != nullptr);
+  CHECK(c.s.find(db_on_n3)->value.count == 0);
+  CHECK(c.s.find(db_on_n3)->value.failed_starts == 1);
+  c.run("db", "n1");
+  CHECK(next_deadline(c.s).value() <= c.s.now());
+  c.say(command::tick{});
   CHECK(c.s.all<failure_key>().empty());
 }
 

@@ -181,11 +181,9 @@ TEST_CASE("level 12: outages and their alerts in random logs") {
   CHECK(to_hex(byte_view(digest_of({view_of(digests)})).first(4)) == "739f1f56");
 }
 
-TEST_CASE("level 12: the raise from level 11, the new keys, and the outages of changes") {
-  level_12 c(shop(), 11);
+TEST_CASE("level 12: the new keys, and the outages of changes") {
+  level_12 c(shop());
   for (const auto* resource : {"proxy", "db", "app", "vip"}) c.step(c.started(resource, "n1"));
-  c.step(c.say(command::quorum_regained{1s}), refusal::bad_level);
-  c.step(c.operator_says(command::level_set{12}));
   c.step(c.edit([](config::cluster& next) {
     next.resources[0].agent = {"ocf", "troupe", "command"};
     next.resources[3].promotable->agent_elects = true;
@@ -202,7 +200,7 @@ TEST_CASE("level 12: the raise from level 11, the new keys, and the outages of c
   c.step(c.edit([](config::cluster& next) { next.resources.pop_back(); }));
   c.pass(1h);
   CHECK(c.outages().size() == 2);
-  CHECK(c.log_digest() == "f5ff5aaa");
+  CHECK(c.log_digest() == "99bef121");
 }
 
 TEST_CASE("level 12: failed starts outlast failure-timeout until the resource runs") {

@@ -16,7 +16,7 @@ std::vector<command::body> story(const script& c, std::size_t step) {
   auto n = [](const char* name) { return node_name{name}; };
   auto db = resource_name{"db"}, redis = resource_name{"redis"};
   auto join = [&](const char* name) {
-    return command::node_joined{n(name), machine_id{mark(unsigned(name[1]))}, boot_id{mark(1)}, {}, 1};
+    return command::node_joined{n(name), machine_id{mark(unsigned(name[1]))}, boot_id{mark(1)}, {}, 12};
   };
   auto looked = [&](const char* name, std::uint64_t number) {
     return command::report{n(name), c.session(name), number,
@@ -45,7 +45,7 @@ std::vector<command::body> story(const script& c, std::size_t step) {
             command::cleanup{db, n("n1")},
             command::fence_proof{n("n1"), c.node("n1").boot, config::proof_kind::operator_word, {}, "pulled the plug"},
             command::config_set{c.s.version_of(configuration_key{}), three_nodes()},
-            command::detach{n("n2"), c.session("n2"), c.clock + 5min}, command::level_set{2}};
+            command::detach{n("n2"), c.session("n2"), c.clock + 5min}, command::level_set{13}};
   case 5:
     return {command::attributes{{{n("n3"), command::lifetime::reboot, "master-redis", "10"},
                                  {{}, command::lifetime::forever, "primary", "n3"},
@@ -61,13 +61,13 @@ std::vector<command::body> story(const script& c, std::size_t step) {
 }
 
 TEST_CASE("the golden log") {
-  script c(three_nodes(), 1);
+  script c(three_nodes(), 12);
   std::string said = "\n"; // digest of the command, of the state after it, outcome
   for (std::size_t step = 0; step < 7; ++step) {
     for (auto& body : story(c, step)) {
       command::command written;
       written.from.at = c.clock;
-      written.from.level = 1;
+      written.from.level = 12;
       written.from.by.node = node_name{"n1"};
       if (auto* j = std::get_if<command::node_joined>(&body)) written.from.by.node = j->node;
       if (auto* r = std::get_if<command::report>(&body)) written.from.by.node = r->node;
@@ -85,111 +85,84 @@ TEST_CASE("the golden log") {
     c.clock += 1s;
   }
   CHECK(said == R"(
-b0fe01c6 139c9b08 applied
-02b806d5 47564b78 applied
-cb3c20dd da83e014 applied
-1da7c986 3336d248 applied
-769c04a5 1120b84f applied
-1822a061 6ba2d9d4 applied
-5f4f03f6 a8522c50 applied
-f80ce1fa 301d4410 applied
-dac1d64c e4c959e9 applied
-4485b3f2 653ae420 applied
-2c5d6885 1700348e applied
-df841ae2 d5576d82 applied
-e448af6c d5f19e5c applied
-e090c02e 76182dea applied
-8d3cc2cc 6d2a760e applied
-df921a5c d10e3111 applied
-7a9c3396 15e23ba9 applied
-e107627b 2c7e9fcd applied
-9ac5ece2 13ad5f64 applied
-ecf86113 c9c6b2b4 applied
-cc4fc6af deafb826 only the node itself may say that
-9b00c2ba 3bcdf09a not every member knows that level
-f3e97900 49807821 applied
-cb3a056a b8fafb6b applied
-d0b7b764 e496c6b1 applied
-8284031d 2f72e0dc applied
+870f2e1c f53a34d8 applied
+1da66b3b e23a6684 applied
+c58a8f86 b666de96 applied
+593368b2 c888d82a applied
+cfdc39ba 442cfb64 applied
+ad04a29a dd43e912 applied
+0b4aa432 62f77420 applied
+17449d81 56a560b4 applied
+1bb4772a da81f6cd applied
+645d4f7b be95f81d applied
+56ebceb3 0b5ce797 applied
+d3cfc113 fc19bfc8 applied
+30c443a6 64b2bbcf applied
+61ac017d 2cb968cb applied
+ec07c759 f712bed9 applied
+578a2af6 d4cf5baf applied
+3cc53aef be48adbd applied
+862a9f28 ab2df41a applied
+7602ac69 dc66e67a applied
+610fd5c2 c6f3f697 applied
+4846cade 0cde8462 only the node itself may say that
+3dc7b0bc 99174ce8 not every member knows that level
+d5ae67be 5abc58b7 applied
+464bc1b4 bee37c4f applied
+1f97a5c7 f40c2c16 applied
+1fae6a53 31446bc5 applied
 )");
 }
 
-// What came with level 5.
 TEST_CASE("the golden log of elections") {
-  script c(three_nodes(), 5);
+  script c(three_nodes(), 12);
   command::command election{
-      {.level = 5, .at = c.clock, .why = reason::node_joined, .by = {node_name{"n1"}, {}}},
+      {.level = 12, .at = c.clock, .why = reason::node_joined, .by = {node_name{"n1"}, {}}},
       command::voters_elected{{{node_name{"n1"}, journal_id{1}}, {node_name{"n3"}, journal_id{33}}}}};
   auto bytes = command::encode(election);
   CHECK(*command::decode(bytes) == election);
   apply(c.s, c.s.index().next(), election);
-  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "9320ae8c");
-  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "943d652b");
+  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "d3073a43");
+  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "d5794804");
 }
 
-// What came with level 6.
 TEST_CASE("the golden log of calendars") {
-  script c(three_nodes(), 6);
+  script c(three_nodes(), 12);
   command::command compared{
-      {.level = 6, .at = c.clock, .why = reason::result, .by = {node_name{"n1"}, {}}},
+      {.level = 12, .at = c.clock, .why = reason::result, .by = {node_name{"n1"}, {}}},
       command::calendars{-90min, {{node_name{"n2"}, 2h}, {node_name{"n3"}, -24h * 365 * 60}}}};
   auto bytes = command::encode(compared);
   CHECK(*command::decode(bytes) == compared);
   apply(c.s, c.s.index().next(), compared);
-  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "593f5416");
-  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "d9d78c97");
+  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "268f4c3d");
+  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "7b444393");
 }
 
-// What came with level 8.
 TEST_CASE("the golden log of leases") {
-  script c(three_nodes(), 8);
+  script c(three_nodes(), 12);
   c.join("n1");
-  command::command renewed{{.level = 8, .at = c.clock, .why = reason::result, .by = {node_name{"n1"}, {}}},
+  command::command renewed{{.level = 12, .at = c.clock, .why = reason::result, .by = {node_name{"n1"}, {}}},
                            command::lease{node_name{"n1"}, c.session("n1"), c.s.index(), 12500ms}};
   auto bytes = command::encode(renewed);
   CHECK(*command::decode(bytes) == renewed);
   apply(c.s, c.s.index().next(), renewed);
-  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "db2c23cb");
-  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "849a994f");
+  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "b8f95f38");
+  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "998d2dce");
 }
 
 TEST_CASE("the golden log of what a user had no right to") {
-  script c(three_nodes(), 8);
+  script c(three_nodes(), 12);
   command::command denied{
-      {.level = 8, .at = c.clock, .why = reason::operator_request, .by = {node_name{"n1"}, "alice (1000)"}},
+      {.level = 12, .at = c.clock, .why = reason::operator_request, .by = {node_name{"n1"}, "alice (1000)"}},
       command::denied{"standby n2"}};
   auto bytes = command::encode(denied);
   CHECK(*command::decode(bytes) == denied);
   CHECK(apply(c.s, c.s.index().next(), denied).answer.refused == refusal::not_allowed);
-  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "0b1b7296");
-  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "d01d55fe");
+  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "fc7d3697");
+  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "c5e0e50b");
   denied.what = command::denied{"standby n2", true};
   CHECK(*command::decode(command::encode(denied)) == denied);
   CHECK(apply(c.s, c.s.index().next(), denied).answer.refused == refusal::lapsed);
-}
-
-TEST_CASE("the golden log in the canonical encoding of level 9") {
-  script c(three_nodes(), 9);
-  digest commands{}, states{};
-  for (std::size_t step = 0; step < 7; ++step) {
-    for (auto& body : story(c, step)) {
-      command::command written{{.level = 9, .at = c.clock, .by = {node_name{"n1"}, {}}}, body};
-      if (auto* j = std::get_if<command::node_joined>(&written.what)) {
-        j->max_level = 9;
-        written.from.by.node = j->node;
-      }
-      if (auto* r = std::get_if<command::report>(&body)) written.from.by.node = r->node;
-      if (std::holds_alternative<command::fence_proof>(body)) written.from.by.user = "alice (1000)";
-      auto bytes = command::encode(written);
-      CHECK(command::decode(bytes).value() == written);
-      apply(c.s, c.s.index().next(), written);
-      commands = digest_of({commands, bytes});
-      states = digest_of({states, c.s.content()});
-    }
-    c.clock += 1s;
-  }
-  CHECK(to_hex(byte_view(commands).first(4)) == "6896c964");
-  CHECK(to_hex(byte_view(states).first(4)) == "3967bb1e");
 }
 
 TEST_CASE("what is no command is refused, whatever was changed in one that is") {

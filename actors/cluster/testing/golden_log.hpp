@@ -25,8 +25,8 @@ inline const resource_name db{"db"}, redis{"redis"};
 template <std::uint32_t Level>
 class golden_log : public script {
 public:
-  explicit golden_log(const config::cluster& c = on_one_pdu(), std::uint32_t first_level = Level)
-    : script(c, first_level) {
+  explicit golden_log(const config::cluster& c = on_one_pdu())
+    : script(c, Level) {
     for (const auto* name : {"n1", "n2", "n3"}) {
       step(join_at_level(name));
       for (const auto& r : c.resources) step(probe(name, r.name.text.c_str()));

@@ -35,21 +35,16 @@ command::attributes on_all_nodes(const script& c, const std::string& name, const
 
 const std::string longest(command::max_attribute_value, 'x');
 
-TEST_CASE("one command sets an attribute on 1,024 nodes, from level 10 on") {
+TEST_CASE("one command sets an attribute on 1,024 nodes") {
   script c(with_nodes(public_limits::nodes));
   auto set = on_all_nodes(c, "secret/ipmi", longest);
-  const auto encoded = command::encode_compatible(set);
+  const auto encoded = command::encode({{.level = known_level}, set});
   CHECK(command::carriage_fault(encoded).empty());
   CHECK(command::decode(encoded).value().what == command::body{set});
   CHECK(c.operator_says(set) == refusal::none);
   CHECK(c.s.all<attribute_key>().size() == public_limits::nodes);
   CHECK(c.operator_says(on_all_nodes(c, "secret/ipmi", std::nullopt)) == refusal::none);
   CHECK(c.s.bytes().attributes == 0);
-
-  script released(with_nodes(257), 9);
-  const auto too_many = on_all_nodes(released, "a", "1");
-  CHECK_FALSE(command::can_encode(too_many, 9));
-  CHECK(released.operator_says(too_many) == refusal::too_large);
 }
 
 TEST_CASE("full attributes: operators are refused first, then agents, but never a score or a removal") {
@@ -79,18 +74,18 @@ TEST_CASE("full attributes: operators are refused first, then agents, but never 
   CHECK(back.bytes() == c.s.bytes());
 }
 
-TEST_CASE("a state that grew too large at level 9 can be read, recovered and shrunk" * doctest::test_suite("slow")) {
-  script c(with_nodes(256), 9);
+TEST_CASE("a state that is above the limit can be read, recovered and shrunk" * doctest::test_suite("slow")) {
+  script c(with_nodes(256));
+  transaction fill(c.s, c.s.index().next(), c.clock, {}); // as imported data, which predates the limit
   for (int i = 0; i < 130; ++i)
-    REQUIRE(c.operator_says(on_all_nodes(c, "a" + std::to_string(i), longest)) == refusal::none);
-  genesis g{c.s.constitution().lineage, c.clock, c.s.config().value, c.s.constitution().voters, 9};
+    for (const auto& item : on_all_nodes(c, "a" + std::to_string(i), longest).items)
+      fill.put(attribute_key{item.node, item.lasts, item.name}, {longest});
+  fill.commit();
+  genesis g{c.s.constitution().lineage, c.clock, c.s.config().value, c.s.constitution().voters, known_level};
   g.recovered = genesis::recovery{{}, encode_snapshot(c.s)};
   CHECK(g.recovered->state.size() > public_limits::state_bytes);
   CHECK(form(formation::decode_genesis(formation::encode_genesis(g)).value()).content() == c.s.content());
 
-  transaction raise(c.s, c.s.index().next(), c.clock, {});
-  raise.update(charter_key{}, [](charter& raised) { raised.level = known_level; });
-  raise.commit();
   auto change_to = [&](const config::cluster& wanted) {
     return c.operator_says(command::config_set{c.s.version_of(configuration_key{}), wanted});
   };

@@ -240,10 +240,10 @@ TEST_CASE("K9: Join is compare-and-set on the session it replaces; a dead boot n
 }
 
 // db could not be stopped on n1, and its failure-timeout has passed since.
-script aged_unstopped(std::uint32_t level) {
+script aged_unstopped() {
   auto aging = three_nodes();
   aging.resources[0].failure_timeout = 60s;
-  script c(aging, level);
+  script c(aging);
   c.assemble();
   c.run("db", "n1");
   c.stop("db", "n1");
@@ -256,47 +256,43 @@ const entry<failures>* failures_of_db(const script& c) {
   return c.s.find(failure_key{resource_name{"db"}, node_name{"n1"}});
 }
 
-TEST_CASE("what cannot be stopped does not age as long as it waits; at level 1 it did") {
-  for (std::uint32_t level : {1U, 2U}) {
-    auto c = aged_unstopped(level);
-    CHECK(next_deadline(c.s).has_value() == (level == 1));
-    CHECK(c.say(command::tick{}) == refusal::none);
-    CHECK((failures_of_db(c) != nullptr) == (level == 2));
-  }
+TEST_CASE("what cannot be stopped does not age as long as it waits") {
+  auto c = aged_unstopped();
+  CHECK_FALSE(next_deadline(c.s).has_value());
+  CHECK(c.say(command::tick{}) == refusal::none);
+  CHECK(failures_of_db(c) != nullptr);
 }
 
-TEST_CASE("failed promotes are counted in a row, across starts; before level 3 they were not") {
-  for (std::uint32_t level : {2U, 3U}) {
-    auto config = three_nodes();
-    config.resources[0].promotable = config::promotable_options{};
-    script c(config, level);
-    c.assemble();
-    auto key = failure_key{config.resources[0].name, node_name{"n1"}};
-    auto name = key.resource.text.c_str();
-    auto promote = [&](command::act_end end) {
-      REQUIRE(c.act(config::action::promote, name, "n1") == refusal::none);
-      REQUIRE(c.done(name, "n1", end, end == command::act_end::ok ? 0 : 1) == refusal::none);
-    };
-    auto run = [&] {
-      REQUIRE(c.start(name, "n1") == refusal::none);
-      c.done(name, "n1");
-    };
+TEST_CASE("failed promotes are counted in a row, across starts") {
+  auto config = three_nodes();
+  config.resources[0].promotable = config::promotable_options{};
+  script c(config);
+  c.assemble();
+  auto key = failure_key{config.resources[0].name, node_name{"n1"}};
+  auto name = key.resource.text.c_str();
+  auto promote = [&](command::act_end end) {
+    REQUIRE(c.act(config::action::promote, name, "n1") == refusal::none);
+    REQUIRE(c.done(name, "n1", end, end == command::act_end::ok ? 0 : 1) == refusal::none);
+  };
+  auto run = [&] {
+    REQUIRE(c.start(name, "n1") == refusal::none);
+    c.done(name, "n1");
+  };
+  run();
+  for (int i = 0; i < 2; ++i) {
+    promote(command::act_end::failed);
+    REQUIRE(c.stop(name, "n1") == refusal::none);
+    c.done(name, "n1");
     run();
-    for (int i = 0; i < 2; ++i) {
-      promote(command::act_end::failed);
-      REQUIRE(c.stop(name, "n1") == refusal::none);
-      c.done(name, "n1");
-      run();
-    }
-    CHECK(c.s.find(key)->value.failed_promotes == (level == 2 ? 0 : 2));
-    auto copy = decode_snapshot(encode_snapshot(c.s));
-    REQUIRE(copy);
-    CHECK(copy->find(key)->value == c.s.find(key)->value);
-    CHECK(copy->content() == c.s.content());
-    promote(command::act_end::ok);
-    CHECK(c.s.find(key)->value.failed_promotes == 0);
-    CHECK(c.s.find(key)->value.count == 2);
   }
+  CHECK(c.s.find(key)->value.failed_promotes == 2);
+  auto copy = decode_snapshot(encode_snapshot(c.s));
+  REQUIRE(copy);
+  CHECK(copy->find(key)->value == c.s.find(key)->value);
+  CHECK(copy->content() == c.s.content());
+  promote(command::act_end::ok);
+  CHECK(c.s.find(key)->value.failed_promotes == 0);
+  CHECK(c.s.find(key)->value.count == 2);
 }
 
 TEST_CASE("that it cannot be promoted there is not forgotten while another one is promoted") {
@@ -328,7 +324,7 @@ TEST_CASE("that it cannot be promoted there is not forgotten while another one i
 }
 
 TEST_CASE("what a node died with, as it could not be stopped, is remembered until it starts there") {
-  auto c = aged_unstopped(2);
+  auto c = aged_unstopped();
   CHECK_FALSE(failures_of_db(c)->value.died_with_it);
   c.attempt("n1");
   c.prove("n1");
@@ -432,28 +428,15 @@ TEST_CASE("a node leaves, and is removed, when it holds nothing") {
   CHECK(c.operator_says(command::config_set{now(), three_nodes()}) == refusal::still_holds); // n4 is there
 }
 
-TEST_CASE("before level 5 a voter never leaves the configuration") {
-  script c(three_nodes(), 4);
-  c.assemble();
-  auto less = three_nodes();
-  less.nodes.pop_back();
-  auto now = c.s.version_of(configuration_key{});
-  CHECK(c.operator_says(command::config_set{now, less}) == refusal::is_voter); // nobody empties it in vain
-  c.say(command::node_left{node_name{"n3"}, c.session("n3")}, "n3");
-  CHECK(c.operator_says(command::config_set{now, less}) == refusal::is_voter);
-}
-
 TEST_CASE("with a new key another machine takes a node's place") {
-  for (std::uint32_t level : {4u, 5u}) {
-    script c(three_nodes(), level);
-    c.assemble();
-    c.say(command::node_left{node_name{"n3"}, c.session("n3")}, "n3");
-    CHECK(c.join("n3", 2, 77) == refusal::other_machine); // somebody has its key
-    auto next = three_nodes();
-    next.nodes[2].key.bytes[0] = std::byte{7};
-    CHECK(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
-    CHECK(c.join("n3", 2, 77) == (!has(level, feature::node_replacement) ? refusal::other_machine : refusal::none));
-  }
+  script c;
+  c.assemble();
+  c.say(command::node_left{node_name{"n3"}, c.session("n3")}, "n3");
+  CHECK(c.join("n3", 2, 77) == refusal::other_machine); // somebody has its key
+  auto next = three_nodes();
+  next.nodes[2].key.bytes[0] = std::byte{7};
+  CHECK(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
+  CHECK(c.join("n3", 2, 77) == refusal::none);
 }
 
 TEST_CASE("no configuration cuts off a majority of those who vote") {
@@ -479,7 +462,7 @@ TEST_CASE("no configuration cuts off a majority of those who vote") {
 
 TEST_CASE("who was elected votes, whatever else is true by the time that it is read") {
   script c;
-  command::command election{{.level = 1, .at = c.clock, .by = {node_name{"n2"}, {}}},
+  command::command election{{.level = known_level + 1, .at = c.clock, .by = {node_name{"n2"}, {}}},
                             command::voters_elected{{{node_name{"n2"}, journal_id{2}}}}};
   CHECK(apply(c.s, c.s.index().next(), election).answer.refused == refusal::none);
   CHECK(c.s.constitution().voters == std::vector{voter{node_name{"n2"}, journal_id{2}}});

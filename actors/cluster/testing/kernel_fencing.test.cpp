@@ -154,8 +154,8 @@ TEST_CASE("K7: the gate waits for a call of the device that may go on; one that 
   d.targets = {node_name{"n1"}};
   d.timeout = d.budget = 60s;
   configured.devices = {d};
-  auto gate_after = [&](std::uint32_t level, auto close) {
-    script c{configured, level};
+  auto gate_after = [&](auto close) {
+    script c{configured};
     c.assemble();
     c.run("db", "n1");
     c.lose("n1");
@@ -169,15 +169,14 @@ TEST_CASE("K7: the gate waits for a call of the device that may go on; one that 
       CHECK(c.say(command::fence_failed{node_name{"n1"}, c.attempt_id("n1"), ""}, who) == refusal::none);
     };
   };
-  CHECK(gate_after(6, rebooted) == 70s);
-  CHECK(gate_after(6, given_up_by("n3")) == 70s);
-  CHECK(gate_after(6, given_up_by("n2")) == 10s); // it has carried it out, and knows
-  CHECK(gate_after(6, [&](script& c) {            // the second attempt does not open the gate of the first
+  CHECK(gate_after(rebooted) == 70s);
+  CHECK(gate_after(given_up_by("n3")) == 70s);
+  CHECK(gate_after(given_up_by("n2")) == 10s); // it has carried it out, and knows
+  CHECK(gate_after([&](script& c) {            // the second attempt does not open the gate of the first
           given_up_by("n3")(c);
           CHECK(c.attempt("n1", "n3") == refusal::none);
           given_up_by("n3")(c);
         }) == 70s);
-  CHECK(gate_after(5, rebooted) == 10s);
 }
 
 TEST_CASE("K7: the attempt ends with its executor's session") {
@@ -239,22 +238,20 @@ TEST_CASE("K8: losses beyond the brake are suspected: no acts, no fencing, holde
   }
 }
 
-TEST_CASE("K8: one that is lost again and again is no mass of them; before level 3 it was") {
-  for (std::uint32_t level : {2U, 3U}) {
-    script c(three_nodes(), level);
-    c.assemble();
-    c.run("db", "n2");
-    for (unsigned boot = 2; boot < 4; ++boot) {
-      CHECK(c.lose("n2") == refusal::none);
-      CHECK(c.attempt("n2", "n3") == refusal::none);
-      CHECK(c.prove("n2", "n3") == refusal::none);
-      CHECK(c.join("n2", boot) == refusal::none);
-      c.probe("n2", "db", command::finding::started); // it starts by itself
-      c.clock += 1s;
-    }
+TEST_CASE("K8: one that is lost again and again is no mass of them") {
+  script c;
+  c.assemble();
+  c.run("db", "n2");
+  for (unsigned boot = 2; boot < 4; ++boot) {
     CHECK(c.lose("n2") == refusal::none);
-    CHECK(std::holds_alternative<lost>(c.node("n2").here) == (level == 3));
+    CHECK(c.attempt("n2", "n3") == refusal::none);
+    CHECK(c.prove("n2", "n3") == refusal::none);
+    CHECK(c.join("n2", boot) == refusal::none);
+    c.probe("n2", "db", command::finding::started); // it starts by itself
+    c.clock += 1s;
   }
+  CHECK(c.lose("n2") == refusal::none);
+  CHECK(std::holds_alternative<lost>(c.node("n2").here));
 }
 
 TEST_CASE("K8: under suspicion nothing is fenced, not for a failed stop either") {
@@ -271,25 +268,22 @@ TEST_CASE("K8: under suspicion nothing is fenced, not for a failed stop either")
   CHECK(c.attempt("n3") == refusal::none);
 }
 
-TEST_CASE("K1: what is configured while a node is under suspicion is looked for there; before level 4 it was not") {
-  for (std::uint32_t level : {3U, 4U}) {
-    script c(three_nodes(), level);
-    c.assemble();
-    c.say(command::suspected{node_name{"n3"}, c.session("n3"), false, "beyond the brake"});
-    auto more = three_nodes();
-    more.resources.push_back(more.resources[0]);
-    more.resources.back().name = resource_name{"taken-over"};
-    REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), more}) == refusal::none);
-    c.say(command::suspected{node_name{"n3"}, c.session("n3"), true, "it answers again"});
-    CHECK(not_inventoried(c.s, resource_name{"taken-over"}, node_name{"n2"}));
-    CHECK(not_inventoried(c.s, resource_name{"taken-over"}, node_name{"n3"}) == (level == 4));
-    if (!has(level, feature::probes_on_suspected_nodes)) continue;
-    c.probe("n1", "taken-over", command::finding::not_held);
-    c.probe("n2", "taken-over", command::finding::not_held);
-    CHECK(c.start("taken-over", "n1") == refusal::would_run_twice);
-    c.probe("n3", "taken-over", command::finding::not_held);
-    CHECK(c.start("taken-over", "n1") == refusal::none);
-  }
+TEST_CASE("K1: what is configured while a node is under suspicion is looked for there") {
+  script c;
+  c.assemble();
+  c.say(command::suspected{node_name{"n3"}, c.session("n3"), false, "beyond the brake"});
+  auto more = three_nodes();
+  more.resources.push_back(more.resources[0]);
+  more.resources.back().name = resource_name{"taken-over"};
+  REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), more}) == refusal::none);
+  c.say(command::suspected{node_name{"n3"}, c.session("n3"), true, "it answers again"});
+  CHECK(not_inventoried(c.s, resource_name{"taken-over"}, node_name{"n2"}));
+  CHECK(not_inventoried(c.s, resource_name{"taken-over"}, node_name{"n3"}));
+  c.probe("n1", "taken-over", command::finding::not_held);
+  c.probe("n2", "taken-over", command::finding::not_held);
+  CHECK(c.start("taken-over", "n1") == refusal::would_run_twice);
+  c.probe("n3", "taken-over", command::finding::not_held);
+  CHECK(c.start("taken-over", "n1") == refusal::none);
 }
 
 TEST_CASE("I9: what did not accept the proof of a boot asks for no second one") {

@@ -117,15 +117,12 @@ TEST_CASE("who may say what of a lease") {
   CHECK(say(bad, "n1") == refusal::too_large);
   c.lose("n1");
   CHECK(say(good, "n1") == refusal::not_joined);
-  script old(guarded(), 7);
-  old.assemble();
-  CHECK(old.say(command::lease{node_name{"n1"}, old.session("n1"), old.s.index(), 12s}, "n1") == refusal::bad_level);
 }
 
 // db and redis accept a watchdog's proof, and db can migrate. redis runs on n1, which has a lease.
 struct leased : script {
-  explicit leased(std::uint32_t level = known_level)
-    : script(both_guarded(), level) {
+  leased()
+    : script(both_guarded()) {
     assemble();
     run("redis", "n1");
     renew(s.index());
@@ -161,10 +158,6 @@ TEST_CASE("a lease survives actions and configuration changes that its node has 
   next.resources[1].stop_timeout = 1min;
   REQUIRE(c.operator_says(command::config_set{c.s.version_of(configuration_key{}), next}) == refusal::none);
   CHECK(c.covered() == "db redis ");
-
-  leased old(8);
-  old.stop("redis", "n1");
-  CHECK(old.covered().empty());
 }
 
 TEST_CASE("a lease is not extended where the watchdog may be disarmed") {

@@ -101,12 +101,6 @@ TEST_CASE("an act that was planned before the maintenance, and comes after it, i
     c.operator_says(d);
     CHECK(c.stop("db", "n1") == refusal::stale_if);
 
-    script released(three_nodes(), 5); // its logs have such acts
-    released.assemble();
-    released.run("db", "n1");
-    released.operator_says(d);
-    CHECK(released.stop("db", "n1") == refusal::none);
-
     d.lifted = true;
     c.operator_says(d);
     CHECK(c.stop("db", "n1") == refusal::none);

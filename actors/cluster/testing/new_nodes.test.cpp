@@ -23,10 +23,7 @@ config::cluster with_web(config::cluster c) {
 }
 
 struct scene : script {
-  explicit scene(std::uint32_t level = known_level)
-    : script(three_nodes(), level) {
-    assemble();
-  }
+  scene() { assemble(); }
   refusal configure(config::cluster c) {
     return operator_says(command::config_set{s.version_of(configuration_key{}), std::move(c)});
   }
@@ -54,12 +51,6 @@ TEST_CASE("a new node must probe a resource that is added with it or later") {
       }
       CHECK(c.start("web", "n1") == refusal::none);
     }
-}
-
-TEST_CASE("at level 9 a new node owes no probes") {
-  scene c(9);
-  c.add_web(with_nodes({"n4"}));
-  CHECK(c.start("web", "n1") == refusal::none);
 }
 
 TEST_CASE("a new node never blocks an older resource") {

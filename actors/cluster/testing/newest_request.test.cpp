@@ -92,11 +92,4 @@ TEST_CASE("newest request: a move ends the contrary moves within its group") {
   CHECK(after(with_numbered_clone(), "shop:0", "shop:1") == 2);
 }
 
-TEST_CASE("newest request: level 10 keeps a member's start") {
-  claim_script c(test::with_site_and_group(), 10);
-  c.set(kind::target_role, "db", role::started);
-  c.set(kind::target_role, "shop");
-  CHECK(wanted(c.s, resource_name{"db"}) == role::started);
-}
-
 } // namespace troupe::cluster::newest_request_test

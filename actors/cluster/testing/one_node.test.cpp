@@ -1,4 +1,4 @@
-// What comes from one node stays there (level 6): words of its agents, what its system has started, an assumed death.
+// What comes from one node stays there: words of its agents, what its system has started, an assumed death.
 #include "actors/cluster/testing/script.hpp"
 
 #include <doctest/doctest.h>
@@ -17,8 +17,8 @@ const resource_name db{"db"};
 
 // db runs on n1, n2 is well, and n3 was started anew: it has joined, and is yet to look for db. No act is begun there.
 struct returned : script {
-  explicit returned(std::uint32_t level = known_level, config::cluster c = three_nodes())
-    : script(std::move(c), level) {
+  explicit returned(config::cluster c = three_nodes())
+    : script(std::move(c)) {
     assemble();
     say(command::assigned{{{db, {{node_name{"n1"}}}}}});
     run("db", "n1");
@@ -102,7 +102,7 @@ TEST_CASE("it is no news of a node where nobody would start the service") {
     configuration.locations = {{"db", {}, score::minus_infinity(), "node == n3 and not pingd"}};
     is_news = true;
   }
-  returned c(known_level, configuration);
+  returned c(configuration);
   c.looks(finding::not_held, 5);
   CHECK((c.failed("n3") != nullptr) == is_news);
 }
@@ -202,13 +202,6 @@ TEST_CASE("K7: the gate stays shut for every other stop") {
   CHECK(c.stop("db", "n3") == refusal::gated);
 }
 
-TEST_CASE("K7: until level 6 it waits like any other") {
-  returned c(5);
-  c.looks(finding::started, 0);
-  CHECK_FALSE(c.held("db", "n3")->found);
-  CHECK(c.stop("db", "n3") == refusal::gated);
-}
-
 TEST_CASE("of several that nobody started the one that is assigned stays") {
   script c;
   for (auto name : {"n1", "n2", "n3"}) {
@@ -279,15 +272,6 @@ TEST_CASE("K6: what does not accept an assumed death is held on, and goes with t
   CHECK_FALSE(dead_but_held(c.s, node_name{"n1"}));
   c.probe("n1", "db"); // the node can be asked again
   CHECK(c.start("db", "n2") == refusal::none);
-}
-
-TEST_CASE("K9: until level 6 a boot that was assumed dead does not join again") {
-  script c(without_fencing(), 5);
-  c.assemble();
-  c.run("db", "n1");
-  c.lose("n1");
-  REQUIRE(assume_dead(c, "n1") == refusal::none);
-  CHECK(c.join("n1") == refusal::boot_is_dead);
 }
 
 TEST_CASE("a lost node that held nothing may be fenced, so that it is switched on again") {

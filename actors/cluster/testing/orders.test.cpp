@@ -127,24 +127,18 @@ TEST_CASE("a shutdown puts all who are here on a standby of their own, at once, 
 
 TEST_CASE("a node that is shutting down with the cluster may repeat the request for a node that has joined since") {
   const command::directive shutdown{.kind = directive_kind::shutdown};
-  for (std::uint32_t level : {9U, 10U}) {
-    orders c(three_nodes(), level);
-    c.assemble();
-    c.lose("n3");
-    REQUIRE(c.order(shutdown) == refusal::none);
-    c.join("n3", 2);
-    CHECK(c.say(shutdown, "n3") == refusal::not_its_own);
-    CHECK(c.say(shutdown, "n1") == (level == 10 ? refusal::none : refusal::not_its_own));
-    CHECK(is_told_to_go(c.s, c.node("n3")) == (level == 10));
-    CHECK(c.on_standby("n3") == (level == 10));
-  }
+  orders c;
+  c.assemble();
+  c.lose("n3");
+  REQUIRE(c.order(shutdown) == refusal::none);
+  c.join("n3", 2);
+  CHECK(c.say(shutdown, "n3") == refusal::not_its_own);
+  CHECK(c.say(shutdown, "n1") == refusal::none);
+  CHECK(is_told_to_go(c.s, c.node("n3")));
+  CHECK(c.on_standby("n3"));
 }
 
-TEST_CASE("what came with level 6 is refused before, and to nodes") {
-  orders old(three_nodes(), 5);
-  old.assemble();
-  CHECK(old.fence("n1", old.node("n1").boot) == refusal::bad_level);
-  CHECK(old.order({.kind = directive_kind::shutdown}) == refusal::bad_level);
+TEST_CASE("a node cannot request a shutdown by itself") {
   orders c;
   c.assemble();
   CHECK(c.say(command::directive{.kind = directive_kind::shutdown}) == refusal::not_its_own);

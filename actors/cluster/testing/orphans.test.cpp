@@ -134,19 +134,4 @@ TEST_CASE("orphans: only a rollback finds the stop of a removed resource") {
   CHECK(requests_for_rollback(c.s, before).empty());
 }
 
-TEST_CASE("orphans: raising the level removes those of earlier levels") {
-  claim_script c(test::with_site_and_group(), 9);
-  const auto before = c.s.version_of(configuration_key{});
-  set_score(c, reason::operator_request);
-  set_score(c, reason::operator_request, "master-weight");
-  c.set(kind::target_role, "redis");
-  c.remove("redis");
-  REQUIRE(has_score(c));
-  REQUIRE(c.operator_says(command::level_set{10}) == refusal::none);
-  CHECK(!has_score(c));
-  CHECK(has_score(c, "weight"));
-  CHECK(c.s.all<directive_key>().empty());
-  CHECK(requests_for_rollback(c.s, before).size() == 1);
-}
-
 } // namespace troupe::cluster::orphans_test

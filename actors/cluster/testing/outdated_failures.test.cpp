@@ -5,8 +5,7 @@
 namespace troupe::cluster::outdated_failures_test {
 
 struct failing_db : test::script {
-  explicit failing_db(std::uint32_t level = known_level)
-    : script(test::three_nodes(), level) {
+  failing_db() {
     assemble();
     start("db", "n3");
   }
@@ -26,15 +25,14 @@ struct failing_db : test::script {
   }
 };
 
-TEST_CASE("failures expire when the parameters change, from level 10") {
-  for (std::uint32_t level : {9U, known_level})
-    for (bool parameters : {false, true}) {
-      failing_db c(level);
-      c.fail();
-      c.stop_db();
-      c.change(parameters);
-      CHECK(c.has_failure() == (level == 9 || !parameters));
-    }
+TEST_CASE("failures expire when the parameters change") {
+  for (bool parameters : {false, true}) {
+    failing_db c;
+    c.fail();
+    c.stop_db();
+    c.change(parameters);
+    CHECK(c.has_failure() == !parameters);
+  }
 }
 
 TEST_CASE("the failure of an instance with old parameters expires when the instance has stopped") {

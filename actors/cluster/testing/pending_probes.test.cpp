@@ -30,32 +30,30 @@ names pending_on_n1(const state& s) {
 }
 
 TEST_CASE("pending probes follow reports and locations, with and without a restart from a snapshot") {
-  for (const std::uint32_t level : {9U, known_level}) {
-    test::script steady(with_locations({"a", "b", "c"}), level), restarted = steady;
-    auto step = [&](const names& expected, auto act) {
-      restarted.s = decode_snapshot(encode_snapshot(restarted.s)).value();
-      REQUIRE(act(steady) == refusal::none);
-      REQUIRE(act(restarted) == refusal::none);
-      CHECK(pending_on_n1(steady.s) == expected);
-      CHECK(steady.s.content() == restarted.s.content());
+  test::script steady(with_locations({"a", "b", "c"})), restarted = steady;
+  auto step = [&](const names& expected, auto act) {
+    restarted.s = decode_snapshot(encode_snapshot(restarted.s)).value();
+    REQUIRE(act(steady) == refusal::none);
+    REQUIRE(act(restarted) == refusal::none);
+    CHECK(pending_on_n1(steady.s) == expected);
+    CHECK(steady.s.content() == restarted.s.content());
+  };
+  auto probed = [](const char* name) {
+    return [name](test::script& c) {
+      return c.report("n1", {command::probed{resource_name{name}, 0, command::finding::not_held}});
     };
-    auto probed = [](const char* name) {
-      return [name](test::script& c) {
-        return c.report("n1", {command::probed{resource_name{name}, 0, command::finding::not_held}});
-      };
+  };
+  auto located = [](const names& assigned) {
+    return [assigned](test::script& c) {
+      return c.operator_says(command::config_set{c.s.version_of(configuration_key{}), with_locations(assigned)});
     };
-    auto located = [](const names& assigned) {
-      return [assigned](test::script& c) {
-        return c.operator_says(command::config_set{c.s.version_of(configuration_key{}), with_locations(assigned)});
-      };
-    };
-    step({"a", "b", "c"}, [](test::script& c) { return c.join("n1"); });
-    step({"b", "c"}, probed("a"));
-    step({"c"}, located({"a", "c"}));
-    step({"c", "d"}, located({"a", "c", "d"}));
-    step({"d"}, probed("c"));
-    step({}, probed("d"));
-  }
+  };
+  step({"a", "b", "c"}, [](test::script& c) { return c.join("n1"); });
+  step({"b", "c"}, probed("a"));
+  step({"c"}, located({"a", "c"}));
+  step({"c", "d"}, located({"a", "c", "d"}));
+  step({"d"}, probed("c"));
+  step({}, probed("d"));
 }
 
 } // namespace troupe::cluster::pending_probes_test

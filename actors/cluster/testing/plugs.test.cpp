@@ -100,13 +100,11 @@ TEST_CASE("an interrupted attempt on an online node counts as a failure") {
   CHECK(c.s.find(attempt_key{c.plug.target})->value.failures == 1);
 }
 
-TEST_CASE("a report about an earlier boot, or below level 10, is refused") {
+TEST_CASE("a report about an earlier boot is refused") {
   plug_script c;
   auto boot = c.node("n1").boot;
   c.join("n1", 2);
   CHECK(c.plug_is(plug_event::survived_off, boot) == refusal::boot_gone);
-  plug_script released(on_one_pdu(), 9);
-  CHECK(released.plug_is(plug_event::reads_off, released.node("n1").boot) == refusal::bad_level);
 }
 
 TEST_CASE("a proof records the pending power-on, and a snapshot keeps it") {

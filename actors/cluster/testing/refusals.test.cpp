@@ -79,8 +79,8 @@ TEST_CASE("target role: not promoted what cannot be") {
   CHECK(wanted("redis", config::role::promoted) == refusal::none);
 }
 
-TEST_CASE("a configuration: not another key for who is here, and at level 4 not without a voter") {
-  script c(three_nodes(), 4);
+TEST_CASE("a configuration: not another key for who is here") {
+  script c;
   c.assemble();
   c.run("redis", "n2");
   auto apply = [&](const config::cluster& next) {
@@ -94,24 +94,6 @@ TEST_CASE("a configuration: not another key for who is here, and at level 4 not 
   c.attempt("n2", "n1");
   c.prove("n2", "n1");
   CHECK(apply(other_key) == refusal::none);
-  auto without = other_key;
-  without.nodes.erase(without.nodes.begin() + 1);
-  CHECK(apply(without) == refusal::is_voter);
-}
-
-TEST_CASE("a configuration: alerts from level 8 on") {
-  auto with_alert = three_nodes();
-  config::alert a;
-  a.name = config::alert_name{"mail"};
-  a.program = "/usr/bin/tell";
-  a.events = {config::alert_event::node};
-  a.timeout = std::chrono::seconds{30};
-  with_alert.alerts = {a};
-  for (auto level : {level_for(feature::alerts) - 1, level_for(feature::alerts)}) {
-    script c(three_nodes(), level);
-    auto said = c.operator_says(command::config_set{c.s.version_of(configuration_key{}), with_alert});
-    CHECK(said == (!has(level, feature::alerts) ? refusal::bad_config : refusal::none));
-  }
 }
 
 TEST_CASE("act: so many conditions at most") {
@@ -198,7 +180,7 @@ TEST_CASE("assignments name what there is, in order, all or none") {
 TEST_CASE("the level rises to what every member and this binary knows") {
   script c;
   c.assemble();
-  CHECK(c.operator_says(command::level_set{1}) == refusal::bad_level);
+  CHECK(c.operator_says(command::level_set{oldest_level}) == refusal::bad_level);
   CHECK(c.operator_says(command::level_set{known_level + 1}) == refusal::bad_level);
   command::command newer{{.level = known_level + 1, .by = {node_name{"n1"}, {}}}, command::tick{}};
   CHECK(apply(c.s, c.s.index().next(), newer).answer.refused == refusal::bad_level);
@@ -207,13 +189,14 @@ TEST_CASE("the level rises to what every member and this binary knows") {
 }
 
 TEST_CASE("the level rises once every member has joined with a program that knows it, and only then") {
-  script c(three_nodes(), 1);
+  script c(three_nodes(), oldest_level);
   c.assemble();
-  command::level_set up{2};
+  command::level_set up{known_level};
   CHECK(c.operator_says(up) == refusal::bad_level);
   for (auto n : {"n1", "n2", "n3"}) {
     CHECK(c.operator_says(up) == refusal::bad_level);
-    CHECK(c.say(command::node_joined{node_name{n}, machine_id{mark(unsigned(n[1]))}, boot_id{mark(1)}, c.session(n), 2},
+    CHECK(c.say(command::node_joined{node_name{n}, machine_id{mark(unsigned(n[1]))}, boot_id{mark(1)}, c.session(n),
+                                     known_level},
                 n) == refusal::none);
   }
   CHECK(c.operator_says(up) == refusal::none);
@@ -237,9 +220,9 @@ TEST_CASE("a program that the cluster has outgrown sees so, and applies nothing 
                                ". Install a newer version");
 }
 
-TEST_CASE("times that nobody could live by are refused, from level 6 on") {
-  auto refused = [](auto change, std::uint32_t level = 6) {
-    script c(three_nodes(), level);
+TEST_CASE("times that nobody could live by are refused") {
+  auto refused = [](auto change) {
+    script c;
     c.assemble();
     auto next = three_nodes();
     change(next);
@@ -249,28 +232,18 @@ TEST_CASE("times that nobody could live by are refused, from level 6 on") {
     return [=](config::cluster& c) { c.resources[0].monitors = {{interval, 20s, {}, 0}}; };
   };
   CHECK(refused([](auto& c) { c.tolerate = 0s; }) == refusal::bad_config);
-  CHECK(refused([](auto& c) { c.tolerate = 0s; }, 5) == refusal::none);
   CHECK(refused([](auto& c) { c.late_margin = -1s; }) == refusal::bad_config);
   CHECK(refused([](auto& c) { c.resources[1].stop_timeout = duration::max(); }) == refusal::bad_config);
   CHECK(refused(monitor(0s)) == refusal::bad_config);
   CHECK(refused(monitor(10s)) == refusal::none);
 }
 
-TEST_CASE("a command that breaks an assertion is refused like any other, from level 6 on") {
-  auto damaged = [](std::uint32_t level) { // it has no configuration
-    restorer r;
-    r.put(charter_key{}, charter{{}, level, {}, {}}, log_index{1}, {});
-    return r.finish(log_index{5}, stamp{1000s});
-  };
+TEST_CASE("a command that breaks an assertion is refused like any other") {
+  restorer r; // the state has no configuration
+  r.put(charter_key{}, charter{{}, known_level, {}, {}}, log_index{1}, {});
+  auto s = r.finish(log_index{5}, stamp{1000s});
   command::command c{{.by = {node_name{"n1"}, "alice"}, .client = client_id{7}, .sequence = 1},
                      command::config_set{{}, three_nodes()}};
-  c.from.level = 5;
-  auto old = damaged(5);
-  auto before = old.content();
-  CHECK_THROWS_AS(apply(old, log_index{6}, c), broken_assertion);
-  CHECK(old.content() == before);
-  c.from.level = 6;
-  auto s = damaged(6);
   auto done = apply(s, log_index{6}, c);
   CHECK(done.answer.refused == refusal::broken);
   CHECK(done.bug.find("a state has a configuration") != std::string::npos);
@@ -403,8 +376,6 @@ TEST_CASE("what a user had no right to is refused, and changes nothing") {
   CHECK(c.operator_says(wanted) == refusal::not_allowed);
   CHECK(c.say(wanted) == refusal::not_its_own); // only of users is anything denied
   CHECK(c.s.size() == before);
-  script old(three_nodes(), level_for(feature::denied_requests) - 1);
-  CHECK(old.operator_says(wanted) == refusal::bad_level);
 }
 
 TEST_CASE("what cannot be read moves the index and nothing else, on every replica alike") {

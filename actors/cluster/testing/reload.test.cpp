@@ -47,26 +47,20 @@ TEST_CASE("an instance takes a new definition only after a reload with that defi
 }
 
 TEST_CASE("a parameter change during a live migration is still due after it") {
-  for (const auto level : {level_for(feature::reload_after_migration) - 1, known_level})
-    for (const bool reloadable : {true, false}) {
-      auto config = test::three_nodes();
-      config.resources.at(0).migrate = std::chrono::minutes{5};
-      test::script c(config, level);
-      c.assemble();
-      c.run("db", "n1");
-      const auto old = c.held("db", "n1")->definition;
-      REQUIRE(c.migrate("db", "n1", "n2") == refusal::none);
-      REQUIRE(set_size(c, "2", reloadable) == refusal::none);
-      c.done("db", "n1");
-      c.run("db", "n2");
-      CHECK((c.held("db", "n2")->definition == old) == (level == known_level));
-      CHECK(due_reloads(c.s).size() == (reloadable && level == known_level ? 1 : 0));
-    }
-}
-
-TEST_CASE("a released level has no reloads") {
-  test::script c(test::three_nodes(), level_for(feature::reload_agent) - 1);
-  CHECK(set_size(c, "2") == refusal::bad_level);
+  for (const bool reloadable : {true, false}) {
+    auto config = test::three_nodes();
+    config.resources.at(0).migrate = std::chrono::minutes{5};
+    test::script c(config);
+    c.assemble();
+    c.run("db", "n1");
+    const auto old = c.held("db", "n1")->definition;
+    REQUIRE(c.migrate("db", "n1", "n2") == refusal::none);
+    REQUIRE(set_size(c, "2", reloadable) == refusal::none);
+    c.done("db", "n1");
+    c.run("db", "n2");
+    CHECK(c.held("db", "n2")->definition == old);
+    CHECK(due_reloads(c.s).size() == (reloadable ? 1 : 0));
+  }
 }
 
 } // namespace troupe::cluster::reload_test

@@ -3,7 +3,6 @@
 #include "actors/cluster/testing/claim_script.hpp"
 #include "actors/cluster/testing/plug_script.hpp"
 #include "messages/causes/kinds.hpp"
-#include "messages/command/released_notes.hpp"
 
 #include <doctest/doctest.h>
 
@@ -19,8 +18,8 @@ const node_name n1{"n1"}, n2{"n2"};
 
 // db runs on n1, and needs the tickets a and b.
 struct ticket_script : test::claim_script {
-  explicit ticket_script(ticket_loss policy, config::cluster c = test::on_one_pdu(), std::uint32_t level = known_level)
-    : claim_script(with_tickets(std::move(c), policy), level) {
+  explicit ticket_script(ticket_loss policy, config::cluster c = test::on_one_pdu())
+    : claim_script(with_tickets(std::move(c), policy)) {
     for (const auto* name : {"a", "b"}) operator_says(command::ticket_set{name, ticket_state::granted});
     run("db", "n1");
   }
@@ -62,19 +61,16 @@ TEST_CASE("tickets: every way to revoke one freezes, and none fences without a c
   }
 }
 
-TEST_CASE("tickets: the freeze of a released client becomes a claim that such a client does not lift") {
-  for (const std::uint32_t level : {9U, 10U}) {
-    ticket_script c(ticket_loss::freeze, test::on_one_pdu(), level);
-    c.operator_says(command::directive{
-        .kind = kind::maintenance, .subject = "db", .note = compat::ticket_note("a"), .ticket = "a"});
-    c.operator_says(command::ticket_set{"a"});
-    c.operator_says(command::level_set{10});
-    REQUIRE(c.claims(kind::maintenance, "db") == origins{origin::ticket});
-    const auto claim = c.s.find(directive_key{kind::maintenance, "db"})->value;
-    CHECK((claim.ticket.empty() && compat::ticket_in_note(kind::maintenance, claim.note).empty()));
-    c.operator_says(command::ticket_set{"a", ticket_state::granted});
-    CHECK(c.s.all<directive_key>().empty());
-  }
+TEST_CASE("tickets: a maintenance request that names a ticket becomes the ticket's claim") {
+  ticket_script c(ticket_loss::freeze);
+  c.operator_says(command::directive{.kind = kind::maintenance, .subject = "db", .note = "by hand", .ticket = "a"});
+  c.operator_says(command::ticket_set{"a"});
+  REQUIRE(c.claims(kind::maintenance, "db") == origins{origin::ticket});
+  const auto claim = c.s.find(directive_key{kind::maintenance, "db"})->value;
+  CHECK(claim.ticket.empty());
+  CHECK(claim.note == "ticket a was revoked");
+  c.operator_says(command::ticket_set{"a", ticket_state::granted});
+  CHECK(c.s.all<directive_key>().empty());
 }
 
 TEST_CASE("tickets: a revocation fences the holder only if the operator has confirmed that node") {

@@ -65,22 +65,16 @@ TEST_CASE("only so many are kept, and large ones only while there is room; the l
   CHECK(kept(c).size() == 3);
 }
 
-TEST_CASE("a cluster of a lower level keeps none") {
-  script c(three_nodes(), level_for(feature::configuration_versions) - 1);
-  REQUIRE(apply_port(c, 1) == refusal::none);
-  CHECK(kept(c).empty());
-}
-
 TEST_CASE("the golden log of kept configurations") {
-  script c(three_nodes(), 8);
+  script c(three_nodes(), 12);
   command::command changed{
-      {.level = 8, .at = c.clock, .why = reason::operator_request, .by = {node_name{"n1"}, "alice"}},
+      {.level = 12, .at = c.clock, .why = reason::operator_request, .by = {node_name{"n1"}, "alice"}},
       command::config_set{{}, with_port(5), "a new port"}};
   auto bytes = command::encode(changed);
   CHECK(*command::decode(bytes) == changed);
   CHECK(apply(c.s, c.s.index().next(), changed).answer.refused == refusal::none);
-  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "99c0b982");
-  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "4ceda08c");
+  CHECK(to_hex(byte_view(digest_of({bytes})).first(4)) == "fcfaa142");
+  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "31ad505c");
 }
 
 // db and redis run on n1 in this order, and are removed. Returns the version that had them.
@@ -106,20 +100,18 @@ void change_margin(script& c, std::size_t times) {
   }
 }
 
-TEST_CASE("from level 11, a version is kept until the removed resources that it orders have stopped") {
-  for (const bool keeps : {false, true}) {
-    script c(three_nodes(), level_for(feature::kept_stop_orders) - (keeps ? 0 : 1));
-    const auto version = remove_ordered_resources(c);
-    change_margin(c, max_kept_versions);
-    CHECK((kept(c).front() == version.value) == keeps);
-    CHECK(kept(c).size() == max_kept_versions + (keeps ? 1 : 0));
-    for (const auto* r : {"redis", "db"}) {
-      c.stop(r, "n1");
-      c.done(r, "n1");
-    }
-    change_margin(c, 1);
-    CHECK(kept(c).size() == max_kept_versions);
+TEST_CASE("a version is kept until the removed resources that it orders have stopped") {
+  script c;
+  const auto version = remove_ordered_resources(c);
+  change_margin(c, max_kept_versions);
+  CHECK(kept(c).front() == version.value);
+  CHECK(kept(c).size() == max_kept_versions + 1);
+  for (const auto* r : {"redis", "db"}) {
+    c.stop(r, "n1");
+    c.done(r, "n1");
   }
+  change_margin(c, 1);
+  CHECK(kept(c).size() == max_kept_versions);
 }
 
 TEST_CASE("for removed resources, only four versions are kept for their stop order and four for their agents") {

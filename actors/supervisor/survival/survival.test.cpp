@@ -1,7 +1,7 @@
 #include "actors/supervisor/survival/survival.hpp"
 
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/fencing/device_reach.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"

@@ -1,17 +1,16 @@
-// Level 10 is released. These logs pass through the rules that it introduced, and their digests must stay.
-// messages/frozen pins the bytes of its commands and records.
+// Logs of level 12 with failures, fencing, operations and address leases. Their digests must stay.
 #include "actors/cluster/testing/golden_log.hpp"
 
-namespace troupe::cluster::frozen_10_test {
+namespace troupe::cluster::frozen_12_basics_test {
 
 using namespace golden;
-using level_10 = golden_log<10>;
+using level_12 = golden_log<12>;
 
-TEST_CASE("level 10: health checks after starts, promotions, reloads and probes") {
+TEST_CASE("level 12: health checks after starts, promotions, reloads and probes") {
   auto checked = three_nodes();
   for (auto& r : checked.resources)
     r.check = config::health_check{.http = {}, .tcp = "127.0.0.1:1", .command = {}, .only_in = {}};
-  level_10 c(checked);
+  level_12 c(checked);
   c.step(c.started("db", "n1"));
   c.step(c.check_ends("db", "n1", check_result::pending));
   c.step(c.check_ends("db", "n1", check_result::passed));
@@ -23,11 +22,11 @@ TEST_CASE("level 10: health checks after starts, promotions, reloads and probes"
   c.step(c.report("n1", {command::reloaded{db, 0, c.s.index()}}));
   c.step(c.check_ends("db", "n1", check_result::failed));
   c.step(c.probe("n3", "redis", finding::started));
-  CHECK(c.log_digest() == "b59a40fa");
+  CHECK(c.log_digest() == "4533d429");
 }
 
-TEST_CASE("level 10: probes after a failure, and its expiry with the definition") {
-  level_10 c;
+TEST_CASE("level 12: probes after a failure, and its expiry with the definition") {
+  level_12 c;
   for (const auto policy : {consequence::usual, consequence::block, consequence::fence})
     for (const auto found : {finding::started, finding::failed, finding::not_held}) {
       if (c.held("db", "n1") == nullptr) c.step(c.started("db", "n1"));
@@ -41,11 +40,11 @@ TEST_CASE("level 10: probes after a failure, and its expiry with the definition"
   fixed.resources[1].params["port"] = "6380";
   c.step(reconfigure(c, fixed));
   CHECK(c.s.find(failure_key{redis, n2}) == nullptr);
-  CHECK(c.log_digest() == "7eb257b3");
+  CHECK(c.log_digest() == "19f165f5");
 }
 
-TEST_CASE("level 10: stop retries, lost starts and debug starts") {
-  level_10 c;
+TEST_CASE("level 12: stop retries, lost starts and debug starts") {
+  level_12 c;
   c.step(c.started("db", "n1"));
   for (const auto end : {act_end::failed, act_end::failed, act_end::stuck, act_end::ok})
     c.step(c.stopped("db", "n1", end));
@@ -60,13 +59,13 @@ TEST_CASE("level 10: stop retries, lost starts and debug starts") {
       command::act{.at = script::cell("db", "n2"), .session = c.session("n2"), .debug = command::debug_mode::output}));
   c.step(c.done("db", "n2", act_end::failed, 1));
   c.step(c.stopped("db", "n2", act_end::failed));
-  CHECK(c.log_digest() == "cf6bd392");
+  CHECK(c.log_digest() == "41ef45f2");
 }
 
-TEST_CASE("level 10: a change during a migration, and a join during a shutdown") {
+TEST_CASE("level 12: a change during a migration, and a join during a shutdown") {
   auto migrating = three_nodes();
   migrating.resources[0].migrate = 5min;
-  level_10 c(migrating);
+  level_12 c(migrating);
   c.step(c.started("db", "n1"));
   c.step(c.migrate("db", "n1", "n2"));
   c.step(c.set_size("2"));
@@ -76,14 +75,14 @@ TEST_CASE("level 10: a change during a migration, and a join during a shutdown")
   c.step(c.set(kind::shutdown, ""));
   c.step(c.join("n3", 2));
   c.step(c.say(command::directive{.kind = kind::shutdown}, "n2"));
-  CHECK(c.log_digest() == "86e181dd");
+  CHECK(c.log_digest() == "85cd6a74");
 }
 
-TEST_CASE("level 10: the probes of a new node, and an instance of an earlier boot") {
+TEST_CASE("level 12: the probes of a new node, and an instance of an earlier boot") {
   auto next = on_one_pdu();
   next.resources[0].accepts = {config::proof_kind::power};
   next.nodes[0].always_fence = true;
-  level_10 c(next);
+  level_12 c(next);
   c.step(c.started("db", "n1"));
   c.step(c.join("n1", 2));
   for (const auto* resource : {"db", "redis"}) c.step(c.probe("n1", resource));
@@ -99,17 +98,17 @@ TEST_CASE("level 10: the probes of a new node, and an instance of an earlier boo
   c.step(c.join("n4"));
   c.step(c.probe("n4", "web"));
   c.step(c.start("web", "n2"));
-  CHECK(c.log_digest() == "23561ca5");
+  CHECK(c.log_digest() == "88b38681");
 }
 
-TEST_CASE("level 10: host status, findings, alerts and attributes") {
+TEST_CASE("level 12: host status, findings, alerts and attributes") {
   auto alerting = three_nodes();
   auto& alert = alerting.alerts.emplace_back();
   alert.name = config::alert_name{"log"};
   alert.program = "/bin/true";
   alert.events = {config::alert_event::node, config::alert_event::fencing, config::alert_event::resource};
   alert.timeout = 10s;
-  level_10 c(alerting);
+  level_12 c(alerting);
   const command::published_finding problem{
       .kind = "device-unusable", .node = n1, .level = command::finding_level::warning};
   c.step(c.say(
@@ -125,11 +124,11 @@ TEST_CASE("level 10: host status, findings, alerts and attributes") {
   c.step(c.operator_says(many));
   many.items.push_back(many.items.front());
   c.step(c.operator_says(many), refusal::too_large);
-  CHECK(c.log_digest() == "594b02a4");
+  CHECK(c.log_digest() == "a07188c3");
 }
 
-TEST_CASE("level 10: wrong plugs and pending power-ons") {
-  level_10 c;
+TEST_CASE("level 12: wrong plugs and pending power-ons") {
+  level_12 c;
   c.step(c.started("db", "n1"));
   c.step(c.plug_of_n1(plug_event::reads_off, c.node("n1").boot));
   const auto distrusted = c.s.index();
@@ -147,15 +146,14 @@ TEST_CASE("level 10: wrong plugs and pending power-ons") {
   c.step(c.plug_of_n1(plug_event::survived_off, c.node("n1").boot));
   c.step(c.lose("n3"));
   c.step(c.join("n3"));
-  CHECK(c.log_digest() == "2f906bf4");
+  CHECK(c.log_digest() == "46a23def");
 }
 
-TEST_CASE("level 10: the raise from level 9, claims, a restore conflict and orphans") {
-  level_10 c(with_site_and_group(), 9);
+TEST_CASE("level 12: claims, a restore conflict and orphans") {
+  level_12 c(with_site_and_group());
   c.step(c.started("db", "n1"));
   c.step(c.monitor_fails(consequence::standby));
   c.step(c.join_at_level("n3"));
-  c.step(c.operator_says(command::level_set{10}));
   c.step(c.set(kind::standby, "n1"));
   c.step(c.operator_says(command::cleanup{db, n1}));
   c.step(c.set(kind::standby, "n1", true));
@@ -168,11 +166,11 @@ TEST_CASE("level 10: the raise from level 9, claims, a restore conflict and orph
   c.step(c.operator_says(command::directive{.kind = kind::ban, .subject = "app", .node = n2}));
   c.step(reconfigure(c, three_nodes()));
   c.step(reconfigure(c, with_site_and_group()));
-  CHECK(c.log_digest() == "afb3c181");
+  CHECK(c.log_digest() == "fa9d878d");
 }
 
-TEST_CASE("level 10: a node leaves and is removed") {
-  level_10 c;
+TEST_CASE("level 12: a node leaves and is removed") {
+  level_12 c;
   c.step(c.request(operations::leave{n3}));
   c.step(c.advance({.step = operations::leave_progress{operations::leave_step::drain, c.session("n3")},
                     .effects = {operations::claim{operations::claim_kind::standby, "n3"}},
@@ -192,12 +190,12 @@ TEST_CASE("level 10: a node leaves and is removed") {
                    command::config_set{c.s.version_of(configuration_key{}), pair}));
   c.step(c.say(command::voters_elected{{{n1, journal_id{1}}, {n2, journal_id{2}}}}));
   CHECK(c.operation().result.value().how == operations::ending::succeeded);
-  CHECK(c.log_digest() == "8cacd7b2");
+  CHECK(c.log_digest() == "739fdb86");
 }
 
-TEST_CASE("level 10: a rolling update") {
+TEST_CASE("level 12: a rolling update") {
   using enum operations::rolling_event;
-  level_10 c;
+  level_12 c;
   c.step(c.request(operations::rolling_update{.expect_reboot = true, .client_pid = 7}));
   c.step(c.advance({.step = c.operation().step}));
   c.step(c.client_reports(logged_in));
@@ -212,11 +210,11 @@ TEST_CASE("level 10: a rolling update") {
   c.step(c.join("n2", 2));
   c.step(c.cancel());
   c.step(c.client_reports(released));
-  CHECK(c.log_digest() == "1030287f");
+  CHECK(c.log_digest() == "7a9b3d05");
 }
 
-TEST_CASE("level 10: restarts") {
-  level_10 c;
+TEST_CASE("level 12: restarts") {
+  level_12 c;
   c.step(c.started("db", "n1"));
   c.step(c.request(operations::restart{"db"}));
   auto progress = std::get<command::restart_progress>(c.operation().step);
@@ -227,11 +225,11 @@ TEST_CASE("level 10: restarts") {
   c.step(c.cancel());
   c.step(c.set(kind::restart, "db"));
   c.step(c.lose("n1"));
-  CHECK(c.log_digest() == "8f7c6770");
+  CHECK(c.log_digest() == "360fe9e1");
 }
 
-TEST_CASE("level 10: a switchover") {
-  level_10 c;
+TEST_CASE("level 12: a switchover") {
+  level_12 c;
   for (const auto* name : {"n1", "n2"}) c.step(c.started("redis", name));
   c.step(c.perform(config::action::promote, "redis", "n1"));
   c.step(c.say(command::attributes{
@@ -248,14 +246,14 @@ TEST_CASE("level 10: a switchover") {
   c.step(c.advance({.step = progress}));
   c.step(c.advance({.result = operations::final_result{operations::ending::timed_out, {}, true}}));
   c.step(c.operator_says(command::cleanup{}));
-  CHECK(c.log_digest() == "d6ae0a3f");
+  CHECK(c.log_digest() == "8f7babe1");
 }
 
-TEST_CASE("level 10: the revocation of a ticket") {
+TEST_CASE("level 12: the revocation of a ticket") {
   auto ticketed = on_one_pdu();
   ticketed.tickets = {{"site", "db", false, config::ticket_loss::fence},
                       {"site", "redis", false, config::ticket_loss::freeze}};
-  level_10 c(ticketed);
+  level_12 c(ticketed);
   const command::ticket_set grant{"site", command::ticket_state::granted};
   c.step(c.operator_says(grant));
   c.step(c.started("db", "n1"));
@@ -265,13 +263,13 @@ TEST_CASE("level 10: the revocation of a ticket") {
   c.step(c.request(operations::revoke_ticket{"site", {n1}}));
   c.step(c.stopped("db", "n1"));
   c.step(c.cancel());
-  CHECK(c.log_digest() == "58d12d4c");
+  CHECK(c.log_digest() == "92da4b36");
 }
 
-TEST_CASE("level 10: address leases and tracking") {
+TEST_CASE("level 12: address leases and tracking") {
   auto tracked = address_cluster();
   tracked.resources[0].tracks = {http_track()};
-  level_10 c(tracked);
+  level_12 c(tracked);
   const auto confirm = [&](const char* name) {
     confirm_lease(c, name);
     return c.last.answer.refused;
@@ -292,7 +290,7 @@ TEST_CASE("level 10: address leases and tracking") {
   c.step(c.say(command::voters_elected{{{n2, journal_id{2}}}}));
   c.step(confirm("n2"));
   c.step(c.stopped("vip", "n2"));
-  CHECK(c.log_digest() == "64c349f1");
+  CHECK(c.log_digest() == "ac9d200d");
 }
 
-} // namespace troupe::cluster::frozen_10_test
+} // namespace troupe::cluster::frozen_12_basics_test
