@@ -10,6 +10,7 @@ subdir('agent_commands')
 subdir('fence_sbd')
 subdir('run_command')
 subdir('sim')
+subdir('migrate')
 subdir('trouped')
 
 unit_tests += [['tools', files('troupe/compat/level_9/leave_check.test.cpp', 'troupe/compat/level_9/removal_steps.test.cpp')]]
