@@ -1,9 +1,9 @@
 // The kernel's rules for the records of operations. The rules of each kind are in KIND_rules.cpp.
 #include "actors/cluster/rules/rules.hpp"
 
-#include "actors/cluster/compat/level_9/released_directives.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/operations/progress_directives.hpp"
 #include "actors/cluster/operations/votes.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/operator_changes.hpp"
@@ -119,7 +119,7 @@ void store_operation(transaction& t, operations::record r) {
   const bool begins = r.admitted && (before == nullptr || !before->admitted);
   const bool ends = r.result && (before == nullptr || !before->result);
   if (begins) dismiss_results(t, [&](const record& earlier) { return have_same_subject(earlier, r); });
-  update_released_directive(t, r);
+  update_progress_directive(t, r);
   if (ends) close(t, r);
   const operation_key key{r.id};
   t.put(key, std::move(r));
@@ -139,8 +139,7 @@ void apply_effect(transaction& t, operations::record& r, const operations::effec
   }
 }
 
-refusal check(const state& s, const provenance& from, const command::operation_requested&) {
-  if (!s.has(feature::operations)) return refusal::bad_level;
+refusal check(const state&, const provenance& from, const command::operation_requested&) {
   return from.by.user ? refusal::none : refusal::not_its_own;
 }
 

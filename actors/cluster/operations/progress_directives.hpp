@@ -1,7 +1,7 @@
-// The directives `restart` and `rolling`, which released versions show in `status` and use to resume an update.
+// The directives `restart` and `rolling`, which show the progress of these operations and let an update be resumed.
 //
-// The kernel derives them from the operation whenever it stores one. They outlive an operation that has failed. Only
-// those that an older client or an earlier level has written have no operation behind them.
+// The kernel derives them from the operation whenever it stores one. They outlive an operation that has failed. One
+// that a command has written directly, or that predates operations, has no operation behind it.
 #pragma once
 
 #include "actors/cluster/operations/records.hpp"
@@ -17,10 +17,10 @@ std::optional<command::rolling_progress> resume_point_before(const state& s, log
 namespace rules {
 
 // `next` is about to replace the stored record, and still has its claims.
-void update_released_directive(transaction& t, const operations::record& next);
+void update_progress_directive(transaction& t, const operations::record& next);
 
 // Also dismisses the results that the directive stands for.
-void erase_released_directive(transaction& t, const directive_key& key);
+void erase_progress_directive(transaction& t, const directive_key& key);
 
 // Another client continues the rolling update: ends its operation, and dismisses earlier results.
 void supersede_update(transaction& t, log_index successor);
