@@ -1,11 +1,15 @@
 #include "tools/migrate/conversions.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/outages/outages.hpp"
+#include "actors/cluster/operations/kind_rules.hpp"
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/requests/tickets.hpp"
+#include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/rules/orphans.hpp"
+#include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
+#include "messages/causes/kinds.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>
@@ -16,9 +20,6 @@ namespace conversion_detail {
 
 using cluster::directive_key, cluster::transaction;
 using command::origin_kind;
-
-constexpr std::uint32_t claims_level = 10; // directives have origins, and records are removed with their objects
-constexpr std::uint32_t outages_level = 12;
 
 // Only a request for a site wrote the same standby for several of its nodes in one log entry.
 void convert_site_standby(transaction& t, const std::string& site) {
@@ -57,21 +58,74 @@ void forget_orphans(transaction& t) {
   cluster::rules::finish_removals(t, removed);
 }
 
-// Without a record that a resource is serving, its next failure would be no outage.
-void begin_recording_outages(transaction& t) {
-  const command::command raise{{.level = outages_level, .at = t.now().now()}, command::level_set{outages_level}};
-  cluster::outage_rules::follow_outages(t, raise);
+template <class Key>
+void erase_if(transaction& t, auto matches) {
+  for (const auto& [key, found] : std::map(t.now().all<Key>()))
+    if (matches(key)) t.erase(key);
+}
+
+// A node that a rolling update has begun to patch stays in standby.
+void end_operations(transaction& t) {
+  std::vector<operations::record> open;
+  for (const auto* r : cluster::open_operations(t.now())) open.push_back(*r);
+  for (auto& r : open) {
+    r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = "the upgrade"}};
+    cluster::rules::store_operation(t, std::move(r));
+  }
+  erase_if<directive_key>(t, [](const directive_key& key) { return key.kind == command::directive_kind::restart; });
+}
+
+// A node that has left or is proved dead holds nothing. One that has never joined has its list of probes already.
+void doubt_instances(transaction& t) {
+  const auto& s = t.now();
+  for (const auto& [key, held] : std::map(s.all<cluster::holder_key>()))
+    if (held.value.open) cluster::rules::end_acts_of(t, key.node, key.boot);
+  for (const auto& [key, member] : std::map(s.all<cluster::member_key>())) {
+    auto probes = cluster::rules::everything_to_probe(s, key.node);
+    if (cluster::is_present(member.value)) {
+      cluster::rules::request_probes(t, key.node, std::move(probes));
+    } else if (std::holds_alternative<cluster::lost>(member.value.here) && member.value.session != session_id{}) {
+      std::erase_if(probes, [&](const resource_name& r) { return cluster::standing_of(s, r) == nullptr; });
+      cluster::rules::await_offline_probes(t, key.node, std::move(probes));
+    }
+  }
+}
+
+transaction amendment_of(cluster::state& s) {
+  return {s, s.index(), s.now(), {}};
 }
 
 } // namespace conversion_detail
 
-void convert_records(cluster::transaction& t, std::uint32_t from_level) {
+void convert_snapshot(cluster::state& s) {
+  if (s.constitution().level >= claims_level) return;
+  auto t = conversion_detail::amendment_of(s);
+  conversion_detail::convert_directives(t);
+  t.commit();
+}
+
+std::vector<cluster::record_key> remove_leftovers(cluster::state& s) {
   using namespace conversion_detail;
-  if (from_level < claims_level) {
-    convert_directives(t);
-    forget_orphans(t);
-  }
-  begin_recording_outages(t);
+  auto t = amendment_of(s);
+  forget_orphans(t);
+  // The replay has noted a pending power-on for each fencing, and no old entry ends one.
+  erase_if<cluster::plug_key>(t, [](const cluster::plug_key&) { return true; });
+  // The nodes publish their findings again, as records.
+  erase_if<cluster::attribute_key>(t, [](const cluster::attribute_key& key) {
+    return key.lasts == command::lifetime::reboot && key.name.starts_with(cluster::trouble_attribute);
+  });
+  return t.commit();
+}
+
+void convert_to_known_level(cluster::state& s, stamp now) {
+  using namespace conversion_detail;
+  if (s.constitution().level < claims_level) remove_leftovers(s);
+  auto t = amendment_of(s);
+  end_operations(t);
+  doubt_instances(t);
+  t.commit();
+  const command::command raise{{.at = now, .why = reason::formation}, command::level_set{known_level}};
+  cluster::apply_decided(s, raise, refusal::none, cluster::log_kind::real);
 }
 
 } // namespace troupe::migrate

@@ -28,7 +28,9 @@ struct old_state : test::claim_script {
     });
   }
   void convert(std::uint32_t from_level) {
-    in_one_entry([&](transaction& t) { convert_records(t, from_level); });
+    in_one_entry([&](transaction& t) { t.update(charter_key{}, [&](charter& c) { c.level = from_level; }); });
+    convert_snapshot(s);
+    convert_to_known_level(s, clock);
   }
 };
 

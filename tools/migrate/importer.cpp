@@ -70,7 +70,20 @@ bool is_old_restart(const state& s, const command::body& what) {
          s.constitution().level < claims_level;
 }
 
-result<cluster::applied> apply_accepted(state& s, const command::command& c, cluster::log_kind log) {
+// A refused report would make all later ones of its session out of order.
+void drop_unfit_items(const state& s, command::command& c) {
+  auto* report = std::get_if<command::report>(&c.what);
+  const auto* node = report != nullptr ? cluster::member_of(s, report->node) : nullptr;
+  if (node == nullptr) return;
+  report->number = node->reports + 1;
+  std::erase_if(report->items, [&](const command::report_item& item) {
+    const command::report single{report->node, report->session, report->number, {item}};
+    return cluster::rules::check(s, c.from, single) != refusal::none;
+  });
+}
+
+result<cluster::applied> apply_accepted(state& s, command::command& c, cluster::log_kind log) {
+  drop_unfit_items(s, c);
   auto outcome = cluster::check(s, c);
   if (outcome != refusal::none && std::visit([&](const auto& body) { return can_apply(s, body, outcome); }, c.what))
     outcome = refusal::none;
@@ -123,7 +136,9 @@ private:
   static result<cluster::applied> apply_command(state& s, command::command& c, std::optional<refusal> recorded) {
     cluster::expand_change(s, c.what);
     const auto level = s.constitution().level;
-    const auto log = level >= outages_level ? cluster::log_kind::real : cluster::log_kind::planned;
+    const auto* raise = std::get_if<command::level_set>(&c.what);
+    const bool has_outages = (raise != nullptr ? raise->level : level) >= outages_level;
+    const auto log = has_outages ? cluster::log_kind::real : cluster::log_kind::planned;
     if (is_old_restart(s, c.what)) recorded = refusal::bad_level;
     if (recorded && *recorded != refusal::none) return cluster::apply_decided(s, c, *recorded, log);
 
@@ -131,7 +146,7 @@ private:
     auto done = recorded ? apply_accepted(s, c, log) : cluster::apply(s, s.index().next(), c, log);
     if (!done || done->repeated || done->answer.refused != refusal::none) return done;
     done->touched.append_range(requests.restore(s));
-    if (s.constitution().level != level) done->touched.append_range(convert_after_raise(s, level));
+    if (level < claims_level && s.constitution().level >= claims_level) done->touched.append_range(remove_leftovers(s));
     return done;
   }
 

@@ -62,7 +62,7 @@ void old_requests::after_change(cluster::transaction& t, const command::config_s
   }
   if (level_ >= claims_level) return;
 
-  // Requests and grants outlived their resource, and applied again if it was added again. convert_orphans() ends that.
+  // Requests and grants outlived their resource, and applied again if it was added again. remove_leftovers() ends that.
   for (const auto& [key, had] : directives_) {
     const bool is_of_resource = key.kind == directive_kind::target_role || key.kind == directive_kind::move ||
                                 key.kind == directive_kind::ban || key.kind == directive_kind::maintenance;

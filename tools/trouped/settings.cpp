@@ -10,6 +10,7 @@
 #include "conf/saved_text.hpp"
 #include "transport/endpoint.hpp"
 #include "tools/migrate/importer.hpp"
+#include "tools/migrate/old_history.hpp"
 
 #include <algorithm>
 #include <thread>
@@ -71,6 +72,7 @@ result<settings> read_settings(const std::string& path) {
 
   out.node.name = read->name;
   out.node.make_importer = migrate::make_importer;
+  out.node.read_old_history = migrate::read_old_history;
   out.node.resource_agents.folders = read->resource_agents;
   find_commands(read->agent_commands, out.node.resource_agents);
   out.node.resource_agents.control = read->control;

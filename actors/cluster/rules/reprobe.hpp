@@ -8,6 +8,10 @@ namespace troupe::cluster::rules {
 // Adds the resources to those that the node has yet to probe.
 void request_probes(transaction& t, const node_name& node, std::vector<resource_name> resources);
 
+// The two steps by which a join makes the cluster forget what an earlier session was doing.
+void end_acts_of(transaction& t, const node_name& node, log_index boot);
+std::vector<resource_name> everything_to_probe(const state& s, const node_name& node);
+
 // Gives the assignment a new version, so that the kernel refuses a start that was planned before [K5].
 void invalidate_planned_starts(transaction& t, const resource_name& resource);
 

@@ -49,6 +49,25 @@ void forget_oldest(std::vector<loss>& all, const node_name& node) {
     all.erase(std::ranges::find_if(all, of_node));
 }
 
+// Taken for dead without a proof, which only `fencing = "off"` does: it lives, and is a boot of its own from now on, so
+// that a number that was declared dead stays so. What did not accept the assumption may be there.
+bool was_assumed_dead(const member& m) {
+  return m.dead_up_to && m.boot <= *m.dead_up_to;
+}
+
+void take_along(transaction& t, const node_name& node, log_index from, log_index to) {
+  std::vector<std::pair<holder_key, holder>> kept;
+  for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder& h) {
+    if (key.boot == from) kept.emplace_back(key, h);
+  });
+  for (auto& [key, h] : kept) {
+    t.erase(key);
+    t.put(holder_key{key.resource, key.ordinal, node, to}, h);
+  }
+}
+
+} // namespace
+
 std::vector<resource_name> everything_to_probe(const state& s, const node_name& node) {
   std::vector<resource_name> pending;
   if (config::is_witness(s.config().value, node)) return pending;
@@ -72,25 +91,6 @@ void end_acts_of(transaction& t, const node_name& node, log_index boot) {
     });
   }
 }
-
-// Taken for dead without a proof, which only `fencing = "off"` does: it lives, and is a boot of its own from now on, so
-// that a number that was declared dead stays so. What did not accept the assumption may be there.
-bool was_assumed_dead(const member& m) {
-  return m.dead_up_to && m.boot <= *m.dead_up_to;
-}
-
-void take_along(transaction& t, const node_name& node, log_index from, log_index to) {
-  std::vector<std::pair<holder_key, holder>> kept;
-  for_each_holder_on(t.now(), node, [&](const holder_key& key, const holder& h) {
-    if (key.boot == from) kept.emplace_back(key, h);
-  });
-  for (auto& [key, h] : kept) {
-    t.erase(key);
-    t.put(holder_key{key.resource, key.ordinal, node, to}, h);
-  }
-}
-
-} // namespace
 
 refusal check(const state& s, const provenance& from, const command::node_joined& c) {
   auto* m = member_of(s, c.node);
