@@ -26,6 +26,7 @@ unit_tests += [['sim', files(
   'simulated/restricted_witness.test.cpp',
   'simulated/late_orders.test.cpp',
   'simulated/by_position.test.cpp',
+  'simulated/level_raise.test.cpp',
 )]]
 
 unit_tests += [['requests', files(

@@ -318,7 +318,10 @@ struct of_command {
     for (const auto& off : c.off) add({.kind = kind::clock_skew, .node = off.node, .time = off.by});
     return {.kind = kind::clocks_measured, .time = c.ahead};
   }
-  event_data operator()(const command::level_set& c) { return {.kind = kind::level_raised, .level = c.level}; }
+  event_data operator()(const command::level_set& c) {
+    const bool by_leader = out.user.empty() && !out.node.empty();
+    return {.kind = kind::level_raised, .level = c.level, .cause = by_leader ? "automatic, all nodes are upgraded" : ""};
+  }
   event_data operator()(const command::denied& c) { return {.kind = kind::request_denied, .cause = c.what}; }
   event_data operator()(const command::quorum_regained& c) { return {.kind = kind::quorum_regained, .time = c.missing}; }
   event_data operator()(const command::tick&) { return {.kind = kind::timer_expired}; }

@@ -41,6 +41,7 @@ struct tuning {
   std::size_t batch_bytes = consensus::options{}.max_batch_bytes;
   std::size_t chunk_bytes = consensus::options{}.chunk_bytes;
   std::size_t least_operations = resource::least_operations; // of resources at once; 4 or more
+  stamp::duration raise_level_after = std::chrono::hours{24}; // the last node was upgraded
 };
 
 struct node_options {

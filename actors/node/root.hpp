@@ -58,6 +58,7 @@ enum class service : std::uint8_t {
   coordinator,
   tracking,
   hooks,
+  level_raiser,
 };
 
 // On the way out, from the first to the last.
@@ -224,6 +225,7 @@ void start_services(root_actor* self);
 void stop_cluster(root_actor* self); // all of them, and those that have the log
 void stop_deciding(root_actor* self); // the director and fencing
 void on_leadership(root_actor* self, const cluster::leader_is& l);
+void start_level_raiser(root_actor* self, std::uint32_t level); // or stop it: it runs below known_level
 void start_alerts(root_actor* self); // or stop them, as the configuration has any
 void start_tracking(root_actor* self, std::uint32_t level); // or stop it: it runs while this node could hold an address
 void start_hooks(root_actor* self); // or stop them: they run while any are configured, or are left to run

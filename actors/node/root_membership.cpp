@@ -197,6 +197,7 @@ void on_standing(root_actor* self, cluster::standing_of_node& told) {
   }
   if (told.shutdown) on_shutdown_request(self, *told.shutdown);
   state.has_operations = told.has_operations;
+  start_level_raiser(self, told.level);
   start_coordinator(self);
   if (state.superseded_by) on_other_life(self, *state.superseded_by);
 }

@@ -10,6 +10,7 @@
 #include "actors/operations/coordinator.hpp"
 #include "actors/resource/executor.hpp"
 #include "actors/supervisor/director.hpp"
+#include "actors/supervisor/upgrade/level_raiser.hpp"
 #include "actors/tracking/tracking.hpp"
 #include "actors/watchdog/watchdog.hpp"
 
@@ -31,6 +32,7 @@ const char* name_of(service which) {
   case service::coordinator: return "operation coordinator";
   case service::tracking: return "address tracking";
   case service::hooks: return "hook runner";
+  case service::level_raiser: return "level raiser";
   }
   return "";
 }
@@ -153,6 +155,13 @@ caf::actor spawn_coordinator(root_actor* self) {
   return self->spawn<caf::monitored>(operations::coordinator, state.env, std::move(parts));
 }
 
+caf::actor spawn_level_raiser(root_actor* self) {
+  auto& state = self->state;
+  supervisor::level_raiser_settings s{state.options.name, state.ledger, state.replica,
+                                      state.options.sizes.raise_level_after};
+  return self->spawn<caf::monitored>(supervisor::level_raiser, state.env, state.directory, std::move(s));
+}
+
 void tell_of_detector(root_actor* self) {
   auto fences = find_service(self, service::fencing);
   if (auto sees = find_service(self, service::detector); fences && sees) self->send(fences, fencing::follow_detector{sees});
@@ -171,6 +180,7 @@ void start(root_actor* self, service which) {
   case service::coordinator: made = spawn_coordinator(self); break;
   case service::tracking: made = spawn_tracking(self); break;
   case service::hooks: made = spawn_hooks(self, static_cast<bool>(made)); break;
+  case service::level_raiser: made = spawn_level_raiser(self); break;
   }
   if (which == service::detector || which == service::fencing) tell_of_detector(self);
 }
@@ -213,6 +223,7 @@ void stop_deciding(root_actor* self) {
   stop(self, service::director);
   stop(self, service::coordinator);
   stop(self, service::fencing);
+  stop(self, service::level_raiser);
 }
 
 void on_leadership(root_actor* self, const cluster::leader_is& l) {
@@ -227,6 +238,12 @@ void start_coordinator(root_actor* self) {
   bool wanted = state.leads && state.has_operations;
   if (wanted == state.services.contains(service::coordinator)) return;
   wanted ? start(self, service::coordinator) : stop(self, service::coordinator);
+}
+
+void start_level_raiser(root_actor* self, std::uint32_t level) {
+  const bool wanted = level < known_level;
+  if (wanted == self->state.services.contains(service::level_raiser)) return;
+  wanted ? start(self, service::level_raiser) : stop(self, service::level_raiser);
 }
 
 void start_alerts(root_actor* self) {
@@ -277,6 +294,7 @@ void tell_session(root_actor* self) {
 void stop_cluster(root_actor* self) {
   auto& state = self->state;
   stop(self, service::hooks);
+  stop(self, service::level_raiser);
   state.addresses = {};
   state.hooks = {};
   for (auto which : {service::tracking, service::alerts, service::coordinator, service::director, service::watchdog,

@@ -33,6 +33,7 @@ planning_sources += files(
   'survival/site_loss.cpp',
   'survival/successor.cpp',
   'survival/survival.cpp',
+  'upgrade/level_raise.cpp',
 )
 core_sources += files(
   'node_loss/late_nodes.cpp',
@@ -48,7 +49,7 @@ core_sources += files(
   'node_loss/departures.cpp',
   'node_loss/election.cpp',
 )
-actor_sources += files('supervisor.cpp', 'placement/planner.cpp', 'director.cpp')
+actor_sources += files('supervisor.cpp', 'placement/planner.cpp', 'director.cpp', 'upgrade/level_raiser.cpp')
 
 # The placement check. The simulator uses its model, and tests/bench all of these files.
 placement_model_sources = files(
@@ -117,4 +118,5 @@ unit_tests += [['supervisor', files(
   'actions/turns.test.cpp',
   'survival/survival.test.cpp',
   'testing/unknown_state.test.cpp',
+  'upgrade/level_raise.test.cpp',
 )]]

@@ -74,7 +74,8 @@ section_spec cluster_section() {
       key("attributes", &cluster::attributes, parameters(),
           "Initial values of cluster attributes, which agents read with `crm_attribute --type crm_config`. A value "
           "that "
-          "an agent sets overrides them.")
+          "an agent sets overrides them. `hold-level = true` prevents the automatic raise of the cluster level after "
+          "an upgrade, so that a downgrade stays possible. Any value but `false` counts as `true`.")
           .since(feature::cluster_attributes),
   };
   auto out = single_section("cluster", "Settings for the whole cluster.", keys);

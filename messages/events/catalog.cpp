@@ -164,7 +164,7 @@ constexpr row entries[] = {
      "part: the primary reports the replicas that follow it, and their lag"},
     {kind::position_result, "position_result", "node, resource, result, value, cause", "part: the action `position`"},
     {kind::loss_accepted, "loss_accepted", "node, resource", "`troupe promote --lose-data`"},
-    {kind::level_raised, "level_raised", "level", "`troupe raise-level`"},
+    {kind::level_raised, "level_raised", "level, cause", "`troupe raise-level`, or the automatic raise after an upgrade"},
     {kind::clocks_measured, "clocks_measured", "time_ms", "how far the system clocks are ahead of cluster time"},
     {kind::clock_skew, "clock_skew", "node, time_ms", "part: how far this clock is ahead of the others"},
     {kind::cluster_recovered, "cluster_recovered", "", "`troupe recover`"},

@@ -615,6 +615,23 @@ constexpr kind_entry entries[] = {
      "", "Fix the hook. The next successful run on {node} clears this warning"},
     {clock_skew, "clock-skew", notice, scope::none, general, "Clock skew: {node} is {time} {direction}",
      "Timestamps in its logs are wrong", "Check time synchronization with {command} on {node}", "timedatectl"},
+
+    // Upgrades
+    {level_raise_blocked, "level-raise-blocked", warning, scope::none, general,
+     "The cluster level cannot be raised to {count} automatically while nodes are offline: {nodes}",
+     "The features of the new version are not enabled", "Start trouped on {nodes}, or run `troupe node remove`"},
+    {level_raise_disruptive, "level-raise-disruptive", warning, scope::none, general,
+     "The cluster level is not raised to {count} automatically, because that would affect resources: {cause}",
+     "The features of the new version are not enabled", "Run {command} at a suitable time. It shows the plan first",
+     "troupe raise-level"},
+    {level_raise_pending, "level-raise-pending", notice, scope::none, general,
+     "All nodes are upgraded. The cluster level will be raised to {count} automatically< in {time}>< when {cause}>",
+     "A downgrade is not possible afterwards",
+     "To raise it now, run {command}. To hold it, run `troupe set cluster.attributes.hold-level true`",
+     "troupe raise-level"},
+    {level_held, "level-held", notice, scope::none, general, "The cluster level is held at {count} by hold-level",
+     "The features of the new version are not enabled", "When all nodes are upgraded, run {command} to enable them",
+     "troupe raise-level"},
 };
 
 } // namespace catalog_detail

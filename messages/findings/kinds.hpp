@@ -239,6 +239,12 @@ enum class finding_kind : std::uint8_t {
   alert_failing,
   hook_failed,
   clock_skew,
+
+  // Upgrades
+  level_raise_blocked,
+  level_raise_disruptive,
+  level_raise_pending,
+  level_held,
 };
 
 } // namespace troupe::console

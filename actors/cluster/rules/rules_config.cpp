@@ -6,6 +6,7 @@
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/attributes/level_attributes.hpp"
 #include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -397,6 +398,7 @@ void effect(transaction& t, const provenance&, const command::level_set& c) {
   const auto before = t.now().constitution().level;
   const auto introduces = [&](feature f) { return !has(before, f) && has(c.level, f); };
   t.update(charter_key{}, [&](charter& ch) { ch.level = c.level; });
+  t.erase(cluster_attribute_key(level_raise_attribute));
   forget_orphaned_failures(t);
   if (introduces(feature::directive_claims)) convert_released_directives(t);
   if (introduces(feature::orphan_removal)) forget_earlier_orphans(t);

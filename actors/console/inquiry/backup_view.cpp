@@ -1,5 +1,6 @@
 #include "actors/console/inquiry/backup_view.hpp"
 
+#include "actors/cluster/attributes/level_attributes.hpp"
 #include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
@@ -55,7 +56,7 @@ void add_directives(backup_data& out, const cluster::state& s) {
 
 void add_attributes(backup_data& out, const cluster::state& s) {
   for (const auto& [key, found] : s.all<cluster::attribute_key>()) {
-    if (key.lasts != command::lifetime::forever) continue;
+    if (key.lasts != command::lifetime::forever || key.name == cluster::level_raise_attribute) continue;
     command::attribute_item item{key.node, key.lasts, key.name, found.value.value};
     if (key.name.starts_with(config::secret_attribute)) {
       if (!config::is_restricted(s.config().value, key.node)) out.secrets.push_back(std::move(item));

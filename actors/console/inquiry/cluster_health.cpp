@@ -42,6 +42,7 @@ cluster_status whole_status(const cluster::state& s, stamp now, const state_anal
   out.findings.insert(out.findings.end(), analysis.conflicts.begin(), analysis.conflicts.end());
   add_ordered_fencings(out, s, all_rows);
   add_operations(out, s, now);
+  add_level_findings(out.findings, s, now, analysis.level_raise);
   return out;
 }
 

@@ -9,7 +9,7 @@
 namespace troupe::console {
 
 state_analysis analyze_state(const cluster::state& s, stamp now) {
-  state_analysis out{services_of(s, now), {}};
+  state_analysis out{services_of(s, now), {}, plan_of_pending_raise(s, now)};
   add_conflicts(out.conflicts, s.config().value);
   add_placement_findings(out.conflicts, s, out.services);
   return out;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
+#include "actors/console/inquiry/level_findings.hpp"
 #include "actors/console/inquiry/resources/services.hpp"
 
 #include <memory>
@@ -14,6 +15,7 @@ namespace troupe::console {
 struct state_analysis {
   service_lines services;
   std::vector<finding> conflicts;
+  supervisor::raise_plan level_raise{};
 };
 state_analysis analyze_state(const cluster::state& s, stamp now);
 

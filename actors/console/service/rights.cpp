@@ -1,5 +1,6 @@
 #include "actors/console/service/rights.hpp"
 
+#include "actors/cluster/attributes/level_attributes.hpp"
 #include "actors/cluster/attributes/reserved_attributes.hpp"
 #include "actors/history/describe.hpp"
 #include "messages/config/token_access.hpp"
@@ -15,6 +16,7 @@ namespace {
 
 need need_of_attribute(const command::attribute_item& item) {
   if (cluster::find_reserved_attribute(item.name) != nullptr) return root_only{};
+  if (item.name == cluster::level_raise_attribute || item.name == cluster::hold_level_attribute) return root_only{};
   return config::right::attributes;
 }
 

@@ -34,8 +34,10 @@ void add_raise_level(CLI::App& troupe, work& chosen) {
   auto& sub =
       declare(troupe, "raise-level", "Finish a rolling upgrade: enable the new version's features",
               "  troupe raise-level\n\n"
-              "A cluster keeps its feature level while you upgrade the nodes one at a time. Run\n"
-              "this command when every node runs the new version. You cannot lower the level\n"
+              "A cluster keeps its feature level while you upgrade the nodes one at a time. It\n"
+              "raises the level by itself when every node has run the new version for a day,\n"
+              "unless that would affect a resource or `cluster.attributes.hold-level` is set.\n"
+              "This command raises it now, even if it is held. You cannot lower the level\n"
               "afterwards, and older versions of trouped can no longer join. If resources\n"
               "would start or move at the new level, the command shows the plan first.");
   auto o = std::make_shared<talk_options>();
