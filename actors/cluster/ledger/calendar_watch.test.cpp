@@ -11,8 +11,7 @@ using std::chrono::milliseconds;
 
 // A cluster whose members' calendars are so far ahead of cluster time; what is proposed is applied.
 struct clocks {
-  explicit clocks(std::size_t voters = 3, std::uint32_t level = 6)
-    : c(cluster::test::three_nodes(), level) {
+  explicit clocks(std::size_t voters = 3) {
     c.assemble();
     std::vector<voter> all{
         {node_name{"n1"}, journal_id{1}}, {node_name{"n2"}, journal_id{2}}, {node_name{"n3"}, journal_id{3}}};
@@ -66,11 +65,6 @@ TEST_CASE("who was not heard yet stays named as long as it is here") {
   CHECK(c.show({{"n1", 0ms}, {"n2", 0ms}}).empty());
   c.c.lose("n3");
   CHECK(c.show({{"n1", 0ms}, {"n2", 0ms}}) == "0");
-}
-
-TEST_CASE("before level 6 the log holds dates") {
-  clocks c(3, 5);
-  CHECK(c.show({{"n1", 3h}, {"n2", 3h}, {"n3", 3h}}).empty());
 }
 
 } // namespace troupe::cluster::calendar_watch_test

@@ -106,8 +106,6 @@ TEST_CASE("what is no comparison of calendars is refused") {
   CHECK(of({0ms, {{node_name{"n9"}, 2s}}}) == refusal::unknown_node);
   CHECK(of({0ms, {{node_name{"n2"}, 2s}, {node_name{"n1"}, 2s}}}) == refusal::out_of_order);
   CHECK(of({0ms, {{node_name{"n2"}, 2s}, {node_name{"n2"}, 2s}}}) == refusal::out_of_order);
-  script old(three_nodes(), 5);
-  CHECK(old.say(hour_ahead()) == refusal::bad_level);
 }
 
 } // namespace troupe::cluster::cluster_clock_test

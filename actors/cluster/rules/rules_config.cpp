@@ -6,6 +6,7 @@
 #include "actors/cluster/failures/stop_retries.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/cluster/attributes/attributes.hpp"
+#include "actors/cluster/attributes/level_attributes.hpp"
 #include "actors/cluster/failures/failure_pauses.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
@@ -381,6 +382,7 @@ refusal check(const state& s, const provenance&, const command::level_set& c) {
 
 void effect(transaction& t, const provenance&, const command::level_set& c) {
   t.update(charter_key{}, [&](charter& ch) { ch.level = c.level; });
+  t.erase(cluster_attribute_key(level_raise_attribute));
 }
 
 // The consensus has gone over to them already: whatever the level is by now, or who said it.
