@@ -73,7 +73,6 @@ codec_sources += files(
   'events/filter.cpp',
   'console/procedure_text.cpp',
   'events/outcome_text.cpp',
-  'events/released.cpp',
   'events/text.cpp',
 )
 operation_sources += files(

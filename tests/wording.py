@@ -34,7 +34,7 @@ PROGRAMS = ("actors", "agents", "conf", "messages", "transport", "tools")
 PAGES = ("README.md", "docs/**/*.md", "conf/examples/*", "conf/systemd/*", "conf/prometheus/*", "debian/control")
 NOT_FOR_USERS = re.compile(r"\.test\.cpp$|/testing/|^tools/sim/(?!main|storms/)")
 # Text that released versions store or print as JSON values.
-RELEASED = ("messages/legacy/", "messages/events/released.cpp", "messages/command/outcome.cpp")
+RELEASED = ("messages/legacy/", "tools/migrate/old_history.cpp", "messages/command/outcome.cpp")
 LITERAL = r'"(?:[^"\\\n]|\\.)*"'
 # Comments, character literals and assertions are matched only to skip them.
 TOKEN = re.compile(rf"""//[^\n]*|'(?:[^'\\\n]|\\.)'|TROUPE_ASSERT\(.*?"\);|((?:{LITERAL}\s*)+)""", re.DOTALL)

@@ -9,6 +9,7 @@ subdir('web')
 subdir('agent_commands')
 subdir('fence_sbd')
 subdir('run_command')
+subdir('migrate')
 subdir('sim')
 subdir('trouped')
 

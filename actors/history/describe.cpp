@@ -3,7 +3,6 @@
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/console/procedure_text.hpp"
-#include "messages/events/released.hpp"
 #include "messages/findings/published.hpp"
 #include "messages/operations/text.hpp"
 #include "messages/promotion.hpp"
@@ -176,7 +175,7 @@ event_data of_change(const conf::change& c) {
           .cause = fmt::format("{}", fmt::join(c.details, ", "))};
 }
 
-// Only the first join of a daemon has the reason `daemon_away`, and none from a daemon up to level 11.
+// Only the first join of a daemon has the reason `daemon_away`.
 event_result result_of(absence away, reason why) {
   if (away == absence::none) return event_result::none;
   if (away == absence::reboot) return event_result::reboot;
@@ -213,8 +212,7 @@ struct of_command {
     return {.kind = c.lifted ? kind::node_responding : kind::node_suspected, .node = c.node, .cause = c.evidence};
   }
   event_data operator()(const command::node_lost& c) {
-    auto silence = c.silence.count() > 0 ? c.silence : released_history::silence_in(c.evidence);
-    return {.kind = kind::node_lost, .node = c.node, .time = silence, .cause = c.evidence};
+    return {.kind = kind::node_lost, .node = c.node, .time = c.silence, .cause = c.evidence};
   }
   event_data operator()(const command::config_set& c) { return {.kind = kind::config_changed, .cause = c.note}; }
   event_data operator()(const command::directive& c) {

@@ -10,8 +10,9 @@ namespace searching {
 
 class line_scan {
 public:
-  explicit line_scan(const file_search& asked)
+  line_scan(const file_search& asked, const old_line_reader& read_old)
     : asked_(asked)
+    , read_old_(read_old)
     , wanted_(asked.filter.subjects.begin(), asked.filter.subjects.end()) {
     wanted_.insert(console::value_name(console::event_kind::cluster_recovered));
   }
@@ -42,7 +43,7 @@ private:
 
   void take(std::string_view line) {
     if (first_ && !may_match(line)) return;
-    const auto e = parse_line(line);
+    const auto e = parse_line(line, read_old_);
     if (!e) return;
     if (e->data.kind == console::event_kind::cluster_recovered) {
       const std::pair lineage{e->index, e->at};
@@ -58,6 +59,7 @@ private:
   }
 
   const file_search& asked_;
+  const old_line_reader& read_old_;
   std::set<std::string_view> wanted_;
   std::map<log_index, std::string_view> candidates_;
   std::optional<std::pair<log_index, stamp>> lineage_;
@@ -75,12 +77,14 @@ file_search begin_search(const history_book& book, std::size_t count, const cons
   return out;
 }
 
-console::event_list search_files(const file_search& asked, const env::disk_answer& files) {
-  searching::line_scan scan(asked);
+console::event_list search_files(const file_search& asked, const env::disk_answer& files,
+                                 const old_line_reader& read_old) {
+  searching::line_scan scan(asked, read_old);
   for (const auto& content : files.results) scan.read(content);
   std::vector<console::event> found(asked.recent.rbegin(), asked.recent.rend());
   for (auto at = scan.candidates().rbegin(); at != scan.candidates().rend() && found.size() < asked.count; ++at)
-    if (auto match = filtered(parse_line(at->second).value(), asked.filter)) found.push_back(std::move(*match));
+    if (auto match = filtered(parse_line(at->second, read_old).value(), asked.filter))
+      found.push_back(std::move(*match));
   console::event_list out{for_answer(std::move(found))};
   const bool has_rotated = !files.results.at(0).empty();
   if (has_rotated && scan.first() && scan.first()->index > log_index{1}) out.searched_from = scan.first()->at;

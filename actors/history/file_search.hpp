@@ -17,6 +17,7 @@ struct file_search {
 file_search begin_search(const history_book& book, std::size_t count, const console::event_filter& filter);
 
 // `files` is the answer to history_book::read().
-console::event_list search_files(const file_search& asked, const env::disk_answer& files);
+console::event_list search_files(const file_search& asked, const env::disk_answer& files,
+                                 const old_line_reader& read_old = {});
 
 } // namespace troupe::history

@@ -4,7 +4,6 @@
 #include "actors/history/file_search.hpp"
 #include "actors/history/log_entry.hpp"
 #include "actors/threads/thinker.hpp"
-#include "messages/console/compat/level_11/guessed_failovers.hpp"
 #include "messages/types/backoff.hpp"
 
 #include <fmt/format.h>
@@ -28,6 +27,7 @@ struct read_for_search {
 struct search_task { // answered with event_list
   file_search asked;
   env::disk_answer files;
+  old_line_reader read_old;
 };
 
 } // namespace
@@ -89,7 +89,7 @@ void on_history_read(history_actor* self, const env::disk_result& result) {
   if (const auto* failure = std::get_if<env::disk_failure>(&result)) return retry_later(self, *failure);
   auto& state = self->state;
   const auto meanwhile = std::exchange(state.book, {});
-  state.book.opened(std::get<env::disk_answer>(result));
+  state.book.opened(std::get<env::disk_answer>(result), state.read_old);
   if (meanwhile.kept_from()) state.book.skip_to(meanwhile.kept().front().index);
   for (const auto& e : meanwhile.kept()) state.book.note(e);
   if (state.book.damaged() > 0)
@@ -113,7 +113,7 @@ caf::behavior searcher(watching::observed<threads::thinker>* self, const watchin
   self->publish(directory, "node/history/search", "inquiry");
   return {[=](const search_task& task) {
     self->quit();
-    return search_files(task.asked, task.files);
+    return search_files(task.asked, task.files, task.read_old);
   }};
 }
 
@@ -136,7 +136,7 @@ void on_files(history_actor* self, env::disk_result& result) {
     return end_search(self, caf::make_error(caf::sec::runtime_error, failure->what));
   const auto& asked = state.searches.front().what;
   search_task task{begin_search(state.book, wanted_count(asked), asked.filter),
-                   std::get<env::disk_answer>(std::move(result))};
+                   std::get<env::disk_answer>(std::move(result)), state.read_old};
   self->request(self->spawn(searcher, state.directory), caf::infinite, std::move(task))
       .then([self](event_list& found) { end_search(self, std::move(found)); },
             [self](const caf::error& e) { end_search(self, e); });
@@ -187,11 +187,6 @@ caf::behavior keeping(history_actor* self) {
       [=](ask_kept_events) {
         return kept_events{std::make_shared<const std::vector<event>>(self->state.book.kept_with_incidents())};
       },
-      [=](ask_failover_events) {
-        const auto& book = self->state.book;
-        return kept_events{std::make_shared<const std::vector<event>>(events_of_failovers(book.kept())),
-                           book.earlier_failover()};
-      },
       [=](const ask_event& a) { return found_event{self->state.book.find(a.index)}; },
       [=](const ask_history& a) { return from_memory(self->state.book, a); },
       [=](const search_history& a) { return on_search(self, a.what); },
@@ -201,11 +196,13 @@ caf::behavior keeping(history_actor* self) {
 
 } // namespace
 
-caf::behavior history(history_actor* self, env::environment* env, const watching::directory_ptr& directory) {
+caf::behavior history(history_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                      old_line_reader read_old) {
   auto& state = self->state;
   self->publish(directory, "node/history", "history");
   state.env = env;
   state.directory = directory;
+  state.read_old = std::move(read_old);
   self->set_default_handler(caf::skip); // until the files are read
   ask_history_disk<history_read>(self, history_book::read());
   return {[=](const history_read& r) {

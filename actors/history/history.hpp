@@ -21,6 +21,7 @@ struct waiting_search {
 struct history_state {
   env::environment* env = nullptr;
   watching::directory_ptr directory;
+  old_line_reader read_old;
   std::deque<waiting_search> searches; // the first one is in progress, so the files are in memory only once
   history_book book;
   bool is_read = false;       // nothing is written before that, because it would overwrite the file
@@ -30,6 +31,7 @@ struct history_state {
 };
 using history_actor = caf::stateful_actor<history_state, watching::observed<caf::event_based_actor>>;
 
-caf::behavior history(history_actor* self, env::environment* env, const watching::directory_ptr& directory);
+caf::behavior history(history_actor* self, env::environment* env, const watching::directory_ptr& directory,
+                      old_line_reader read_old);
 
 } // namespace troupe::history

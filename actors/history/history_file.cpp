@@ -1,7 +1,5 @@
 #include "actors/history/history_file.hpp"
 
-#include "messages/console/compat/level_11/guessed_failovers.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -13,9 +11,9 @@ env::disk_request history_book::read() {
   return {env::read_all{history_older}, env::read_all{history_file}};
 }
 
-void history_book::opened(const env::disk_answer& files) {
-  read_lines(files.results.at(0));
-  size_ = read_lines(files.results.at(1));
+void history_book::opened(const env::disk_answer& files, const old_line_reader& read_old) {
+  read_lines(files.results.at(0), read_old);
+  size_ = read_lines(files.results.at(1), read_old);
   torn_ = size_ != files.results.at(1).size();
   if (lineage_) heading_ = line_of(*lineage_);
 }
@@ -40,16 +38,7 @@ bool history_book::keep(event e) {
   return true;
 }
 
-// A failover that is still in progress cannot be followed any further, so it is not remembered.
 void history_book::drop_oldest() {
-  const auto kind = tail_.front().data.kind;
-  const bool failed_monitor = std::ranges::any_of(tail_.front().parts, [](const auto& p) {
-    return p.kind == event_kind::monitor_result && p.result == console::event_result::failed;
-  });
-  if (kind == event_kind::node_lost || kind == event_kind::address_lease_expired || failed_monitor) {
-    const auto last = last_failover(tail_);
-    if (last) earlier_failover_ = last->over ? last : std::nullopt;
-  }
   parts_bytes_ -= weight_of(tail_.front().parts);
   tail_.pop_front();
   dropped_ = true;
@@ -61,12 +50,12 @@ std::string history_book::carried_lines() const {
   return out;
 }
 
-std::uint64_t history_book::read_lines(byte_view content) {
+std::uint64_t history_book::read_lines(byte_view content, const old_line_reader& read_old) {
   std::string_view text(reinterpret_cast<const char*>(content.data()), content.size());
   std::size_t at = 0;
   for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n', at)) {
     const auto line = text.substr(at, end - at);
-    auto e = parse_line(line);
+    auto e = parse_line(line, read_old);
     at = end + 1;
     if (!e) {
       ++damaged_;

@@ -39,7 +39,7 @@ class history_book {
 public:
   static env::disk_request read();
   // The answer to read(). A torn end is cut by the first write.
-  void opened(const env::disk_answer& files);
+  void opened(const env::disk_answer& files, const old_line_reader& read_old = {});
 
   // False: it was noted before.
   bool note(console::event e);
@@ -55,8 +55,6 @@ public:
   [[nodiscard]] const std::deque<console::event>& kept() const { return tail_; }
   [[nodiscard]] std::vector<console::event> kept_with_incidents() const; // oldest first
   [[nodiscard]] std::optional<console::event> find(log_index index) const; // in kept()
-  // The last finished failover whose beginning has left kept().
-  [[nodiscard]] const std::optional<console::failover_summary>& earlier_failover() const { return earlier_failover_; }
   // Whether the files may have matches that newest() would omit.
   [[nodiscard]] bool needs_files(std::size_t count, const console::event_filter& filter) const;
   // The entries up to `index` that are not noted yet never will be. The line of the next entry records that.
@@ -69,8 +67,8 @@ public:
   [[nodiscard]] std::uint64_t lost() const { return lost_; } // lines that did not fit while the disk was slow or failing
 
 private:
-  std::uint64_t read_lines(byte_view content); // the length of its whole lines
-  bool keep(console::event e);                 // false: it is known, or out of order
+  std::uint64_t read_lines(byte_view content, const old_line_reader& read_old); // the length of its whole lines
+  bool keep(console::event e); // false: it is known, or out of order
   void drop_oldest();
   [[nodiscard]] std::string carried_lines() const;
   [[nodiscard]] bool is_before_tail(log_index index) const { return tail_.empty() || index < tail_.front().index; }
@@ -80,7 +78,6 @@ private:
   bool gap_open_ = false;
   std::optional<stamp> gap_end_;
   incident_log incidents_;
-  std::optional<console::failover_summary> earlier_failover_;
   log_index last_;
   std::optional<console::event> lineage_; // how the present one began, if by a recovery
   std::string heading_;                   // the same as a line, as far as it is in the file

@@ -239,22 +239,6 @@ TEST_CASE("one request at a time; a disk that does not answer costs lines, not m
   CHECK(std::get<env::write_at>(request->at(0)).data.size() <= max_unwritten);
 }
 
-TEST_CASE("lines of a released version are read, also where a downgrade has repeated an entry") {
-  auto released = [](const std::string& text) {
-    return to_hex(byte_view(short_digest_of(view_of(text))).first(8)) + "\t" + text + "\n";
-  };
-  auto text = line_of(numbered(20)) + released("20\t5\tn1\t\t3\t0\tn1 joins\t\t") +
-              released("21\t5\tn1\t\t7\t0\tstart site on n2\t19,20\t") +
-              released("22\t6\tn2\t\t16\t0\tn2 reports\t21\tsite\\t21\\tsite act 21 done\\ndb\\t0\\tdb not there");
-  folder disk;
-  disk.files[history_file].assign(view_of(text).begin(), view_of(text).end());
-  auto book = disk.open();
-  CHECK(book.damaged() == 0);
-  REQUIRE(book.kept().size() == 3);
-  CHECK(book.kept()[1].causes == std::vector{log_index{19}, log_index{20}});
-  CHECK(book.newest(1).at(0).what == "site started on n2; probe: db is stopped on n2");
-}
-
 TEST_CASE("the parts in memory are limited") {
   history_book book;
   for (std::uint64_t n = 1; n <= 200; ++n) {
@@ -396,21 +380,6 @@ TEST_CASE("failures displace no fencing, and one resource displaces no other") {
   for (const auto& [index, e] : log.all()) bytes += index == log_index{1} ? 0 : carried_line_of(e).size();
   CHECK(bytes <= max_incident_bytes);
   CHECK(bytes > max_incident_bytes - 1000);
-}
-
-TEST_CASE("the last failover is remembered when its entries leave memory") {
-  folder disk;
-  auto book = disk.open();
-  auto fenced = about_node(2, event_kind::fenced, "n3");
-  fenced.data.result = event_result::power;
-  book.note(about_node(1, event_kind::node_lost, "n3"));
-  book.note(fenced);
-  fill(disk, book, 3, max_kept_events);
-  CHECK_FALSE(book.earlier_failover());
-  fill(disk, book, max_kept_events + 1, 5000);
-  REQUIRE(book.earlier_failover());
-  CHECK(book.earlier_failover()->node.text == "n3");
-  CHECK((disk.open().earlier_failover() == book.earlier_failover()));
 }
 
 TEST_CASE("a search warns of entries that a snapshot has skipped, also after a restart") {

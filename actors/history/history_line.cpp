@@ -1,7 +1,6 @@
 #include "actors/history/history_line.hpp"
 
 #include "messages/console/console.hpp"
-#include "messages/events/released.hpp"
 #include "messages/types/digest.hpp"
 #include "messages/types/utf8.hpp"
 
@@ -37,7 +36,7 @@ std::string escaped(std::string_view text) {
   return out;
 }
 
-std::optional<std::string> unescaped(std::string_view text, std::size_t max = max_shown) {
+std::optional<std::string> unescaped(std::string_view text, std::size_t max) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (auto plain = std::min(text.find('\\', i), text.size()); plain > i) {
@@ -59,7 +58,6 @@ std::optional<std::string> unescaped(std::string_view text, std::size_t max = ma
   return out;
 }
 
-// An empty text has no pieces.
 std::vector<std::string_view> split(std::string_view text, char separator) {
   std::vector<std::string_view> out;
   if (text.empty()) return out;
@@ -109,7 +107,7 @@ void put(std::string& line, std::string_view name, const Value& value) {
 template <class Value>
 bool get(std::string_view text, Value& value) {
   if constexpr (std::is_same_v<Value, std::string>) {
-    auto plain = unescaped(text);
+    auto plain = unescaped(text, max_shown);
     if (plain) value = std::move(*plain);
     return plain.has_value();
   } else if constexpr (std::is_arithmetic_v<Value>) {
@@ -156,28 +154,6 @@ bool read_fields(std::span<const std::string_view> all, event& e) {
   return valid && data != nullptr;
 }
 
-// index, time, node, user, reason, refusal, sentence, causes, parts. The last field is escaped twice, and has a line
-// for each part: resource, request, sentence.
-bool read_released(std::span<const std::string_view> all, event& e) {
-  std::string sentence;
-  if (all.size() != 9 || !get(all[0], e.index) || !get(all[1], e.at) || !get(all[2], e.node) || !get(all[3], e.user) ||
-      !get(all[4], e.why) || !get(all[5], e.refused) || !get(all[6], sentence))
-    return false;
-  for (auto cause : split(all[7], ','))
-    if (!get(cause, e.causes)) return false;
-  auto inner = unescaped(all[8], all[8].size());
-  if (!inner) return false;
-  std::vector<std::string> sentences;
-  std::vector<log_index> requests;
-  for (auto part : split(*inner, '\n')) {
-    auto columns = split(part, '\t');
-    if (columns.size() != 3 || !get(columns[1], requests) || !get(columns[2], sentences)) return false;
-  }
-  released_history::read(e, sentence, sentences);
-  for (std::size_t i = 0; i < std::min(requests.size(), e.parts.size()); ++i) e.parts[i].request = requests[i];
-  return true;
-}
-
 bool has_mark(std::string_view line, std::string_view mark) {
   return line.size() > checksum_digits && line.substr(checksum_digits + 1).starts_with(mark);
 }
@@ -220,14 +196,17 @@ bool has_named_fields(std::string_view line) {
   return lines::has_mark(line, lines::format_mark);
 }
 
-std::optional<event> parse_line(std::string_view line) {
+std::optional<event> parse_line(std::string_view line, const old_line_reader& read_old) {
   auto all = lines::split(line, '\t');
   if (all.size() < 2 || all[0] != lines::checksum_of(line.substr(all[0].size() + 1))) return std::nullopt;
-  event e;
-  bool valid = all[1] == lines::format_mark ? lines::read_fields(std::span(all).subspan(2), e)
-                                            : lines::read_released(std::span(all).subspan(1), e);
-  if (!valid || e.why > reason::formation || e.refused > last_refusal || e.causes.size() > max_event_causes ||
-      e.parts.size() > max_event_parts)
+  std::optional<event> e;
+  if (all[1] == lines::format_mark) {
+    if (!lines::read_fields(std::span(all).subspan(2), e.emplace())) return std::nullopt;
+  } else if (read_old) {
+    e = read_old(line);
+  }
+  if (!e || e->why > reason::formation || e->refused > last_refusal || e->causes.size() > max_event_causes ||
+      e->parts.size() > max_event_parts)
     return std::nullopt;
   return e;
 }

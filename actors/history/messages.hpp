@@ -33,10 +33,8 @@ struct note_snapshot {
 };
 
 struct ask_kept_events {}; // answered with kept_events
-struct ask_failover_events {}; // answered with kept_events: see console::events_of_failovers()
 struct kept_events {
   std::shared_ptr<const std::vector<console::event>> events; // all that is in memory, oldest first
-  std::optional<console::failover_summary> earlier_failover{}; // for ask_failover_events, if `events` have none
 };
 
 struct ask_event { // answered with found_event, from memory
@@ -64,7 +62,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_command)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_recovery)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_snapshot)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_failover_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_event)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::found_event)

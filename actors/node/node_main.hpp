@@ -9,6 +9,7 @@
 #include "actors/consensus/journal/segment.hpp"
 #include "actors/consensus/options.hpp"
 #include "actors/env/env.hpp"
+#include "actors/history/history_line.hpp"
 #include "actors/resource/limits.hpp"
 #include "actors/watching/directory.hpp"
 #include "agents/fence/protocol.hpp"
@@ -58,6 +59,7 @@ struct node_options {
   conf::local_secrets local_secrets;                      // of the keyring
   std::function<void()> on_removal;                       // `troupe node remove` is shutting this node down
   watching::directory_ptr directory;                      // of this node's actors; unset: the node makes its own
+  history::old_line_reader read_old_history;              // unset: lines without named fields count as damaged
 };
 
 // `env` outlives the actor system. The node ends with exit_reason::normal if an operator had it leave through the

@@ -52,7 +52,8 @@ void restart_with_empty_log(root_actor* self) {
   if (std::exchange(state.yielding, std::nullopt)->then_exit) return end(self, caf::exit_reason::user_shutdown);
   state.reserved.reset(); // the new journal must not inherit the vote of the old one
   state.members.reset();  // they are those of the stale log
-  state.history = self->spawn<caf::monitored>(history::history, state.env, state.directory);
+  state.history =
+      self->spawn<caf::monitored>(history::history, state.env, state.directory, state.options.read_old_history);
   start_cluster(self);
 }
 

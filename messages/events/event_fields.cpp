@@ -1,9 +1,6 @@
 #include "messages/events/event_fields.hpp"
 
-#include "messages/events/released.hpp"
 #include "messages/events/text.hpp"
-
-#include <console.capnp.h>
 
 namespace troupe::console {
 
@@ -20,11 +17,6 @@ void fields(wire_fields& w, event_data& x) {
 }
 
 void typed_fields(wire_fields& w, event& x) {
-  if (w.reads() && !w.in<wire::console::Event>().hasData()) {
-    released_history::read(x, x.what);
-    x.what = text_of(x);
-    return;
-  }
   w("data", x.data);
   w("parts", x.parts, max_event_parts);
   w("partsLeftOut", x.parts_left_out);

@@ -8,10 +8,11 @@ namespace troupe::console {
 
 void fields(wire_fields& w, event_data& x);
 
-// The typed part of an entry. If an older daemon sent none, it is read from `what`.
+// The typed part of an entry.
 void typed_fields(wire_fields& w, event& x);
 
-// Call after reading a list, in any order. Links the results that an older daemon sent, and renders them again.
+// Call after reading a list, in any order. Links the results whose stored line does not name their action, and renders
+// them again.
 void complete_received(std::vector<event>& events);
 
 } // namespace troupe::console

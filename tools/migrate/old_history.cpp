@@ -1,17 +1,21 @@
-#include "messages/events/released.hpp"
+#include "tools/migrate/old_history.hpp"
 
+#include "actors/history/history_line.hpp"
 #include "messages/config/config.hpp"
+#include "messages/console/console.hpp"
 #include "messages/promotion.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <optional>
 #include <utility>
 
-namespace troupe::console::released_history {
+namespace troupe::migrate {
 
-namespace {
+namespace old_history {
 
+using namespace console;
 using kind = event_kind;
 using ended = event_result;
 
@@ -231,9 +235,21 @@ void take_parts(event& e, std::span<const pattern> patterns, std::vector<std::st
   }
 }
 
-} // namespace
+// "no answer for 2.05s; ..."
+std::chrono::milliseconds silence_in(std::string_view evidence) {
+  constexpr std::string_view lead = "no answer for ";
+  constexpr double longest = 3'600'000;
+  if (!evidence.starts_with(lead)) return {};
+  auto text = evidence.substr(0, evidence.find(';')).substr(lead.size());
+  auto digits = text.substr(0, text.find_first_not_of("0123456789."));
+  auto unit = text.substr(digits.size());
+  double count = 0;
+  if (!parse_number(digits, count) || (unit != "s" && unit != "ms")) return {};
+  return std::chrono::milliseconds{std::llround(std::min(unit == "s" ? count * 1000 : count, longest))};
+}
 
-void read(event& e, std::string_view sentence, const std::vector<std::string>& parts) {
+// Sets `data` and `parts` of an entry whose `refused` is set. Without `parts`, they are within the sentence.
+void read_sentence(event& e, std::string_view sentence, const std::vector<std::string>& parts) {
   e.parts.clear();
   if (e.refused == refusal::not_allowed || e.refused == refusal::lapsed) {
     e.data = {.kind = kind::request_denied, .cause = std::string(sentence)};
@@ -255,16 +271,53 @@ void read(event& e, std::string_view sentence, const std::vector<std::string>& p
   }
 }
 
-std::chrono::milliseconds silence_in(std::string_view evidence) {
-  constexpr std::string_view lead = "no answer for ";
-  constexpr double longest = 3'600'000;
-  if (!evidence.starts_with(lead)) return {};
-  auto text = evidence.substr(0, evidence.find(';')).substr(lead.size());
-  auto digits = text.substr(0, text.find_first_not_of("0123456789."));
-  auto unit = text.substr(digits.size());
-  double count = 0;
-  if (!parse_number(digits, count) || (unit != "s" && unit != "ms")) return {};
-  return std::chrono::milliseconds{std::llround(std::min(unit == "s" ? count * 1000 : count, longest))};
+// The fields of a line. False: the text is malformed, or exceeds what an answer can carry.
+bool read_text(std::string_view field, std::string& out, std::size_t max = max_shown) {
+  auto plain = history::lines::unescaped(field, max);
+  if (plain) out = std::move(*plain);
+  return plain.has_value();
 }
 
-} // namespace troupe::console::released_history
+bool append_index(std::string_view field, std::vector<log_index>& out) {
+  return out.size() < max_rows && parse_number(field, out.emplace_back().value);
+}
+
+// The field is escaped twice, and has a line for each part: resource, request, sentence.
+bool read_parts(std::string_view field, std::vector<log_index>& requests, std::vector<std::string>& sentences) {
+  std::string inner;
+  if (!read_text(field, inner, field.size())) return false;
+  return std::ranges::all_of(history::lines::split(inner, '\n'), [&](std::string_view part) {
+    const auto columns = history::lines::split(part, '\t');
+    return columns.size() == 3 && append_index(columns[1], requests) && read_text(columns[2], sentences.emplace_back());
+  });
+}
+
+} // namespace old_history
+
+std::optional<console::event> read_old_history(std::string_view line) {
+  using namespace old_history;
+  enum : std::uint8_t { checksum, index, date, node, user, why, refused, sentence, causes, parts, field_count };
+  const auto fields = history::lines::split(line, '\t');
+  event e;
+  std::int64_t milliseconds = 0;
+  std::uint8_t reason_number = 0, refusal_number = 0;
+  std::string text;
+  std::vector<log_index> requests;
+  std::vector<std::string> sentences;
+  if (fields.size() != field_count || !parse_number(fields[index], e.index.value) ||
+      !parse_number(fields[date], milliseconds) || !read_text(fields[node], e.node) ||
+      !read_text(fields[user], e.user) || !parse_number(fields[why], reason_number) ||
+      !parse_number(fields[refused], refusal_number) || !read_text(fields[sentence], text) ||
+      !read_parts(fields[parts], requests, sentences))
+    return std::nullopt;
+  for (const auto cause : history::lines::split(fields[causes], ','))
+    if (!append_index(cause, e.causes)) return std::nullopt;
+  e.at = stamp{std::chrono::milliseconds{milliseconds}};
+  e.why = static_cast<reason>(reason_number);
+  e.refused = static_cast<refusal>(refusal_number);
+  read_sentence(e, text, sentences);
+  for (std::size_t i = 0; i < std::min(requests.size(), e.parts.size()); ++i) e.parts[i].request = requests[i];
+  return e;
+}
+
+} // namespace troupe::migrate

@@ -1,16 +1,16 @@
-// The only code that reads sentences. Daemons up to level 8 stored and sent history entries as English text, and this
-// turns that text into kinds. The patterns are frozen. Text that matches none becomes the `cause` of the kind `other`.
+// Reads the history lines that daemons up to level 8 wrote: a checksum and nine positional fields, with the entry as an
+// English sentence. A cluster of any level can still have them, because the history files are never rewritten.
+//
+// The patterns are frozen. A sentence that matches none becomes the `cause` of the kind `other`.
 #pragma once
 
 #include "messages/events/event.hpp"
 
-namespace troupe::console::released_history {
+#include <optional>
 
-// Sets `data` and `parts` of an entry whose `refused` is set. A file has the parts separately. An answer has them
-// within the sentence, and `parts` is empty.
-void read(event& e, std::string_view sentence, const std::vector<std::string>& parts = {});
+namespace troupe::migrate {
 
-// Up to level 8, node_lost has the time without contact only in its evidence: "no answer for 2.05s; ...".
-std::chrono::milliseconds silence_in(std::string_view evidence);
+// A history::old_line_reader. history::parse_line() checks the checksum and the limits of the entry.
+std::optional<console::event> read_old_history(std::string_view line);
 
-} // namespace troupe::console::released_history
+} // namespace troupe::migrate
