@@ -9,7 +9,6 @@ engine_sources += files(
   'engine/group_wishes.cpp',
   'engine/instances.cpp',
   'engine/promotion.cpp',
-  'engine/primary_dependents.cpp',
   'engine/capacity.cpp',
   'engine/circles.cpp',
 )

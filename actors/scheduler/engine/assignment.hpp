@@ -48,8 +48,7 @@ struct placed {
   std::int64_t rank = 0;     // the same with its node's, and the wishes of what is to be with it: by this it was chosen
   std::uint32_t step = 0;    // it was settled when it was the turn of this position of `top`
   bool by_count = false;     // only the number of resources decided between nodes
-  bool counted_early = false;      // it counted for its present node before its turn
-  resource_id failing_dependent{}; // another instance is promoted, because this resource failed to start here
+  bool counted_early = false; // it counted for its present node before its turn
 };
 
 struct assignment {

@@ -13,7 +13,7 @@
 // infinity, are one sum. Rejected: a score. Below zero it forbids, above zero it may not come near; and a preference of
 // the configuration would outweigh it, or be outweighed together with what the configuration forbids.
 //
-// Where a repair follows, it moves other resources for one that has an untried node. The levels then only rotate the
+// The repair that follows moves other resources for one that has an untried node. The levels then only rotate the
 // retries of one that has failed everywhere, and do so slowly if that disturbs others. An optional resource moves
 // nothing.
 #include "actors/scheduler/engine/scores.hpp"
@@ -43,7 +43,7 @@ public:
     for (auto& c : f_.colocations)
       if (c.weight.must() && c.dependent_role == role::unknown && c.primary_role == role::unknown) join(c);
     std::vector<std::vector<std::uint64_t>> sums(f_.units.size());
-    const auto entangled = f_.how.is_repaired ? entangled_resources() : std::set<resource_id>{};
+    const auto entangled = entangled_resources();
     for (auto& f : f_.failed_starts) {
       if (is_optional_member(f.what)) continue;
       auto& sum = sums[set_of_resource(f.what)];
@@ -72,7 +72,7 @@ public:
 private:
   // The instances of a numbered clone move independently.
   [[nodiscard]] unit_id whole_of(unit_id u) const {
-    return f_.how.is_repaired && f_.units[u].unique ? u : outermost(f_, u, true);
+    return f_.units[u].unique ? u : outermost(f_, u, true);
   }
   std::size_t set_of_resource(resource_id r) { return set_of(whole_of(f_.unit_of[r])); }
 
@@ -80,7 +80,7 @@ private:
   [[nodiscard]] bool is_optional_member(resource_id r) const {
     const auto u = f_.unit_of[r];
     const auto group = f_.units[u].parent;
-    if (!f_.how.is_repaired || !group.valid() || f_.units[group].kind != resource_kind::group) return false;
+    if (!group.valid() || f_.units[group].kind != resource_kind::group) return false;
     const auto& members = f_.units[group].children;
     return std::any_of(members.begin() + 1, std::ranges::find(members, u) + 1,
                        [&](unit_id m) { return !f_.resources[f_.units[m].what].critical; });
@@ -130,7 +130,7 @@ private:
   void join(const colocation& c) {
     const auto& dependent = f_.resources[c.dependent];
     const auto& first = dependent.kind == resource_kind::group ? f_.resources[dependent.children.front()] : dependent;
-    if (f_.how.is_repaired && !c.influence.value_or(first.critical)) return;
+    if (!c.influence.value_or(first.critical)) return;
     if (is_optional_member(c.dependent) || is_optional_member(c.primary)) return;
     auto a = outermost(f_, f_.unit_of[c.dependent], true), b = outermost(f_, f_.unit_of[c.primary], true);
     if (!is_clone_like(f_.units[a].kind) && !is_clone_like(f_.units[b].kind)) joined_[set_of(a)] = set_of(b);

@@ -197,7 +197,6 @@ struct manner {
   bool strict_colocations = false; // roles, attributes and members of cloned groups count in every colocation
   bool counts_sticky = false;      // a running resource with stickiness counts for its node before its own turn
   bool reserves_unmanaged = false; // an unmanaged resource takes its capacity before any other has its turn
-  bool is_repaired = false;        // a repair follows that may move healthy resources; see avoidance.cpp
   bool frozen = false;             // nothing may become more than it is
   bool no_new_roles = false;       // what has a role is promoted no further
 };

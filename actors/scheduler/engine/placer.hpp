@@ -139,9 +139,6 @@ private:
   void choose_roles(unit_id clone);
   [[nodiscard]] role role_so_far(unit_id clone, unit_id i) const;
   [[nodiscard]] std::uint64_t failed_promotes(unit_id i) const; // in a row, where it is to be
-  [[nodiscard]] std::set<unit_id> critical_dependents(unit_id clone) const;
-  [[nodiscard]] resource_id first_failing(const std::set<unit_id>& dependents, node_id n) const;
-  unit_id primary_for_dependents(unit_id clone, const std::vector<unit_id>& ranking); // invalid: the best one will do
   void judge_instance(unit_id clone, unit_id instance);
   std::vector<std::int64_t> promotion_index(unit_id clone);
   void set_role(unit_id u, role r);

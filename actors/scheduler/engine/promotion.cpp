@@ -203,7 +203,7 @@ std::uint64_t placer::failed_promotes(unit_id i) const {
   for (auto& f : f_.failed_promotes)
     if (is_of_clone(f) && f.where == n) sum += f.count;
   // Otherwise an instance that cannot start would keep a failed promotion elsewhere from being retried.
-  if (f_.how.is_repaired && std::ranges::any_of(f_.failed_promotes, is_of_clone))
+  if (std::ranges::any_of(f_.failed_promotes, is_of_clone))
     for (auto& f : f_.failed_starts)
       if (is_of_clone(f) && f.where == n) sum += f.count;
   return sum;
@@ -233,10 +233,6 @@ void placer::choose_roles(unit_id clone) {
   auto& turns = turns_[clone.at()];
   turns.clear();
   for (auto k : order) turns.push_back(instances[k]);
-  if (auto better = primary_for_dependents(clone, turns); better.valid()) {
-    std::stable_partition(order.begin(), order.end(), [&](std::size_t k) { return instances[k] == better; });
-    std::stable_partition(turns.begin(), turns.end(), [&](unit_id i) { return i == better; });
-  }
   std::uint32_t promoted = 0;
   std::vector<std::uint32_t> on_node(f_.nodes.size(), 0);
   auto eligible = [&](std::size_t k) {

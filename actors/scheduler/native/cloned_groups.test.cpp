@@ -123,13 +123,9 @@ TEST_CASE("cloned group: one member's promotion score does not outweigh the nega
   }
   c.groups[0].clone->max = 1;
   c.locations = {prefers("g", "n2", -score::limit), prefers("g", "n3", -score::limit)};
-  const auto with_negative_score = [&](std::uint32_t level) {
-    world w(c, level);
-    w.log.say(command::attributes{{{node_name{"n1"}, command::lifetime::forever, "master-b", "-1"}}});
-    return w.places("a b");
-  };
-  CHECK(with_negative_score(known_level) == "n1, n1");
-  CHECK(with_negative_score(level_for(feature::placement_repair) - 1) == "n1*, n1*");
+  world w(c);
+  w.log.say(command::attributes{{{node_name{"n1"}, command::lifetime::forever, "master-b", "-1"}}});
+  CHECK(w.places("a b") == "n1, n1");
 }
 
 } // namespace troupe::scheduler::cloned_groups_test

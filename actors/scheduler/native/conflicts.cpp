@@ -179,14 +179,10 @@ private:
     widest.for_each_position([&](position at) {
       const auto& o = problem_.options[at];
       if (o.usable() != widest[at]) by_reason[reason_at(at)].push_back({at, o.usable()});
-      const auto keep = [&](role_set role, const char* why) {
-        if (const auto kept = std::min(role, result_.serving[at]); kept != absent)
-          by_reason[{reason::kind::stays,
-                     fmt::format("{} stays on {} {}", name_at(at.resource), node_at(at.node), why)}]
-              .push_back({at, roles_from(kept)});
-      };
-      keep(o.held, "because of `troupe move`");
-      keep(o.healthy, "until `troupe raise-level`");
+      if (const auto kept = std::min(o.held, result_.serving[at]); kept != absent)
+        by_reason[{reason::kind::stays,
+                   fmt::format("{} stays on {} because of `troupe move`", name_at(at.resource), node_at(at.node))}]
+            .push_back({at, roles_from(kept)});
     });
     const rule_index index(problem_.rules, widest.resources(), widest.nodes());
     for (const auto& pin : beyond_influence(problem_, index, result_.serving, {asked}))

@@ -92,19 +92,21 @@ TEST_CASE("conflict: what only a cluster knows counts in favour of a configurati
   CHECK(conflicts_in_configuration(c).size() == 1);
 }
 
-TEST_CASE("broken rules: an instance that is tolerated below level 11 is reported until it has been repaired") {
+TEST_CASE("broken rules: an instance in maintenance is reported until it has been repaired") {
   auto c = cluster_of(2, {plain("address"), cloned("agent")});
   c.colocations = {with("agent", "address"), with("address", "agent")};
-  world w(c, 10);
+  world w(c);
   assign(w, "address=n1 agent=n1 agent=n2");
   w.log.run("address", "n1");
   for (const auto* node : {"n1", "n2"}) w.log.run("agent", node);
+  w.direct(directive_kind::maintenance, "agent");
   CHECK_FALSE(w.commit());
   const auto broken = broken_rules(w.log.s);
   REQUIRE(broken.size() == 1);
   CHECK(broken[0].node == node_name{"n2"});
   CHECK(broken[0].rule == "agent must run with address");
-  raise_level(w);
+  w.log.operator_says(command::directive{directive_kind::maintenance, "agent", true});
+  for (const auto* node : {"n1", "n2"}) w.log.probe(node, "agent", command::finding::started);
   CHECK(broken_rules(w.log.s).empty());
   CHECK(committed(w, "agent") == "n1");
 }

@@ -91,8 +91,6 @@ private:
     why.failed_starts = avoided_at(u, n) & most_starts;
     for (auto& d : r_.known.drawbacks)
       if (d.where == n && d.what == what_) why.drawbacks.push_back(text_of(d.origin, ""));
-    if (auto failing = r_.chosen.units[u].failing_dependent; failing.valid())
-      why.drawbacks.push_back(r_.known.resources[failing].name + " failed to start there");
     for (auto& f : r_.known.failed_starts)
       if (auto& name = r_.known.resources[f.what].name;
           repaired_ && f.where == n && f.what != what_ && contains(repaired_->gained, resource_name{name}))

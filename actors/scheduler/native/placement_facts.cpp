@@ -52,7 +52,6 @@ public:
     outer_.sort();
     f_.how.counts_sticky = true;
     f_.how.strict_colocations = true;
-    f_.how.is_repaired = state_.has(feature::placement_repair);
     add_capacity(f_, c_);
     add_units();
     for (std::size_t i = 0; i < c_.resources.size(); ++i)
@@ -252,8 +251,7 @@ private:
       if (waits) continue;
       if (!std::ranges::all_of(together, [&](auto* r) { return promotion_score(*r, n).has_value(); })) continue;
       // The engine adds the scores of the members. One member's score must not outweigh the negative one of another.
-      bool is_refused = state_.has(feature::placement_repair) &&
-                        std::ranges::any_of(together, [&](auto* r) { return *promotion_score(*r, n) < score{}; });
+      bool is_refused = std::ranges::any_of(together, [&](auto* r) { return *promotion_score(*r, n) < score{}; });
       auto own = promotion_score(from, n)->value();
       f_.promotion_scores.push_back({n, id, -1, is_refused ? std::min(own, 0) : own});
     }
@@ -459,7 +457,7 @@ private:
         if (threshold == 0) break;
         cluster::failure_key key{c_.resources[unit.what.at()].name, c_.nodes[n.at()].name};
         if (cluster::threshold_count(state_, key, config::role::started) < threshold) continue;
-        if (f_.how.is_repaired && unit.clone.valid() && unit.parent != unit.clone) // earlier members may stay
+        if (unit.clone.valid() && unit.parent != unit.clone) // earlier members may stay
           s.add(u, n, -score::limit, "migration-threshold");
         else
           s.exhaust(f_, u, n);

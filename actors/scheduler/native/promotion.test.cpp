@@ -247,8 +247,8 @@ TEST_CASE("promotable: as many are promoted as may be; who is promoted stays so"
 }
 
 // redis is promoted on n1. n2 is the better replica.
-world serving(const config::cluster& c, std::uint32_t level = known_level) {
-  world w(c, level);
+world serving(const config::cluster& c) {
+  world w(c);
   for (auto [node, value] : {std::pair{"n1", "1000"}, {"n2", "10"}, {"n3", "1"}})
     w.log.say(command::attributes{{{node_name{node}, command::lifetime::reboot, "master-redis", value}}});
   w.commit();
@@ -256,12 +256,7 @@ world serving(const config::cluster& c, std::uint32_t level = known_level) {
 }
 
 TEST_CASE("promotable: the primary follows an address that cannot start, to each node once") {
-  std::uint32_t level = known_level;
-  SUBCASE("by the repair") {}
-  SUBCASE("at level 10") {
-    level = 10;
-  }
-  auto w = serving(cast::config_of({}, 3, true), level);
+  auto w = serving(cast::config_of({}, 3, true));
   w.fails("vip", "n1", 1, 1);
   CHECK(w.places("redis vip") == "n1 n2* n3, n2");
   CHECK(w.why("redis").nodes.at(0).drawbacks.size() == 1);

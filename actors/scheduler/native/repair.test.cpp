@@ -163,22 +163,20 @@ TEST_CASE("repair: a lower priority gives way, and an equal one does not") {
   }
 }
 
-TEST_CASE("repair: below level 11, it moves and stops no healthy resource") {
+TEST_CASE("repair: it moves a healthy resource, and keeps a clone with its target") {
   auto c = with_two_targets("web");
   c.resources.push_back(cloned("zone"));
   c.colocations.push_back(with("zone", "disk"));
   c.colocations.push_back(with("disk", "zone"));
-  world w(c, 10);
+  world w(c);
   assign(w, "disk=n1 vip=n2 zone=n1");
   for (const auto& [resource, node] : {std::pair{"disk", "n1"}, {"vip", "n2"}, {"zone", "n1"}})
     w.log.run(resource, node);
-  CHECK(committed(w, "web disk vip") == "-, n1, n2");
-  raise_level(w);
   CHECK(committed(w, "web disk vip zone") == "n1, n1, n1, n1");
 }
 
-TEST_CASE("repair: below level 11, it places resources that do not run yet") {
-  world w(with_two_targets("web"), 10);
+TEST_CASE("repair: it places resources that do not run yet") {
+  world w(with_two_targets("web"));
   CHECK(committed(w, "web") != "-");
 }
 

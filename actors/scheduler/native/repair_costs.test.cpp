@@ -29,7 +29,7 @@ TEST_CASE("repair costs: priorities, optional resources and infinite scores, in 
     for (const std::int32_t priority : {-10, 0, 10})
       for (const bool critical : {false, true})
         for (const auto held : {anchor::none, anchor::stickiness, anchor::location})
-          for (const std::uint32_t level : {11U, known_level}) {
+          for (const std::uint32_t level : {oldest_level, known_level}) {
             auto other = using_cpus(name, 8, priority), db = using_cpus("db", 4);
             other.critical = critical;
             if (held == anchor::stickiness) db.stickiness = score::infinity();

@@ -46,15 +46,6 @@ inline std::string committed(world& w, const std::string& resources) {
   return w.places(resources);
 }
 
-// All nodes are upgraded, and the operator raises the level.
-inline void raise_level(world& w) {
-  cluster::transaction t(w.log.s, w.log.s.index().next(), w.log.clock, {});
-  for (const auto& n : w.log.s.config().value.nodes)
-    t.update(cluster::member_key{n.name}, [](cluster::member& m) { m.max_level = known_level; });
-  t.commit();
-  REQUIRE(w.log.operator_says(command::level_set{known_level}) == refusal::none);
-}
-
 // "a=n1 b=n2*": one place for each word, promoted with a star.
 inline void assign(world& w, const std::string& places) {
   std::map<std::string, std::vector<command::placement>> by_name;

@@ -62,7 +62,7 @@ bool has_open_attempt(const cluster::state& s, const node_name& node) {
 
 // A requested fencing may fail or be cancelled. So the node keeps its resources, unless it is drained first.
 bool is_under_test(const cluster::state& s, const node_name& node) {
-  return s.has(feature::fence_tests) && cluster::fencing_ordered(s, node) && has_open_attempt(s, node);
+  return cluster::fencing_ordered(s, node) && has_open_attempt(s, node);
 }
 
 // A node that is up and waits to be fenced. Where no device will come for it, what did not stop is stuck there, and the

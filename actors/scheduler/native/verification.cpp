@@ -66,15 +66,6 @@ void mark_held_back(problem& p) {
   }
 }
 
-// Released versions let a healthy instance break these rules, and an upgrade must not stop it.
-void waive_for_healthy_instances(problem& p) {
-  const auto proposal = p.grid_of(&option::proposed);
-  for (const auto c : violations(p.rules, proposal))
-    if (const auto* r = p.rules.relation_at(c.rule);
-        r != nullptr && !r->is_order() && (p.options[{r->subject.resource, c.node}].healthy & r->subject.roles) != 0)
-      waive(p.rules, c, proposal);
-}
-
 // On all nodes, since it has last served.
 std::uint32_t tries_of(const cluster::state& s, const resource_name& resource) {
   const auto& all = s.all<cluster::failure_key>();
@@ -90,8 +81,8 @@ retry retry_of(const cluster::state& s, const resource_name& resource, const clu
   // It starts well and then crashes, so having served since is no reason to return to this node.
   if (cluster::failed_tries(f) == 0 && !f.died_with_it) return retry::if_unplaced;
   const bool pause_is_over = cluster::failure_pause_end(f) <= s.now();
-  const bool has_served_since = s.has(feature::recovery_tracking) && !f.unrecovered && f.lost_starts == 0 &&
-                                !f.died_with_it && roles == active && !is_refusal;
+  const bool has_served_since =
+      !f.unrecovered && f.lost_starts == 0 && !f.died_with_it && roles == active && !is_refusal;
   if (has_served_since) return pause_is_over ? retry::always : retry::if_down;
   const auto tries = std::max(tries_of(s, resource), cluster::failed_tries(f));
   if (tries >= cluster::max_disturbing_tries) return retry::not_yet;
@@ -229,8 +220,6 @@ void verification::add_instances(std::size_t resource, std::span<repair::option>
     if (!n || m == nullptr || m->boot != key.boot || !cluster::is_present(*m)) return;
     is_blocked =
         is_blocked || (std::holds_alternative<cluster::stop_failed>(h.now) && row[*n].proposed != repair::absent);
-    const auto* up = std::get_if<cluster::running>(&h.now);
-    if (!state_.has(feature::placement_repair) && up != nullptr && up->healthy) row[*n].healthy = role_set_of(h.role);
   };
   cluster::for_each_holder_of(state_, now_.config().resources[resource].name, look);
   if (!is_blocked || max_instances_of(now_, resource) > 1) return;
@@ -342,7 +331,6 @@ repair::problem verification::problem_of(const connected_part& part) const {
     out.resources[i].blocked = blocked_roles(part.resources[i], out.resources[i].is_held_back);
   out.preferences = attractions_in(part);
   verification_detail::mark_avoided(out);
-  if (!state_.has(feature::placement_repair)) verification_detail::waive_for_healthy_instances(out);
   return out;
 }
 

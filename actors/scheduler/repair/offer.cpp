@@ -16,7 +16,7 @@ grid domain_for_moves(const problem& p, const rule_index& index, const grid& ser
     const auto& o = p.options[at];
     const auto& d = p.resources[at.resource];
     const bool is_fixed = d.is_held_back || (serving[at] == promoted && o.promotion_rank >= score::limit);
-    const auto stays = std::max({o.held, o.healthy, is_fixed ? promoted : d.max > 1 ? unpromoted : absent});
+    const auto stays = std::max(o.held, is_fixed ? promoted : d.max > 1 ? unpromoted : absent);
     domain[at] = (domain[at] | serving[at]) & roles_from(std::min(serving[at], stays));
   });
   return domain;

@@ -20,7 +20,6 @@ struct option {
   role_set present = absent;  // its assignment
   role_set failed = 0;        // the roles that it has failed to reach
   role_set held = absent;     // the repair does not take this role of the proposal away
-  role_set healthy = absent;  // likewise below feature::placement_repair, even where the instance cannot serve
   retry again = retry::not_yet;
   bool has_expired_ban = false; // `failure-timeout` has ended the effect of `failure-threshold`, but not the failure
   std::uint16_t drawbacks = 0;

@@ -42,10 +42,8 @@ private:
     for (const auto c : violations(rules, base)) waive(rules, c, base); // by unmanaged instances
     narrow(rules, index_, domain);
     const auto present = pruned(rules, index_, present_, domain);
-    domain.for_each_position([&](position at) {
-      const auto& o = problem_.options[at];
-      domain[at] &= roles_from(std::min(base[at], std::max(o.held, o.healthy)));
-    });
+    domain.for_each_position(
+        [&](position at) { domain[at] &= roles_from(std::min(base[at], problem_.options[at].held)); });
 
     goal_seeker seeker(problem_, rules, index_, protection_, search_, base, domain);
     seeker.serve(base, present);
@@ -58,7 +56,7 @@ private:
     const auto served_before = counts_in(base), placed_before = counts_in(legal_);
     for (std::size_t r = 0; r < serving.size(); ++r)
       if (serving[r].exceeds(served_before[r]) || placed[r].exceeds(placed_before[r])) out.gained.push_back(r);
-    if (out.gained.empty() || disturbs_healthy_instance(out.placement)) out = {legal_, base};
+    if (out.gained.empty()) out = {legal_, base};
     const auto with_moves = out.placement;
     const bool is_tight = !out.gained.empty() || out.serving != out.placement || any_down(out.serving);
     undo_needless_moves(problem_, rules, index_, search_, domain, present,
@@ -79,14 +77,6 @@ private:
     seeker.serve(legal_, legal_);
     seeker.fill_clones();
     return seeker.result();
-  }
-
-  [[nodiscard]] bool disturbs_healthy_instance(const grid& placement) const {
-    bool disturbs = false;
-    placement.for_each_position([&](position at) {
-      disturbs = disturbs || placement[at] < std::min(legal_[at], problem_.options[at].healthy);
-    });
-    return disturbs;
   }
 
   // It has no instance, or no primary, although one is allowed.

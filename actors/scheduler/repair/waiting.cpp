@@ -62,7 +62,7 @@ grid without_stuck_instances(const problem& p, const rule_index& index, const gr
     else if (placement[at] != absent && served[at.resource].instances > 0 &&
              waiting_detail::would_wait(p, index, startable, at, unpromoted))
       domain[at] = absent;
-    else if (placement[at] != absent && served[at.resource].instances == 0 && p.options[at].healthy == absent &&
+    else if (placement[at] != absent && served[at.resource].instances == 0 &&
              waiting_detail::lacks_target(p, index, startable, served, at))
       domain[at] = absent;
   });
