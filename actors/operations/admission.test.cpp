@@ -75,7 +75,7 @@ TEST_CASE("admission is checked again before the shutdown") {
   CHECK(c.advance(id).shutdown == shut_down{n3, c.session("n3")});
 }
 
-TEST_CASE("of two removals by older clients only the first stops its node") {
+TEST_CASE("of two removals without an operation only the first stops its node") {
   stage c;
   CHECK(c.operator_says(command::node_removal{n2, c.session("n2")}) == refusal::none);
   CHECK(c.operator_says(command::node_removal{n3, c.session("n3")}) == refusal::few_voters);

@@ -195,9 +195,6 @@ drain_plan plan_drain(const context& c, const node_name& node, const outage_poli
   out.effects = {claim{claim_kind::standby, node.text}};
   if (!found.gated.empty()) out.delay = gate_cause(found.gated.front());
   if (!lost.empty()) out.delay = cause_of(lost, node);
-  for (const auto& step : found.plan.steps)
-    if (step.kind == supervisor::step_kind::act && step.action == supervisor::step_action::promote)
-      out.promotions.push_back({step.resource, step.node});
   return out;
 }
 

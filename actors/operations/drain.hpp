@@ -22,8 +22,7 @@ struct drain_plan {
   std::vector<resource_name> stopping{}; // they will not run, or have no primary
   drain_progress progress{};
   std::vector<effect> effects{};
-  std::optional<cause> delay{};        // the drain is possible, but must not begin yet
-  std::vector<successor> promotions{}; // of replicas
+  std::optional<cause> delay{}; // the drain is possible, but must not begin yet
 };
 drain_plan plan_drain(const context& c, const node_name& node, const outage_policy& accepts);
 

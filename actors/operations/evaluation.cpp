@@ -78,7 +78,6 @@ evaluation evaluate(const cluster::state& s, log_index id, const observations& s
 dry_run rehearse(cluster::state s, const request& what, const command::principal& by, const observations& seen) {
   using namespace evaluation_detail;
   const auto refuse = [&](const cause& why) { return dry_run{.judged = {.refusal = explained(what, why)}}; };
-  if (!s.has(feature::operations)) return refuse({name_of(cause_kind::level_too_low)});
   const auto id = s.index().next();
   const auto asked = in_log(s, seen, by, command::operation_requested{what});
   auto warnings = warnings_for(s, asked, seen);

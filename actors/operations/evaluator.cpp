@@ -1,6 +1,5 @@
 #include "actors/operations/evaluator.hpp"
 
-#include "actors/cluster/compat/level_9/leaving_mark.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
@@ -178,19 +177,6 @@ inquiry_ptr new_inquiry(const evaluator_parts& parts, std::uint64_t run, const r
   return std::make_shared<inquiry>(inquiry{parts, run, [then](error e) { then(std::unexpected(std::move(e))); }});
 }
 
-// Below level 10, nodes that leave at the same time put themselves in an order with these marks.
-std::set<node_name> marked_before(const cluster::state& s, const node_name& going) {
-  std::map<log_index, node_name> marked;
-  for (const auto& [key, m] : s.all<cluster::member_key>()) {
-    const auto mark = cluster::leaving_mark(key.node, m.value.session);
-    const auto* found = s.find(cluster::attribute_key{mark.node, mark.lasts, mark.name});
-    if (found != nullptr && found->value.value == mark.value) marked.emplace(found->version, key.node);
-  }
-  std::set<node_name> earlier;
-  for (auto at = marked.begin(); at != marked.end() && at->second != going; ++at) earlier.insert(at->second);
-  return earlier;
-}
-
 } // namespace evaluator_detail
 
 // A node that is only briefly silent is not counted on, but no operation ends because of it.
@@ -259,10 +245,7 @@ void check_departure(caf::event_based_actor* self, const evaluator_parts& parts,
                      reply_to<std::optional<cause>> then) {
   using namespace evaluator_detail;
   const auto q = new_inquiry(parts, 0, then);
-  observe(self, q, [=] {
-    q->seen.faults.leaving = marked_before(*q->state, going);
-    then(cluster::can_spare(*q->state, going, q->seen.faults).obstacle);
-  });
+  observe(self, q, [=] { then(cluster::can_spare(*q->state, going, q->seen.faults).obstacle); });
 }
 
 } // namespace troupe::operations

@@ -49,7 +49,7 @@ void weigh_request(caf::event_based_actor* self, const evaluator_parts& parts, w
 void weigh_again(caf::event_based_actor* self, const evaluator_parts& parts, const weighing& first, log_index index,
                  duration patience, const std::function<void(std::vector<explained_cause>)>& then);
 
-// The admission rule alone, for requests of older clients and clusters. Unset: the cluster can spare the node.
+// The admission rule alone, for a departure that is not an operation. Unset: the cluster can spare the node.
 void check_departure(caf::event_based_actor* self, const evaluator_parts& parts, const node_name& going,
                      reply_to<std::optional<cause>> then);
 

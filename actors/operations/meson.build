@@ -1,6 +1,5 @@
 # The leader's decisions about operations: one core for each kind.
 operation_sources += files(
-  'compat/level_11/earlier_scores.cpp',
   'copies.cpp',
   'core.cpp',
   'cost.cpp',

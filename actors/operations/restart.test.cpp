@@ -120,14 +120,15 @@ TEST_CASE("restart: an interruption is stored, and is no success") {
   CHECK_FALSE(cluster::restart_due(c.s, redis, n2));
 }
 
-TEST_CASE("restart: one that began at level 9 completes after the level is raised") {
-  cluster::test::script c(cluster::test::three_nodes(), 9);
+TEST_CASE("restart: the kernel completes a directive that has no operation") {
+  cluster::test::script c;
   c.assemble();
   c.s = supervisor::make_plan(c.s, {}, n1).after;
-  REQUIRE(c.operator_says(command::directive{directive_kind::restart, "db"}) == refusal::none);
   cluster::transaction t(c.s, c.s.index().next(), c.clock, {});
-  t.update(cluster::charter_key{}, [](cluster::charter& each) { each.level = 10; });
+  t.put(cluster::directive_key{directive_kind::restart, "db"},
+        {.owner = "alice", .restart = cluster::rules::begin_restart(c.s, {directive_kind::restart, "db"})});
   t.commit();
+  c.say(command::tick{});
   const auto made = supervisor::make_plan(c.s, {}, n1);
   CHECK(std::ranges::count(made.steps, db, &supervisor::planned_step::resource) == 2);
   CHECK(made.after.all<cluster::directive_key>().empty());

@@ -2,7 +2,6 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/reports/record_text.hpp"
-#include "actors/operations/compat/level_11/earlier_scores.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>
@@ -22,7 +21,6 @@ rolling_history survey(const context& c, const std::vector<node_name>& nodes) {
       if (each.pinned || has_no_node(each)) only_primary.try_emplace(each.resource, true).first->second &= each.primary;
   }
   for (const auto& [resource, promoted] : only_primary) out.without_fallback.push_back({resource, promoted});
-  for (const auto& node : c.state.config().value.nodes) remember_scores(c.state, node.name, out);
   return out;
 }
 

@@ -1,6 +1,6 @@
 // What a rolling update remembers from node to node, so that a bad patch stops before the last working node. Pure.
 //
-// Below level 11 the record has no history. The rules then use the beginning of the operation.
+// The record has no history before its first check. Without one, the rules use the beginning of the operation.
 #pragma once
 
 #include "actors/operations/drain.hpp"

@@ -4,7 +4,6 @@
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "actors/operations/admission.hpp"
-#include "actors/operations/compat/level_11/earlier_scores.hpp"
 #include "actors/operations/rolling_history.hpp"
 #include "messages/causes/kinds.hpp"
 
@@ -115,10 +114,8 @@ private:
     if (planned.obstacle) return held_up_by(*planned.obstacle);
     if (!c_.operation.admitted) return advance(p_);
     if (planned.delay) return waiting(*planned.delay);
-    if (auto why = lagging_successor(s_, p_, planned.promotions)) return held_up_by(*why);
 
     auto p = at(rolling_step::drain);
-    if (p.history) remember_scores(s_, node_, *p.history);
     p.drain = std::move(planned.progress);
     for (const auto& resource : planned.stopping)
       if (has_primary(s_, resource)) p.lost_primaries.push_back(resource);
@@ -136,7 +133,6 @@ private:
     const auto by = assess_drain(c_, node_, p_.drain, p_.touched ? not_served : accepted_outages(c_, what_, p_));
     if (by && by->is_final) return held_up(*by);
     if (auto why = failure_on_patched_node(c_, p_)) return fail(*why);
-    if (auto why = lagging_successor(s_, p_, coming_promotions(s_, node_))) return fail(*why);
     return by ? std::optional(held_up(*by)) : std::nullopt;
   }
 
@@ -292,8 +288,7 @@ private:
 
 decision decide(const context& c, const rolling_update& what, const rolling_update::progress& p) {
   using namespace rolling_core;
-  if (p.history || p.step != rolling_step::check || !c.state.has(feature::rolling_history))
-    return update(c, what, p).next();
+  if (p.history || p.step != rolling_step::check) return update(c, what, p).next();
   auto surveyed = p;
   surveyed.history = survey(c, p.remaining);
   auto d = update(c, what, surveyed).next();

@@ -14,9 +14,7 @@ using event = rolling_event;
 struct updating : stage {
   log_index id{};
 
-  explicit updating(rolling_update what = {.nodes = {n2, n3}}, const std::function<void(stage&)>& prepare = {},
-                    std::uint32_t level = known_level)
-    : stage(cluster::test::three_nodes(), level) {
+  explicit updating(rolling_update what = {.nodes = {n2, n3}}, const std::function<void(stage&)>& prepare = {}) {
     if (prepare) prepare(*this);
     operator_says(command::directive{.kind = directive_kind::move, .subject = "db", .to = n2});
     settle();
@@ -415,18 +413,14 @@ TEST_CASE("rolling update: a replica that has fallen behind is not promoted") {
     const auto name = promotion_attribute(resource_name{"redis"});
     c.say(command::attributes{{{node, command::lifetime::reboot, name, std::to_string(value)}}}, node.text.c_str());
   };
-  // Level 11 compares the score with its own earlier one, and later levels with that of the primary.
-  for (const auto& [level, earlier, later] :
-       {std::tuple{11U, 1000, 5}, {11U, 1000, 990}, {11U, 1, 1}, {known_level, 1000, 5}, {known_level, 1000, 990}}) {
-    updating c(
-        {.nodes = {n2, n3}},
-        [&, first = earlier](stage& before) {
-          before.operator_says(command::directive{
-              .kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
-          set_score(before, n3, 1001);
-          set_score(before, n2, first);
-        },
-        level);
+  constexpr int earlier = 1000;
+  for (const int later : {5, 990}) {
+    updating c({.nodes = {n2, n3}}, [&](stage& before) {
+      before.operator_says(
+          command::directive{.kind = directive_kind::target_role, .subject = "redis", .role = config::role::promoted});
+      set_score(before, n3, 1001);
+      set_score(before, n2, earlier);
+    });
     c.start_command();
     set_score(c, n2, later);
     c.complete_command();

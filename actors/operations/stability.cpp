@@ -90,7 +90,7 @@ decision held_up(hindrance by) {
 }
 
 std::optional<hindrance> instability_of(const context& c, std::vector<cluster::holder_key> instances) {
-  if (c.seen.assumes_stability || !c.state.has(feature::successors)) return std::nullopt;
+  if (c.seen.assumes_stability) return std::nullopt;
   std::ranges::stable_sort(instances, std::greater{}, [&](const auto& key) { return c.state.version_of(key); });
   if (instances.size() > max_checks) instances.resize(max_checks);
   std::optional<hindrance> out;
@@ -124,7 +124,6 @@ std::vector<cluster::holder_key> managed_instances_on(const cluster::state& s, c
 std::optional<hindrance> unstable_successor(const context& c, const node_name& node,
                                             const std::vector<awaited_resource>& awaited) {
   using namespace stability_detail;
-  if (!c.state.has(feature::successors)) return std::nullopt;
   auto needed = with_last_fallback(c.state, node);
   needed.insert(needed.end(), awaited.begin(), awaited.end());
   std::set<holder_key> instances;

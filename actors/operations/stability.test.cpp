@@ -17,8 +17,8 @@ struct checked : stage {
     c.resources[1].clone.emplace();
     return c;
   }
-  explicit checked(std::uint32_t level = known_level)
-    : stage(configuration(), level) {
+  checked()
+    : stage(configuration()) {
     checks.emplace();
     move_db(n3);
   }
@@ -110,11 +110,6 @@ TEST_CASE("stability: a restart stops the next instance only when the last one h
   c.settle();
   CHECK(c.advance(id).waits_for.value().kind == cause_kind::stabilizing);
   CHECK(remaining() == before - 1);
-}
-
-TEST_CASE("stability: the nodes of level 11 are not asked") {
-  checked c(11);
-  CHECK(c.operation(c.drained_by(leave{n3})).shutdown);
 }
 
 } // namespace troupe::operations::stability_test

@@ -187,13 +187,6 @@ TEST_CASE("successors: a drain ends if the replica falls behind before the demot
   CHECK_FALSE(c.in_standby(n1));
 }
 
-TEST_CASE("successors: level 11 has no rule for the scale of scores") {
-  one_successor c({}, 11);
-  c.set_score(n2, 5);
-  CHECK(c.forecast() == "");
-  CHECK(c.dry_run(leave{n1}) == "");
-}
-
 TEST_CASE("successors: a drain waits for the agent's election, but not for ever") {
   one_successor c(elects);
   const auto id = c.request(leave{n1});

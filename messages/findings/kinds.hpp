@@ -141,7 +141,6 @@ enum class finding_kind : std::uint8_t {
   address_network_silent,
   track_failed,
   down_in_maintenance,
-  stopped_in_maintenance,
   down_unmanaged,
   dependency_stopped,
   primary_unproven,

@@ -199,7 +199,7 @@ caf::behavior ledger(ledger_actor* self, env::environment* env, const watching::
         }
       },
       [=](ask_configurations) {
-        return configurations_are{configurations_of(self->state.content), self->state.content.constitution().level};
+        return configurations_are{configurations_of(self->state.content)};
       },
       [=](ask_state) {
         return state_is{copy_of_content(self), self->state.halted, false, time_now(self)};

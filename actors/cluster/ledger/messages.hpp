@@ -44,7 +44,6 @@ struct state_read {
 struct ask_configurations {}; // answered with configurations_are, which copies nothing
 struct configurations_are {
   std::vector<std::shared_ptr<const config::cluster>> all; // the active one, and then the kept ones
-  std::uint32_t level = 0;
 };
 struct ask_state {};   // answered with state_is: a copy, for questions that take long
 

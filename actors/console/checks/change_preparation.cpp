@@ -39,7 +39,7 @@ prepared_change for_state(const cluster::state& s, command::config_set change, c
   if (auto newer = cluster::restore_conflicts(s, change); !newer.empty()) return {std::move(change), std::move(newer)};
   const bool restores_nothing = change.restored.directives.empty() && change.restored.attributes.empty() &&
                                 change.configuration == s.config().value;
-  if (restores_nothing || !s.has(feature::restore_conflicts)) change.restored.as_of = {};
+  if (restores_nothing) change.restored.as_of = {};
   return {std::move(change)};
 }
 
@@ -56,7 +56,7 @@ caf::behavior change_preparation(inquiry_actor* self, env::environment* env, con
     const auto whole = asked.whole;
     auto out = std::make_shared<prepared_change>(preparation::for_state(*whole, *asked.change, *asked.terms));
     conf::agent_names names;
-    if (out->conflicts.empty() && whole->has(feature::reload_agent))
+    if (out->conflicts.empty())
       names.resource = conf::agents_that_may_reload(whole->config().value, out->change.configuration);
     with_agent_traits(self, env, directory, path, installed, std::move(names),
                       [self, whole, out, promise = self->make_response_promise()](const conf::agent_traits& traits) {

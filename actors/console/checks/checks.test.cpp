@@ -30,7 +30,7 @@ TEST_CASE("the kernel refuses the second of a debug start and the cluster's own 
   }
 }
 
-TEST_CASE("a debug start needs an operator, the level and the ticket") {
+TEST_CASE("a debug start needs an operator and the ticket") {
   auto submit = [](script c, std::optional<std::string> user) {
     c.assemble();
     return c.say(command::act{.at = {db, 0, n2}, .session = c.session("n2"), .debug = command::debug_mode::output},
@@ -38,7 +38,6 @@ TEST_CASE("a debug start needs an operator, the level and the ticket") {
   };
   auto cluster = cluster::test::three_nodes();
   CHECK(submit(script(cluster), {}) == refusal::not_its_own);
-  CHECK(submit(script(cluster, level_for(feature::debug_start) - 1), "root") == refusal::bad_level);
   cluster.tickets = {{"site", "db"}};
   CHECK(submit(script(cluster), "root") == refusal::would_run_twice);
 }

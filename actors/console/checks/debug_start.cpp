@@ -97,9 +97,6 @@ std::vector<command::relies_on> preconditions(const cluster::state& s, const eli
 } // namespace
 
 result<command::act> debug_start_action(const cluster::state& s, const debug_start& asked) {
-  if (!s.has(feature::debug_start))
-    return failure(fmt::format("debug-start needs cluster level {}. Upgrade all nodes, then run `troupe raise-level`.",
-                               level_for(feature::debug_start)));
   eligibility where(s);
   if (where.definition(asked.resource) == nullptr)
     return failure("there is no resource '" + asked.resource.text + "'. Run `troupe status` to list the names.");

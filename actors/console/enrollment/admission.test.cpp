@@ -77,10 +77,9 @@ TEST_CASE_FIXTURE(scene, "an API token admits no node, and a join token is no AP
   CHECK(find_api_token(s, clock, same_id).tokens.empty());
 }
 
-TEST_CASE_FIXTURE(scene, "an API token needs level 12, lasts up to a year, and has no limits of a join") {
+TEST_CASE_FIXTURE(scene, "an API token lasts up to a year, and has no limits of a join") {
   assemble();
   const command::token_created longest{key_of("a"), {.api = "ci"}, command::max_api_token_lifetime};
-  CHECK_FALSE(command::can_encode(longest, 11));
   CHECK(commit(longest) == refusal::none);
   CHECK(commit(command::token_created{key_of("b"), {.api = "ci"}, longest.lifetime + 1ms}) == refusal::too_large);
   CHECK(commit(command::token_created{key_of("b"), {}, longest.lifetime}) == refusal::too_large);
@@ -156,11 +155,6 @@ TEST_CASE_FIXTURE(scene, "only an unusable token makes room for a new one") {
   clock += 1h;
   CHECK(create() == refusal::none);
   CHECK(s.all<cluster::token_key>().size() == command::max_tokens);
-}
-
-TEST_CASE("tokens do not exist at released levels") {
-  scene old{cluster::test::script(cluster::test::three_nodes(), 8)};
-  CHECK(old.create() == refusal::bad_level);
 }
 
 } // namespace troupe::console::admission_test

@@ -17,11 +17,8 @@ void add_findings_of_state(const node_status& s, finding_list& found) {
   std::set<resource_name> failed; // a failure that has not been recovered may also follow from the rows
   for (const auto& f : found)
     if (is_failure(f.kind)) failed.insert(f.resource);
-  for (const auto& f : s.cluster->findings) {
-    // A daemon up to level 8 sends its device errors in both lists.
-    if (f.kind == finding_kind::other && std::ranges::count(s.fence_troubles, f.what) > 0) continue;
+  for (const auto& f : s.cluster->findings)
     if (!is_failure(f.kind) || failed.insert(f.resource).second) found.push_back(f);
-  }
 }
 
 // Without quorum, only half of the voters can accept one, for another voter. So can a lone voter that has booted.
@@ -84,8 +81,6 @@ finding_list collect_findings(const node_status& s) {
     add_fencing_findings(s, found);
     add_resource_findings(*s.cluster, found);
     add_findings_of_state(s, found);
-    if (s.cluster->left_out > 0 && s.cluster->services.size() >= max_rows) // the omitted resources may be down
-      found.push_back({.kind = finding_kind::truncated});
   }
   for (auto& f : found) {
     f = describe(std::move(f));

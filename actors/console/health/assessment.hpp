@@ -1,4 +1,4 @@
-// Judges a status. The daemon does so before it cuts the lists. A client only does so for a daemon up to level 9. Pure.
+// Judges a status. The daemon does so before it cuts the lists. Pure.
 //
 // A fact that is in the lists becomes a finding in one of the finders (finders.hpp). A fact that needs the state, or an
 // actor of the daemon, is added to the status with add().

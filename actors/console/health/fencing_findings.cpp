@@ -36,13 +36,11 @@ void add_attempt(const cluster_status& c, const attempt_line& a, finding_list& o
 }
 
 void add_unfenced(const cluster_status& c, const proof_line& p, finding_list& out) {
-  const auto report = [&](finding_kind kind, const std::string& what = {}) {
-    out.push_back({.kind = kind, .node = p.node, .resources = p.held, .more_resources = p.more, .what = what});
+  const auto report = [&](finding_kind kind) {
+    out.push_back({.kind = kind, .node = p.node, .resources = p.held, .more_resources = p.more});
   };
   if (p.attempt) return;
   if (p.obstacle) return out.push_back(*p.obstacle);
-  if (!p.spared.empty()) // a daemon up to level 8 sends only the text
-    return report(p.left_over ? finding_kind::fencing_not_accepted : finding_kind::fencing_withheld, p.spared);
   if (p.left_over) return report(finding_kind::confirmation_needed);
   if (find_directive(c, directive_kind::maintenance, "") != nullptr) return report(finding_kind::fencing_suspended);
   const bool assumed = c.fencing == config::fencing_policy::off && !p.here;

@@ -28,7 +28,7 @@ finding lost_quorum(const node_status& s, const quorum_view& q) {
     f.nodes = nodes;
     return f;
   };
-  if (has(c.level, feature::even_split) && !silent.empty()) {
+  if (!silent.empty()) {
     const bool even_split = 2 * silent.size() == q.total;
     // Only a node that has joined since it booted may continue with half of the votes.
     if (q.total == 1 || (even_split && !s.session && s.unproved.empty()))
@@ -70,8 +70,7 @@ void add_policy(const cluster_status& c, bool is_half, finding_list& out) {
 
 void add_quorum_risk(const cluster_status& c, quorum_view q, finding_list& out) {
   // The survivor of two nodes holds the only vote.
-  if (has(c.level, feature::even_split) && c.fencing == config::fencing_policy::devices && q.total == 1 &&
-      c.members.size() == 2)
+  if (c.fencing == config::fencing_policy::devices && q.total == 1 && c.members.size() == 2)
     for (const auto& m : c.members)
       if (m.configured && m.here != presence::joined && m.here != presence::never_seen) q.missing = {m.node};
   if (q.missing.empty() || q.votes > q.needed) return;
@@ -110,7 +109,7 @@ void add_silent_peers(const node_status& s, finding_list& out) {
 }
 
 // After a recovery, a rejected node may be one that was given up, even if it has been removed or has a new key.
-// A recovery up to level 8 has no list of nodes, so any node may be one of them.
+// The record of an imported recovery may have no list of nodes. Then any node may be one of them.
 void add_rejections(const node_status& s, finding_list& out) {
   const auto& c = *s.cluster;
   for (const auto& r : s.refused) {
@@ -159,9 +158,6 @@ void add_unpublished(const node_status& s, finding_list& out) {
   };
   add_once(finding_kind::history_not_written, s.history_trouble);
   add_once(finding_kind::agent_commands_missing, s.agents.no_commands);
-  if (has_kind(finding_kind::fence_device_failing)) return;
-  for (const auto& text : s.fence_troubles) // a daemon up to level 8 sends only these
-    out.push_back({.kind = finding_kind::fence_device_failing, .node = s.node, .what = text});
 }
 
 } // namespace local_finder

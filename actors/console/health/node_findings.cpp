@@ -63,8 +63,7 @@ void add_member(const node_status& s, const member_line& m, finding_list& out) {
       if (f.kind == finding_kind::restarting_node_silent && f.node == m.node) return;
     return report(finding_kind::node_restarting);
   case presence::down:
-    if (c.fencing == config::fencing_policy::off && has(c.level, feature::rejoin_after_assumed_death))
-      return report(finding_kind::node_assumed_down);
+    if (c.fencing == config::fencing_policy::off) return report(finding_kind::node_assumed_down);
     return out.push_back(fenced_node(c, m));
   case presence::left:
     if (!m.configured) return;

@@ -150,8 +150,7 @@ private:
     for_each_holder(*status_.cluster, s.resource, [&](const holder_line& h) {
       if (h.now == phase::running) running.insert(h.node);
     });
-    return status_.cluster->left_out > 0 || // a daemon up to level 9 may have omitted the instances
-           std::ranges::all_of(s.places, [&](const auto& p) { return running.contains(p.node); });
+    return std::ranges::all_of(s.places, [&](const auto& p) { return running.contains(p.node); });
   }
 
   // The cluster is healthy only if every wanted instance runs, whether or not a finder knows the cause.

@@ -15,7 +15,7 @@ constexpr duration longest_election = std::chrono::seconds{2};
 
 // Of an even number of voters half may go on, once a fence device has proved the others dead.
 bool halves_go_on(const cluster_status& c) {
-  return has(c.level, feature::even_split) && c.fencing == config::fencing_policy::devices && c.voters.size() % 2 == 0;
+  return c.fencing == config::fencing_policy::devices && c.voters.size() % 2 == 0;
 }
 
 bool is_first_election(const node_status& s) {

@@ -116,7 +116,7 @@ void add_unmanaged(const cluster_status& c, const row_index& rows, const wait_li
   for_each_holder(c, w.resource, [&](const holder_line& h) {
     if (h.node == w.node && h.ordinal == w.ordinal) instance = &h;
   });
-  if (instance != nullptr ? instance->now != phase::failed : c.left_out > 0) return;
+  if (instance != nullptr && instance->now != phase::failed) return;
   finding f{.kind = finding_kind::down_unmanaged, .node = w.node, .resource = w.resource};
   if (instance != nullptr) f = failed_on(rows, f.kind, w.resource, w.node, instance->exit_code);
   const auto lines = rows_of(rows.services, w.resource.text);
@@ -216,14 +216,8 @@ void add_resource_findings(const cluster_status& c, finding_list& out) {
       out.push_back({.kind = finding_kind::not_promoted, .resource = s.resource});
     if (s.now == service_state::due) out.push_back({.kind = finding_kind::action_scheduled, .resource = s.resource});
   }
-  // A daemon up to level 8 reports these stops only as waits.
-  const bool stops_reported = std::ranges::count(c.findings, finding_kind::stopped_without_quorum, &finding::kind) > 0;
-  for (const auto& w : c.waits) {
+  for (const auto& w : c.waits)
     if (w.why == wait_reason::unmanaged) add_unmanaged(c, rows, w, out);
-    if (w.why == wait_reason::alone && !stops_reported)
-      out.push_back(
-          {.kind = finding_kind::stopped_without_quorum, .node = w.node, .resources = {w.resource}, .what = w.what});
-  }
   for (const auto& d : c.directives) {
     if (d.kind == directive_kind::move) add_move(c, rows, d, out);
     if (d.origin.kind == command::origin_kind::failure_policy) add_failure_policy(c, rows, d, out);

@@ -73,7 +73,7 @@ bool is_on_any(const cluster_status& c, const resource_name& r, const std::set<s
 }
 
 settle_verdict assess_names(const settle_question& g, const cluster_status& c) {
-  if (g.scope != settle_scope::existing || c.left_out > 0) return {};
+  if (g.scope != settle_scope::existing) return {};
   for (const auto& name : g.names)
     if (std::ranges::none_of(c.services, [&](const auto& s) { return is_named(s, name); }) &&
         std::ranges::none_of(c.members, [&](const auto& m) { return is_named(m, name); }))
@@ -164,8 +164,6 @@ public:
       if (step.kind == step_kind::look || (step.kind == step_kind::fence && everything))
         note({settle_result::pending, step.what});
     if (plan_.cut || plan_.steps.size() >= max_rows) note({settle_result::pending, "thousands of actions remain"});
-    if (c_.left_out > 0 && std::ranges::none_of(c_.services, console::is_at_rest)) // those at rest are omitted first
-      note({settle_result::pending, "thousands of resources are not in their target state"});
     const auto idle = consider_requests();
     if (!failed_.reached()) return failed_;
     if (pending_count_ > 1) pending_.reason += fmt::format(" (and {} more)", pending_count_ - 1);

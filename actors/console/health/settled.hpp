@@ -1,5 +1,5 @@
-// The one definition of "settled". The daemon applies it to its whole state, before it cuts the lists of a status. A
-// client only does so for a daemon up to level 9. Pure.
+// The one definition of "settled". The daemon applies it to its whole state, before it cuts the lists of a status.
+// Pure.
 //
 // A status alone cannot tell: just after a request, every resource is still where it was last assigned. The plan runs
 // the scheduler on the same state, so it has steps for as long as anything remains to be done.

@@ -111,13 +111,6 @@ void cut_lists(cluster_status& c, const std::vector<problem>& problems, std::siz
     if (places += c.services[i].places.size(); places > max_places_shown) c.services[i].places.clear();
 }
 
-// Clients up to level 9 judge the lists themselves. They must not conclude that an unhealthy cluster is healthy.
-void add_for_released_clients(cluster_status& c, const std::vector<problem>& problems) {
-  for (const auto& p : problems)
-    if (p.cause.kind == finding_kind::resource_not_running) c.findings.push_back(p.cause);
-  if (c.left_out > 0 && !has_only_notices(problems)) add(c.findings, {.kind = finding_kind::truncated});
-}
-
 } // namespace shortening
 
 std::vector<problem> limited_problems(std::vector<problem> all) {
@@ -149,7 +142,6 @@ node_status status_answer(node_status whole, std::size_t rows) {
   whole.findings = limited(std::move(whole.findings));
   if (whole.cluster) {
     shortening::cut_lists(*whole.cluster, health.problems, rows);
-    shortening::add_for_released_clients(*whole.cluster, health.problems);
     whole.cluster->findings = limited(std::move(whole.cluster->findings));
   }
   health.problems = limited_problems(std::move(health.problems));

@@ -47,7 +47,6 @@ TEST_CASE("health: an outage beyond the row limit is a problem, and its rows are
   REQUIRE(told.health->problems.size() == 1);
   CHECK(signature_of(told.health->problems[0].cause) == "no-eligible-node r04195 [r04195]");
   CHECK(told.cluster->services.back() == last);
-  CHECK(told.cluster->findings.at(0).kind == finding_kind::truncated); // for released clients
 }
 
 TEST_CASE("health: the worst problem keeps its rows among thousands of lesser ones") {
@@ -83,14 +82,6 @@ TEST_CASE("health: a wanted instance that does not run is a problem, even withou
   const auto told = status_answer(whole);
   REQUIRE(told.health->problems.size() == 1);
   CHECK(signature_of(told.health->problems[0].cause) == "resource-not-running r00000 [r00000 r00002]");
-  CHECK(told.cluster->findings == std::vector{told.health->problems[0].cause}); // for released clients
-}
-
-TEST_CASE("health: the cut list of a released daemon is no evidence of health") {
-  auto cut = with_resources(max_rows);
-  CHECK(assess_health(cut).problems.empty());
-  cut.cluster->left_out = 1;
-  CHECK_FALSE(has_only_notices(assess_health(cut).problems));
 }
 
 TEST_CASE("health: a move that a ban prevents recommends unban") {

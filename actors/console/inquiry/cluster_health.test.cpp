@@ -236,10 +236,10 @@ TEST_CASE("health: a node that waits for access to the storage") {
   CHECK(std::ranges::count(found, finding_kind::unfencing_pending, &finding::kind) == 3);
 }
 
-TEST_CASE("health: an alert that a released daemon cannot deliver") {
+TEST_CASE("health: a failing alert in the form of an attribute") {
   auto configuration = with_devices();
   configuration.alerts.emplace_back();
-  cluster::test::script c(configuration, 9);
+  cluster::test::script c(configuration);
   c.assemble();
   REQUIRE(c.say(command::attributes{{{n1, command::lifetime::reboot, "trouble/alert/mail", "no route"}}}) ==
           refusal::none);

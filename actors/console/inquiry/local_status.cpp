@@ -2,7 +2,7 @@
 
 #include "actors/console/health/status_answer.hpp"
 #include "actors/console/inquiry/summary.hpp"
-#include "messages/console/compat/level_11/guessed_failovers.hpp"
+#include "messages/console/failovers.hpp"
 #include "messages/findings/kinds.hpp"
 #include "transport/refusal.hpp"
 
@@ -41,10 +41,7 @@ node_status joined_status(local_status local, std::optional<cluster_status> whol
     out.replica = line_of(*local.replica);
     if (out.cluster) set_standings(out.cluster->voters, out.node, *local.replica);
   }
-  if (out.cluster && has(out.cluster->level, feature::outages))
-    out.last_failover = last_failover_of(out.cluster->outages);
-  else if (const auto& events = local.failover_events)
-    if (auto last = last_failover({events->begin(), events->end()})) out.last_failover = std::move(last);
+  if (out.cluster) out.last_failover = last_failover_of(out.cluster->outages);
   return std::move(out);
 }
 

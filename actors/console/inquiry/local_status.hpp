@@ -4,15 +4,12 @@
 #include "actors/consensus/replica.hpp"
 #include "messages/console/console.hpp"
 
-#include <memory>
-
 namespace troupe::console {
 
 struct local_status {
   node_status status; // without a cluster
   std::optional<consensus::replica_status> replica;
-  std::vector<finding> observed;                             // by this node, which also publishes them
-  std::shared_ptr<const std::vector<event>> failover_events; // null: not requested
+  std::vector<finding> observed; // by this node, which also publishes them
 };
 
 // Not yet judged or cut.

@@ -23,17 +23,12 @@ finding finding_of(const operations::summary& line) {
 
 } // namespace operation_view_detail
 
-operations::record for_clients(operations::record r) {
-  if (auto* update = std::get_if<operations::rolling_update_progress>(&r.step)) update->history.reset();
-  return r;
-}
-
 operation_list list_operations(const cluster::state& s, log_index only, stamp now) {
   operation_list out;
   for (const auto& [key, found] : s.all<cluster::operation_key>()) {
     if (only != log_index{} && key.id != only) continue;
     out.lines.push_back(operation_view_detail::line_of(s, found.value, now));
-    if (key.id == only) out.full = for_clients(found.value);
+    if (key.id == only) out.full = found.value;
   }
   return out;
 }

@@ -6,9 +6,6 @@
 
 namespace troupe::console {
 
-// Without the history of a rolling update. Only the leader needs it, and the client of level 10 refuses unknown fields.
-operations::record for_clients(operations::record r);
-
 // `now` is cluster time.
 operation_list list_operations(const cluster::state& s, log_index only, stamp now);
 void add_operations(cluster_status& out, const cluster::state& s, stamp now);

@@ -34,8 +34,7 @@ void add_links(cluster_status& out, const cluster::state& s, const std::vector<f
           find(finding_kind::link_down, peer, f.node) != nullptr)
         continue;
       const auto* reverse = find(finding_kind::peer_unreachable, peer, f.node);
-      // A released daemon also reports a peer that has only just started.
-      if (reverse != nullptr ? peer < f.node : !s.has(feature::node_findings)) continue;
+      if (reverse != nullptr && peer < f.node) continue;
       if (reverse != nullptr) f.kind = finding_kind::link_down;
       if (reverse != nullptr && !f.cause.empty()) f.cause += " and " + reverse->cause;
     }

@@ -73,11 +73,6 @@ result<config_answer> find_version(const cluster::state& s, log_index version) {
   std::string all;
   for (const auto& [key, found] : s.all<kept_version_key>())
     all += fmt::format("{}{}", all.empty() ? "" : ", ", key.version.value);
-  if (!s.has(feature::configuration_versions))
-    return failure(
-        fmt::format("earlier configurations are not stored at feature level {}; level {} is required. Upgrade all "
-                    "nodes, then run `troupe raise-level`.",
-                    s.constitution().level, level_for(feature::configuration_versions)));
   return failure(fmt::format("version {} is not stored; {}", version.value,
                              all.empty() ? "the configuration has not been changed yet" : "stored versions: " + all));
 }

@@ -43,11 +43,4 @@ TEST_CASE("what was in force, who changed it, and what") {
             std::to_string(version.value));
 }
 
-TEST_CASE("a cluster of a lower level says why it has none") {
-  script c(three_nodes(), 7);
-  CHECK(find_version(c.s, log_index{5}).error().text ==
-        "earlier configurations are not stored at feature level 7; level 8 is required. Upgrade all nodes, then run "
-        "`troupe raise-level`.");
-}
-
 } // namespace troupe::console::versions_test

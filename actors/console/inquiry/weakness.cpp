@@ -176,13 +176,9 @@ private:
 
   // It keeps its time while it is armed.
   void hasty_watchdogs() {
-    auto timers = conf::timers_of(s_.config().value);
-    auto due = [&](const node_name& n) { // an older daemon counts the device's timeout only once
-      bool older = !has(cluster::member_of(s_, n)->max_level, feature::strict_leases);
-      return older ? timers.lease_lasts - timers.watchdog : timers.lease_lasts;
-    };
+    const auto due = conf::timers_of(s_.config().value).lease_lasts;
     for (auto& [key, l] : s_.all<cluster::lease_key>())
-      if (is_joined(key.node) && l.value.lasts + std::chrono::seconds{1} <= due(key.node))
+      if (is_joined(key.node) && l.value.lasts + std::chrono::seconds{1} <= due)
         say({.kind = finding_kind::watchdog_too_short, .node = key.node});
   }
 

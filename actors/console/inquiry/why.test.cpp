@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 struct told : script {
   std::vector<event> history;
 
-  explicit told(std::vector<config::group> groups = {}, std::uint32_t level = known_level) {
+  explicit told(std::vector<config::group> groups = {}) {
     auto c = cluster::test::three_nodes();
     for (auto& r : c.resources)
       if (!groups.empty()) r.promotable.reset();
@@ -27,7 +27,7 @@ struct told : script {
     d.name = device_name{"ipmi-n1"};
     d.targets = {node_name{"n1"}};
     c.devices = {d};
-    static_cast<script&>(*this) = script(c, level);
+    static_cast<script&>(*this) = script(c);
     assemble();
   }
   // Says it, and keeps it; returns its index.
@@ -263,18 +263,25 @@ TEST_CASE("what no node may run belongs nowhere, also if it never had a place") 
 }
 
 TEST_CASE("what is no longer configured: what has failed and what was said of it, with what forgets it") {
-  // From this feature on, failures are removed with their resource.
-  told c({{config::group_name{"front"}, {resource_name{"db"}}, {}}}, level_for(feature::failure_records) - 1);
+  told c({{config::group_name{"front"}, {resource_name{"db"}}, {}}});
   auto first = c.assigned("db", "n1", {});
   c.with(command::act{c.cell("db", "n1"), config::action::start, c.session("n1"), {}}, reason::placement, {first});
   c.done("db", "n1", command::act_end::failed, 1);
   for (auto subject : {"db", "front"})
     c.with(command::directive{.kind = command::directive_kind::move, .subject = subject, .to = node_name{"n3"}},
            reason::operator_request, {}, "n2", "alice (1000)");
+  // The kernel removes these records with their resource, but imported data can still have them.
+  const auto restore_records = [&c, before = c.s] {
+    cluster::transaction t(c.s, c.s.index().next(), c.clock, {});
+    for (const auto& [key, found] : before.all<cluster::failure_key>()) t.put(key, found.value);
+    for (const auto& [key, found] : before.all<cluster::directive_key>()) t.put(key, found.value);
+    t.commit();
+  };
   auto next = c.s.config().value;
   next.groups.clear();
   std::erase_if(next.resources, [](auto& r) { return r.name.text == "db"; });
   c.with(command::config_set{c.s.version_of(cluster::configuration_key{}), next}, reason::operator_request, {});
+  restore_records();
 
   auto check = [](const explanation& why) {
     CHECK(std::find(why.now.begin(), why.now.end(), "db is no longer configured") != why.now.end());
@@ -293,6 +300,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
       c.with(command::act{c.cell("db", "n1"), config::action::stop, c.session("n1"), {}}, reason::placement, {});
   REQUIRE(stop.value > 0);
   c.done("db", "n1", command::act_end::ok, 0);
+  restore_records();
   auto gone = explain(c.s, c.history, "db");
   REQUIRE(gone);
   CHECK(gone->now.size() == 3);

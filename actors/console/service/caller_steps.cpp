@@ -113,13 +113,12 @@ void submit(caller_actor* self, command::body what, std::vector<log_index> cause
 }
 
 void with_channel(caller_actor* self, const std::function<void(const request_channel&)>& use) {
-  with_state(self, [self, use](const cluster::state_ptr& s, const node::node_parts& parts) {
+  with_state(self, [self, use](const cluster::state_ptr&, const node::node_parts& parts) {
     const auto& state = self->state;
     use({.self = self,
          .root = state.set.root,
          .user = state.user,
          .parts = parts,
-         .state = s,
          .evaluator = evaluator_of(self, parts),
          .reply = [self](answer a) { reply(self, std::move(a)); },
          .submit =

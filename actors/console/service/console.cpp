@@ -66,7 +66,6 @@ void on_refusal(console_actor* self, const refused_order& r) {
   auto& state = self->state;
   if (!state.refusals.may_tell(env::now_of(self))) return;
   state.env->log.write(env::log_level::warning, "console", fmt::format("permission denied for {}: {}", r.user, r.what));
-  if (!r.kept) return;
   node::operator_command said{"console/refusals", r.user, command::denied{r.what}};
   said.patience = longest_wait;
   auto ignore = [](const caf::error&) {}; // the log has it

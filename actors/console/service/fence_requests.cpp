@@ -12,9 +12,8 @@ namespace troupe::console::serving {
 
 // Half of the voters is left, and needs no more than this word to go on (consensus/tie.hpp).
 static bool lets_half_go_on(const cluster::state& s, const fence& asked) {
-  auto& charter = s.constitution();
   auto* m = cluster::member_of(s, asked.target);
-  return asked.vouched && m != nullptr && m->boot == *asked.vouched && has(charter.level, feature::even_split);
+  return asked.vouched && m != nullptr && m->boot == *asked.vouched;
 }
 
 // A request would wait for a leader in vain. Empty: it may succeed.
@@ -85,7 +84,7 @@ void carry_out(caller_actor* self, const fence& asked) {
             return;
           }
           auto& here = self->state.set.self;
-          auto order = order_fence(*s, asked, here);
+          auto order = order_fence(*s, asked);
           if (!order && unled)
             return reply(self, failed{cut(fmt::format("no quorum. According to the last state on {}, {}", here.text,
                                                       order.error().text),

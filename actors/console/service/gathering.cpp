@@ -193,12 +193,6 @@ void gather_troubles(caf::event_based_actor* self, const gathering_ptr& g, const
                                     [](gathering& to, history::history_trouble& t) {
                                       to.local.status.history_trouble = shortened(std::move(t.why), max_noted);
                                     });
-  if (g->where.survives)
-    ask_one<history::kept_events>(self, g, parts.history, history::ask_failover_events{},
-                                  [](gathering& to, history::kept_events& kept) {
-                                    to.local.failover_events = std::move(kept.events);
-                                    to.local.status.last_failover = kept.earlier_failover;
-                                  });
 }
 
 void gather(caf::event_based_actor* self, const gathering_ptr& g, node::node_parts parts) {

@@ -2,7 +2,6 @@
 
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
-#include "actors/console/compat/level_11/moving_failures.hpp"
 #include "actors/console/health/finders.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/fencing/survival_check.hpp"
@@ -82,7 +81,7 @@ found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowl
   if (const auto* record = s.find(cluster::findings_key_of({}, command::finding_source::cluster)))
     out.published = record->value.items;
   auto wants_them = [](const config::alert& a) { return a.events.contains(config::alert_event::node); };
-  if (!s.has(feature::node_findings) || std::ranges::none_of(s.config().value.alerts, wants_them)) return out;
+  if (std::ranges::none_of(s.config().value.alerts, wants_them)) return out;
   out.are_wanted = true;
   now = std::max(now, s.now());
   out.current = forecast_warnings(s, now, known);
@@ -91,8 +90,7 @@ found_warnings find_warnings(const cluster::state& s, stamp now, const own_knowl
     if (urgency_of(f) <= urgency::warning && !sent_by_nodes.contains(f.kind) &&
         out.current.size() < command::max_published_findings)
       out.current.push_back(std::move(f));
-  out.records_outages = s.has(feature::outages);
-  if (out.records_outages) leave_to_outages(s, now, out);
+  leave_to_outages(s, now, out);
   return out;
 }
 
@@ -100,8 +98,7 @@ std::vector<finding> lasting_warnings(const found_warnings& found, const std::ve
   auto known = found.published;
   std::ranges::transform(before, std::back_inserter(known), to_published);
   std::vector<finding> lasting;
-  for (const auto& each : found.current) {
-    const auto f = found.records_outages ? each : compat::as_first_reported(each, known);
+  for (const auto& f : found.current) {
     const auto now = to_published(f);
     if (std::ranges::any_of(known, [&](const auto& old) { return old.identity() == now.identity(); }))
       lasting.push_back(f);

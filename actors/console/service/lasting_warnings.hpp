@@ -17,7 +17,6 @@ struct found_warnings {
   std::vector<finding> current;                      // without those that a node publishes itself
   std::vector<command::published_finding> published; // by this or an earlier leader
   bool are_wanted = false;                           // by an alert
-  bool records_outages = false;
 };
 
 // `current` is empty if no alert would report them. It includes the failover forecast. `now` is cluster time.

@@ -50,7 +50,7 @@ TEST_CASE("lasting warnings: a problem is sent at its second look, and a new lea
   CHECK(console::lasting_warnings(console::find_warnings(log.s, log.s.now()), {}) == std::vector{sent});
 }
 
-TEST_CASE("lasting warnings: a resource that fails on one node after another is one problem") {
+TEST_CASE("lasting warnings: each failure of a resource stands for itself") {
   auto failed = [](const char* resource, const char* node) {
     return console::finding{
         .kind = finding_kind::start_failed, .node = node_name{node}, .resource = resource_name{resource}};
@@ -58,18 +58,8 @@ TEST_CASE("lasting warnings: a resource that fails on one node after another is 
   console::found_warnings found;
   found.current = {failed("db", "n2")};
   CHECK(console::lasting_warnings(found, {failed("redis", "n2")}).empty());
-  const auto first = console::lasting_warnings(found, {failed("db", "n1")});
-  REQUIRE(first.size() == 1);
-  CHECK(console::to_published(first[0]) == console::to_published(failed("db", "n1")));
-  auto with_outages = found; // they report the resource, so each failure stands for itself
-  with_outages.records_outages = true;
-  CHECK(console::lasting_warnings(with_outages, {failed("db", "n1")}).empty());
-  CHECK(console::lasting_warnings(with_outages, {failed("db", "n2")}) == found.current);
-
-  found.published = {console::to_published(failed("db", "n1"))};
-  const auto kept = console::lasting_warnings(found, {});
-  REQUIRE(kept.size() == 1);
-  CHECK(console::to_published(kept[0]) == found.published[0]);
+  CHECK(console::lasting_warnings(found, {failed("db", "n1")}).empty());
+  CHECK(console::lasting_warnings(found, {failed("db", "n2")}) == found.current);
 }
 
 TEST_CASE("lasting warnings: neither an outage nor the reboot after a fencing is sent again") {

@@ -18,7 +18,6 @@ console_sources += files(
   'letters.cpp',
   'live.cpp',
   'operation_requests.cpp',
-  '../compat/level_9/leave_by_mark.cpp',
   'order_requests.cpp',
   'peers.cpp',
   'permission.cpp', 'token_check.cpp',

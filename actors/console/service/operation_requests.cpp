@@ -1,7 +1,6 @@
 #include "actors/console/service/operation_requests.hpp"
 
 #include "actors/cluster/ledger/messages.hpp"
-#include "actors/console/compat/level_9/leave_by_mark.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
@@ -76,14 +75,6 @@ void leave_now(const request_channel& to) {
   to.reply(noted{});
 }
 
-void if_spare(const request_channel& to, const operations::request& what, const node_name& going,
-              const std::function<void()>& then, const std::function<void(answer)>& refuse) {
-  operations::check_departure(to.self, to.evaluator, going, [=](const result<std::optional<cause>>& obstacle) {
-    if (!obstacle) return refuse(failed{obstacle.error().text});
-    *obstacle ? refuse(refusal_of(what, **obstacle)) : then();
-  });
-}
-
 // `rest` is the plan of the state after the course. It has steps only if the course is cut, or was refused.
 plan_answer whole_plan(const operations::operation_course& course, plan_answer rest) {
   if (!course.steps.empty()) rest.steps.clear();
@@ -119,7 +110,6 @@ void answer_operations(const request_channel& to, const ask_operations& asked) {
 void answer_preview(const request_channel& to, const ask_preview& asked) {
   operations::preview_operation(to.self, to.evaluator, asked, to.user, [to](result<operations::dry_run> run) {
     if (!run) return to.reply(failed{run.error().text});
-    if (auto& shown = run->judged.supposed) shown = for_clients(*shown);
     if (!run->supposed) return to.reply(operation_preview{std::move(run->judged)});
     operation_request_detail::add_plan(to, std::move(*run));
   });
@@ -128,12 +118,16 @@ void answer_preview(const request_channel& to, const ask_preview& asked) {
 void leave_unless_needed(const request_channel& to) {
   using namespace operation_request_detail;
   if (!to.parts.session || !to.parts.attributes) return leave_now(to);
-  to.state->has(feature::operations) ? leave_by_operation(to) : leave_by_mark(to);
+  leave_by_operation(to);
 }
 
 void remove_unless_needed(const request_channel& to, const command::node_removal& asked) {
-  const auto submit = [to, asked] { to.submit(asked, [to](const outcome& became) { to.reply(ordered{became}); }); };
-  operation_request_detail::if_spare(to, operations::remove_node{asked.node}, asked.node, submit, to.reply);
+  using namespace operation_request_detail;
+  operations::check_departure(to.self, to.evaluator, asked.node, [=](const result<std::optional<cause>>& obstacle) {
+    if (!obstacle) return to.reply(failed{obstacle.error().text});
+    if (*obstacle) return to.reply(refusal_of(operations::remove_node{asked.node}, **obstacle));
+    to.submit(asked, [to](const outcome& became) { to.reply(ordered{became}); });
+  });
 }
 
 } // namespace troupe::console

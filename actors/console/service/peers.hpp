@@ -2,8 +2,8 @@
 // how its fence devices are. This actor answers them for its own node, takes them to others, and brings the answers
 // together.
 //
-// Between nodes they travel as messages of their own kind, which older versions drop: such a node counts as silent,
-// like one that is away. Only these questions are answered to another node, and at most max_asked_by_nodes at a time.
+// Between nodes they travel as messages of their own kind. Only these questions are answered to another node, and at
+// most max_asked_by_nodes at a time.
 // While somebody wants to see links, every node that is asked sends each other one a short datagram a second, whose way
 // back is measured.
 //

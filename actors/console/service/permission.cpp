@@ -36,7 +36,7 @@ void with_token_permission(caller_actor* self, const need& needed, const std::st
       };
       self->state.sees_values = has_right(config::right::values);
       if (std::holds_alternative<may_look>(needed) || has_right(needed)) return then({});
-      self->send(self->state.set.console, refused_order{self->state.user, what, true});
+      self->send(self->state.set.console, refused_order{self->state.user, what});
       then(denial(token_refusal_of(self->state.user, needed)));
     });
   });
@@ -61,13 +61,12 @@ void with_user_permission(caller_actor* self, const cluster::configurations_are&
                           const std::string& what, const answer_to& then) {
   if (std::holds_alternative<may_look>(needed)) return then({});
   auto& state = self->state;
-  const bool kept = has(configured.level, feature::denied_requests); // the history can record a refusal
   self->request(state.set.doorkeeper, doorkeeper_patience, who_is_it{state.who, granted(configured, needed)})
       .then(
-          [self, needed, what, then, kept](const caller_known& known) {
+          [self, needed, what, then](const caller_known& known) {
             self->state.user = known.name;
             if (known.granted) return then({});
-            self->send(self->state.set.console, refused_order{known.name, what, kept});
+            self->send(self->state.set.console, refused_order{known.name, what});
             then(denial(refusal_of(known.name, needed)));
           },
           [then](const caf::error&) {

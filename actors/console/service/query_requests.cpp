@@ -68,10 +68,6 @@ static void answer_history(caller_actor* self, const caf::actor& keeper, const a
 }
 
 static void answer_outages(caller_actor* self, const node::node_parts& parts, const cluster::state_is& s) {
-  if (!s.whole->has(feature::outages))
-    return reply(
-        self, failed{"outages are recorded from cluster level 12 on. Upgrade all nodes, then run `troupe raise-level`.",
-                     because(refusal_kind::level_too_low)});
   self->request(parts.replica, part_patience, consensus::ask_status{})
       .then(
           [self, s](const consensus::replica_status& replica) {

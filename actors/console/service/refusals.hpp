@@ -16,7 +16,6 @@ inline constexpr duration refusals_told_within = std::chrono::minutes{1};
 struct refused_order { // to the console
   std::string user;
   std::string what;
-  bool kept = false; // the cluster's history can have it
 };
 
 class refusal_limit {

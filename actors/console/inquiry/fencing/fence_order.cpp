@@ -21,34 +21,31 @@ namespace fence_detail {
 using cluster::member;
 using cluster::state;
 
-std::optional<std::uint32_t> first_level(const state& s, const node_name& target) {
-  std::optional<std::uint32_t> level;
-  for (auto& d : s.config().value.devices)
-    if (config::switches_power_of(d, target)) level = std::min(level.value_or(d.level), d.level);
-  return level;
+bool can_be_powered_off(const state& s, const node_name& target) {
+  const auto switches_it = [&](const config::fence_device& d) { return config::switches_power_of(d, target); };
+  return cluster::is_guest(s, target) || std::ranges::any_of(s.config().value.devices, switches_it);
 }
 
-std::optional<node_name> executor_for(const state& s, const node_name& target, const node_name& self) {
-  if (self != target && cluster::acting_session(s, self)) return self;
-  for (auto& [key, m] : s.all<cluster::member_key>())
-    if (key.node != target && cluster::acting_session(s, key.node)) return key.node;
-  return std::nullopt;
+bool has_executor(const state& s, const node_name& target) {
+  return std::ranges::any_of(s.all<cluster::member_key>(), [&](const auto& row) {
+    return row.first.node != target && cluster::acting_session(s, row.first.node);
+  });
 }
 
 std::vector<log_index> grounds(const state& s, const node_name& target) {
   return {s.version_of(cluster::member_key{target})};
 }
 
-result<fence_order> attempt(const state& s, const fence& asked, const member& m, const node_name& self) {
+result<fence_order> attempt(const state& s, const fence& asked, const member& m) {
   const auto& target = asked.target;
   if (cluster::is_past_fencing(s, target)) return failure(target.text + " is already fenced");
-  auto level = cluster::is_guest(s, target) ? cluster::by_its_machine : first_level(s, target);
-  if (!level && !config::storage_devices_of(s.config().value, target).empty())
+  const bool has_device = can_be_powered_off(s, target);
+  if (!has_device && !config::storage_devices_of(s.config().value, target).empty())
     return failure(fmt::format("no fence device can power off {0}, and storage fencing runs only automatically. "
                                "Power off {0} by hand, verify that it is off, then run: troupe fence {0} "
                                "--confirmed-off --reason TEXT",
                                target.text));
-  if (!level)
+  if (!has_device)
     return failure(
         fmt::format("no fence device has {0} as a target. Power off {0} by hand, verify that it is off, then run: "
                     "troupe fence {0} --confirmed-off --reason TEXT",
@@ -57,13 +54,10 @@ result<fence_order> attempt(const state& s, const fence& asked, const member& m,
   if (last && last->value.ended == cluster::attempt::end::open)
     return failure(fmt::format("{} is already being fenced by {} (attempt {})", target.text, last->value.executor.text,
                                last->value.id.value));
-  auto by = executor_for(s, target, self);
-  if (!by) return failure("no other node is online to fence " + target.text);
+  if (!has_executor(s, target)) return failure("no other node is online to fence " + target.text);
   command::directive request{.kind = command::directive_kind::fence, .subject = target.text, .boot = m.boot};
   if (s.has(feature::single_fence_tests)) request.mode = asked.mode;
-  if (s.has(feature::fence_and_shutdown_requests)) return fence_order{std::move(request), {m.boot}};
-  return fence_order{command::fence_attempt{target, m.boot, *by, *cluster::acting_session(s, *by), *level},
-                     grounds(s, target)};
+  return fence_order{std::move(request), {m.boot}};
 }
 
 result<fence_order> proof(const state& s, const fence& asked, const member& m) {
@@ -87,7 +81,7 @@ result<fence_order> proof(const state& s, const fence& asked, const member& m) {
 
 } // namespace fence_detail
 
-result<fence_order> order_fence(const cluster::state& s, const fence& asked, const node_name& self) {
+result<fence_order> order_fence(const cluster::state& s, const fence& asked) {
   auto* m = cluster::member_of(s, asked.target);
   if (!m && config::names_site(s.config().value, asked.target.text))
     return failure(fmt::format("{0} is a site, and fence devices power off single nodes. Name a node. If the whole site "
@@ -95,7 +89,7 @@ result<fence_order> order_fence(const cluster::state& s, const fence& asked, con
                                asked.target.text));
   if (!m) return failure("there is no node " + asked.target.text + " in this cluster. Run `troupe status` to list "
                                                                    "the nodes.");
-  return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked, *m, self);
+  return asked.vouched ? fence_detail::proof(s, asked, *m) : fence_detail::attempt(s, asked, *m);
 }
 
 refusal_cause fence_refusal_cause(const cluster::state& s, const fence& asked) {

@@ -1,5 +1,5 @@
 // What `troupe fence` puts into the log: an order, which stands until the boot that it names is dead, or an operator's
-// proof. Before level 6 an order is one attempt, with an executor and a level, and nobody remembers it. Pure.
+// proof. Pure.
 //
 // The kernel judges it again. What it would refuse is said here in words that help, because an operator who fences by
 // hand is in trouble already.
@@ -16,8 +16,7 @@ struct fence_order {
   std::vector<log_index> causes;
 };
 
-// `self`: the node that is asked; it executes if it can, else the first by name that has joined.
-result<fence_order> order_fence(const cluster::state& s, const fence& asked, const node_name& self);
+result<fence_order> order_fence(const cluster::state& s, const fence& asked);
 refusal_cause fence_refusal_cause(const cluster::state& s, const fence& asked); // if order_fence() fails
 
 // What an operator has ordered and is not done yet, among what `status` says is waited for: and why.

@@ -23,15 +23,15 @@ config::cluster with_device(std::uint32_t level) {
   return c;
 }
 
-std::string refused(const script& c, const fence& asked, const char* self = "n2") {
-  auto order = order_fence(c.s, asked, node_name{self});
+std::string refused(const script& c, const fence& asked) {
+  auto order = order_fence(c.s, asked);
   return order ? "" : order.error().text;
 }
 
 TEST_CASE("an order names the boot that it is meant for, and stands in `status` with what it waits for") {
   script c(with_device(2));
   c.assemble();
-  auto order = order_fence(c.s, {node_name{"n1"}, {}, {}}, node_name{"n3"});
+  auto order = order_fence(c.s, {node_name{"n1"}, {}, {}});
   REQUIRE(order);
   CHECK(order->causes == std::vector{c.node("n1").boot});
   command::command said{{.at = c.clock, .causes = order->causes, .by = {node_name{"n3"}, "alice (1000)"}}, order->what};
@@ -51,25 +51,17 @@ TEST_CASE("an order names the boot that it is meant for, and stands in `status` 
   CHECK(waits().empty());
 }
 
-TEST_CASE("before level 6, an attempt: the lowest level, executed by the node that was asked, if it can") {
-  script c(with_device(2), 5);
+TEST_CASE("an order needs another node that is online") {
+  script c(with_device(2));
   c.assemble();
-  auto of = [&](const char* self) {
-    auto order = order_fence(c.s, {node_name{"n1"}, {}, {}}, node_name{self});
-    REQUIRE(order);
-    CHECK(order->causes == std::vector{c.s.version_of(cluster::member_key{node_name{"n1"}})});
-    return std::get<command::fence_attempt>(order->what);
-  };
-  CHECK(of("n3") == command::fence_attempt{node_name{"n1"}, c.node("n1").boot, node_name{"n3"}, c.session("n3"), 2});
-  CHECK(of("n1").executor.text == "n2"); // never itself
   c.lose("n2");
-  CHECK(of("n2").executor.text == "n3");
+  CHECK(refused(c, {node_name{"n1"}, {}, {}}).empty());
   c.lose("n3");
   CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "no other node is online to fence n1");
 }
 
 TEST_CASE("what an attempt is refused for, with the way out") {
-  script c(with_device(1), 5);
+  script c(with_device(1));
   c.assemble();
   CHECK(refused(c, {node_name{"n9"}, {}, {}}) == "there is no node n9 in this cluster. Run `troupe status` to list "
                                                  "the nodes.");
@@ -78,7 +70,7 @@ TEST_CASE("what an attempt is refused for, with the way out") {
                                                  "TEXT");
   c.run("db", "n1");
   c.lose("n1");
-  REQUIRE(c.operator_says(order_fence(c.s, {node_name{"n1"}, {}, {}}, node_name{"n2"})->what) == refusal::none);
+  REQUIRE(c.attempt("n1") == refusal::none);
   CHECK(refused(c, {node_name{"n1"}, {}, {}}).starts_with("n1 is already being fenced by n2 (attempt "));
   REQUIRE(c.prove("n1") == refusal::none);
   CHECK(refused(c, {node_name{"n1"}, {}, {}}) == "n1 is already fenced");
@@ -93,7 +85,7 @@ TEST_CASE("an operator's word: for a node that is away, and for the boot that he
   CHECK(refused(c, {node_name{"n1"}, boot, "x"}).starts_with("n1 is online, so it cannot be confirmed off"));
   c.lose("n1");
   CHECK(refused(c, {node_name{"n1"}, log_index{boot.value - 1}, "x"}).starts_with("n1 has rebooted in the meantime "));
-  auto order = order_fence(c.s, {node_name{"n1"}, boot, "unplugged"}, node_name{"n2"});
+  auto order = order_fence(c.s, {node_name{"n1"}, boot, "unplugged"});
   REQUIRE(order);
   CHECK(c.operator_says(order->what) == refusal::none);
   CHECK(c.held("db", "n1") == nullptr);
@@ -108,7 +100,7 @@ TEST_CASE("an operator's word: for what a dead boot has left over, whoever start
   c.run("db", "n1");
   auto boot = c.node("n1").boot;
   REQUIRE(c.join("n1", 7) == refusal::none);
-  auto order = order_fence(c.s, {node_name{"n1"}, boot, "seen"}, node_name{"n2"});
+  auto order = order_fence(c.s, {node_name{"n1"}, boot, "seen"});
   REQUIRE(order);
   CHECK(c.operator_says(order->what) == refusal::none);
   CHECK(c.held("db", "n1") == nullptr);

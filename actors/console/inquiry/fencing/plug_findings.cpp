@@ -12,8 +12,7 @@ namespace troupe::console {
 static std::optional<finding> untested_plugs(const cluster::state& s) {
   constexpr duration notable_tolerate = std::chrono::seconds{5};
   const auto& c = s.config().value;
-  if (!s.has(feature::early_power_readings) || c.tolerate < notable_tolerate || config::electors(c).size() == 2)
-    return std::nullopt;
+  if (c.tolerate < notable_tolerate || config::electors(c).size() == 2) return std::nullopt;
   auto nodes = cluster::nodes_with_untested_plugs(s);
   if (nodes.empty()) return std::nullopt;
   return finding{.kind = finding_kind::plugs_untested, .nodes = std::move(nodes), .time = c.tolerate};

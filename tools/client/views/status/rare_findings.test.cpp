@@ -101,14 +101,4 @@ TEST_CASE("status: a promotion that has failed") {
   CHECK(outline(s) == "promote-failed n2 redis < not-promoted redis");
 }
 
-TEST_CASE("status: a released daemon's notice about maintenance does not make an outage healthy") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.holders.erase(c.holders.begin());
-  c.services[0].now = service_state::left_alone;
-  add(c.findings, {.kind = finding_kind::stopped_in_maintenance, .resource = db, .resources = {db}});
-  CHECK(outline(s) == "resource-not-running db [db]");
-  CHECK(find_kind(s, finding_kind::stopped_in_maintenance));
-}
-
 } // namespace troupe::status_test

@@ -22,8 +22,6 @@ TEST_CASE("status: each reason why a node is not yet fenced") {
   CHECK(outline(s) == "fencing-suspended n2 [db]");
   p.left_over = true;
   CHECK(outline(s) == "confirmation-needed n2 [db]");
-  p.spared = "from a released daemon";
-  CHECK(cli::findings(s).at(0).what == p.spared);
   p.obstacle = {.kind = finding_kind::power_cycle_pending, .node = n2};
   CHECK(outline(s) == "power-cycle-pending n2");
 }
@@ -141,9 +139,9 @@ TEST_CASE("status: problems of the answering node are reported once") {
   s.fence_troubles = {"b"};
   s.history_trouble = "c";
   s.agents.no_commands = "d";
-  const std::string all = "join-blocked n1; fence-device-failing n1; history-not-written n1; agent-commands-missing n1";
+  const std::string all = "join-blocked n1; history-not-written n1; agent-commands-missing n1";
   CHECK(outline(s) == all);
-  c.findings = {{.what = "b"}, {.kind = finding_kind::history_not_written, .node = n1}};
+  c.findings = {{.kind = finding_kind::history_not_written, .node = n1}};
   CHECK(outline(s) == all);
   auto json = status_json(s);
   CHECK(json["kept-out"] == "a");
