@@ -135,7 +135,6 @@ void begin(alerts_actor* self, const cluster::state& s) {
   const auto& news = s.all<cluster::news_key>();
   bool gap = !news.empty() && news.begin()->second.value.after_gap;
   self->state.room.hears_from(gap ? news.begin()->first.at : log_index{});
-  self->state.room.note_each_call(s.has(feature::outages));
   for (const auto& [key, found] : s.all<cluster::alert_progress_key>()) follow(self, key, &found.value);
   configure(self, s.config().value, s.version_of(cluster::configuration_key{}));
   for (const auto& [key, found] : news) take(self, key.at, found.value);
@@ -171,9 +170,6 @@ void follow(alerts_actor* self, const cluster::delta& d) {
   for (const auto& each : d.changes) {
     if (const auto* p = std::get_if<cluster::row_change<cluster::alert_progress_key>>(&each))
       follow(self, p->key, p->now ? &p->now->value : nullptr);
-    if (const auto* charter = std::get_if<cluster::row_change<cluster::charter_key>>(&each);
-        charter != nullptr && charter->now)
-      self->state.room.note_each_call(has(charter->now->value.level, feature::outages));
     const auto* c = std::get_if<cluster::row_change<cluster::configuration_key>>(&each);
     if (c != nullptr && c->now) configure(self, c->now->value.value, c->now->version);
   }

@@ -39,7 +39,6 @@ struct pager : cluster::test::script {
   }
   void elect() {
     room = {};
-    room.note_each_call(true);
     if (const auto* noted = s.find(cluster::alert_progress_key{"chat"})) room.progress("chat", noted->value);
     room.configure(s.config().value.alerts, log_index{});
     room.lead(true);

@@ -187,7 +187,7 @@ mark mailroom::mark_of(const std::string& alert, const desk& d) const {
   for (const auto& l : d.lanes) {
     auto at = up_to(d, l);
     if (at > out.all) out.ahead.emplace(key_of(l.recipient), at);
-    if (notes_each_call_ && l.last_sent.at > at) out.sent.emplace(key_of(l.recipient), sent_events_of(l));
+    if (l.last_sent.at > at) out.sent.emplace(key_of(l.recipient), sent_events_of(l));
     if (at == out.all && next_of(d, l)) out.waits = out.waits || waited || l.queue.has_failed();
   }
   return out;
@@ -206,7 +206,7 @@ void mailroom::ended(instant now, std::uint64_t number, const call_result& resul
       if (const auto& sent = *l.queue.open_call(); result.failure.empty() && !traits_of(sent.type).local) {
         l.last_sent = std::max(l.last_sent, sent.position());
         l.note_asked = false;
-        if (notes_each_call_ && leads_) l.unnoted_since = now;
+        if (leads_) l.unnoted_since = now;
       }
       l.queue.ended(now, result);
     }

@@ -1,7 +1,7 @@
 // Who has been told what, and who is next. Pure.
 //
 // Every node keeps what is to be told, and only the leader tells it. How far each alert has come stands in the log, so
-// a new leader begins there: every event reaches every recipient at least once. With feature::outages, a recipient's
+// a new leader begins there: every event reaches every recipient at least once. A recipient's
 // next call waits until the log has the last one, so a new leader repeats only the call that was under way. Where the
 // state has dropped older news for its limits before this node began, and somebody still waits for those, it says so.
 //
@@ -56,8 +56,7 @@ public:
   void progress(const std::string& alert, const std::optional<mark>& up_to); // as the log says; what it says first
   // `since`: the configuration's version. An alert of which the log says nothing yet begins there.
   void configure(const std::vector<config::alert>& alerts, log_index since);
-  void hears_from(log_index first);                                   // all events from this command on are taken
-  void note_each_call(bool possible) { notes_each_call_ = possible; } // feature::outages
+  void hears_from(log_index first); // all events from this command on are taken
   void lead(bool ours);
   void take(const event& e);
   void ended(instant now, std::uint64_t number, const call_result& result);
@@ -117,7 +116,6 @@ private:
   log_index hears_from_{};
   std::uint64_t calls_ = 0;
   bool leads_ = false;
-  bool notes_each_call_ = false;
 };
 
 } // namespace troupe::alerts

@@ -70,7 +70,8 @@ TEST_CASE("one after the other, and the log knows how far") {
   n.room.take(lost(12, 1));
   CHECK(n.step() == lines{"mail 12.0"});
   n.end("mail");
-  CHECK(n.step(1s) == lines{"mail 12.1", "mail up to 11"}); // 12 is told in part
+  CHECK(n.step(1s) == lines{"mail up to 11"}); // 12 is told in part
+  CHECK(n.step() == lines{"mail 12.1"});
   n.end("mail");
   CHECK(n.step(1s) == lines{"mail up to 12"});
   CHECK_FALSE(n.room.next_deadline());
@@ -86,7 +87,8 @@ TEST_CASE("a new leader goes on where the log says, and repeats what was not not
   }
   CHECK(old.step() == lines{"mail 12.0"});
   old.end("mail");
-  CHECK(old.step(1s) == lines{"mail 13.0", "mail up to 12"}); // it dies with 13 under way
+  CHECK(old.step(1s) == lines{"mail up to 12"});
+  CHECK(old.step() == lines{"mail 13.0"}); // it dies with 13 under way
   next.room.progress("mail", told(12));
   CHECK(next.step().empty());
   next.room.lead(true);
@@ -100,14 +102,15 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   n.room.take(lost(13));
   CHECK(n.step() == lines{"mail/boss 12.0", "mail/me 12.0"});
   n.end("mail/me");
+  CHECK(n.step() == lines{"mail up to 10 (12)"});
   CHECK(n.step() == lines{"mail/me 13.0"});
   n.end("mail/me");
   n.end("mail/boss", "exit status 1");
-  CHECK(n.step() == lines{"mail/boss 13.0"});
+  CHECK(n.step() == lines{"mail/boss 13.0", "mail up to 11 waits (13)"});
   n.end("mail/boss", "exit status 1");
   CHECK(n.step().empty());
   CHECK(n.room.next_deadline() == n.now + first_pause);
-  CHECK(n.step(1s) == lines{"mail/boss 12.0", "mail up to 11 waits (13)"});
+  CHECK(n.step(1s) == lines{"mail/boss 12.0"});
   n.end("mail/boss", "exit status 1");
   CHECK(n.step(1s).empty());
   CHECK(n.step(1s) == lines{"mail/boss 12.0"});
@@ -115,7 +118,8 @@ TEST_CASE("who hangs delays nobody, and who fails is tried again more and more s
   CHECK(n.step() == lines{"mail: Alert mail does not reach recipient 1 of 2: exit status 1"});
   CHECK(n.step(4s) == lines{"mail/boss 12.0"});
   n.end("mail/boss");
-  CHECK(n.step(1s) == lines{"mail/boss 13.0", "mail: ", "mail up to 12 (13)"});
+  CHECK(n.step(1s) == lines{"mail: ", "mail up to 12 (13)"});
+  CHECK(n.step() == lines{"mail/boss 13.0"});
 }
 
 TEST_CASE("only the other alerts report that an alert fails") {

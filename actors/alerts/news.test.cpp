@@ -34,8 +34,8 @@ config::cluster with_alerts() {
 struct listener : cluster::test::script {
   news reader;
 
-  explicit listener(std::uint32_t level = known_level)
-    : script(with_alerts(), level) {
+  listener()
+    : script(with_alerts()) {
     reader.configure(s.config().value);
     assemble();
   }
@@ -192,12 +192,7 @@ TEST_CASE("beyond their limit the oldest go, and the gap is marked") {
 }
 
 TEST_CASE("a fence device is reported when it fails and when it works again") {
-  std::uint32_t level = 9;
-  SUBCASE("as an attribute") {}
-  SUBCASE("as a record") {
-    level = known_level;
-  }
-  listener l(level);
+  listener l;
   auto fenced = with_alerts();
   fenced.fencing = config::fencing_policy::devices;
   auto& power = fenced.devices.emplace_back();
@@ -206,16 +201,12 @@ TEST_CASE("a fence device is reported when it fails and when it works again") {
   power.targets = {node_name{"n2"}};
   power.timeout = power.budget = std::chrono::seconds{20};
   REQUIRE(l.say(command::config_set{l.s.version_of(cluster::configuration_key{}), fenced}) == refusal::none);
-  const std::string name = "trouble/fence/power";
   auto note = [&](std::optional<std::string> cause) {
     command::findings_changed change{node_name{"n1"}, l.session("n1"), command::finding_source::devices};
     (cause ? change.raised : change.cleared)
         .push_back(console::to_published(
             {.kind = console::finding_kind::fence_device_failing, .device = power.name, .cause = cause.value_or("")}));
-    if (level == known_level)
-      l.say(change);
-    else
-      l.say(command::attributes{{{node_name{"n1"}, command::lifetime::reboot, name, std::move(cause)}}});
+    l.say(change);
   };
   note("no route");
   CHECK(l.one().type == agents::alert::event_type::device_unusable);

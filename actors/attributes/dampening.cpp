@@ -12,7 +12,6 @@ static bool can_be_delayed(const cluster::attribute_key& key) {
 }
 
 void dampening::take(const cluster::state& whole, const book& notes, instant now) {
-  supported_ = whole.has(feature::attribute_dampening);
   const auto before = std::exchange(records_, {});
   for (const auto& [key, record] : whole.all<cluster::delayed_key>()) records_[key] = record.value;
   for (const auto* records : {&before, &std::as_const(records_)})
@@ -30,8 +29,6 @@ void dampening::take(const cluster::delta& news, const book& notes, instant now)
     }
     if (const auto* row = std::get_if<cluster::row_change<cluster::attribute_key>>(&c))
       changed.insert({row->key.node, row->key.name});
-    if (const auto* row = std::get_if<cluster::row_change<cluster::charter_key>>(&c); row != nullptr && row->now)
-      supported_ = has(row->now->value.level, feature::attribute_dampening);
   }
   for (const auto& key : changed) refresh(key, notes, now);
   advance(news.at);
@@ -79,7 +76,7 @@ std::optional<command::delayed_value> dampening::newest(const cluster::delayed_k
 
 book::noted dampening::note(book& notes, const command::attribute_item& item, duration delay) {
   const auto key = notes.as_configured({item.node, item.lasts, item.name});
-  if (!supported_ || !can_be_delayed(key) || !notes.has_node(key.node)) return notes.note(item);
+  if (!can_be_delayed(key) || !notes.has_node(key.node)) return notes.note(item);
   const cluster::delayed_key record{key.node, key.name};
   const command::delayed_value change{
       item.value, std::clamp(std::chrono::ceil<std::chrono::milliseconds>(delay), {}, command::max_attribute_delay)};
@@ -125,7 +122,7 @@ std::optional<instant> dampening::write_at(const attribute& a) {
 }
 
 std::vector<command::attributes> dampening::due_writes(instant now) {
-  if (!supported_ || now < retry_at_) return {};
+  if (now < retry_at_) return {};
   // After a second failure each value goes alone, so that one which the kernel refuses does not block the others.
   auto max_items = retry_ > first_write_retry ? 1 : command::max_attribute_items;
   std::vector<command::attributes> out;
@@ -160,7 +157,7 @@ std::optional<instant> dampening::next_deadline(bool leads) const {
   auto consider = [&](instant at) { first = std::min(first.value_or(at), at); };
   for (const auto& key : own_)
     if (const auto* p = find(key); p != nullptr && !p->differs) consider(p->since + keep_published);
-  if (!leads || !supported_) return first;
+  if (!leads) return first;
   for (const auto& a : attributes_)
     if (auto at = write_at(a.second)) consider(std::max(*at, retry_at_));
   return first;

@@ -56,7 +56,6 @@ private:
   [[nodiscard]] std::optional<command::delayed_value> newest(const cluster::delayed_key& key) const;
   [[nodiscard]] static std::optional<instant> write_at(const attribute& a);
 
-  bool supported_ = false; // an older leader would never set the attribute
   std::map<std::string, attribute> attributes_;
   std::map<cluster::delayed_key, command::delayed_value> records_; // in the log
   std::map<cluster::delayed_key, std::optional<command::delayed_value>> unsent_;

@@ -16,8 +16,7 @@ cluster::attribute_key pingd(const char* node) {
 
 // One daemon publishes for all nodes, and leads.
 struct scene {
-  explicit scene(std::uint32_t level = known_level)
-    : log(cluster::test::three_nodes(), level) {
+  scene() {
     log.assemble();
     follow();
     for (const auto* node : {"n1", "n2"}) note(node, "1000", 0s);
@@ -139,12 +138,6 @@ TEST_CASE("dampening: a write that crosses a newer value is corrected") {
   s.log.say(crossing.at(0));
   s.follow();
   CHECK(s.pass(1min) == "1000 1000");
-}
-
-TEST_CASE("dampening: below level 10 a change takes effect at once") {
-  scene s(9);
-  s.note("n1", "0");
-  CHECK(s.pass(0s) == "0 1000");
 }
 
 TEST_CASE("dampening: a restricted node cannot set a reserved attribute through the leader") {

@@ -29,7 +29,7 @@ void finding_publisher::row(const cluster::row_change<cluster::attribute_key>& c
     return;
   changed_ = true;
   if (c.now)
-    attributes_[c.key.name] = c.now->value.value;
+    attributes_.insert(c.key.name);
   else
     attributes_.erase(c.key.name);
 }
@@ -56,7 +56,6 @@ void finding_publisher::row(const cluster::row_change<cluster::member_key>& c) {
 void finding_publisher::row(const cluster::row_change<cluster::charter_key>& c) {
   if (!c.now) return;
   changed_ = true;
-  level_ = c.now->value.level;
   voters_.clear();
   for (const auto& v : c.now->value.voters) voters_.insert(v.node);
 }
@@ -84,20 +83,11 @@ std::vector<console::finding> finding_publisher::relevant(command::finding_sourc
   return findings;
 }
 
-command::attributes finding_publisher::attribute_changes(command::finding_source source) const {
-  if (source == command::finding_source::cluster) return {};
-  std::map<std::string, std::string> wanted;
-  if (!has(level_, feature::node_findings))
-    for (const auto& f : relevant(source))
-      if (const auto name = cluster::trouble_name(f)) wanted.emplace(*name, cluster::trouble_text(f));
+command::attributes finding_publisher::attribute_removals(command::finding_source source) const {
   command::attributes out;
-  for (const auto& [name, text] : wanted)
-    if (const auto old = attributes_.find(name); old == attributes_.end() || old->second != text)
-      out.items.push_back({self_, command::lifetime::reboot, name, text});
-  for (const auto& [name, text] : attributes_) {
-    const auto kind = cluster::finding_from_attribute({self_, command::lifetime::reboot, name}, text).kind;
-    if (!wanted.contains(name) && cluster::source_of(kind) == source)
-      out.items.push_back({self_, command::lifetime::reboot, name, std::nullopt});
+  for (const auto& name : attributes_) {
+    const auto kind = cluster::finding_from_attribute({self_, command::lifetime::reboot, name}, {}).kind;
+    if (cluster::source_of(kind) == source) out.items.push_back({self_, command::lifetime::reboot, name, std::nullopt});
   }
   if (out.items.size() > command::max_attribute_items) out.items.resize(command::max_attribute_items);
   return out;
@@ -105,7 +95,6 @@ command::attributes finding_publisher::attribute_changes(command::finding_source
 
 command::findings_changed finding_publisher::record_changes(command::finding_source source) const {
   command::findings_changed out{self_, online_.at(self_), source};
-  if (!has(level_, feature::node_findings)) return out;
   const auto record = records_.find(source);
   const auto stored = record != records_.end() ? record->second : std::vector<command::published_finding>{};
   std::vector<command::published_finding> wanted;
@@ -121,14 +110,14 @@ command::findings_changed finding_publisher::record_changes(command::finding_sou
   return out;
 }
 
-// Records go first, so that no finding disappears while the attributes of a lower level are removed.
+// Records go first, so that no finding disappears while its attribute is removed.
 std::optional<command::body> finding_publisher::next() {
   if (!changed_ || waiting_ || paused_ || !online_.contains(self_) || index_ < lands_at_) return std::nullopt;
   waiting_ = true;
   for (const auto& each : observed_) {
     if (auto c = record_changes(each.first); !c.raised.empty() || !c.cleared.empty())
       return command::body{std::move(c)};
-    if (auto c = attribute_changes(each.first); !c.items.empty()) return command::body{std::move(c)};
+    if (auto c = attribute_removals(each.first); !c.items.empty()) return command::body{std::move(c)};
   }
   waiting_ = changed_ = false;
   return std::nullopt;

@@ -1,8 +1,7 @@
 // Keeps the findings of this node in the log equal to those that it observes. Pure.
 //
-// It compares with the state, not with what it has sent. A restart, the loss of this node and `raise-level` therefore
-// need no rule of their own. Below feature::node_findings it writes attributes
-// (cluster/compat/level_9/trouble_attributes.hpp).
+// It compares with the state, not with what it has sent. A restart and the loss of this node therefore need no rule of
+// their own. It also removes the "trouble/..." attributes, in which imported data can have this node's findings.
 #pragma once
 
 #include "actors/cluster/changes.hpp"
@@ -42,7 +41,7 @@ private:
   void row(const cluster::row_change<cluster::charter_key>& c);
 
   [[nodiscard]] std::vector<console::finding> relevant(command::finding_source source) const;
-  [[nodiscard]] command::attributes attribute_changes(command::finding_source source) const;
+  [[nodiscard]] command::attributes attribute_removals(command::finding_source source) const;
   [[nodiscard]] command::findings_changed record_changes(command::finding_source source) const;
 
   node_name self_;
@@ -51,10 +50,9 @@ private:
 
   // From the state
   log_index index_{};
-  std::uint32_t level_ = 1;
   std::set<node_name> voters_;
   std::map<node_name, session_id> online_;
-  std::map<std::string, std::string> attributes_;
+  std::set<std::string> attributes_;
   std::map<command::finding_source, std::vector<command::published_finding>> records_;
 
   bool changed_ = false; // since next() found nothing to do

@@ -22,10 +22,7 @@ const finding full_disk{.kind = finding_kind::disk_space_low, .node = n1};
 const finding silent_n2{.kind = finding_kind::peer_unreachable, .node = n1, .name = "n2", .cause = "10.0.0.2:5410"};
 
 struct scene : cluster::test::script {
-  explicit scene(std::uint32_t level = known_level)
-    : script(cluster::test::three_nodes(), level) {
-    assemble();
-  }
+  scene() { assemble(); }
 
   // Returns the number of commands.
   int settle() {
@@ -63,28 +60,22 @@ struct scene : cluster::test::script {
   attributes::finding_publisher publisher{n1};
 };
 
-TEST_CASE("published findings: only a change is a command, and the released attribute is listed at every level") {
-  for (const auto level : {8U, 9U, known_level}) {
-    CAPTURE(level);
-    scene c(level);
-    CHECK(c.observe(finding_source::host, {full_disk}) == 1);
-    CHECK(c.observe(finding_source::host, {full_disk}) == 0);
-    CHECK(c.observe(finding_source::devices, {}) == 0);
-    CHECK(c.kinds() == lines{"disk-space-low"});
-    CHECK(c.listed_attributes() == lines{"trouble/data/space"});
-    CHECK(c.s.all<cluster::attribute_key>().empty() == (level == known_level));
-    CHECK(c.observe(finding_source::host, {}) == 1);
-    CHECK(c.kinds().empty());
-  }
+TEST_CASE("published findings: only a change is a command, and the finding is also listed as an attribute") {
+  scene c;
+  CHECK(c.observe(finding_source::host, {full_disk}) == 1);
+  CHECK(c.observe(finding_source::host, {full_disk}) == 0);
+  CHECK(c.observe(finding_source::devices, {}) == 0);
+  CHECK(c.kinds() == lines{"disk-space-low"});
+  CHECK(c.listed_attributes() == lines{"trouble/data/space"});
+  CHECK(c.s.all<cluster::attribute_key>().empty());
+  CHECK(c.observe(finding_source::host, {}) == 1);
+  CHECK(c.kinds().empty());
 }
 
-TEST_CASE("published findings: raising the level turns attributes into records") {
-  scene c(9);
-  c.observe(finding_source::host, {full_disk});
-  for (const auto* name : {"n1", "n2", "n3"})
-    c.say(command::node_joined{node_name{name}, c.node(name).machine, c.node(name).boot_mark, c.session(name)}, name);
-  REQUIRE(c.operator_says(command::level_set{known_level}) == refusal::none);
-  c.settle();
+TEST_CASE("published findings: a record replaces the attribute that imported data has") {
+  scene c;
+  REQUIRE(c.say(command::attributes{{{n1, command::lifetime::reboot, "trouble/data/space", "full"}}}) == refusal::none);
+  CHECK(c.observe(finding_source::host, {full_disk}) == 2);
   CHECK(c.kinds() == lines{"disk-space-low"});
   CHECK(c.s.all<cluster::attribute_key>().empty());
 }

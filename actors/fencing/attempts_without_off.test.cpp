@@ -4,8 +4,8 @@
 namespace troupe::fencing::test::without_off {
 
 struct scene : executor_scene {
-  explicit scene(config::cluster c = cluster::test::on_one_pdu(), std::uint32_t level = known_level)
-    : executor_scene(std::move(c), level) {
+  explicit scene(config::cluster c = cluster::test::on_one_pdu())
+    : executor_scene(std::move(c)) {
     request_fencing();
     open_attempt();
   }
@@ -26,10 +26,6 @@ TEST_CASE("no off: a failed reading leaves the gate open") {
   c.fail_reading();
   CHECK(c.log.stop("db", "n1") == refusal::none);
   CHECK(c.said.empty());
-
-  scene released(cluster::test::on_one_pdu(), 11);
-  released.fail_reading();
-  CHECK(released.gate_closed_for() == 10s);
 }
 
 TEST_CASE("no off: a request for an online node reads first, also if there is no other route") {

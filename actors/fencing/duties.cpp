@@ -38,7 +38,6 @@ duties::outputs duties::whole(const cluster::state& s, bool more) {
   plugs_.clear();
   for (const auto& [key, found] : s.all<cluster::plug_key>()) plugs_[key] = found.value;
   voters_ = s.constitution().voters;
-  feature_level_ = s.constitution().level;
   followed_from_ = s.index();
   members_.clear();
   attempts_.clear();
@@ -66,7 +65,6 @@ duties::outputs duties::changed(const cluster::delta& d, bool more) {
       keep(plugs_, p->key, p->now ? std::optional(p->now->value) : std::nullopt);
       if (p->now && p->now->value.distrust) off_.erase(p->key.target);
     } else if (const auto* h = std::get_if<cluster::row_change<cluster::charter_key>>(&one)) {
-      if (h->now) feature_level_ = h->now->value.level;
       if (!h->now || h->now->value.voters == voters_) continue;
       voters_ = h->now->value.voters;
       concerns_us = true;
@@ -266,7 +264,7 @@ void duties::begin(const node_name& target, const cluster::entry<cluster::attemp
     for (auto& [name, p] : kept.parts) p.tried = true; // and may have to come on again
     return is_here(target) ? listen(a.id, kept, out) : prove(a.id, kept, out);
   }
-  const bool reads_first = routes_to(target) > 1 || (kept.is_test && has(feature_level_, feature::attempts_without_off));
+  const bool reads_first = routes_to(target) > 1 || kept.is_test;
   reads_first ? read_power(a.id, kept, out) : power_off(a.id, kept, out);
 }
 

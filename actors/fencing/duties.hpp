@@ -200,7 +200,6 @@ private:
   bool more_ = false;
   std::vector<config::fence_device> devices_;
   std::vector<config::node> nodes_;
-  std::uint32_t feature_level_ = 0;
   log_index followed_from_{}; // an earlier actor of this session may have worked on the attempts up to here
   std::set<node_name> executors_; // by the configuration
   duration tolerate_{};

@@ -162,8 +162,7 @@ void duties::prove(log_index id, duty& d, outputs& out, bool saw_power_go) {
   command::fence_proof proof{d.target, d.of.boot, config::proof_kind::power, id,
                              console::cut(by + " confirmed power off", command::max_note)};
   const bool switched_all = std::ranges::all_of(d.parts, [](const auto& each) { return each.second.off; });
-  if (saw_power_go && switched_all && has(feature_level_, feature::early_power_readings))
-    proof.tested_plugs = d.level_identity;
+  if (saw_power_go && switched_all) proof.tested_plugs = d.level_identity;
   out.push_back(say{spoken(id, std::move(proof))});
   restore(id, d, out);
 }
@@ -172,7 +171,7 @@ void duties::fail(log_index id, duty& d, const std::string& why, outputs& out) {
   TROUPE_ASSERT(d.at != phase::off || !busy(d), "an attempt fails only when its `off` calls have ended");
   d.at = phase::settled;
   if (d.shutters.empty() || needless(d)) {
-    const bool sent_no_off = !d.may_have_sent_off && has(feature_level_, feature::attempts_without_off);
+    const bool sent_no_off = !d.may_have_sent_off;
     out.push_back(say{spoken(id, command::fence_failed{d.target, id, console::cut(why, command::max_note), sent_no_off})});
   } else {
     d.may_have_sent_off = true;

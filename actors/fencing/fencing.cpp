@@ -214,7 +214,6 @@ void say_it(fencing_actor* self, command::command c) {
 }
 
 void carry_out_one(fencing_actor* self, duties::say& s) {
-  if (std::holds_alternative<command::plug_report>(s.what.what) && !self->state.records_plugs) return;
   if (auto* failed = std::get_if<command::fence_failed>(&s.what.what);
       failed != nullptr && self->state.env->planted(env::plant::deny_sent_off))
     failed->sent_no_off = true;
@@ -372,8 +371,6 @@ void follow_plugs(fencing_actor* self, const cluster::delta& d) {
   auto& state = self->state;
   state.applied = d.at;
   for (const auto& one : d.changes) {
-    if (const auto* c = std::get_if<cluster::row_change<cluster::charter_key>>(&one); c != nullptr && c->now)
-      state.records_plugs = has(c->now->value.level, feature::plug_records);
     const auto* plug = std::get_if<cluster::row_change<cluster::plug_key>>(&one);
     if (plug == nullptr) continue;
     follow_plug(self, plug->key, plug->now ? &plug->now->value : nullptr);
@@ -426,7 +423,6 @@ caf::behavior fencing(fencing_actor* self, env::environment* env, const watching
   return {
       [=](const cluster::state_is& s) {
         self->state.applied = s.whole->index();
-        self->state.records_plugs = s.whole->has(feature::plug_records);
         for (const auto& [key, plug] : s.whole->all<cluster::plug_key>()) follow_plug(self, key, &plug.value);
         for (const auto& [key, m] : s.whole->all<cluster::member_key>()) follow_member(self, key.node, &m.value);
         follow_devices(self, s.whole->config().value);

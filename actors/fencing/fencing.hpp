@@ -85,9 +85,8 @@ struct fencing_state {
   supply_readings supplies;
   bool contacts_asked = false;
   env::alarm silence_alarm;
-  log_index applied{}; // these three as of the last state
+  log_index applied{}; // these two as of the last state
   duration tolerate = config::default_tolerate;
-  bool records_plugs = false;
   bool has_storage = false; // a device shuts this node out
   session_id session{};
   consensus::even_split sought; // as the replica has told

@@ -2,7 +2,7 @@
 //
 // The log records each pending power-on (cluster::pending_power_on), and every node derives from that record whose turn
 // it is. So the retries need no leader, outlive their executor, and move to another node after each failure. Until its
-// failure is in the log, a node retries by itself: without quorum, and below feature::plug_records.
+// failure is in the log, a node retries by itself, also without quorum.
 #pragma once
 
 #include "actors/cluster/state.hpp"

@@ -11,8 +11,8 @@ using namespace cluster::test;
 
 // n2 has fenced n1, and has begun to power it on.
 struct scene : plug_script {
-  explicit scene(std::uint32_t level = known_level)
-    : plug_script(on_one_pdu(), level) {
+  scene()
+    : plug_script(on_one_pdu()) {
     lose("n1");
     attempt("n1");
     prove("n1");
@@ -108,12 +108,6 @@ TEST_CASE("the executor retries although quorum was lost before its attempt was 
   };
   CHECK(retries_after(open_attempt) == 3);
   CHECK(retries_after(log_index{open_attempt.value - 1}) == 0); // a later attempt needs the plug
-}
-
-TEST_CASE("below level 10 the executor retries by itself") {
-  scene c(9);
-  c.answer("n2", false);
-  CHECK(c.wait() == "n2:on");
 }
 
 TEST_CASE("the plug of a node that has rejoined is read first") {

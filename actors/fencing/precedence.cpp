@@ -28,18 +28,15 @@ struct load {
   }
 };
 
-// Up to level 11 every instance counts for the node that holds it.
 load load_of(const cluster::state& s, const std::vector<node_name>& nodes) {
-  const bool by_placement = s.has(feature::serving_survivor);
   const auto stays = [&](const resource_name& resource, const node_name& node) {
-    return !by_placement || cluster::left_alone(s, resource, node, cluster::group_of(s, resource));
+    return cluster::left_alone(s, resource, node, cluster::group_of(s, resource));
   };
   load sum{.first = *std::ranges::min_element(nodes)};
   for (const auto& node : nodes)
     cluster::for_each_holder_on(s, node, [&](const cluster::holder_key& key, const cluster::holder& h) {
       if (stays(key.resource, node)) sum.add(cluster::definition_of(s, key.resource, h.definition), h.role);
     });
-  if (!by_placement) return sum;
   for (const auto& [key, row] : s.all<cluster::assignment_key>())
     for (const auto& place : row.value.places) {
       const auto* configured = cluster::standing_of(s, key.resource);
@@ -60,7 +57,6 @@ bool holds_fire(const cluster::state& s, const node_name& self) {
 }
 
 duration fallback_time(const cluster::state& s) {
-  if (!s.has(feature::agent_waits)) return {};
   for (const auto& v : s.constitution().voters) {
     std::set<std::uint32_t> levels;
     for (const auto& d : s.config().value.devices)
@@ -76,14 +72,13 @@ int turn_to_shoot(const cluster::state& s, const std::vector<node_name>& ours, c
   if (behind) return last_turn(a.first < b.first);
   auto is_target = [&](const node_name& node) { return cluster::is_being_fenced(s, node); };
   bool we_are = std::ranges::any_of(ours, is_target), they_are = std::ranges::any_of(theirs, is_target);
-  if (we_are != they_are && s.has(feature::serial_fencing)) return we_are ? 1 : 0;
+  if (we_are != they_are) return we_are ? 1 : 0;
   const auto rank = [](const load& l) { return std::tie(l.weight, l.services, l.takes_resources); };
   return std::tuple(rank(b), a.first) < std::tuple(rank(a), b.first) ? 0 : 1;
 }
 
 std::set<address::condition_id> conditions_met_by(const cluster::state& s, const std::vector<node_name>& nodes) {
   std::set<address::condition_id> out;
-  if (!s.has(feature::serving_survivor)) return out;
   for (const auto* r : cluster::tracked_resources(s.config().value)) {
     if (cluster::wanted_role(s, *r, cluster::group_of(s, r->name)) == config::role::stopped) continue;
     const auto conditions = cluster::conditions_of(*r);

@@ -57,16 +57,13 @@ TEST_CASE("proven plugs: only a node that answers until its plug goes from on to
       }
 }
 
-TEST_CASE("proven plugs: nothing is recorded below level 12, or for a last resort") {
-  scene released(cluster::test::on_one_pdu(), 11);
+TEST_CASE("proven plugs: nothing is recorded for a last resort") {
   auto marked = cluster::test::on_one_pdu();
   marked.devices[0].last_resort = true;
-  scene last_resort(marked);
-  for (auto* c : {&released, &last_resort}) {
-    c->switch_off();
-    c->conclude();
-    CHECK_FALSE(c->is_proven());
-  }
+  scene c(marked);
+  c.switch_off();
+  c.conclude();
+  CHECK_FALSE(c.is_proven());
 }
 
 TEST_CASE("proven plugs: a test proves nothing if another off may have hit the node") {

@@ -24,7 +24,7 @@ static std::optional<duration> slowest_off_of(const cluster::state& s, const nod
 // A measurement covers one device at one moment. Another level, or a device that replaces this one, may be slower.
 static std::optional<duration> assumed_off_of(const cluster::state& s, const node_name& node) {
   auto known = slowest_off_of(s, node);
-  if (!known || !s.has(feature::serving_survivor)) return known;
+  if (!known) return known;
   const auto* noted =
       s.find(cluster::attribute_key{node, command::lifetime::forever, std::string(slowest_off_attribute)});
   if (noted->origin.why != reason::result) return known;
@@ -43,7 +43,7 @@ bool may_be_slow(const config::fence_device& d) {
 }
 
 std::optional<command::attributes> note_of_off(const cluster::state& s, const node_name& target, duration took) {
-  if (!s.has(feature::even_split) || !may_be_half(s.config().value, target)) return std::nullopt;
+  if (!may_be_half(s.config().value, target)) return std::nullopt;
   // Who was lost may have been off before, and then every device is quick.
   const auto* m = cluster::member_of(s, target);
   bool lived = m != nullptr && std::holds_alternative<cluster::joined>(m->here);
@@ -80,7 +80,7 @@ duration slowest_off(const cluster::state& s) {
     auto unmeasured = s.has(feature::full_turns) ? longest_timeout(c, node) + longest_start_window : untried_off;
     auto known = assumed_off_of(s, node);
     auto off = known ? std::min(*known, max_slowest_off) : waits ? unmeasured : duration{};
-    slowest = std::max(slowest, off + (waits && s.has(feature::agent_waits) ? *waits : duration{}));
+    slowest = std::max(slowest, off + waits.value_or(duration{}));
   }
   return slowest;
 }
@@ -92,13 +92,9 @@ duration turn_length(const cluster::state& s) {
 std::vector<node_name> unmeasured_voters(const cluster::state& s) {
   const auto& voters = s.constitution().voters;
   std::vector<node_name> out;
-  if (!s.has(feature::even_split) || voters.size() % 2 != 0) return out;
-  for (const auto& v : voters) {
-    auto waits = agent_waits(s.config().value, v.node);
-    if (!waits) continue;
-    auto measured = slowest_off_of(s, v.node);
-    if (!measured || (!s.has(feature::agent_waits) && *measured < *waits)) out.push_back(v.node);
-  }
+  if (voters.size() % 2 != 0) return out;
+  for (const auto& v : voters)
+    if (agent_waits(s.config().value, v.node) && !slowest_off_of(s, v.node)) out.push_back(v.node);
   return out;
 }
 

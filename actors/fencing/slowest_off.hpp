@@ -16,7 +16,7 @@
 namespace troupe::fencing {
 
 using cluster::slowest_off_attribute;
-inline constexpr duration untried_off = std::chrono::seconds{10};    // up to level 12, also without a measurement
+inline constexpr duration untried_off = std::chrono::seconds{10};    // at level 12, also without a measurement
 inline constexpr duration max_slowest_off = std::chrono::minutes{5}; // limits a measured time
 
 // Not SBD, whose target dies as soon as it reads the message, long before that is proved; and no storage.

@@ -25,7 +25,7 @@ supply_verdict supply_readings::add(const cluster::state& s, const config::fence
   std::vector<const config::fence_device*> others;
   for (const auto& d : s.config().value.devices)
     if (is_other_supply(d, device, target)) others.push_back(&d);
-  if (others.empty() || !s.has(feature::redundant_supplies)) return {.suspect = off};
+  if (others.empty()) return {.suspect = off};
   forget_outdated(s, target);
   auto& known = readings_[target];
   const reading first{cluster::plug_identity(device, target), cluster::member_of(s, target)->boot, off, now, now};

@@ -14,8 +14,8 @@ constexpr bool on = false, off = true;
 using cluster::test::on_two_pdus;
 
 struct site : cluster::test::plug_script {
-  explicit site(std::uint32_t level = known_level)
-    : plug_script(on_two_pdus(), level) {}
+  site()
+    : plug_script(on_two_pdus()) {}
 
   refusal record(const config::fence_device& d) {
     return say(command::plug_report{d.name, n1, command::plug_event::supply_on, {}, cluster::plug_identity(d, n1)},
@@ -84,13 +84,6 @@ TEST_CASE("a plug is not redundant beside a device that was never read") {
   site c;
   CHECK(c.read(0, on) == "trusted");
   CHECK(c.read(0, off) == "suspect");
-}
-
-TEST_CASE("level 10 records no supply") {
-  site c(10);
-  c.read_both_as_on();
-  CHECK(c.read(0, off) == "suspect");
-  CHECK(c.record(c.s.config().value.devices.front()) == refusal::bad_level);
 }
 
 } // namespace troupe::supply_readings_test

@@ -58,14 +58,12 @@ static void request(cluster::test::script& s, command::directive_kind kind, cons
 }
 
 TEST_CASE("an instance that has to leave its node counts for its successor") {
-  for (const auto level : {11U, known_level}) {
-    cluster::test::script s(cluster::test::three_nodes(), level);
-    s.assemble();
-    assign(s, "db", n1);
-    s.run("db", "n1");
-    assign(s, "db", n2);
-    CHECK(first_to_fence(s) == (level == 11 ? n1 : n2));
-  }
+  cluster::test::script s;
+  s.assemble();
+  assign(s, "db", n1);
+  s.run("db", "n1");
+  assign(s, "db", n2);
+  CHECK(first_to_fence(s) == n2);
 }
 
 TEST_CASE("a node in standby is second, unless it has a resource in maintenance") {
@@ -147,13 +145,6 @@ TEST_CASE("only an operator can shorten a turn, also to the measured time") {
   CHECK(slowest_off(s.s) == measured);
 }
 
-TEST_CASE("level 11 keeps its measured turns, because an older peer does") {
-  cluster::test::script s(two_voters().s.config().value, 11);
-  s.assemble();
-  for (const auto& node : {n1, n2}) measure(s, node, 2s);
-  CHECK(slowest_off(s.s) == 2s);
-}
-
 TEST_CASE("a quick off of a node that was lost says nothing of its device") {
   auto s = two_voters();
   s.lose("n1");
@@ -168,30 +159,22 @@ TEST_CASE("nobody waits longer for SBD, and three voters note nothing") {
   CHECK_FALSE(note_of_off(three.s, n1, 1min));
 }
 
-static cluster::test::script with_delay(std::uint32_t level) {
+static cluster::test::script with_delay() {
   auto c = two_voters().s.config().value;
   c.devices[0].params = {{"delay", "10"}, {"power_wait", "2"}};
   c.devices[0].plugs[n2] = "3,4";
-  cluster::test::script s(c, level);
+  cluster::test::script s(c);
   s.assemble();
   return s;
 }
 
 TEST_CASE("a turn includes the waits of each call of the agent") {
-  auto s = with_delay(known_level);
+  auto s = with_delay();
   CHECK(slowest_off(s.s) == unmeasured + 24s);
   measure(s, n1, 4s);
   measure(s, n2, 14s);
   CHECK(slowest_off(s.s) == 38s + longest_start_window);
   CHECK(unmeasured_voters(s.s).empty());
-}
-
-TEST_CASE("level 10 keeps its turns, and a measurement without the waits does not count there") {
-  auto s = with_delay(10);
-  CHECK(slowest_off(s.s) == untried_off);
-  measure(s, n1, 16s);
-  measure(s, n2, 4s);
-  CHECK(unmeasured_voters(s.s) == std::vector{n2});
 }
 
 TEST_CASE("each voter of a pair is unmeasured until it has been powered off") {

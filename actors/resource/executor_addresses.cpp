@@ -54,7 +54,7 @@ void tell_keeper(executor_actor* self, session_id session) {
 // An address that has lost and regained its lease leaves no other trace in the log.
 void on_lease_starved(executor_actor* self, const address::lease_starved& told) {
   auto& state = self->state;
-  if (!state.addresses.lease || !state.view->has_feature(feature::outages)) return;
+  if (!state.addresses.lease) return;
   for (const auto& held : state.addresses.lease->addresses) {
     if (held.how != address::protection::guarded || fails_over_in_pair(state, held.resource)) continue;
     const instance what{held.resource, 0};
@@ -100,7 +100,7 @@ void add_last_service(executor_actor* self, command::probed& probe) {
 
 static std::set<resource_name> served_by_lone_holder(const executor_state& state) {
   // A daemon that has never joined renews no lease.
-  if (!state.addresses.lease || state.addresses.session.value == 0 || !state.view->has_feature(feature::lone_holders) ||
+  if (!state.addresses.lease || state.addresses.session.value == 0 ||
       state.env->planted(env::plant::stop_address_without_quorum))
     return {};
   return cluster::served_without_quorum(state.view->model(), state.set.self, *state.addresses.lease);
@@ -150,7 +150,6 @@ static void report_suspensions(executor_actor* self, instant now) {
   address::addresses_served told{state.set.self};
   for (const auto& [name, gap] : std::exchange(keeper.gaps, {}))
     told.addresses.push_back({name, gap.as_of(now), false});
-  if (!state.view->has_feature(feature::pair_failover)) return;
   command::command c;
   c.from.why = reason::result;
   c.from.by.node = state.set.self;

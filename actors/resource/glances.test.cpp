@@ -39,8 +39,7 @@ TEST_CASE("a glance tells only that it runs, and gives way to an act") {
 }
 
 struct n1_follows : cluster::test::script {
-  explicit n1_follows(std::uint32_t level = known_level)
-    : script(cluster::test::three_nodes(), level) {
+  n1_follows() {
     assemble();
     view.take(s);
     view.session_is(session("n1"));
@@ -80,19 +79,17 @@ TEST_CASE("a round glances at what is neither here nor to come, and a cleanup at
   CHECK(c.round().empty());
 }
 
-TEST_CASE("what a glance finds is a stray instance; before level 8 the kernel does not hear of it") {
-  for (auto level : {7U, 8U}) {
-    n1_follows c(level);
-    c.run("db", "n2");
-    c.probe("n1", "db", command::finding::failed);
-    CHECK(c.held("db", "n1") == nullptr);
-    c.probe("n1", "db", command::finding::started);
-    CHECK(cluster::is_stray(c.s, {resource_name{"db"}, 0, node_name{"n1"}, c.node("n1").boot}) == (level == 8));
-    c.probe("n2", "db", command::finding::not_held); // nobody has asked: it frees nothing
-    CHECK(c.held("db", "n2") != nullptr);
-    c.view.glance_at_all();
-    CHECK(c.round().empty() == (level == 7));
-  }
+TEST_CASE("what a glance finds is a stray instance") {
+  n1_follows c;
+  c.run("db", "n2");
+  c.probe("n1", "db", command::finding::failed);
+  CHECK(c.held("db", "n1") == nullptr);
+  c.probe("n1", "db", command::finding::started);
+  CHECK(cluster::is_stray(c.s, {resource_name{"db"}, 0, node_name{"n1"}, c.node("n1").boot}));
+  c.probe("n2", "db", command::finding::not_held); // nobody has asked: it frees nothing
+  CHECK(c.held("db", "n2") != nullptr);
+  c.view.glance_at_all();
+  CHECK_FALSE(c.round().empty());
 }
 
 TEST_CASE("a suspected resource is probed once, unless this node holds it") {

@@ -34,7 +34,7 @@
 // whether the cluster has started anything here on this boot, and on whether anything lives in the slice; where that
 // cannot be told, something does.
 // - A start that finds no program or no configuration (missing, 5, 6) has not begun anything: `not_run`, with the reason.
-//   There is nothing to stop, and nobody is fenced. Until level 6 that is a failed start, whose stop finds nothing to do.
+//   There is nothing to stop, and nobody is fenced.
 // - A stop fails, and so leads to fencing: what was started may run on without its agent (an address has no process that
 //   could be looked for). Unless the agent would not start it either, or not even look for it when the node joined.
 // - A probe of what the state has here is `failed` if the agent is missing, for the same reason. Of anything else it is
@@ -285,7 +285,6 @@ private:
   void judge(const calling& c, const check_job& j, const agents::outcome& how, instant now, effects& out);
   void judge(const calling& c, const position_job& j, const agents::outcome& how, instant now, effects& out);
   void emptied(const emptying& e, const agents::outcome& how, effects& out);
-  void started_nothing(const act_job& j, const verdict& v, effects& out);
   void act_is_done(const act_job& j, command::act_end end, const verdict& v, effects& out);
   void probe_is_done(command::finding found, std::int32_t exit_code, effects& out);
   void lone_stop_is_done(bool stopped, std::string note, effects& out);

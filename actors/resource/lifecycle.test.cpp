@@ -260,13 +260,12 @@ TEST_CASE("an agent that is missing") {
             "done 12 failed 5: ocf:heartbeat:pgsql is not installed on this node; turn back");
     }
   }
-  SUBCASE("until level 6 that is a failed start, and a stop has nothing to do") {
-    b.w.level = 5;
+  SUBCASE("after such a start, a stop has nothing to do") {
     b.act(12, action::start);
     b.turn();
     CHECK(nowhere() == "list");
     CHECK(b.lists(agents::living{}) ==
-          "done 12 failed 5: ocf:heartbeat:pgsql is not installed on this node; turn back");
+          "done 12 not-run 5: ocf:heartbeat:pgsql is not installed on this node; turn back");
     b.act(13, action::stop);
     b.turn();
     CHECK(nowhere() == "list");

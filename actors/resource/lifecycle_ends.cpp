@@ -72,7 +72,7 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   const auto until = has_unit_limit ? std::min(c.until, now + config::least_unit_timeout) : c.until;
   if (v.good && brings_up(j.action)) action_time_ = {c.until - c.call.call.timeout, until};
   if (j.action == config::action::start && !c.launched && host_fault_in(how) && !wanted_.arrives)
-    return started_nothing(j, v, out);
+    return act_is_done(j, act_end::not_run, v, out);
   if (c.hands_over && !v.good && has(wanted_.level, feature::kept_guests)) {
     if (v.exit_code == 0) v.exit_code = exit_generic; // 0 would mean that it was withdrawn
     return act_is_done(j, act_end::not_run, v, out);  // the stop has not run, so the guest may still be healthy
@@ -83,13 +83,10 @@ void lifecycle::judge(const calling& c, const act_job& j, const agents::outcome&
   if (stop && (not_started_ || wanted_.unseen) && refuses(c.call, how)) return look(j, std::move(v), out);
   if (j.action == config::action::start) {
     not_started_ = refuses(c.call, how) && answer(how) != exit_no_permission; // which may come in the middle
-    if (finds_nothing(c.call, how)) return c.call.unit ? started_nothing(j, v, out) : look(j, std::move(v), out);
+    if (finds_nothing(c.call, how))
+      return c.call.unit ? act_is_done(j, act_end::not_run, v, out) : look(j, std::move(v), out);
   }
   act_is_done(j, v.good ? act_end::ok : act_end::failed, v, out);
-}
-
-void lifecycle::started_nothing(const act_job& j, const verdict& v, effects& out) {
-  act_is_done(j, has(wanted_.level, feature::unusable_node_bans) ? act_end::not_run : act_end::failed, v, out);
 }
 
 void lifecycle::judge(const calling& c, const monitor_job& j, const agents::outcome& how, instant now, effects& out) {
@@ -183,7 +180,7 @@ void lifecycle::listed(call_number number, const result<agents::living>& found, 
     if (!empty)
       act_is_done(*act, act_end::failed, before.so_far, out);
     else if (act->action == config::action::start)
-      started_nothing(*act, before.so_far, out);
+      act_is_done(*act, act_end::not_run, before.so_far, out);
     else
       act_is_done(*act, act_end::ok, {true, false, 0, agents::sentence("the resource was never started on this node: " + note)}, out);
   } else {

@@ -1,8 +1,7 @@
 // The health check that follows a successful agent call. It can only turn that success into a generic error. It
 // therefore never makes a resource count as stopped, and never bans a node as exit codes 2 to 6 do.
 //
-// It follows each monitor of a ready instance. It is also part of a debug start, and of each start and promotion at a
-// level without feature::readiness.
+// It follows each monitor of a ready instance. It is also part of a debug start.
 #include "actors/resource/lifecycle.hpp"
 #include "agents/health/check.hpp"
 #include "messages/actions.hpp"
@@ -16,9 +15,7 @@ const config::health_check* lifecycle::health_check_after(const calling& c, cons
   auto role = config::role::started;
   if (const auto* act = std::get_if<act_job>(&c.what)) {
     bool debug = wanted_.act && wanted_.act->debug != command::debug_mode::none;
-    if (has(wanted_.level, feature::readiness) && !debug) return nullptr;
-    if (!brings_up(act->action) || !of_action(of_agent, {}, {}).good) return nullptr;
-    if (act->action == config::action::promote) role = config::role::promoted;
+    if (!debug || act->action != config::action::start || !of_action(of_agent, {}, {}).good) return nullptr;
   } else {
     role = checks_.role();
     if (is_unready() && !check_.answered) return nullptr;

@@ -23,6 +23,15 @@ struct checked : bench {
     turn();
     return ends(exit_of(status));
   }
+  std::string debug_start_ends() {
+    w.held = true;
+    w.watch.reset();
+    w.act = cluster::open_act{log_index{++id}, action::start};
+    w.act->debug = command::debug_mode::output;
+    want();
+    turn();
+    return ends(exit_of(0));
+  }
   std::string monitor_ends(const agents::outcome& of_agent) {
     after(10s);
     turn();
@@ -47,12 +56,9 @@ bool runs_check(const std::string& effects) {
   return effects.starts_with("run check-");
 }
 
-constexpr auto level_without_readiness = level_for(feature::readiness) - 1;
-
-TEST_CASE("health check: without readiness, a start is complete when the check passes") {
+TEST_CASE("health check: a debug start is complete when the check passes") {
   checked b;
-  b.w.level = level_without_readiness;
-  CHECK(b.agent_ends(action::start) == "run check-7.1.1 n1");
+  CHECK(b.debug_start_ends() == "run check-7.1.1 n1");
   CHECK(b.last_call.timeout == 10s);
   CHECK(b.last_call.environment.at("OCF_RESKEY_port") == "5432");
   CHECK(b.ends(exit_of(1)) == "");
@@ -61,17 +67,16 @@ TEST_CASE("health check: without readiness, a start is complete when the check p
   CHECK(b.ends(exit_of(0)) == "done 1 ok 0; turn back");
 }
 
-TEST_CASE("health check: without readiness, a start fails at its timeout, or at once if the program is missing") {
+TEST_CASE("health check: a debug start fails at its timeout, or at once if the program is missing") {
   checked b;
-  b.w.level = level_without_readiness;
-  b.agent_ends(action::start);
+  b.debug_start_ends();
   b.ends(timed_out());
   CHECK(runs_check(b.after(57s)));
   CHECK(b.last_call.timeout == 3s);
   b.now += 3s;
   CHECK(b.ends(exit_of(5, "no database\n")) ==
         "done 1 failed 1: health check /bin/ready failed: no database; turn back");
-  b.agent_ends(action::start);
+  b.debug_start_ends();
   CHECK(b.ends(no_such_file()).starts_with("done 2 failed 1:"));
 }
 
@@ -109,14 +114,12 @@ TEST_CASE("health check: not after a probe, a demotion, a stop or a failure of t
 
 TEST_CASE("health check: only in the promoted role") {
   checked b;
-  b.w.level = level_without_readiness;
   b.r.check->only_in = config::role::promoted;
   b.configure();
-  CHECK(b.agent_ends(action::start) == "done 1 ok 0; turn back");
+  CHECK(b.debug_start_ends() == "done 1 ok 0; turn back");
   b.runs();
   CHECK(b.monitor_ends(exit_of(0)) == "turn back");
-  CHECK(runs_check(b.agent_ends(action::promote)));
-  b.ends(exit_of(0));
+  CHECK(b.agent_ends(action::promote) == "done 2 ok 0; turn back");
   b.runs(config::role::promoted);
   CHECK(runs_check(b.monitor_ends(exit_of(8))));
   CHECK(b.ends(exit_of(0)) == "turn back");
@@ -124,8 +127,7 @@ TEST_CASE("health check: only in the promoted role") {
 
 TEST_CASE("health check: an interruption ends the check and not the service") {
   checked b;
-  b.w.level = level_without_readiness;
-  b.agent_ends(action::start);
+  b.debug_start_ends();
   SUBCASE("the session ends") {
     CHECK(b.session(0) == "end check-7.1.1");
   }

@@ -88,8 +88,8 @@ void lifecycle::end_check_wait(command::checked result, instant now, effects& ou
 
 // The unit is active and fails its check, but systemd has started it again since it was last ready.
 bool lifecycle::is_warming_after_restart(const calling& c, const verdict& v) const {
-  return c.health && !v.good && invocations_ != ready_invocations_ && has(wanted_.level, feature::readiness) &&
-         wanted_.watch && wanted_.watch->healthy && !wanted_.watch->maintained;
+  return c.health && !v.good && invocations_ != ready_invocations_ && wanted_.watch && wanted_.watch->healthy &&
+         !wanted_.watch->maintained;
 }
 
 } // namespace troupe::resource

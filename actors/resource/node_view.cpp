@@ -289,9 +289,8 @@ void node_view::find_asked_again() {
   });
 }
 
-// Before level 8 the kernel would not hear of it.
 bool node_view::is_worth_a_glance(const resource_name& resource) const {
-  if (!has(level_, feature::background_probes) || here() != standing::active || !configuration_->resources.contains(resource)) return false;
+  if (here() != standing::active || !configuration_->resources.contains(resource)) return false;
   auto place = assigned_.find(resource);
   bool comes = place != assigned_.end() && place->second;
   return !comes && !held({resource, 0}) && !pending_.contains(resource) && !unsought_.contains(resource) &&
@@ -514,8 +513,7 @@ wanted node_view::want(const instance& what) const {
   out.asks_position = out.may_replicate && r && r->healthy && !h->open;
   if (r && r->healthy && !h->open && !not_probed && !rests) out.reload = reload_for(what, *h);
   if (out.reload) return out;
-  if (r && !h->open && !not_probed && (!rests || has(level_, feature::watched_maintenance)) &&
-      (rests || !is_leaving(what, *h))) {
+  if (r && !h->open && !not_probed && (rests || !is_leaving(what, *h))) {
     auto wait = r->unready.value_or(cluster::check_wait{});
     out.watch = upkeep{h->role, r->healthy, rests, wait.id, wait.after};
   }
@@ -595,7 +593,7 @@ std::vector<holding> node_view::to_stop_alone(bool is_shutdown) const {
 
 // A light node keeps no log that could tell.
 bool node_view::booted_anew() const {
-  return has(level_, feature::stray_stop_after_boot) && member_ && member_->boot.value != 0 && !this_boot() && !boot_is_dead() &&
+  return member_ && member_->boot.value != 0 && !this_boot() && !boot_is_dead() &&
          !config::is_light(configuration(), self_) && !config::is_witness(configuration(), self_);
 }
 

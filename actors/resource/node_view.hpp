@@ -91,7 +91,6 @@ public:
   [[nodiscard]] const config::model& model() const;
   [[nodiscard]] earlier_orders ended_orders() const;
   [[nodiscard]] log_index configured_at() const { return configured_at_; }
-  [[nodiscard]] bool has_feature(feature f) const { return has(level_, f); }
   [[nodiscard]] std::int32_t priority_of(const resource_name& r) const;
   [[nodiscard]] bool has_looked() const { return pending_.size() <= withheld_.size(); } // for all that may be here
 
@@ -167,7 +166,7 @@ private:
   std::map<std::string, std::set<node_name>> secret_copies_; // the nodes that have each secret
   std::set<std::string> awaited_secrets_;
   bool secrets_changed_ = false;
-  std::uint32_t level_ = 1;
+  std::uint32_t level_ = oldest_level;
   bool has_lease_ = false;
   struct open_round {
     std::shared_ptr<const notice_round> what;

@@ -25,7 +25,7 @@ void node_view::find_awaited_secrets() {
   if (!std::exchange(secrets_changed_, false) && !all_dirty_) return;
   const auto before = std::exchange(awaited_secrets_, {});
   const auto* own = configuration_ ? config::find_node(configuration(), self_) : nullptr;
-  if (own != nullptr && !secret_copies_.empty() && has(level_, feature::secret_copies)) {
+  if (own != nullptr && !secret_copies_.empty()) {
     const config::entitlement entitled(configuration(), *own);
     const auto can_provide = [this](const node_name& n) {
       return present_.contains(n) && !config::is_restricted(configuration(), n);

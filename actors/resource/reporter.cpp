@@ -81,7 +81,7 @@ std::optional<command::report> reporter::next(const node_view& view, instant now
     number_ = view.reports();
     drop_closed(view);
   }
-  bool host_changed = host != host_accepted_ && view.has_feature(feature::host_status);
+  bool host_changed = host != host_accepted_;
   if (!std::exchange(confirms_, false) && !host_changed) {
     if (waiting_.empty()) return {};
     if (has_backlog && collects_probes(now)) {

@@ -18,10 +18,7 @@ struct followed {
   script s;
   node_view view{node_name{"n1"}, boot_id{mark(1)}};
 
-  explicit followed(std::uint32_t level = known_level)
-    : s(cluster::test::three_nodes(), level) {
-    view.take(s.s);
-  }
+  followed() { view.take(s.s); }
   void follow() {
     auto d = cluster::delta{s.s.index(), s.s.now(), cluster::changes_of(s.s, s.last.touched), {}};
     view.take(d);
@@ -197,12 +194,10 @@ TEST_CASE("what happens on other nodes is nothing of ours") {
   CHECK(f.view.holdings().empty());
 }
 
-TEST_CASE("monitors know of maintenance: of the resource, the node, the cluster; below level 6 they rest; acts go on") {
-  for (auto& each : {std::pair{"db", 5u}, {"n1", 5u}, {"", 5u}, {"db", 6u}, {"n1", 6u}, {"", 6u}}) {
-    auto* subject = each.first;
-    auto level = each.second;
+TEST_CASE("monitors know of maintenance: of the resource, the node, the cluster; acts go on") {
+  for (const auto* subject : {"db", "n1", ""}) {
     CAPTURE(subject);
-    followed f(level);
+    followed f;
     f.settle();
     f.after([&] { f.s.start("db", "n1"); });
     f.after([&] { f.s.done("db", "n1"); });
@@ -211,7 +206,7 @@ TEST_CASE("monitors know of maintenance: of the resource, the node, the cluster;
     d.kind = command::directive_kind::maintenance;
     d.subject = subject;
     f.after([&] { f.s.operator_says(d); });
-    CHECK(f.changes() == (!has(level, feature::watched_maintenance) ? "db: held" : "db: watch-maintained"));
+    CHECK(f.changes() == "db: watch-maintained");
     f.after([&] { f.s.stop("db", "n1"); });
     CHECK(f.changes() == "db: act stop");
     d.lifted = true;
@@ -346,16 +341,16 @@ TEST_CASE("found by a look that its agent refused: the cluster has started nothi
 
 TEST_CASE("a picture knows the level of the cluster, also when that rises") {
   followed f;
-  f.s = script(cluster::test::three_nodes(), 5);
+  f.s = script(cluster::test::three_nodes(), oldest_level);
   f.view.take(f.s.s);
   f.after([&] { f.s.join("n1"); });
   f.view.session_is(f.s.session("n1"));
-  CHECK(f.view.changes().at(0).now.level == 5);
+  CHECK(f.view.changes().at(0).now.level == oldest_level);
   cluster::transaction t(f.s.s, f.s.s.index().next(), f.s.s.now(), {});
-  t.update(cluster::charter_key{}, [](cluster::charter& c) { c.level = 6; });
+  t.update(cluster::charter_key{}, [](cluster::charter& c) { c.level = known_level; });
   t.commit();
   f.view.take(f.s.s);
-  CHECK(f.view.changes().at(0).now.level == 6);
+  CHECK(f.view.changes().at(0).now.level == known_level);
 }
 
 TEST_CASE("a round of notices: each stage is asked for once, of us, in our session") {

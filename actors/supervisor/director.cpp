@@ -41,14 +41,9 @@ const cluster::state& seen(director_actor* self) {
   return self->state.follows->now();
 }
 
-bool counts_cluster_time(director_actor* self) {
-  return seen(self).has(feature::cluster_time);
-}
-
 // As the ledger counts it.
 stamp time_now(director_actor* self) {
-  auto& state = self->state;
-  return counts_cluster_time(self) ? state.time.at(env::now_of(self)) : state.env->calendar.now();
+  return self->state.time.at(env::now_of(self));
 }
 
 void say(director_actor* self, env::log_level level, const std::string& text) {
@@ -392,7 +387,7 @@ void go_on_with_large_configuration(director_actor* self) {
 void react(director_actor* self, const cluster::delta_ptr& what) {
   auto& state = self->state;
   auto& d = *what;
-  state.time.saw(seen(self).now(), env::now_of(self), counts_cluster_time(self));
+  state.time.saw(seen(self).now(), env::now_of(self), true);
   keep_for_planner(self, what);
   state.losses->note(seen(self), d);
   if (concerns_voters(d) || a_voter_leaves(seen(self))) reconsider_voters(self);

@@ -73,7 +73,7 @@ void on_check_exit(tracking_actor* self, const check_exited& e) {
           const auto* ended = std::get_if<agents::exited>(&how);
           notify(here, check_exited{e.what, e.how, stage::cleaned_up, ended != nullptr && ended->was_occupied});
         });
-  const bool left_processes = e.left_processes && !failed && has(state.level, feature::required_tracks);
+  const bool left_processes = e.left_processes && !failed;
   auto cause = failed ? std::optional(failed->cause) : std::nullopt;
   if (left_processes && e.what.left_processes)
     cause = e.what.check.command.front() + " left processes running, which were killed. Start services through systemd";
@@ -82,7 +82,7 @@ void on_check_exit(tracking_actor* self, const check_exited& e) {
 
 void ask_neighbours(tracking_actor* self, instant now) {
   auto& state = self->state;
-  if (state.env->addresses == nullptr || !has(state.level, feature::address_neighbours)) return;
+  if (state.env->addresses == nullptr) return;
   if (std::exchange(state.around_changed, false)) {
     state.around.networks = state.core.networks();
     state.networks.follow(state.around, now);
@@ -253,7 +253,6 @@ void follow_row(tracking_state& state, const node_name& node, const address::lea
 
 void follow(tracking_state& state, const cluster::state& s) {
   state.reporter.take(s);
-  state.level = s.constitution().level;
   state.around = {};
   configure(state, s.config().value);
   for (const auto& [key, row] : s.all<cluster::tracking_key>()) follow_row(state, key.node, &row.value);
@@ -266,8 +265,6 @@ void follow(tracking_state& state, const cluster::delta& d) {
   for (const auto& each : d.changes) {
     if (const auto* c = std::get_if<row_change<cluster::configuration_key>>(&each); c != nullptr && c->now)
       configure(state, c->now->value.value);
-    if (const auto* c = std::get_if<row_change<cluster::charter_key>>(&each); c != nullptr && c->now)
-      state.level = c->now->value.level;
     if (const auto* c = std::get_if<row_change<cluster::tracking_key>>(&each))
       follow_row(state, c->key.node, c->now ? &c->now->value : nullptr);
     if (const auto* c = std::get_if<row_change<cluster::address_lease_key>>(&each))

@@ -34,7 +34,6 @@ struct tracking_state {
   network_watch networks;
   network_watch::surroundings around;
   bool around_changed = false;
-  std::uint32_t level = 0;
   std::vector<cluster::address_condition> of_pair; // of the addresses with `pair-failover`
   instant started{};
   bool catches_up = false, has_joined = false;

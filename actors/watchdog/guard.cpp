@@ -39,7 +39,6 @@ void guard::row(const cluster::row_change<cluster::configuration_key>& c) {
 
 void guard::row(const cluster::row_change<cluster::charter_key>& c) {
   if (!c.now) return;
-  level_ = c.now->value.level;
   const auto& voters = c.now->value.voters;
   bool needed = voters.size() <= 2 && std::ranges::count(voters, self_, &voter::node) > 0 && !bugs_.ignores_voters;
   if (std::exchange(needed_for_quorum_, needed) != needed) news_ = true;
@@ -80,8 +79,7 @@ guard::outputs guard::session_is(instant now, session_id session) {
 }
 
 bool guard::wants_armed() const {
-  return follows() && has(level_, feature::watchdog_leases) && !gone_ && (!leaving_ || lease_ == lease::active) &&
-         !held().empty();
+  return follows() && !gone_ && (!leaving_ || lease_ == lease::active) && !held().empty();
 }
 
 bool guard::feeds_by_timer() const {
@@ -95,7 +93,7 @@ std::chrono::milliseconds guard::lease_time() const {
 
 guard::outputs guard::consider(instant now) {
   outputs out;
-  if (!follows() || !has(level_, feature::watchdog_leases)) return out;
+  if (!follows()) return out;
   if (!wants_armed()) {
     if (device_ == device::armed || device_ == device::unknown) {
       device_ = device::idle;

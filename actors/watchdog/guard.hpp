@@ -118,7 +118,6 @@ private:
   std::set<cluster::holder_key> incoming_; // migration targets, until the resource is known to run or to be stopped
   bool needed_for_quorum_ = false;
   log_index boot_{}, seen_{};
-  std::uint32_t level_ = 0;
   conf::timers timers_{};
 
   session_id session_{};

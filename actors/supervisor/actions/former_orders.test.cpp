@@ -46,7 +46,7 @@ struct running : planned {
 };
 
 TEST_CASE("a removed group stops in reverse order, also at a lower level and under a new leader") {
-  for (const auto level : {level_for(feature::configuration_versions), known_level}) {
+  for (const auto level : {oldest_level, known_level}) {
     running c(group_of({"fs", "db", "app"}), level);
     c.change(of({}));
     c.check_stops({"app"});

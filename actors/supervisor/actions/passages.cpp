@@ -29,7 +29,7 @@ std::optional<node_name> situation::bound_for(const command::cell& at) const {
   const auto& r = at.resource;
   const auto& to = places(r);
   const auto* h = holder(r, at.node);
-  if (!h || h->open || to.size() != 1 || holder(r, to[0].node) || !s_.has(feature::live_migration)) return {};
+  if (!h || h->open || to.size() != 1 || holder(r, to[0].node)) return {};
   if (!cluster::can_migrate(s_, {r, 0, at.node, cluster::member_of(s_, at.node)->boot})) return {};
   if (is_shot(r) || !managed(r, at.node) || node_waits(at) || cluster::may_be_active(s_, r).active != 1) return {};
   // Repeating a migration that has failed would keep its dependents down for as long as it fails.

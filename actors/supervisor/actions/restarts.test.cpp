@@ -1,6 +1,7 @@
+#include "actors/cluster/requests/restarts.hpp"
+
 #include "actors/cluster/state_codec.hpp"
 #include "actors/supervisor/testing/planned.hpp"
-#include "messages/command/command_codec.hpp"
 
 namespace troupe::supervisor::restart_test {
 
@@ -17,15 +18,20 @@ config::cluster two_clones() {
   return c;
 }
 
-// At level 9, where the kernel takes the steps. See also actors/operations/restart.test.cpp.
+// A directive without an operation: the kernel takes the steps. See also actors/operations/restart.test.cpp.
 struct restarting : planned {
   restarting()
-    : planned(two_clones(), 9) {
+    : planned(two_clones()) {
     request(command::assigned{
         {{resource_name{"db"}, {{node_name{"n1"}, 0, role::promoted}, {node_name{"n2"}}, {node_name{"n3"}}}}}});
     assign("web", {"n1", "n2", "n3"});
     settle();
-    REQUIRE(request(command::directive{directive_kind::restart, "db"}) == refusal::none);
+    cluster::transaction t(s, s.index().next(), clock, {});
+    t.put(cluster::directive_key{directive_kind::restart, "db"},
+          {.owner = "alice", .restart = cluster::rules::begin_restart(s, {directive_kind::restart, "db"})});
+    t.commit();
+    say(command::tick{});
+    note();
   }
   refusal request(command::body what) {
     auto answer = operator_says(std::move(what));
@@ -99,7 +105,7 @@ TEST_CASE("restart: a related resource must wait") {
     CHECK(p.request(command::directive{directive_kind::restart, name}) == refusal::act_open);
 }
 
-TEST_CASE("restarts, bans and rolling updates survive a snapshot, and need level 9") {
+TEST_CASE("restarts, bans and rolling updates survive a snapshot") {
   const command::directive ban{.kind = directive_kind::ban, .subject = "db", .node = node_name{"n3"}};
   const command::directive rolling{
       .kind = directive_kind::rolling,
@@ -114,11 +120,6 @@ TEST_CASE("restarts, bans and rolling updates survive a snapshot, and need level
   for (const auto& [key, found] : p.s.all<cluster::directive_key>()) {
     REQUIRE(copy->find(key));
     CHECK(copy->find(key)->value == found.value);
-  }
-  script old(cluster::test::three_nodes(), 8);
-  for (const auto& d : {ban, rolling, command::directive{directive_kind::restart, "db"}}) {
-    CHECK(old.operator_says(d) == refusal::bad_level);
-    CHECK_FALSE(command::can_encode(d, 8));
   }
 }
 

@@ -117,7 +117,6 @@ static std::optional<wait> launch_waits(const cluster::state& s, const cell& at)
 // It may have been promoted by hand, also on a node whose daemon is not running.
 static std::optional<wait> unprobed_replica(const cluster::state& s, const cell& at) {
   std::optional<wait> because;
-  if (!s.has(feature::observed_roles)) return because;
   cluster::for_each_holder_of(s, at.resource, [&](const holder_key& key, const cluster::holder&) {
     if (because || !cluster::not_inventoried(s, at.resource, key.node)) return;
     bool is_lost = std::holds_alternative<cluster::lost>(cluster::member_of(s, key.node)->here);

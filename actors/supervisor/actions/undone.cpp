@@ -69,8 +69,7 @@ std::set<resource_name> addresses_served_alone(const cluster::state& s,
                                                const std::function<bool(const node_name&)>& gone) {
   std::set<resource_name> out;
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
-    if (s.has(feature::lone_holders) && !gone(key.node))
-      out.merge(cluster::served_without_quorum(s.model(), key.node, lease.value));
+    if (!gone(key.node)) out.merge(cluster::served_without_quorum(s.model(), key.node, lease.value));
   for (const auto& r : cluster::pair_addresses(s)) out.erase(r);
   for (const auto& [r, node] : served_by_survivor(s, gone))
     if (cluster::may_be_active_on(s, r, node).active > 0) out.insert(r);

@@ -20,8 +20,7 @@ bool is_online(const cluster::state& s, const node_name& node) {
 // Half of the voters need a new proof for each other voter, also for one that is long dead.
 bool is_gone_without_proof(const cluster::state& s, const node_name& node) {
   const auto* m = cluster::member_of(s, node);
-  return s.has(feature::unfenceable_voter_removal) && m != nullptr && cluster::is_lost_or_dead(*m) &&
-         !cluster::death_can_be_proved_again(s, node);
+  return m != nullptr && cluster::is_lost_or_dead(*m) && !cluster::death_can_be_proved_again(s, node);
 }
 
 // The node has returned from a shutdown, and is about to lift the standby of that shutdown.
@@ -44,7 +43,6 @@ bool can_lead(const cluster::state& s, const node_name& node) {
 }
 
 bool departures::shuts_down(const node_name& node) const {
-  if (!s_.has(feature::even_split)) return false;
   if (node == drained_) return true;
   return is_leaving(s_, node) && !(departure_detail::is_online(s_, node) && cluster::has_resources_to_stop(s_, node));
 }
@@ -52,7 +50,7 @@ bool departures::shuts_down(const node_name& node) const {
 // A voter counts only if quorum depends on it. The request can fail for days, and a pair needs both votes meanwhile.
 bool departures::is_fenced_next(const node_name& node) const {
   if (std::ranges::count(s_.constitution().voters, node, &voter::node) > 0) return cluster::gives_up_vote(s_, node);
-  return s_.has(feature::fence_tests) && cluster::fencing_ordered(s_, node) != nullptr;
+  return cluster::fencing_ordered(s_, node) != nullptr;
 }
 
 bool departures::departs(const node_name& node) const {
@@ -65,8 +63,7 @@ bool departures::remains(const node_name& node) const {
 
 bool departures::may_end_quorum(const node_name& node) const {
   using namespace departure_detail;
-  return is_online(s_, node) &&
-         (is_fenced_next(node) || (s_.has(feature::departing_votes) && shuts_down(node) && !has_old_standby(s_, node)));
+  return is_online(s_, node) && (is_fenced_next(node) || (shuts_down(node) && !has_old_standby(s_, node)));
 }
 
 bool departures::has_majority(const std::vector<voter>& all) const {

@@ -17,7 +17,7 @@ voter numbered(std::size_t n) {
 }
 
 // All nodes are configured as voters, have joined, and hold nothing.
-script all_vote(std::size_t size, std::uint32_t level = known_level) {
+script all_vote(std::size_t size) {
   auto config = cluster::test::three_nodes();
   config.nodes.resize(size, config.nodes.front());
   voters all;
@@ -26,7 +26,7 @@ script all_vote(std::size_t size, std::uint32_t level = known_level) {
     n.name = all.back().node;
     n.voter = true;
   }
-  script c(config, level);
+  script c(config);
   for (const auto& v : all) {
     REQUIRE(c.join(v.node.text.c_str()) == refusal::none);
     for (const auto* resource : {"db", "redis"}) c.probe(v.node.text.c_str(), resource);
@@ -151,14 +151,6 @@ TEST_CASE("three do not become one while a late off may reach the last node") {
   c.clock = c.node("n1").acts_from;
   REQUIRE(c.say(command::tick{}) == refusal::none);
   CHECK(wanted_voters(c.s, {}) == voters{numbered(1)});
-}
-
-TEST_CASE("at level 11 no node waits for an election that an older leader would not hold") {
-  auto c = all_vote(3, 11);
-  leave(c, "n3");
-  shut_down(c, "n2");
-  CHECK(wanted_voters(c.s, {}).size() == 3);
-  CHECK_FALSE(shutdown_needs_election(c.s, node_name{"n2"}));
 }
 
 } // namespace troupe::departures_test

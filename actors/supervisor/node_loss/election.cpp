@@ -39,7 +39,7 @@ static bool is_useful_even_number(const cluster::state& s, const std::vector<nod
                                   const std::vector<voter>& even) {
   auto& c = s.config().value;
   auto is_witness = [&](const node_name& node) { return config::is_witness(c, node); };
-  if (!s.has(feature::even_split) || std::ranges::any_of(even, is_witness, &voter::node)) return false;
+  if (std::ranges::any_of(even, is_witness, &voter::node)) return false;
   bool lacks_only_witness = even.size() + 1 == wanted.size() && std::ranges::any_of(wanted, is_witness);
   return lacks_only_witness ? need_no_witness(c, even) : even.size() == 2 && all_can_be_fenced(c, even);
 }
@@ -63,7 +63,7 @@ static std::vector<voter> seated_voters(const cluster::state& s, std::span<const
                                         const departures& leaving) {
   auto& present = s.constitution().voters;
   auto& c = s.config().value;
-  auto wanted = !s.has(feature::even_split) ? config::voters(c) : config::electors(c);
+  auto wanted = config::electors(c);
   bool stretched = config::has_several_sites(c);
   if (stretched) wanted = with_substitutes(s, std::move(wanted), candidates);
   std::vector<voter> next, newcomers;
@@ -83,7 +83,7 @@ static std::vector<voter> seated_voters(const cluster::state& s, std::span<const
   // it takes over from a departing voter.
   auto all = next;
   all.insert(all.end(), newcomers.begin(), newcomers.end());
-  bool takes_over = s.has(feature::departing_votes) && leaving.end_quorum() && leaving.leave_a_leader(all);
+  bool takes_over = leaving.end_quorum() && leaving.leave_a_leader(all);
   if (wanted.size() % 2 == 1 && all.size() % 2 == 0 && !newcomers.empty() && all.size() > present.size() &&
       !takes_over && !is_useful_even_number(s, wanted, all))
     stretched ? postpone_one_newcomer(c, next, newcomers) : newcomers.pop_back();
@@ -94,12 +94,12 @@ static std::vector<voter> seated_voters(const cluster::state& s, std::span<const
       if (next.size() >= std::min(present.size(), wanted.size())) break;
       if (find(next, v.node) || takes_part(s, v.node) != here) continue;
       // A removed node never votes again. Without it, half of the others can continue after fencing the rest.
-      if (s.has(feature::even_split) && cluster::member_of(s, v.node) == nullptr) continue;
+      if (cluster::member_of(s, v.node) == nullptr) continue;
       auto* could = here ? find(candidates, v.node) : nullptr;
       next.push_back(could ? *could : v);
     }
   std::ranges::sort(next);
-  if (s.has(feature::witnesses)) let_witness_go(s, next);
+  let_witness_go(s, next);
   return next;
 }
 
@@ -110,7 +110,6 @@ static bool is_usable(const config::cluster& c, const std::vector<voter>& voters
 
 std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter> candidates) {
   auto& present = s.constitution().voters;
-  if (!s.has(feature::voter_changes)) return present;
   const departures leaving(s);
   auto seated = seated_voters(s, candidates, leaving);
   auto next = leaving.remove_from(seated);
@@ -120,7 +119,7 @@ std::vector<voter> wanted_voters(const cluster::state& s, std::span<const voter>
 
 bool shutdown_needs_election(const cluster::state& s, const node_name& node) {
   auto& present = s.constitution().voters;
-  if (!s.has(feature::voter_changes) || find(present, node) == nullptr) return false;
+  if (find(present, node) == nullptr) return false;
   // Only the leader knows the journals of the other nodes. Any unused number serves here.
   std::vector<voter> candidates;
   journal_id journal{};

@@ -136,12 +136,6 @@ TEST_CASE("of those who are to go the ones stay that can vote") {
   CHECK(wanted_voters(c.s, voters{v("n4", 4)}) == voters{v("n1", 1), v("n3", 3), v("n4", 4)});
 }
 
-TEST_CASE("at a level that knows no elections nothing changes") {
-  script c(nodes({"n1", "n2", "n3"}), level_for(feature::voter_changes) - 1);
-  c.join("n3");
-  CHECK(wanted_voters(c.s, voters{v("n3", 33)}) == formed);
-}
-
 // n1 leads at slot 1000.
 following heard(std::initializer_list<std::pair<const char*, std::uint64_t>> applied) {
   following f{node_name{"n1"}, slot_number{1000}, instant{1h}, {}};

@@ -163,7 +163,7 @@ void fence_plan::consider_reboot(const view& v, pace& p, instant now, std::vecto
 
 // An open attempt blocks all actions on its target. So the retries of a request for a healthy node leave room for them.
 bool fence_plan::waits_for_actions(const view& v, pace& p, instant now) {
-  if (!v.s.has(feature::attempts_without_off) || v.order == nullptr || v.last == nullptr) return false;
+  if (v.order == nullptr || v.last == nullptr) return false;
   if (has_test_gate(v.s, v.target)) return false;
   if (!acting_session(v.s, v.target) || needs_proof(v.s, v.target) || cluster_time(now) < v.node.acts_from)
     return false;

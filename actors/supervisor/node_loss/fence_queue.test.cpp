@@ -6,7 +6,7 @@ namespace troupe::fence_plan_test {
 
 // Three voters. Each runs a resource of its own, r-n1 to r-n3, which accepts only a power proof.
 struct three_busy : scene {
-  explicit three_busy(bool reboot = true, std::uint32_t level = known_level) {
+  explicit three_busy(bool reboot = true) {
     auto c = cluster::test::three_nodes();
     c.devices = {device("ipmi")};
     c.devices[0].reboot = reboot;
@@ -16,7 +16,7 @@ struct three_busy : scene {
       c.resources.back().name = resource_name{own(name)};
       c.resources.back().accepts = {config::proof_kind::power};
     }
-    s = script(c, level);
+    s = script(c);
     for (const char* name : names) boot(name, 1);
     for (const char* name : names) s.run(own(name).c_str(), name);
   }
@@ -39,31 +39,28 @@ struct three_busy : scene {
 };
 
 TEST_CASE("serial fencing: stops fail on all nodes") {
-  for (auto level : {level_for(feature::serial_fencing) - 1, known_level}) {
-    three_busy c(true, level);
-    for (const char* name : c.names) c.fail_stop(name);
-    CHECK(c.look() == "n1 by n3 level 1; ");
-    CHECK(c.look() == ""); // the proposal is not in the log yet
-    c.pass(1s);
-    CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
-    c.plan = {}; // a new leader
-    CHECK(c.look() == "");
-    c.s.prove("n1", "n3");
-    c.tick_after(1min);
-    CHECK(c.look() == "");
-    c.boot("n1", 2);
-    CHECK(c.look_and_commit() == "n2 by n1 level 1; ");
-  }
+  three_busy c;
+  for (const char* name : c.names) c.fail_stop(name);
+  CHECK(c.look() == "n1 by n3 level 1; ");
+  CHECK(c.look() == ""); // the proposal is not in the log yet
+  c.pass(1s);
+  CHECK(c.look_and_commit() == "n1 by n3 level 1; ");
+  c.plan = {}; // a new leader
+  CHECK(c.look() == "");
+  c.s.prove("n1", "n3");
+  c.tick_after(1min);
+  CHECK(c.look() == "");
+  c.boot("n1", 2);
+  CHECK(c.look_and_commit() == "n2 by n1 level 1; ");
 }
 
-TEST_CASE("serial fencing: the kernel refuses conflicts from level 9 on") {
-  for (auto level : {level_for(feature::serial_fencing) - 1, known_level})
-    for (auto [target, executor] : {std::pair("n2", "n1"), {"n3", "n1"}, {"n2", "n3"}, {"n3", "n2"}}) {
-      three_busy c(true, level);
-      for (const char* name : c.names) c.fail_stop(name);
-      REQUIRE(c.s.attempt("n1", "n2") == refusal::none);
-      CHECK(c.s.attempt(target, executor) == (level == known_level ? refusal::attempt_open : refusal::none));
-    }
+TEST_CASE("serial fencing: the kernel refuses conflicts") {
+  for (auto [target, executor] : {std::pair("n2", "n1"), {"n3", "n1"}, {"n2", "n3"}, {"n3", "n2"}}) {
+    three_busy c;
+    for (const char* name : c.names) c.fail_stop(name);
+    REQUIRE(c.s.attempt("n1", "n2") == refusal::none);
+    CHECK(c.s.attempt(target, executor) == refusal::attempt_open);
+  }
 }
 
 TEST_CASE("serial fencing: a broken device of one node does not block the next node for ever") {
@@ -190,9 +187,6 @@ TEST_CASE("power cycle: not when it would do harm") {
   three_busy c;
   SUBCASE("the node would stay off") {
     c = three_busy(false);
-  }
-  SUBCASE("older daemons would refuse it") {
-    c = three_busy(true, level_for(feature::serial_fencing) - 1);
   }
   SUBCASE("quorum depends on the node") {
     c.s.lose("n2");

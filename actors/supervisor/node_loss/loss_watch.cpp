@@ -211,7 +211,7 @@ std::optional<verdict> loss_watch::judge_one(const cluster::state& s, const node
     auto silence = std::chrono::floor<std::chrono::milliseconds>(whole_silence(node, m, r, l));
     if (r.heard) why.silence = silence;
     // It could report no failure since its log stopped, long before it withdrew.
-    if (is_stalled(contact_of(l, node)) && s.has(feature::outages))
+    if (is_stalled(contact_of(l, node)))
       silence = std::chrono::floor<std::chrono::milliseconds>(
           std::max(silence + conf::stall_limit(timers_), l.now - r.applied_at.value_or(l.now)));
     out = verdict{code, command::node_lost{node, r.session, evidence_of(l, node, why), silence}};

@@ -17,13 +17,13 @@ std::optional<node_name> probing_node(const cluster::state& s, const resource_na
 }
 
 bool waits_for_new_node(const cluster::state& s, const resource_name& r) {
-  return s.has(feature::new_node_probes) && std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
-           const auto& node = open.first.node;
-           if (!cluster::not_inventoried(s, r, node)) return false;
-           if (std::holds_alternative<cluster::never_seen>(cluster::member_of(s, node)->here)) return true;
-           const auto* configured = cluster::standing_of(s, r);
-           return cluster::rules::has_never_joined(s, node) && configured != nullptr && configured->may.max == 1;
-         });
+  return std::ranges::any_of(s.all<cluster::inventory_key>(), [&](const auto& open) {
+    const auto& node = open.first.node;
+    if (!cluster::not_inventoried(s, r, node)) return false;
+    if (std::holds_alternative<cluster::never_seen>(cluster::member_of(s, node)->here)) return true;
+    const auto* configured = cluster::standing_of(s, r);
+    return cluster::rules::has_never_joined(s, node) && configured != nullptr && configured->may.max == 1;
+  });
 }
 
 bool is_awaited(const cluster::state& s, const node_name& node) {
@@ -67,8 +67,7 @@ bool needs_recovery(const cluster::state& s, const resource_name& r) {
 
 // No primary is assigned, but a replica that is being probed may have been promoted by hand.
 bool awaits_roles(const cluster::state& s, const config::resource& r) {
-  const auto* assigned =
-      r.promotable && s.has(feature::observed_roles) ? s.find(cluster::assignment_key{r.name}) : nullptr;
+  const auto* assigned = r.promotable ? s.find(cluster::assignment_key{r.name}) : nullptr;
   if (assigned == nullptr) return false;
   const auto& places = assigned->value.places;
   return std::ranges::count(places, config::role::promoted, &command::placement::role) == 0 &&

@@ -37,7 +37,7 @@ bool is_assigned_to(const cluster::state& s, const resource_name& r, const node_
 
 bool may_change_role_by_hand(const cluster::state& s, const cluster::holder_key& at) {
   auto* configured = cluster::standing_of(s, at.resource);
-  return configured && configured->may.promoted_max > 0 && s.has(feature::observed_roles) &&
+  return configured && configured->may.promoted_max > 0 &&
          cluster::left_alone(s, at.resource, at.node, cluster::group_of(s, at.resource));
 }
 
@@ -46,7 +46,7 @@ bool waits_for_formation(const cluster::state& s) {
   auto& members = s.all<cluster::member_key>();
   return std::any_of(members.begin(), members.end(), [&](auto& row) { // a guest comes when its machine has a place
     // A node that is not awaited is never declared lost, so nothing would end the wait for it.
-    if (s.has(feature::new_node_probes) && !is_awaited(s, row.first.node)) return false;
+    if (!is_awaited(s, row.first.node)) return false;
     return row.second.value.configured && std::holds_alternative<cluster::never_seen>(row.second.value.here) &&
            !cluster::is_guest(s, row.first.node);
   });

@@ -135,7 +135,7 @@ quorum_forecast quorum_without(const cluster::state& s, const known_faults& faul
   if (consensus::is_quorum(consensus::make_configuration(voters), votes)) return {};
   for (const auto& v : remaining)
     if (std::ranges::count(connected, v) == 0) return {failover_obstacle{obstacle_kind::cut_link, v.node}};
-  if (!s.has(feature::even_split) || 2 * remaining.size() != voters.size()) return {missing_votes(s, faults)};
+  if (2 * remaining.size() != voters.size()) return {missing_votes(s, faults)};
   auto obstacle = even_split_obstacle(s, faults, remaining);
   return {obstacle, !obstacle};
 }

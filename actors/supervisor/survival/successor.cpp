@@ -75,8 +75,7 @@ takeover judge_score(const cluster::state& s, const resource_name& resource, con
   if (!said) return r->promotable->score ? takeover::able : takeover::no_score;
   if (said->value() < 0) return takeover::no_score;
   if (s.has(feature::fallen_scores)) return takeover::able;
-  // Below this level, an agent with another scale could not be declared by `promotable.agent-elects`.
-  if (!scoring.shows_lag || !s.has(feature::successors)) return takeover::able;
+  if (!scoring.shows_lag) return takeover::able;
   return cluster::is_far_behind(said->value(), best_primary(s, resource, node).score) ? takeover::lags : takeover::able;
 }
 

@@ -66,12 +66,6 @@ TEST_CASE("a healthy cluster tolerates as many losses as quorum allows") {
   }
 }
 
-TEST_CASE("half of the voters has no quorum before the level that allows an even split") {
-  cluster::test::script old(fenced(2), level_for(feature::even_split) - 1);
-  for (const auto* node : {"n1", "n2"}) old.join(node);
-  CHECK(quorum_without(old.s, {}, {n1}).obstacle.has_value());
-}
-
 TEST_CASE("no promise while a resource is down, unless it was stopped on request") {
   settled w(fenced(3));
   w.log.stop("db", "n1");

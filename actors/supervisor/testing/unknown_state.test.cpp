@@ -44,29 +44,25 @@ struct changing : planned {
   }
 };
 
-TEST_CASE("unknown state: from level 9 a lost node counts as not probed until it is fenced") {
-  for (std::uint32_t level : {8U, 9U})
-    for (std::string how : {"added", "maintenance", "unmanaged"}) {
-      CAPTURE(level);
-      CAPTURE(how);
-      auto before = plain(how == "added" ? "other" : "db");
-      before.managed = how != "unmanaged";
-      script c(of({before}), level);
-      for (const auto* n : {"n1", "n2", "n3"}) c.join(n), c.probe(n, before.name.text.c_str());
-      c.lose("n3");
-      if (how == "maintenance")
-        for (bool lifted : {false, true})
-          c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .lifted = lifted});
-      else
-        configure(c, of({plain("db")}));
-      for (const auto* n : {"n1", "n2"}) c.probe(n, "db");
-      if (level == 9) {
-        REQUIRE(c.start("db", "n1") == refusal::would_run_twice);
-        REQUIRE(c.attempt("n3") == refusal::none);
-        c.prove("n3");
-      }
-      CHECK(c.start("db", "n1") == refusal::none);
-    }
+TEST_CASE("unknown state: a lost node counts as not probed until it is fenced") {
+  for (std::string how : {"added", "maintenance", "unmanaged"}) {
+    CAPTURE(how);
+    auto before = plain(how == "added" ? "other" : "db");
+    before.managed = how != "unmanaged";
+    script c(of({before}));
+    for (const auto* n : {"n1", "n2", "n3"}) c.join(n), c.probe(n, before.name.text.c_str());
+    c.lose("n3");
+    if (how == "maintenance")
+      for (bool lifted : {false, true})
+        c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .lifted = lifted});
+    else
+      configure(c, of({plain("db")}));
+    for (const auto* n : {"n1", "n2"}) c.probe(n, "db");
+    REQUIRE(c.start("db", "n1") == refusal::would_run_twice);
+    REQUIRE(c.attempt("n3") == refusal::none);
+    c.prove("n3");
+    CHECK(c.start("db", "n1") == refusal::none);
+  }
 }
 
 TEST_CASE("unknown state: a renamed resource restarts in order") {
