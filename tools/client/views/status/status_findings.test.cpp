@@ -139,9 +139,9 @@ TEST_CASE("status: problems of the answering node are reported once") {
   s.fence_troubles = {"b"};
   s.history_trouble = "c";
   s.agents.no_commands = "d";
-  const std::string all = "join-blocked n1; fence-device-failing n1; history-not-written n1; agent-commands-missing n1";
+  const std::string all = "join-blocked n1; history-not-written n1; agent-commands-missing n1";
   CHECK(outline(s) == all);
-  c.findings = {{.what = "b"}, {.kind = finding_kind::history_not_written, .node = n1}};
+  c.findings = {{.kind = finding_kind::history_not_written, .node = n1}};
   CHECK(outline(s) == all);
   auto json = status_json(s);
   CHECK(json["kept-out"] == "a");
