@@ -26,6 +26,7 @@ enum class plant : std::uint8_t {
   ignore_max_operations,
   ring_while_waiting,
   keep_own_import,
+  import_without_probes,
   stand_after_boot,
   silence_is_proof,
   keep_old_proof,

@@ -11,6 +11,7 @@ SHORT = [("1", shape) for shape in ("2", "3", "3+witness", "4+always-even", "5")
 ASKED_FOR = [(str(seed), nodes, draw) for seed in range(2, 6)
              for nodes, draw in (("5", "guests"), ("3", "capacity"), ("3", "convoys"), ("3", "shutdown-lock"),
                                  ("2", "long-stall"), ("2", "disk-freezes"), ("3", "raise-level"),
+                                 ("2", "import"), ("3", "import"), ("5", "import"),
                                  ("3", "hard-placement"), ("3", "failing-calls"), ("2", "slow-devices"),
                                  ("3", "slow-boots"), ("5", "sites"),
                                  ("2", "forked-snapshot"), ("3", "forked-snapshot"), ("3", "recover"),

@@ -103,6 +103,7 @@ sim_sources += files(
   'run.cpp',
   'machines/scheduler.cpp',
   'sweep.cpp',
+  'scenarios/old_data.cpp',
   'scenarios/upgrades.cpp',
   'world.cpp',
   'world_faults.cpp',

@@ -1,5 +1,6 @@
 #include "tools/sim/world.hpp"
 
+#include "tools/sim/scenarios/old_data.hpp"
 #include "actors/attributes/attributes.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/env/plant.hpp"
@@ -140,6 +141,8 @@ world::world(world_options options)
   kernel_.truth().subscribe([this](const truth_event& event) {
     if (auto* found = database(event.slice)) found->see(event);
   });
+  if (options_.drawn.has(import_draw))
+    old_data_ = std::make_unique<old_data_upgrade>(kernel_, [this](const fault& f) { begin(f); }, options_.plants);
   auto is_light = [this](std::uint32_t i) { return options_.given && config::is_light(*options_.given, identities_[i].name); };
   for (std::uint32_t i = 0; i < count; ++i) {
     machine_index m{i};
@@ -160,6 +163,7 @@ world::world(world_options options)
     if (options_.with_operators)
       how.resource_agents.variables = how.fence_agents.variables = {{"SIM_NODE", how.name.text}};
     how.on_applied = [this, m](const node::applied_command& what) {
+      if (what.is_provisional) return; // the judges saw this entry under the old daemon
       write_down(what);
       if (what.after != nullptr) learn_addresses(*what.after);
       if (operators_) operators_->applied(what);
@@ -300,7 +304,7 @@ void world::let_operators_in() {
 void world::let_others_in() {
   start_aimed_draws();
   auto may_upgrade = [this, from = instant{opening_of(options_.plan, options_.drawn)}] { return kernel_.now() >= from; };
-  if (options_.drawn.has("raise-level")) // repeated, because a fault may swallow the request
+  if (options_.drawn.has("raise-level") && !old_data_) // repeated, because a fault may swallow the request
     for (int quarter = 2; quarter <= 4; ++quarter)
       kernel_.at(instant{options_.plan.unattended_from().time_since_epoch() * quarter / 4}, kernel_.world(),
                  [this] { operators_->order(command::level_set{known_level}); });
@@ -511,6 +515,7 @@ void world::start_daemon(machine_index m) {
     ready_.push_back(&d);
   };
   auto on_end = [this, m] { kernel_.after({}, kernel_.life_of(m), [this, m] { daemon_ended(m); }); };
+  if (old_data_) old_data_->install_version(here.options);
   here.options.directory = std::make_shared<watching::actor_directory>();
   auto* watchdog =
       here.watchdog ? here.watchdog->for_new_daemon(options_.plants.contains(plant::trust_any_watchdog)) : nullptr;

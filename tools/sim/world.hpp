@@ -46,6 +46,7 @@ struct world_options {
 };
 
 class console_users;
+class old_data_upgrade;
 
 struct internal_limits {
   std::size_t status_rows = console::max_rows;
@@ -140,6 +141,7 @@ private:
   std::unique_ptr<console_users> users_;
   std::unique_ptr<guest_machines> guests_;
   std::unique_ptr<upgrades> upgrades_;
+  std::unique_ptr<old_data_upgrade> old_data_;
   std::unique_ptr<sbd_disk> sbd_;
   std::unique_ptr<storage_keeper> storage_keeper_;
   std::unique_ptr<ping_daemons> ping_daemons_;

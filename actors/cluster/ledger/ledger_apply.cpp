@@ -137,7 +137,7 @@ static void pass_unreadable(ledger_actor* self, log_index at, const byte_buffer&
   tell_bug(self, at, done.bug);
   if (state.set.on_applied)
     state.set.on_applied({state.set.formed.lineage, at, digest_of({bytes}), state.content.content(),
-                          done.answer.refused, nullptr, &state.content});
+                          done.answer.refused, nullptr, &state.content, is_importing(state)});
 }
 
 // One command on its way through the kernel.
@@ -230,7 +230,7 @@ static bool finish_command(ledger_actor* self, log_index at, command_run& run, s
   }
   if (state.set.on_applied)
     state.set.on_applied({state.set.formed.lineage, at, digest_of({bytes}), state.content.content(),
-                          done.answer.refused, done.repeated ? nullptr : &*read, &state.content});
+                          done.answer.refused, done.repeated ? nullptr : &*read, &state.content, is_importing(state)});
   // No news: a node that comes back joins in the place of the session that it remembers, and is told of a newer one; an
   // act was decided upon what has changed before it could be committed, and is decided upon anew.
   bool overtaken = done.answer.refused == refusal::stale_join || done.answer.refused == refusal::stale_if;

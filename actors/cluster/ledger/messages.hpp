@@ -121,6 +121,7 @@ struct applied_command {
   refusal refused = refusal::none;
   const troupe::command::command* what = nullptr; // nullptr: said before, and answered as then
   const cluster::state* after = nullptr;
+  bool is_provisional = false; // see importer.hpp
 };
 
 } // namespace troupe::cluster

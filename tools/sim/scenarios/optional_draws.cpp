@@ -56,6 +56,7 @@ const std::vector<row>& rows() {
       {"keys", feature, 1},
       {"small-limits", feature, 2},
       {"raise-level", feature, 20},
+      {"import", feature, 0},
       {"agent-questions", feature, 8},
       {"slow-boots", feature, 5},
       // Nodes
@@ -276,6 +277,7 @@ draws draws_of_seed(std::uint64_t seed, std::size_t machines, const draws& reque
     auto excludes = [&](const row& other) { return other.of == d.of && names.contains(std::string(other.name)); };
     if (d.of == family::none || std::ranges::none_of(rows(), excludes)) names.emplace(d.name);
   }
+  if (names.contains("import")) names.insert("raise-level"); // its cluster begins at an older level too
   if (names.contains("raise-level")) names.erase(std::string(addresses_draw)); // they need the newest level
   if (names.contains("raise-level")) names.erase(std::string(by_position_draw));
   if (names.contains("promises")) names.erase("keys"); // many keys rule out any promise
