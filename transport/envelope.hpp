@@ -22,7 +22,7 @@ enum class message_kind : std::uint8_t {
   feed = 5,      // a light member's acts, and its reports
   console = 6,   // questions of an operator that another node must answer
   joining = 7,   // genesis, and the first words of a node without a lineage
-  lease = 8,     // requests for the lease of addresses, and their answers (level 10)
+  lease = 8,     // requests for the lease of addresses, and their answers
 };
 
 struct envelope {

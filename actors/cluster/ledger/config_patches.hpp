@@ -1,4 +1,4 @@
-// From level 10 on, the log stores a configuration change as a patch of the version that it replaces. The node that
+// The log stores a configuration change as a patch of the version that it replaces. The node that
 // takes the request makes the patch, and every replica expands it just before apply(). The kernel and all observers
 // therefore see whole configurations, and the state does not depend on the form in which a change was logged.
 #pragma once

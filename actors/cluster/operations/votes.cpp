@@ -35,8 +35,7 @@ std::optional<cause> fault_of_voter(const state& s, const node_name& node, const
   if (faults.stalled.contains(node)) return cause{name_of(cause_kind::voter_stalled)};
   if (const auto* other = reserver_of(s, node, asking))
     return cause{.kind = name_of(cause_kind::voter_reserved), .operation = other->id};
-  if (leaves_alone(s, node) || is_told_to_shut_down(s, node) || is_updated_by_client(s, node) ||
-      faults.leaving.contains(node))
+  if (leaves_alone(s, node) || is_told_to_shut_down(s, node) || is_updated_by_client(s, node))
     return cause{name_of(cause_kind::voter_leaving)};
   if (faults.silent.contains(node)) return cause{name_of(cause_kind::voter_silent)};
   if (faults.catching_up.contains(node)) return cause{name_of(cause_kind::voter_catching_up)};

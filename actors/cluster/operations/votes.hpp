@@ -14,7 +14,6 @@ struct node_faults {
   std::set<node_name> stalled{};
   std::set<node_name> silent{};
   std::set<node_name> catching_up{}; // their journals have no vote yet
-  std::set<node_name> leaving{};     // they have announced their departure earlier
   std::set<std::pair<node_name, node_name>> cut_links{};
 
   [[nodiscard]] bool is_cut(const node_name& a, const node_name& b) const {

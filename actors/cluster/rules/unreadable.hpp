@@ -1,4 +1,4 @@
-// What stands in the log and cannot be read is a bug of ours. From level 6 on it is refused like a command that breaks
+// What stands in the log and cannot be read is a bug of ours. It is refused like a command that breaks
 // an assertion, on every replica alike: what a level has each program of it can read. Only the index moves; nobody
 // knows whose it was, so nobody is answered.
 #pragma once
