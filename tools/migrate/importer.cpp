@@ -16,6 +16,7 @@
 #include <fmt/format.h>
 
 #include <stdexcept>
+#include <utility>
 
 namespace troupe::migrate {
 
@@ -50,8 +51,7 @@ bool can_apply(const state& /*s*/, const Body& /*c*/, refusal why) {
       std::is_same_v<Body, command::detach> || std::is_same_v<Body, command::node_lost> ||
       std::is_same_v<Body, command::fence_attempt> || std::is_same_v<Body, command::fence_proof> ||
       std::is_same_v<Body, command::level_set>;
-  return needs_only_names && why != refusal::unknown_node && why != refusal::unknown_resource &&
-         why != refusal::no_directive;
+  return needs_only_names && why != refusal::unknown_node && why != refusal::unknown_resource;
 }
 
 // What nobody sends again, and no probe can find out.

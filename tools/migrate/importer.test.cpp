@@ -5,6 +5,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/fold.hpp"
 #include "actors/cluster/operations/records.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/state_codec.hpp"
 #include "conf/file.hpp"
 #include "messages/command/command_codec.hpp"
@@ -17,6 +18,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <set>
+#include <utility>
 
 namespace troupe::migrate::importer_test {
 
@@ -106,8 +108,19 @@ std::optional<std::vector<directive>> lasting_claims(const directive_key& key, c
   claims.push_back(record);
   claims.back().other_claims.clear();
   std::erase_if(claims, [](const directive& d) { return d.origin.kind == command::origin_kind::operation; });
+  for (auto& claim : claims)
+    if (claim.origin.kind == command::origin_kind::shutdown_lock) claim.note.clear(); // the kernel's wording has changed
   const bool is_progress = key.kind == command::directive_kind::restart || key.kind == command::directive_kind::rolling;
   return is_progress || claims.empty() ? std::nullopt : std::optional(claims);
+}
+
+std::string claims_text(const state& s, const directive_key& key) {
+  std::string out;
+  if (const auto* found = s.find(key))
+    for (const auto* d : claims_of(found->value))
+      out += fmt::format("origin {}, role {}, by {}, '{}', entry {}; ", std::to_underlying(d->origin.kind),
+                         std::to_underlying(d->role), d->owner, d->note, found->version.value);
+  return out;
 }
 
 void check_requests(const state& got, const state& expected) {
@@ -116,7 +129,10 @@ void check_requests(const state& got, const state& expected) {
     if (const auto* update = std::get_if<operations::rolling_update_progress>(&r->step); update && update->touched)
       patched.insert(update->remaining.at(0).text);
   for (const auto& node : patched) CHECK(got.find(directive_key{command::directive_kind::standby, node}) != nullptr);
-  const auto name = [](const directive_key& key) { return fmt::format("{}:{}", std::to_underlying(key.kind), key.subject); };
+  const auto name = [&](const directive_key& key) {
+    return fmt::format("request {} for '{}': [{}], expected [{}]", std::to_underlying(key.kind), key.subject,
+                       claims_text(got, key), claims_text(expected, key));
+  };
   CHECK(differences<directive_key>(got, expected, name, [&](const directive_key& key, const directive& record) {
           const bool is_checked = key.kind == command::directive_kind::standby && patched.contains(key.subject);
           return is_checked ? std::nullopt : lasting_claims(key, record);
@@ -139,7 +155,7 @@ void check_stored_data(const state& got, const state& expected) {
         }) == "");
   CHECK(differences<ticket_key>(got, expected, by_name, whole) == "");
   CHECK(differences<token_key>(got, expected, [](const auto&) { return "token"; }, whole) == "");
-  CHECK(differences<plug_key>(got, expected, by_node, whole) == "");
+  CHECK(differences<plug_key>(got, expected, [](const auto& key) { return key.target.text; }, whole) == "");
   CHECK(got.constitution().voters == expected.constitution().voters);
   CHECK(differences<member_key>(got, expected, by_node, [](const auto&, const member& m) {
           return std::optional(std::tuple(m.machine, m.boot_mark, m.boot, m.session, m.dead_up_to));

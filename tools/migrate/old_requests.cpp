@@ -3,6 +3,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/rules_directives.hpp"
+#include "messages/config/sites.hpp"
 #include "tools/migrate/conversions.hpp"
 
 #include <algorithm>
@@ -12,11 +13,17 @@ namespace troupe::migrate {
 using cluster::directive_key;
 using command::directive_kind;
 
+// Below claims_level, the client froze the resources of a ticket, and drained a node, with requests of its own.
+static bool changed_no_request(const command::body& what) {
+  return std::holds_alternative<command::ticket_set>(what) || std::holds_alternative<command::node_removal>(what);
+}
+
 old_requests::old_requests(const cluster::state& before, const command::command& entry)
   : entry_(entry)
   , level_(before.constitution().level) {
+  if (level_ >= newest_request_level) return;
   if (!std::holds_alternative<command::directive>(entry.what) &&
-      !std::holds_alternative<command::config_set>(entry.what))
+      !std::holds_alternative<command::config_set>(entry.what) && !changed_no_request(entry.what))
     return;
   directives_ = before.all<directive_key>();
   tickets_ = before.all<cluster::ticket_key>();
@@ -28,6 +35,7 @@ std::vector<cluster::record_key> old_requests::restore(cluster::state& after) co
   cluster::transaction t(after, after.index(), after.now(), {entry_.from.why, {}});
   if (const auto* request = std::get_if<command::directive>(&entry_.what)) after_request(t, *request);
   if (const auto* change = std::get_if<command::config_set>(&entry_.what)) after_change(t, *change);
+  if (changed_no_request(entry_.what) && level_ < claims_level) restore_all(t);
   return t.commit();
 }
 
@@ -38,12 +46,26 @@ void old_requests::after_request(cluster::transaction& t, const command::directi
         cluster::rules::put_claim(t, key, {}, had.value);
     cluster::rules::apply_directive(t, entry_.from, request);
   }
-  // A request had a single origin: the newest replaced the others, and a lift ended it.
-  const directive_key named{request.kind, request.subject, request.node};
-  if (level_ >= claims_level || t.now().find(named) == nullptr || request.kind == directive_kind::rolling) return;
+  if (level_ >= claims_level) return;
+
+  // A request had a single origin: the newest replaced the others, and a lift ended it. A shutdown left a standby alone.
+  if (request.kind == directive_kind::shutdown)
+    for (const auto& [key, had] : directives_)
+      if (key.kind == directive_kind::standby) t.put(key, had.value);
+  if (request.kind == directive_kind::rolling) return;
+  std::vector<directive_key> named{{request.kind, request.subject, request.node}};
+  if (request.kind == directive_kind::standby)
+    for (const auto& node : config::nodes_in(t.now().config().value, request.subject))
+      named.push_back({request.kind, node.text});
   const auto owner = entry_.from.by.user.value_or(entry_.from.by.node.text);
-  cluster::rules::drop_claims_if(
-      t, named, [&](const cluster::directive& claim) { return request.lifted || claim.owner != owner; });
+  for (const auto& key : named)
+    cluster::rules::drop_claims_if(t, key, [&](const auto& claim) { return request.lifted || claim.owner != owner; });
+}
+
+void old_requests::restore_all(cluster::transaction& t) const {
+  for (const auto& [key, has] : std::map(t.now().all<directive_key>()))
+    if (!directives_.contains(key)) t.erase(key);
+  for (const auto& [key, had] : directives_) t.put(key, had.value);
 }
 
 void old_requests::after_change(cluster::transaction& t, const command::config_set& change) const {

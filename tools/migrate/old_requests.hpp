@@ -17,6 +17,7 @@ public:
 
 private:
   void after_request(cluster::transaction& t, const command::directive& request) const;
+  void restore_all(cluster::transaction& t) const;
   void after_change(cluster::transaction& t, const command::config_set& change) const;
 
   const command::command& entry_;
