@@ -317,8 +317,8 @@ struct of_command {
     return {.kind = kind::clocks_measured, .time = c.ahead};
   }
   event_data operator()(const command::level_set& c) {
-    const bool by_leader = out.user.empty() && !out.node.empty();
-    return {.kind = kind::level_raised, .level = c.level, .cause = by_leader ? "automatic, all nodes are upgraded" : ""};
+    const auto* cause = out.node.empty() ? "the old data was imported" : "automatic, all nodes are upgraded";
+    return {.kind = kind::level_raised, .level = c.level, .cause = out.user.empty() ? cause : ""};
   }
   event_data operator()(const command::denied& c) { return {.kind = kind::request_denied, .cause = c.what}; }
   event_data operator()(const command::quorum_regained& c) { return {.kind = kind::quorum_regained, .time = c.missing}; }

@@ -3,9 +3,11 @@
 released/README.md describes the data.
 """
 import datetime
+import hashlib
 import json
 import pathlib
 import re
+import signal
 import subprocess
 import tarfile
 
@@ -13,6 +15,7 @@ import pytest
 
 from lab import cluster, network
 from lab.events import events
+from mixed_versions import NEW_LEVEL
 from project import LAST_RELEASE, RELEASES, TROUPE
 from release_lab import (CLONES, DATA, SHAPES, ask_questions, configuration_of, fields_of, help_of, lab_in,
                          outages_of, passphrase_option, reopen, unpack_nodes, wait_for_resources)
@@ -20,17 +23,11 @@ from release_lab import (CLONES, DATA, SHAPES, ask_questions, configuration_of, 
 FIRST_LEVEL_WITH_BACKUPS = 9
 FIRST_LEVEL_WITH_OUTAGES = FIRST_LEVEL_WITH_STAND_INS = 12
 STANDBY_LASTS = datetime.timedelta(hours=100)
-MIGRATE_IN_SECONDS = """
-[resource.vm]
-agent = "ocf:heartbeat:Dummy"
-target = "stopped"
-migrate = { timeout = "90s" }
-"""
 
 
 def releases_since(first_level):
-    """The default tier opens the data of the first and the latest release."""
-    return [pytest.param(commit, marks=pytest.mark.slow if level < max(RELEASES.values()) else ())
+    """The default tier opens the data of the first and the latest release, and imports that of the one before."""
+    return [pytest.param(commit, marks=pytest.mark.slow if level < RELEASES[LAST_RELEASE] - 1 else ())
             for commit, level in RELEASES.items() if level >= first_level]
 
 
@@ -74,23 +71,15 @@ def test_first_release_opens(needs_lab):
         if stands:
             c["n1"].order("unstandby", "n3")
         c.wait("n3 serves again", lambda: (h := c.holders()) and len(h.get("cache", [])) == 3)
-        in_seconds = c.folder / "migrate.toml"
-        in_seconds.write_text(config + MIGRATE_IN_SECONDS)
-        refused = c["n1"].troupe("apply", "--yes", in_seconds)
-        assert refused.status != 0 and "raise-level" in refused.err, refused
-        assert ".migrate.timeout" in refused.err, refused
-        c["n1"].order("raise-level")
         again = c["n1"].troupe("raise-level")
         assert again.status == 1 and "is already" in again.err and "upgrade" not in again.err.lower(), again
-        c["n1"].order("apply", "--yes", in_seconds)
-        c.wait("n2 has the timeout", lambda: '"90s"' in c["n2"].troupe("config").out)
         c["n2"].order("standby", "n1", "--expires", "1h")
         c.wait("n1 has nothing", lambda: (h := c.holders()) and all("n1" not in nodes for nodes in h.values()))
         assert not c.run_log.faults(CLONES), c.run_log.faults(CLONES)
 
 
 def test_every_recorded_release_is_listed():
-    assert {path.name for path in DATA.iterdir() if path.is_dir()} == set(RELEASES)
+    assert {path.name for path in DATA.iterdir() if path.is_dir()} == {*RELEASES, "imports", "replays"}
 
 
 @pytest.mark.parametrize("shape", SHAPES)
@@ -100,7 +89,7 @@ def test_cluster_opens_after_a_power_cut(needs_lab, release, shape):
     level = RELEASES[release]
     with lab_in(shape=shape) as c:
         reopen(c, DATA / release / f"{shape}.tar.gz", recorded["keys"])
-        assert c["n1"].says()["cluster"]["level"] == level
+        assert c["n1"].says()["cluster"]["level"] == (level if release == LAST_RELEASE else NEW_LEVEL)
         answers = ask_questions(c)
         for text, since in {"kept comment": 8, "kept reason": 8, "kept-rack": 8, "kept ban": 9}.items():
             assert level < since or text in json.dumps(answers)
@@ -129,30 +118,34 @@ def test_stand_in_serves_after_a_power_cut(needs_lab, release):
         assert configuration_of(c) == recorded["config"]
 
 
-def test_a_healthy_resource_moves_for_another_only_after_raise_level(needs_lab):
-    def dummy(name):
-        return f'[resource.{name}]\nagent = "ocf:heartbeat:Dummy"\nstickiness = 100\n'
+def test_a_snapshot_that_cannot_be_imported_is_named_and_kept(needs_lab):
+    """Its file is intact, but its state is cut short."""
+    recorded = json.loads((DATA / "43a0489/pair.json").read_text())
+    with lab_in(shape="pair") as c:
+        unpack_nodes(c, DATA / "43a0489/pair.tar.gz", recorded["keys"])
+        data = c["n1"].folder / "data"
+        state = (DATA / "imports/level-9-43a0489-pair/expected").read_bytes()[:1000]
+        body = b"TRS1" + (1).to_bytes(8, "little") + bytes(16) + len(state).to_bytes(8, "little") + state
+        snapshot = data / f"snapshot-{1:020}"
+        snapshot.write_bytes(content := hashlib.blake2b(body, digest_size=32).digest() + body)
+        c["n1"].machine.boot()
+        c.wait("status names the file", lambda: f"cannot import the file {snapshot.name}"
+               in c["n1"].troupe("status").out.replace("\n", " "))
+        assert c["n1"].machine.signal_daemon(signal.SIGTERM) == 0
+        assert [path.read_bytes() for path in data.glob("snapshot-*")] == [content]
+        assert c.run_log.lines() == []
 
-    def apply(text):
-        (c.folder / "more.toml").write_text(c["n1"].troupe("config").out + text)
-        c["n1"].troupe("apply", c.folder / "more.toml", "--yes")
 
-    def nodes(*names):
-        holders = c.holders(c["n1"]) or {}
-        return [holders.get(name) for name in names]
-
+def test_recover_imports_old_data(needs_lab):
+    recorded = json.loads((DATA / "43a0489/three.json").read_text())
     with lab_in() as c:
-        reopen(c, DATA / "1ec0c2d/three.tar.gz", json.loads((DATA / "1ec0c2d/three.json").read_text())["keys"])
-        apply("".join(dummy(name) + f'[[location]]\nresource = "{name}"\nnode = "{node}"\nscore = 10\n'
-                      for name, node in (("left", "n1"), ("right", "n2"))))
-        c.wait("both run", lambda: nodes("left", "right") == [["n1"], ["n2"]])
-        apply(dummy("span") + "".join(f'[[colocation]]\nresource = "span"\nwith = "{name}"\n'
-                                      for name in ("left", "right")))
-        c.wait("span has no node", lambda: c["n1"].findings("no-eligible-node"))
-        assert "until `troupe raise-level`" in c["n1"].troupe("why", "span").out
-        assert nodes("left", "right", "span") == [["n1"], ["n2"], None]
-        assert "start span on " in c["n1"].troupe("raise-level").out
-        c.wait("all run on one node", lambda: nodes("left", "right", "span") in (3 * [["n1"]], 3 * [["n2"]]))
+        unpack_nodes(c, DATA / "43a0489/three.tar.gz", recorded["keys"])
+        subprocess.run([TROUPE, "recover", "--config", c["n1"].folder / "node.toml", "--yes",
+                        "--gone", "n2=burnt", "--gone", "n3=burnt"], check=True)
+        c["n1"].machine.boot()
+        wait_for_resources(c)
+        assert c["n1"].says()["cluster"]["level"] == NEW_LEVEL
+        assert configuration_of(c) == recorded["config"]
 
 
 @pytest.mark.parametrize("shape", SHAPES)

@@ -43,9 +43,8 @@ def start(node, programs):
 
 
 def wait_for_advice(node, older):
-    node.cluster.wait("the new daemon names the old ones and the procedure", lambda: any(
-        f"still runs on {older}" in f["text"] and "troupe maintenance on" in f["text"]
-        for f in node.findings("join-blocked")))
+    node.cluster.wait("the new daemon names the old ones and the procedure",
+                      lambda: node.findings("join-blocked", cause=f"{older}. Run `troupe maintenance on`"))
 
 
 @pytest.mark.parametrize("release, shape", [("084a5d7", "three"), ("43a0489", "pair"), ("c45f940", "three")])
@@ -79,7 +78,7 @@ def test_a_rolling_upgrade_by_mistake_names_the_procedure_and_can_be_undone():
         run_previous_release(c, "c45f940")
         before = c.run_log.lines()
         troupe(NEW, c["n1"], "maintenance", "on")
-        for node, older in ((c["n1"], "n2"), (c["n2"], "n3")):  # the second makes a quorum of new daemons
+        for node, older in ((c["n1"], "n2, n3"), (c["n2"], "still runs on n3")):  # the second makes a quorum of new daemons
             stop(node)
             start(node, NEW)
             wait_for_advice(node, older)
@@ -104,8 +103,7 @@ def test_a_forgotten_old_daemon_is_refused_after_the_import():
             start(node, NEW)
         wait_level(c, NEW_LEVEL, [c["n1"], c["n2"]])
         start(c["n3"], OLD)
-        c.wait("n3 is named", lambda: any("old version" in f["text"]
-                                          for f in c["n1"].findings("connection-rejected", node="n3")))
+        c.wait("n3 is named", lambda: c["n1"].findings("connection-rejected", node="n3", cause="old version"))
         assert troupe(OLD, c["n3"], "status", "--json", status=2).json["cluster"]["level"] == 11
         stop(c["n3"])
         start(c["n3"], NEW)

@@ -124,7 +124,7 @@ void convert_to_known_level(cluster::state& s, stamp now) {
   end_operations(t);
   doubt_instances(t);
   t.commit();
-  const command::command raise{{.at = now, .why = reason::formation}, command::level_set{known_level}};
+  const command::command raise{{.at = now}, command::level_set{known_level}};
   cluster::apply_decided(s, raise, refusal::none, cluster::log_kind::real);
 }
 

@@ -5,6 +5,7 @@
 
 namespace troupe::migrate {
 
+inline constexpr std::uint32_t cluster_time_level = 6;
 inline constexpr std::uint32_t claims_level = 10; // requests have origins, and records are removed with their objects
 inline constexpr std::uint32_t newest_request_level = 11;
 inline constexpr std::uint32_t outages_level = 12;

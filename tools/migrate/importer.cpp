@@ -127,8 +127,10 @@ public:
     }
   }
 
-  state finish(state provisional, stamp now) override {
-    convert_to_known_level(provisional, now);
+  // The deadlines of the first release were dates, and passed while the cluster was off.
+  state finish(state provisional, stamp cluster_time, stamp date) override {
+    const bool has_dates = provisional.constitution().level < cluster_time_level;
+    convert_to_known_level(provisional, has_dates ? std::max(cluster_time, date) : cluster_time);
     return provisional;
   }
 

@@ -44,6 +44,7 @@ result<node::charter_on_disk> read_charter(const std::filesystem::path& data) {
   for (const auto& step : node::read_charter()) {
     auto bytes = read_if_present(data / std::get<env::read_all>(step).file);
     if (!bytes) return std::unexpected(bytes.error());
+    answer.found.push_back(!bytes->empty());
     answer.results.push_back(std::move(*bytes));
   }
   return node::parse_charter(answer);

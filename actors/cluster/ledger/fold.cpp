@@ -29,7 +29,7 @@ std::string fold::add(const std::vector<byte_buffer>& commands) {
 }
 
 void fold::finish() {
-  if (auto* old_data = std::exchange(old_data_, nullptr)) content_ = old_data->finish(content_, content_.now());
+  if (auto* old_data = std::exchange(old_data_, nullptr)) content_ = old_data->finish(content_, content_.now(), {});
 }
 
 std::string fold::apply_next(const byte_buffer& bytes) {

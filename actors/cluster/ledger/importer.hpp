@@ -21,7 +21,7 @@ public:
   // Applies the next entry, and expands a patch in `entry`. After a failure, the state is of no use.
   virtual result<applied> apply(state& provisional, result<command::command>& entry) = 0;
   // The state at known_level that all nodes adopt. It takes the next log index.
-  virtual state finish(state provisional, stamp now) = 0;
+  virtual state finish(state provisional, stamp cluster_time, stamp date) = 0;
 };
 
 // The argument is the content of the history files, oldest first.

@@ -363,15 +363,15 @@ static void continue_after(ledger_actor* self, slot_number slot, bool was_import
 static void adopt_import(ledger_actor* self, const slot_run& slot, cluster::state imported) {
   auto& state = self->state;
   const bool keeps_own = state.set.keeps_own_import && is_importing(state);
-  state.content = keeps_own ? state.import.old_data->finish(state.content, time_now(self)) : std::move(imported);
+  state.content = keeps_own ? state.import.old_data->finish(state.content, time_now(self), {}) : std::move(imported);
   const auto at = state.content.index();
   const auto level = state.content.constitution().level;
-  command::command raise{{.at = state.content.now(), .why = reason::formation}, command::level_set{level}};
+  command::command raise{{.at = state.content.now()}, command::level_set{level}};
   say(self, env::log_level::info, fmt::format("the old data is imported: the feature level is now {}", level));
   if (state.set.on_applied)
     state.set.on_applied({state.set.formed.lineage, at, digest_of({*slot.whole}), state.content.content(), refusal::none,
                           &raise, &state.content});
-  raise.from.at = date_of(state.content, raise.from.at);
+  raise.from.at = state.env->calendar.now(); // no leader has compared the clocks since the daemons were stopped
   if (state.set.history) self->send(state.set.history, history::note_command{at, std::move(raise)});
   state.snapshot_owed = true;
   continue_after(self, slot.chosen.slot, true);

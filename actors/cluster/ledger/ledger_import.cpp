@@ -37,9 +37,9 @@ void propose(ledger_actor* self) {
   const auto pieces = std::make_shared<result<std::vector<byte_buffer>>>();
   with_content(
       self, has_large_snapshot(state.content),
-      [&state, pieces, now = time_now(self), longest = state.to_log->longest()] {
+      [&state, pieces, now = time_now(self), date = state.env->calendar.now(), longest = state.to_log->longest()] {
         try {
-          *pieces = command::cut_import(encode_snapshot(state.import.old_data->finish(state.content, now)), longest);
+          *pieces = command::cut_import(encode_snapshot(state.import.old_data->finish(state.content, now, date)), longest);
         } catch (const std::logic_error& e) {
           *pieces = failure(e.what());
         }

@@ -1,6 +1,7 @@
 #include "tools/sim/scenarios/old_data.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/rules/rules.hpp"
 #include "actors/env/plant.hpp"
 #include "tools/migrate/importer.hpp"
@@ -25,9 +26,9 @@ public:
     return real_->apply(provisional, entry);
   }
 
-  state finish(state provisional, stamp now) override {
+  state finish(state provisional, stamp cluster_time, stamp date) override {
     amend(provisional, forget_instance);
-    auto imported = real_->finish(std::move(provisional), now);
+    auto imported = real_->finish(std::move(provisional), cluster_time, date);
     if (omits_probes_)
       amend(imported, [](cluster::transaction& t) {
         for (const auto& [key, probes] : std::map(t.now().all<cluster::inventory_key>())) t.erase(key);
@@ -82,9 +83,8 @@ void old_data_upgrade::restart_all() {
   using namespace std::chrono_literals;
   is_upgraded_ = true;
   const auto strike_after = [this](duration delay, duration lasts, fault_kind what) {
-    kernel_.after(delay, kernel_.world(), [this, lasts, what = std::move(what)] {
-      begin_fault_({kernel_.now().time_since_epoch(), lasts, what});
-    });
+    const auto planned = std::make_shared<fault>(kernel_.now().time_since_epoch() + delay, lasts, std::move(what));
+    kernel_.after(delay, kernel_.world(), [this, planned] { begin_fault_(*planned); });
   };
   const auto name_of = [this](std::uint64_t i) {
     return kernel_.hardware(machine_index{static_cast<std::uint32_t>(i)}).name;
