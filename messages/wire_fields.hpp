@@ -10,13 +10,12 @@
 // fields() of its own. Texts and lists are written in the order of the declaration, so that order is part of the bytes.
 //
 // It goes through Cap'n Proto's reflection, which looks each name up. That is nothing to an answer for an operator.
-// Commands and records are converted by hand: each is digested whenever it is written, and their limits differ field by
-// field.
+// Commands and records use messages/binding, which is faster: each is digested whenever it is written.
 #pragma once
 
-#include "messages/command/command_wire.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/wire_values.hpp"
 
 #include <capnp/dynamic.h>
 

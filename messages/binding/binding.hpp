@@ -1,19 +1,21 @@
 // Converts between a C++ struct and a Cap'n Proto struct without code for each field. The nth member is the nth field.
 //
-//   bool, enum, integer       the same
+//   bool, enum, integer       the same; an enum can also be a UInt8
 //   ordinal                   UInt64
 //   score                     Int32
 //   duration                  Int64 (nanoseconds)
-//   stamp, milliseconds       Int64 (milliseconds)
+//   stamp, milliseconds       Int64 (milliseconds); milliseconds can also be a UInt32
 //   std::string, label        Text
 //   struct with `bytes`       Data
 //   std::optional<struct>     the struct, or null
-//   any other std::optional   union { unset :Void; value :T }
+//   any other std::optional   union { unset :Void; value :T }, a T after a Bool with $presence, or a null text
 //   std::vector, std::set     List of structs, texts, enums, ordinals or UInt32
 //   std::map                  List of structs (key, value)
 //   std::variant of structs   a struct that is one unnamed union
+//   std::tuple of structs     one struct that has the members of all of them
 //
 // Empty texts, empty lists and default structs stay null, so an unused field never changes the canonical form.
+// Commands and records differ: see $dense in schema/limits.capnp.
 #pragma once
 
 #include "messages/binding/layout.hpp"
@@ -23,6 +25,7 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -36,6 +39,10 @@ template <class T>
 inline constexpr bool is_variant = false;
 template <class... Each>
 inline constexpr bool is_variant<std::variant<Each...>> = true;
+
+// Specialize it for a struct that has no field of its own. Its members are fields of the struct around it.
+template <class T>
+inline constexpr bool is_inline = false;
 
 template <class T>
 concept time_span = std::is_same_v<T, duration> || std::is_same_v<T, stamp::duration>;
@@ -81,6 +88,19 @@ auto& string_in(T& value) {
     return value.text;
   else
     return value;
+}
+
+template <class Struct, class Visit>
+void for_each_field(Struct& value, Visit& visit) {
+  if constexpr (requires { std::tuple_size<std::remove_const_t<Struct>>::value; })
+    std::apply([&](auto&... parts) { (for_each_field(parts, visit), ...); }, value);
+  else
+    for_each_member(value, [&]<class T>(T& member) {
+      if constexpr (is_inline<std::remove_const_t<T>>)
+        for_each_field(member, visit);
+      else
+        visit(member);
+    });
 }
 
 // --- checking that the struct and the schema agree ---
@@ -131,7 +151,9 @@ void check_type(const field_layout& field) {
   if constexpr (optional<T> || list<T>) {
     check_type<typename item_of<T>::type>(field);
   } else {
-    TROUPE_ASSERT(field.type == wire_type_of<T>(), "a member has the type of its field");
+    const bool is_narrow = (std::is_enum_v<T> && field.type == capnp::schema::Type::UINT8) ||
+                           (std::is_same_v<T, stamp::duration> && field.type == capnp::schema::Type::UINT32);
+    TROUPE_ASSERT(field.type == wire_type_of<T>() || is_narrow, "a member has the type of its field");
     if constexpr (wire_type_of<T>() == capnp::schema::Type::STRUCT) check_struct<T>(*field.inner);
   }
 }
@@ -145,20 +167,24 @@ void check_union(const struct_layout& layout, std::type_identity<std::variant<Ea
 
 template <class Struct>
 void check_members(const struct_layout& layout) {
-  TROUPE_ASSERT(layout.fields.size() == count_members<Struct>(), "the schema has one field for each member");
   const Struct defaults{};
   auto next = layout.fields.begin();
-  for_each_member(defaults, [&]<class T>(const T& member) {
+  auto check_next = [&]<class T>(const T& member) {
+    TROUPE_ASSERT(next != layout.fields.end(), "the schema has a field for each member");
     const auto& field = *next++;
     check_type<T>(field);
     TROUPE_ASSERT(field.is_list == list<T>, "a container is a list");
-    TROUPE_ASSERT(field.tag_offset.has_value() == (optional<T> && !field.inner), "an optional value is a union");
+    const bool is_marked = field.tag_offset || field.flag;
+    TROUPE_ASSERT(is_marked ? optional<T> : !optional<T> || field.bits == 0, "an optional number has a tag or a flag");
+    if (layout.dense) return;
     if constexpr (number<T>)
       TROUPE_ASSERT(to_number(member) == static_cast<std::int64_t>(field.default_bits),
                     "a member has the default of its field");
     else
       TROUPE_ASSERT(member == T{}, "only numbers have defaults");
-  });
+  };
+  for_each_field(defaults, check_next);
+  TROUPE_ASSERT(next == layout.fields.end(), "the struct has a member for each field");
 }
 
 template <class Struct>
@@ -185,6 +211,10 @@ const struct_layout& checked_layout() {
 template <class Struct>
 void write_struct(capnp::AnyStruct::Builder to, const struct_layout& layout, const Struct& value);
 
+inline capnp::Text::Reader text_for(const field_layout& field, const std::string& value) {
+  return field.dense ? capnp::Text::Reader(value.c_str()) : text_reader(value);
+}
+
 template <list T>
 void write_list(capnp::AnyPointer::Builder to, const field_layout& field, const T& items) {
   using item_type = typename item_of<T>::type;
@@ -200,7 +230,7 @@ void write_list(capnp::AnyPointer::Builder to, const field_layout& field, const 
     for (auto item : items) out.set(i++, item);
   } else if constexpr (text<item_type>) {
     auto out = to.initAs<capnp::List<capnp::Text>>(list_size(items));
-    for (const auto& item : items) out.set(i++, text_reader(string_in(item)));
+    for (const auto& item : items) out.set(i++, text_for(field, string_in(item)));
   } else {
     auto out = to.initAsListOfAnyStruct(field.inner->data_words, field.inner->pointers, list_size(items));
     for (const auto& item : items) {
@@ -215,14 +245,17 @@ void write_list(capnp::AnyPointer::Builder to, const field_layout& field, const 
 template <class T>
 void write_field(capnp::AnyStruct::Builder to, const field_layout& field, const T& value) {
   if constexpr (optional<T>) {
-    mark_present(to, field);
-    write_field(to, field, *value);
+    write_presence(to, field, value.has_value());
+    if (value)
+      write_field(to, field, *value);
+    else if (field.flag)
+      write_field(to, field, typename T::value_type{});
   } else if constexpr (number<T>) {
     write_number(to, field, to_number(value));
   } else {
     capnp::AnyPointer::Builder out = to.getPointerSection()[field.offset];
     if constexpr (text<T>)
-      out.setAs<capnp::Text>(text_reader(string_in(value)));
+      out.setAs<capnp::Text>(text_for(field, string_in(value)));
     else if constexpr (fixed_bytes<T>)
       set_bytes(out.initAs<capnp::Data>(list_size(value.bytes)), value.bytes);
     else if constexpr (list<T>)
@@ -236,7 +269,7 @@ template <class Struct>
 void write_struct(capnp::AnyStruct::Builder to, const struct_layout& layout, const Struct& value) {
   auto field = layout.fields.begin();
   auto write_next = [&]<class T>(const T& member) {
-    if (number<T> || member != T{}) write_field(to, *field, member);
+    if (number<T> || (field->dense && !field->sparse) || member != T{}) write_field(to, *field, member);
     ++field;
   };
   if constexpr (is_variant<Struct>) {
@@ -244,7 +277,7 @@ void write_struct(capnp::AnyStruct::Builder to, const struct_layout& layout, con
     field += static_cast<std::ptrdiff_t>(value.index());
     std::visit(write_next, value);
   } else {
-    for_each_member(value, write_next);
+    for_each_field(value, write_next);
   }
 }
 
@@ -283,6 +316,7 @@ T read_list(capnp::AnyPointer::Reader from, const field_layout& field) {
   T items;
   auto read_all = [&](auto in, auto convert) {
     bounded(in.size(), field.max_items, field.name);
+    if (in.size() < field.min_items) throw malformed{std::string(field.name) + " is too short"};
     if constexpr (requires { items.reserve(0); }) items.reserve(in.size());
     for (auto item : in) append(items, convert(item), field);
   };
@@ -312,7 +346,7 @@ T read_field(capnp::AnyStruct::Reader from, const field_layout& field) {
     if constexpr (text<T>)
       return T(read_text(in.getAs<capnp::Text>(), field));
     else if constexpr (fixed_bytes<T>)
-      return in.isNull() ? T{} : T{bytes_from<sizeof(T::bytes)>(in.getAs<capnp::Data>(), field.name)};
+      return in.isNull() && !field.dense ? T{} : T{bytes_from<sizeof(T::bytes)>(in.getAs<capnp::Data>(), field.name)};
     else if constexpr (list<T>)
       return read_list<T>(in, field);
     else
@@ -329,13 +363,14 @@ void read_union(capnp::AnyStruct::Reader from, const struct_layout& layout, std:
 
 template <class Struct>
 Struct read_struct(capnp::AnyStruct::Reader from, const struct_layout& layout) {
-  refuse_unknown_fields(from, layout);
+  if (!layout.dense) refuse_unknown_fields(from, layout);
   Struct value{};
   if constexpr (is_variant<Struct>) {
     read_union(from, layout, value);
   } else {
     auto field = layout.fields.begin();
-    for_each_member(value, [&]<class T>(T& member) { member = read_field<T>(from, *field++); });
+    auto read_next = [&]<class T>(T& member) { member = read_field<T>(from, *field++); };
+    for_each_field(value, read_next);
   }
   return value;
 }
@@ -347,9 +382,28 @@ void write(Builder to, const Struct& value) {
   write_struct(std::move(to), checked_layout<typename Builder::Builds, Struct>(), value);
 }
 
+// The counterpart of read<std::tuple<Key, Value>>().
+template <class Builder, class Key, class Value>
+void write(Builder to, const Key& key, const Value& value) {
+  write_struct(std::move(to), checked_layout<typename Builder::Builds, std::tuple<Key, Value>>(), std::tie(key, value));
+}
+
+template <class ListBuilder, class Struct>
+void write_each(ListBuilder to, const std::vector<Struct>& items) {
+  for (unsigned i = 0; i < to.size(); ++i) write(to[i], items[i]);
+}
+
 template <class Struct, class Reader>
 Struct read(Reader from) {
   return read_struct<Struct>(from, checked_layout<typename Reader::Reads, Struct>());
+}
+
+template <class Struct, class ListReader>
+std::vector<Struct> read_each(ListReader from, std::size_t max_items, const char* what) {
+  bounded(from.size(), max_items, what);
+  std::vector<Struct> items;
+  for (auto item : from) items.push_back(read<Struct>(item));
+  return items;
 }
 
 } // namespace troupe::binding

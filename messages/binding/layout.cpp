@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <limits>
+#include <utility>
 
 namespace troupe::binding {
 
@@ -17,6 +19,11 @@ constexpr std::uint64_t min_id = 0xf1c2d84a7b3e9051;
 constexpr std::uint64_t max_id = 0xf1c2d84a7b3e9052;
 constexpr std::uint64_t max_items_id = 0xf1c2d84a7b3e9053;
 constexpr std::uint64_t sorted_id = 0xf1c2d84a7b3e9054;
+constexpr std::uint64_t min_items_id = 0xf1c2d84a7b3e9055;
+constexpr std::uint64_t dense_id = 0xf1c2d84a7b3e9056;
+constexpr std::uint64_t sparse_id = 0xf1c2d84a7b3e9057;
+constexpr std::uint64_t presence_id = 0xf1c2d84a7b3e9058;
+constexpr std::uint64_t saturated_id = 0xf1c2d84a7b3e9059;
 
 constexpr unsigned tag_bits = 16;
 
@@ -48,6 +55,7 @@ void describe_slot(field_layout& field, capnp::schema::Field::Slot::Reader slot)
   auto value = slot.getDefaultValue();
   switch (slot.getType().which()) {
   case wire_type::BOOL: return describe_number(field, value.getBool());
+  case wire_type::UINT8: return describe_number(field, value.getUint8());
   case wire_type::UINT16: return describe_number(field, value.getUint16());
   case wire_type::UINT32: return describe_number(field, value.getUint32());
   case wire_type::INT32: return describe_number(field, value.getInt32());
@@ -64,8 +72,13 @@ void read_limits(field_layout& field, capnp::schema::Field::Reader proto) {
     if (annotation.getId() == min_id) field.min = value.getInt64();
     if (annotation.getId() == max_id) field.max = value.getInt64();
     if (annotation.getId() == max_items_id) field.max_items = static_cast<std::size_t>(value.getInt64());
+    if (annotation.getId() == min_items_id) field.min_items = static_cast<std::size_t>(value.getInt64());
     if (annotation.getId() == sorted_id) field.sorted = true;
+    if (annotation.getId() == sparse_id) field.sparse = true;
+    if (annotation.getId() == saturated_id) field.saturated = true;
+    if (annotation.getId() == presence_id) field.flag = presence_flag{field.offset, value.getBool()};
   }
+  TROUPE_ASSERT(field.type != wire_type::UINT8 || field.max < UINT8_MAX, "an enumeration in a UInt8 has $max");
   TROUPE_ASSERT(field.type != wire_type::TEXT || field.max > 0, "every text has $max");
   TROUPE_ASSERT(!field.is_list || field.max_items > 0, "every list has $maxItems");
 }
@@ -98,10 +111,17 @@ struct_layout layout_of(capnp::StructSchema schema) {
   struct_layout layout{proto.getDataWordCount(), proto.getPointerCount(), {}, {}};
   layout.known_bits.resize(layout.data_words * sizeof(capnp::word));
   auto known = kj::arrayPtr(layout.known_bits.data(), layout.known_bits.size());
+  layout.dense = proto.getIsGroup();
+  for (auto annotation : schema.getProto().getAnnotations()) layout.dense |= annotation.getId() == dense_id;
+  std::optional<presence_flag> flag;
   for (auto each : schema.getFields()) {
-    const auto& field = layout.fields.emplace_back(describe_field(each));
+    auto field = describe_field(each);
+    std::swap(flag, field.flag); // a flag passes from its Bool to the next field
+    if (flag) continue;
+    field.dense = layout.dense;
     set_bits(known, field.offset, field.bits, ~std::uint64_t{0});
     if (field.tag_offset) set_bits(known, *field.tag_offset, tag_bits, 1);
+    layout.fields.push_back(std::move(field));
   }
   if (proto.getDiscriminantCount() > 0) {
     TROUPE_ASSERT(proto.getDiscriminantCount() == layout.fields.size(), "a struct with a union has no other field");
@@ -122,11 +142,13 @@ std::size_t read_choice(capnp::AnyStruct::Reader from, const struct_layout& layo
 }
 
 void write_number(capnp::AnyStruct::Builder to, const field_layout& field, std::int64_t value) {
+  if (field.saturated) value = std::clamp(value, field.min, field.max);
   set_bits(to.getDataSection(), field.offset, field.bits, static_cast<std::uint64_t>(value) ^ field.default_bits);
 }
 
-void mark_present(capnp::AnyStruct::Builder to, const field_layout& field) {
-  if (field.tag_offset) set_bits(to.getDataSection(), *field.tag_offset, tag_bits, 1);
+void write_presence(capnp::AnyStruct::Builder to, const field_layout& field, bool is_set) {
+  if (field.tag_offset && is_set) set_bits(to.getDataSection(), *field.tag_offset, tag_bits, 1);
+  if (field.flag && field.flag->when_set == is_set) set_bits(to.getDataSection(), field.flag->offset, 1, 1);
 }
 
 std::int64_t in_range(std::int64_t value, const field_layout& field) {
@@ -155,6 +177,7 @@ capnp::List<capnp::AnyStruct>::Reader struct_list(capnp::AnyPointer::Reader from
 
 bool is_present(capnp::AnyStruct::Reader from, const field_layout& field) {
   if (field.tag_offset) return get_bits(from.getDataSection(), *field.tag_offset, tag_bits) != 0;
+  if (field.flag) return (get_bits(from.getDataSection(), field.flag->offset, 1) != 0) == field.flag->when_set;
   return !read_pointer(from, field).isNull();
 }
 

@@ -14,6 +14,12 @@ namespace troupe::binding {
 
 struct struct_layout;
 
+// A Bool that says whether the field after it is set.
+struct presence_flag {
+  unsigned offset = 0;
+  bool when_set = true;
+};
+
 struct field_layout {
   const char* name = "";
   capnp::schema::Type::Which type{}; // for a list: of its items
@@ -26,8 +32,13 @@ struct field_layout {
   // From the annotations of schema/limits.capnp.
   std::int64_t min = 0;
   std::int64_t max = 0;
+  std::size_t min_items = 0;
   std::size_t max_items = 0;
   bool sorted = false;
+  bool saturated = false;
+  bool dense = false; // its struct is
+  bool sparse = false;
+  std::optional<presence_flag> flag;
 };
 
 struct struct_layout {
@@ -36,13 +47,14 @@ struct struct_layout {
   std::vector<field_layout> fields;        // by ordinal
   std::vector<kj::byte> known_bits;        // of the data section
   std::optional<unsigned> choice_offset{}; // of the tag, in multiples of 16 bits, if all fields are one union
+  bool dense = false;
 };
 
 struct_layout layout_of(capnp::StructSchema schema);
 
 // Booleans, integers and enumerations. `to` is freshly initialized.
 void write_number(capnp::AnyStruct::Builder to, const field_layout& field, std::int64_t value);
-void mark_present(capnp::AnyStruct::Builder to, const field_layout& field);
+void write_presence(capnp::AnyStruct::Builder to, const field_layout& field, bool is_set);
 void write_choice(capnp::AnyStruct::Builder to, const struct_layout& layout, std::size_t field);
 
 // These throw `malformed`.

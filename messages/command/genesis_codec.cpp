@@ -1,8 +1,8 @@
-#include "messages/command/command_wire.hpp"
 #include "messages/command/genesis.hpp"
 #include "messages/config/config_wire.hpp"
 #include "messages/migrate/level_8.hpp"
 #include "messages/wire_format.hpp"
+#include "messages/wire_values.hpp"
 
 #include <formation.capnp.h>
 
@@ -31,11 +31,11 @@ void fill(wire::formation::Genesis::Builder w, const genesis& g) {
   r.setState(kj::arrayPtr(reinterpret_cast<const kj::byte*>(state.data()), state.size()));
 }
 
-genesis genesis_from(wire::formation::Genesis::Reader r) {
+genesis genesis_from(wire::formation::Genesis::Reader r, config::cluster_reader read_cluster = config::cluster_from) {
   genesis g;
   g.lineage = lineage_id{bytes_from<16>(r.getLineage(), "lineage")};
   g.at = stamp_from(r.getAt());
-  g.configuration = config::cluster_from(r.getConfiguration());
+  g.configuration = read_cluster(r.getConfiguration());
   bounded(r.getVoters().size(), config::max_voters, "voters");
   for (auto v : r.getVoters())
     g.voters.push_back({name_from<node_name>(v.getNode(), "node"), journal_id{v.getJournal()}});
@@ -49,6 +49,13 @@ genesis genesis_from(wire::formation::Genesis::Reader r) {
   auto* bytes = reinterpret_cast<const std::byte*>(state.begin());
   made.state.assign(bytes, bytes + state.size());
   g.recovered = std::move(made);
+  return g;
+}
+
+// Up to level 8 a genesis had the same fields, with the old configuration and with 1 as the default of `level`.
+genesis level_8_genesis_from(wire::formation::Genesis::Reader r) {
+  auto g = genesis_from(r, config::level_8::cluster_from);
+  g.level ^= 1U; // Cap'n Proto stores a number XOR its default
   return g;
 }
 
@@ -110,7 +117,8 @@ message message_from(wire_message::Reader r) {
   case wire_message::RESERVE: return reserve{r.getRound()};
   case wire_message::RESERVED: return reserved{r.getRound(), journal_id{r.getReserved()}};
   case wire_message::TAKEN: return taken{r.getRound(), lineage()};
-  case wire_message::LEVEL8_FORM: return form{level_8::embedded_genesis(r.getLevel8Form()), r.getMember()};
+  case wire_message::LEVEL8_FORM:
+    return form{level_8_genesis_from(r.getLevel8Form().getAs<wire::formation::Genesis>()), r.getMember()};
   case wire_message::FORM: return form{genesis_from(r.getForm()), r.getMember()};
   case wire_message::FORMED: return formed{lineage()};
   case wire_message::REFUSED: return refused{lineage(), text_from(r.getRefused(), 1024, "reason")};
@@ -144,8 +152,10 @@ byte_buffer encode_genesis(const genesis& g) {
 }
 
 result<genesis> decode_genesis(byte_view bytes) {
-  if (!has_canonical_marker(bytes)) return level_8::decode_genesis(bytes);
-  return decode_canonical<wire::formation::Genesis>(bytes, {.max_bytes = max_genesis}, genesis_from);
+  if (!has_canonical_marker(bytes))
+    return decode_message<wire::formation::Genesis>(bytes, {.max_bytes = max_genesis}, level_8_genesis_from);
+  return decode_canonical<wire::formation::Genesis>(bytes, {.max_bytes = max_genesis},
+                                                    [](auto r) { return genesis_from(r); });
 }
 
 } // namespace troupe::formation

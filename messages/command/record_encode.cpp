@@ -1,15 +1,9 @@
-#include "messages/command/command_wire.hpp"
 #include "messages/command/directive_owners.hpp"
-#include "messages/command/findings_wire.hpp"
-#include "messages/command/procedures_wire.hpp"
 #include "messages/command/record_codec.hpp"
-#include "messages/command/updates_wire.hpp"
-#include "messages/config/config_wire.hpp"
+#include "messages/command/record_wire.hpp"
 #include "messages/embedded/wire.hpp"
 #include "messages/operations/wire.hpp"
 #include "messages/wire_format.hpp"
-
-#include <state.capnp.h>
 
 namespace troupe::cluster::canonical {
 
@@ -23,16 +17,8 @@ void fill(wire_entry::Builder e, const configuration_key&, const configuration& 
   config::fill(w.initValue(), value.value);
   auto list = w.initResources(list_size(value.resources));
   unsigned i = 0;
-  for (auto& [name, standing] : value.resources) {
-    auto item = list[i++];
-    item.setResource(name.text);
-    item.setDefinedAt(standing.defined_at.value);
-    item.setMax(standing.may.max);
-    item.setNodeMax(standing.may.node_max);
-    item.setPromotedMax(standing.may.promoted_max);
-    item.setPromotedNodeMax(standing.may.promoted_node_max);
-    if (standing.reloadable_from) item.getReloadableFrom().setValue(standing.reloadable_from->value);
-  }
+  for (auto& [name, each] : value.resources)
+    binding::write(list[i++], binding::map_entry<resource_name, standing>{name, each});
 }
 
 void fill(wire_entry::Builder e, const definition_key& key, const definition& value) {
@@ -69,15 +55,11 @@ void fill(wire_entry::Builder e, const member_key& key, const member& m) {
   w.setReports(m.reports);
   w.setActsFrom(to_wire(m.acts_from));
   w.setMaxLevel(m.max_level);
-  if (m.host != command::host_status{}) fill_host(w.initHost(), m.host);
+  if (m.host != command::host_status{}) binding::write(w.initHost(), m.host);
 }
 
-void fill(wire_entry::Builder e, const inventory_key& key, const inventory& value) {
-  auto w = e.initInventory();
-  w.setNode(key.node.text);
-  w.setBoot(value.boot.value);
-  auto pending = w.initPending(list_size(value.pending));
-  for (unsigned i = 0; i < pending.size(); ++i) pending.set(i, value.pending[i].text);
+void fill(wire_entry::Builder e, const inventory_key& key, const inventory& record) {
+  binding::write(e.initInventory(), key, record);
 }
 
 void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
@@ -91,12 +73,7 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   if (auto* r = std::get_if<running>(&h.now)) {
     w.setExitCode(r->exit_code), w.setHealthy(r->healthy);
     w.setToDemote(r->to_demote);
-    if (r->unready) {
-      auto wait = w.initUnready();
-      wait.setId(r->unready->id.value);
-      wait.setAfter(to_wire(r->unready->after));
-      wait.setError(r->unready->error);
-    }
+    if (r->unready) binding::write(w.initUnready(), *r->unready);
   }
   if (auto* f = std::get_if<failed>(&h.now)) w.setExitCode(f->exit_code), w.setDemoteFailed(f->demote);
   if (auto* f = std::get_if<stop_failed>(&h.now)) {
@@ -115,51 +92,19 @@ void fill(wire_entry::Builder e, const holder_key& key, const holder& h) {
   w.setFound(h.found);
   w.setDoubtful(h.doubtful);
   w.setDebug(h.debug);
-  if (!h.retired) return;
-  auto retired = w.initRetired();
-  retired.setVersion(h.retired->version.value);
-  retired.setMax(h.retired->may.max);
-  retired.setNodeMax(h.retired->may.node_max);
-  retired.setPromotedMax(h.retired->may.promoted_max);
-  retired.setPromotedNodeMax(h.retired->may.promoted_node_max);
-  retired.setNotify(h.retired->notify);
+  if (h.retired) binding::write(w.initRetired(), *h.retired);
 }
 
-void fill(wire_entry::Builder e, const assignment_key& key, const assignment& value) {
-  auto w = e.initAssignment();
-  w.setResource(key.resource.text);
-  fill_places(w.initPlaces(list_size(value.places)), value.places);
-  w.setUnplacedAt(to_wire(value.unplaced_at));
+void fill(wire_entry::Builder e, const assignment_key& key, const assignment& record) {
+  binding::write(e.initAssignment(), key, record);
 }
 
-void fill_nodes(capnp::List<capnp::Text>::Builder list, const std::vector<node_name>& nodes) {
-  for (unsigned i = 0; i < list.size(); ++i) list.set(i, nodes[i].text);
+void fill(wire_entry::Builder e, const double_run_key& key, const double_run& record) {
+  binding::write(e.initDoubleRun(), key, record);
 }
 
-void fill(wire_entry::Builder e, const double_run_key& key, const double_run& value) {
-  auto w = e.initDoubleRun();
-  w.setResource(key.resource.text);
-  w.setFoundOn(value.found_on.text);
-  fill_nodes(w.initAlsoOn(list_size(value.also_on)), value.also_on);
-}
-
-void fill(wire_entry::Builder e, const attempt_key& key, const attempt& a) {
-  auto w = e.initAttempt();
-  w.setTarget(key.target.text);
-  w.setId(a.id.value);
-  w.setBoot(a.boot.value);
-  w.setExecutor(a.executor.text);
-  w.setSession(a.session.value);
-  w.setLevel(a.level);
-  w.setOpenedAt(to_wire(a.opened_at));
-  w.setEnded(to_wire(a.ended));
-  w.setNote(a.note);
-  w.setByOperator(a.by_operator);
-  w.setFailures(a.failures);
-  w.setLastError(a.last_error);
-  w.setTestsPlugs(a.tests_plugs);
-  w.setGateWithoutOff(to_wire(a.gate_without_off));
-  w.setIsTest(a.is_test);
+void fill(wire_entry::Builder e, const attempt_key& key, const attempt& record) {
+  binding::write(e.initAttempt(), key, record);
 }
 
 void fill(wire_entry::Builder e, const failure_key& key, const failures& f) {
@@ -192,17 +137,13 @@ void fill_claim(wire::state::StoredDirective::Builder w, const directive_key& ke
   w.setNote(d.note);
   w.setTicket(d.ticket);
   if (!key.node.empty()) w.setNode(key.node.text);
-  if (d.restart) procedures_wire::write(w.initRestart(), *d.restart);
-  if (d.rolling) procedures_wire::write(w.initRolling(), *d.rolling);
+  if (d.restart) binding::write(w.initRestart(), *d.restart);
+  if (d.rolling) binding::write(w.initRolling(), *d.rolling);
   w.setHasExpiry(d.expires.has_value());
   w.setExpires(d.expires ? to_wire(*d.expires) : 0);
   w.setIsTest(d.test_from.has_value());
   w.setTestFrom(d.test_from ? to_wire(*d.test_from) : 0);
-  if (d.origin == command::implied_origin(key.kind, key.subject, d)) return;
-  auto origin = w.initOrigin();
-  origin.setKind(to_wire(d.origin.kind));
-  origin.setName(d.origin.name);
-  origin.setOperation(d.origin.operation.value);
+  if (d.origin != command::implied_origin(key.kind, key.subject, d)) binding::write(w.initOrigin(), d.origin);
 }
 
 void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
@@ -213,84 +154,36 @@ void fill(wire_entry::Builder e, const directive_key& key, const directive& d) {
   for (unsigned i = 0; i < others.size(); ++i) fill_claim(others[i], key, d.other_claims[i]);
 }
 
-void fill(wire_entry::Builder e, const client_key& key, const last_answer& a) {
-  auto w = e.initAnswer();
-  w.setClient(key.client.value);
-  w.setSequence(a.sequence);
-  w.setIndex(a.answer.index.value);
-  w.setRefused(to_wire(a.answer.refused));
+void fill(wire_entry::Builder e, const client_key& key, const last_answer& record) {
+  binding::write(e.initAnswer(), key, record);
 }
 
-void fill(wire_entry::Builder e, const charter_key&, const charter& c) {
-  auto w = e.initCharter();
-  set_bytes(w.initLineage(16), c.lineage.bytes);
-  w.setLevel(c.level);
-  auto voters = w.initVoters(list_size(c.voters));
-  for (unsigned i = 0; i < voters.size(); ++i) {
-    voters[i].setNode(c.voters[i].node.text);
-    voters[i].setJournal(c.voters[i].journal.value);
-  }
-  w.setLastChangeAt(c.last_change.at.value);
-  w.setLastChangeFingerprint(c.last_change.fingerprint);
-  auto losses = w.initRecentLosses(list_size(c.recent_losses));
-  for (unsigned i = 0; i < losses.size(); ++i) {
-    losses[i].setNode(c.recent_losses[i].node.text);
-    losses[i].setAt(to_wire(c.recent_losses[i].at));
-  }
+void fill(wire_entry::Builder e, const charter_key&, const charter& record) {
+  binding::write(e.initCharter(), record);
 }
 
-void fill(wire_entry::Builder e, const attribute_key& key, const attribute& value) {
-  auto w = e.initAttribute();
-  w.setNode(key.node.text);
-  w.setLasts(to_wire(key.lasts));
-  w.setName(key.name);
-  w.setValue(value.value);
+void fill(wire_entry::Builder e, const attribute_key& key, const attribute& record) {
+  binding::write(e.initAttribute(), key, record);
 }
 
-void fill(wire_entry::Builder e, const notices_key& key, const notices& n) {
-  auto w = e.initNotices();
-  w.setResource(key.resource.text);
-  w.setId(n.id.value);
-  w.setOperation(to_wire(n.operation));
-  fill_planned(w.initWhat(), n.what);
-  fill_places(w.initActive(list_size(n.active)), n.active);
-  w.setStage(to_wire(n.stage));
-  w.setOfLostPrimary(n.of_lost_primary);
-  auto asked = w.initAsked(list_size(n.asked));
-  unsigned i = 0;
-  for (auto& [node, session] : n.asked) {
-    asked[i].setNode(node.text);
-    asked[i++].setSession(session.value);
-  }
+void fill(wire_entry::Builder e, const notices_key& key, const notices& record) {
+  binding::write(e.initNotices(), key, record);
 }
 
-void fill(wire_entry::Builder e, const calendars_key&, const calendars& c) {
-  fill_calendars(e.initCalendars(), c);
+void fill(wire_entry::Builder e, const calendars_key&, const calendars& record) {
+  binding::write(e.initCalendars(), record);
 }
 
-void fill(wire_entry::Builder e, const lease_key& key, const lease& l) {
-  auto w = e.initLease();
-  w.setNode(key.node.text);
-  w.setSession(l.session.value);
-  w.setSeen(l.seen.value);
-  w.setRenewed(to_wire(l.renewed));
-  w.setLasts(static_cast<std::uint32_t>(l.lasts.count()));
+void fill(wire_entry::Builder e, const lease_key& key, const lease& record) {
+  binding::write(e.initLease(), key, record);
 }
 
-void fill(wire_entry::Builder e, const succession_key& key, const succession& s) {
-  auto w = e.initSuccession();
-  w.setResource(key.resource.text);
-  fill_planned(w.initWhat(), s.what);
+void fill(wire_entry::Builder e, const succession_key& key, const succession& record) {
+  binding::write(e.initSuccession(), key, record);
 }
 
-void fill(wire_entry::Builder e, const untold_key& key, const untold& u) {
-  auto w = e.initUntold();
-  w.setResource(key.resource.text);
-  fill_nodes(w.initGone(list_size(u.gone)), u.gone);
-  if (!u.primaries.empty()) fill_nodes(w.initPrimaries(list_size(u.primaries)), u.primaries);
-  if (!u.failed.empty()) fill_nodes(w.initFailed(list_size(u.failed)), u.failed);
-  w.setAttempts(u.attempts);
-  w.setRetryAt(to_wire(u.retry_at));
+void fill(wire_entry::Builder e, const untold_key& key, const untold& record) {
+  binding::write(e.initUntold(), key, record);
 }
 
 void fill(wire_entry::Builder e, const kept_version_key& key, const kept_version& v) {
@@ -302,7 +195,7 @@ void fill(wire_entry::Builder e, const kept_version_key& key, const kept_version
   w.setUser(v.user);
   w.setNote(v.note);
   if (v.what) config::fill(w.initWhat(), *v.what);
-  if (!v.removed_requests.empty()) command::fill_restored(w.initRemovedRequests(), {v.removed_requests});
+  if (!v.removed_requests.empty()) binding::write(w.initRemovedRequests(), command::restored_state{v.removed_requests});
 }
 
 void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
@@ -318,20 +211,38 @@ void fill(wire_entry::Builder e, const news_key& key, const kept_news& n) {
 }
 
 void fill(wire_entry::Builder e, const storage_key& key, const storage_record& record) {
-  updates_wire::write(e.initStorage(), key.node, record);
+  binding::write(e.initStorage(), key, record);
 }
 
 void fill(wire_entry::Builder e, const findings_key& key, const findings_record& record) {
-  findings_wire::write(e.initFindings(), {key.node, {}, key.source, record.items});
+  binding::write(e.initFindings(), command::findings_changed{key.node, {}, key.source, record.items});
 }
 void fill(wire_entry::Builder e, const delayed_key& key, const command::delayed_value& record) {
-  findings_wire::write(e.initDelayed(), {key.node, key.name, record});
+  command::fill_delayed(e.initDelayed(), {key.node, key.name, record});
 }
 void fill(wire_entry::Builder e, const token_key&, const token_record& record) {
-  updates_wire::write(e.initToken(), record);
+  binding::write(e.initToken(), record);
 }
 void fill(wire_entry::Builder e, const plug_key& key, const plug_record& record) {
-  updates_wire::write(e.initPlug(), key, record);
+  auto w = e.initPlug();
+  w.setTarget(key.target.text);
+  w.setDevice(key.device.text);
+  if (record.distrust) {
+    w.setDistrustedSince(record.distrust->since.value);
+    w.setIdentity(record.distrust->identity);
+    w.setSurvivedOff(record.distrust->survived_off);
+    w.setVictimsUntil(record.distrust->victims_until.time_since_epoch().count());
+    w.setWentDownWith(record.distrust->went_down_with.text);
+    w.setLostBoot(record.distrust->lost_boot.value);
+  }
+  if (record.power_on) {
+    w.setPowerOnSince(record.power_on->since.value);
+    w.setExecutor(record.power_on->executor.text);
+    w.setFailures(record.power_on->failures);
+    w.setLastError(record.power_on->last_error);
+  }
+  w.setSeenOn(record.seen_on);
+  w.setProven(record.proven);
 }
 void fill(wire_entry::Builder e, const address_lease_key& key, const address::lease_record& record) {
   auto w = e.initAddressLease();
@@ -363,46 +274,38 @@ void fill(wire_entry::Builder e, const replica_scores_key&, const replication::r
 }
 void fill(wire_entry::Builder e, const former_findings_key& key, const former_findings& record) {
   auto w = e.initFormerFindings();
-  findings_wire::write(w.initFindings(), {key.node, {}, key.source, record.items});
+  binding::write(w.initFindings(), command::findings_changed{key.node, {}, key.source, record.items});
   w.setDue(record.due.time_since_epoch().count());
 }
 void fill(wire_entry::Builder e, const operation_key&, const operations::record& record) {
   e.setOperation(operations::as_data(record));
 }
 void fill(wire_entry::Builder e, const evacuation_key&, const command::evacuation& record) {
-  updates_wire::write(e.initEvacuation(), record);
+  binding::write(e.initEvacuation(), record);
 }
 
 void fill(wire_entry::Builder e, const ticket_key& key, const ticket_record& record) {
-  updates_wire::write(e.initTicket(), {key.name, record.state});
+  binding::write(e.initTicket(), key, record);
 }
 
 void fill(wire_entry::Builder e, const fork_key& key, const fork_record& record) {
-  auto w = e.initFork();
-  w.setNode(key.node.text);
-  w.setJournal(record.journal.value);
+  binding::write(e.initFork(), key, record);
 }
 
 void fill(wire_entry::Builder e, const alert_progress_key& key, const command::alert_position& position) {
-  updates_wire::write(e.initAlertProgress(), {key.alert, position});
+  binding::write(e.initAlertProgress(), command::alert_progress{key.alert, position});
 }
 
 void fill(wire_entry::Builder e, const cleanup_key&, const last_cleanup& record) {
-  auto w = e.initCleanup();
-  w.setAt(record.at.value);
-  w.setResource(record.resource.text);
+  binding::write(e.initCleanup(), record);
 }
 
 void fill(wire_entry::Builder e, const recovery_key&, const recovery_record& record) {
-  updates_wire::write(e.initRecovery(), record);
+  binding::write(e.initRecovery(), record);
 }
 
 void fill(wire_entry::Builder e, const clock_history_key&, const clock_history& record) {
-  auto list = e.initClockHistory(list_size(record.periods));
-  for (unsigned i = 0; i < list.size(); ++i) {
-    list[i].setUntil(to_wire(record.periods[i].until));
-    list[i].setAhead(record.periods[i].ahead.count());
-  }
+  binding::write_each(e.initClockHistory(list_size(record.periods)), record.periods);
 }
 
 void fill_record(wire_entry::Builder e, const record_view& record) {

@@ -353,7 +353,6 @@ struct alert {
 
 // --- what users may change who are neither root nor the daemon's own ---
 enum class right : std::uint8_t { standby, maintenance, move, start, cleanup, fence, attributes, values };
-inline constexpr right last_right = right::values;
 inline constexpr std::size_t max_granted = 64;   // users and groups that have one right
 inline constexpr std::size_t max_user_name = 255; // bytes
 // Users by their names, and groups as "%NAME"; sorted. A right that nobody has is not in it.

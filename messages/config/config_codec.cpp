@@ -72,8 +72,8 @@ void fill(schema::Resource::Builder b, const resource& r) {
   binding::write(b, r);
 }
 
-cluster cluster_from(schema::Cluster::Reader r) {
-  auto c = binding::read<cluster>(r);
+cluster cluster_from(capnp::AnyStruct::Reader r) {
+  auto c = binding::read<cluster>(r.as<schema::Cluster>());
   for (const auto& n : c.nodes) {
     if (!n.runs_in.empty() && !n.light) throw malformed{"guest " + n.name.text + " is not a light node"};
     if (n.witness && n.light) throw malformed{"witness " + n.name.text + " is a light node"};
@@ -92,7 +92,8 @@ byte_buffer encode(const cluster& c) {
 }
 
 result<cluster> decode_cluster(byte_view bytes) {
-  if (!has_canonical_marker(bytes)) return level_8::decode_cluster(bytes);
+  if (!has_canonical_marker(bytes))
+    return decode_message<schema::Cluster>(bytes, {.max_bytes = max_encoded}, level_8::cluster_from);
   return decode_canonical<schema::Cluster>(bytes, {.max_bytes = max_encoded}, cluster_from);
 }
 
@@ -112,7 +113,7 @@ void embed(capnp::AnyPointer::Builder to, const cluster& c) {
 }
 
 cluster embedded_cluster(capnp::AnyPointer::Reader from) {
-  if (!from.isList()) return level_8::embedded_cluster(from);
+  if (!from.isList()) return level_8::cluster_from(from.getAs<capnp::AnyStruct>());
   return or_malformed(decode_cluster(bytes_in(from.getAs<capnp::Data>())));
 }
 

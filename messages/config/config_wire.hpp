@@ -10,8 +10,10 @@ namespace troupe::config {
 
 void fill(wire::config::Cluster::Builder b, const cluster& c);
 void fill(wire::config::Resource::Builder b, const resource& r);
-cluster cluster_from(wire::config::Cluster::Reader r);
+cluster cluster_from(capnp::AnyStruct::Reader r);
 resource resource_from(wire::config::Resource::Reader r);
+// cluster_from(), or its counterpart for the encoding of levels up to 8.
+using cluster_reader = cluster (*)(capnp::AnyStruct::Reader);
 
 // Writes the bytes of encode().
 void embed(capnp::AnyPointer::Builder to, const cluster& c);

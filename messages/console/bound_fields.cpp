@@ -1,6 +1,6 @@
 #include "messages/console/bound_fields.hpp"
 
-#include "messages/binding/binding.hpp"
+#include "messages/command/command_wire.hpp"
 
 #include <console_parts.capnp.h>
 
@@ -55,3 +55,23 @@ void fields(wire_fields& w, site_confirmation& x) {
 }
 
 } // namespace troupe::console
+
+namespace troupe {
+
+void fields(wire_fields& w, command::restart_progress& x) {
+  console::bound_parts::convert<wire::command::RestartProgress>(w, x);
+}
+
+void fields(wire_fields& w, command::rolling_progress& x) {
+  console::bound_parts::convert<wire::command::RollingProgress>(w, x);
+}
+
+void fields(wire_fields& w, command::attribute_item& x) {
+  console::bound_parts::convert<wire::command::AttributeItem>(w, x);
+}
+
+void fields(wire_fields& w, command::restored_state& x) {
+  console::bound_parts::convert<wire::command::RestoredState>(w, x);
+}
+
+} // namespace troupe

@@ -1,4 +1,4 @@
-// The parts of requests and answers that messages/binding converts (schema/console_parts.capnp).
+// The parts of requests and answers that messages/binding converts (console_parts.capnp, command.capnp).
 #pragma once
 
 #include "messages/console/console.hpp"
@@ -13,3 +13,12 @@ void fields(wire_fields& w, failure_tally& x);
 void fields(wire_fields& w, site_confirmation& x);
 
 } // namespace troupe::console
+
+namespace troupe {
+
+void fields(wire_fields& w, command::restart_progress& x);
+void fields(wire_fields& w, command::rolling_progress& x);
+void fields(wire_fields& w, command::attribute_item& x);
+void fields(wire_fields& w, command::restored_state& x);
+
+} // namespace troupe

@@ -20,11 +20,8 @@ struct failover {
   std::string node; // that was lost
   log_index lost{}; // the command that says so, or the earlier expiry of its lease
   stamp from{}, to{};
-  bool over = false;                            // nothing of it is under way
-  std::vector<failover_step> steps{};           // by their beginning
-  bool by_device = false;                       // a fence device fenced it
-  std::size_t failed_attempts = 0;              // of fencing
-  std::size_t recovered = 0, not_recovered = 0; // resources
+  bool over = false;                  // nothing of it is under way
+  std::vector<failover_step> steps{}; // by their beginning
   bool operator==(const failover&) const = default;
 };
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "messages/command/command_codec.hpp"
-#include "messages/command/procedures_wire.hpp"
 #include "messages/config/config_codec.hpp"
 #include "messages/console/bound_fields.hpp"
 #include "messages/console/console_fields.hpp"
@@ -44,18 +43,6 @@ inline command::origin_kind last_of(wire_fields&, command::origin_kind) {
 }
 inline command::evacuation_state last_of(wire_fields&, command::evacuation_state) {
   return command::evacuation_state::cleared;
-}
-inline void fields(wire_fields& w, command::restart_progress& x) {
-  if (w.reads())
-    x = procedures_wire::read(w.in<wire::command::RestartProgress>());
-  else
-    procedures_wire::write(w.out<wire::command::RestartProgress>(), x);
-}
-inline void fields(wire_fields& w, command::rolling_progress& x) {
-  if (w.reads())
-    x = procedures_wire::read(w.in<wire::command::RollingProgress>());
-  else
-    procedures_wire::write(w.out<wire::command::RollingProgress>(), x);
 }
 inline void fields(wire_fields& w, command::evacuation& x) {
   w("node", x.node);
@@ -117,18 +104,6 @@ inline console::change_kind last_of(wire_fields&, console::change_kind) {
 
 // --- what has a codec of its own ---
 
-inline void fields(wire_fields& w, command::attribute_item& x) {
-  if (w.reads())
-    x = attribute_from(w.in<wire::command::AttributeItem>());
-  else
-    fill_attribute(w.out<wire::command::AttributeItem>(), x);
-}
-inline void fields(wire_fields& w, command::restored_state& x) {
-  if (w.reads())
-    x = command::restored_from(w.in<wire::command::RestoredState>());
-  else
-    command::fill_restored(w.out<wire::command::RestoredState>(), x);
-}
 inline void fields(wire_fields& w, command::directive_origin& x) {
   w("kind", x.kind);
   w("name", x.name, command::max_note);

@@ -1,9 +1,7 @@
 #include "messages/capnp_guard.hpp"
 #include "messages/config/condition.hpp"
-#include "messages/config/config_codec.hpp"
 #include "messages/config/ticket.hpp"
 #include "messages/migrate/config_more.hpp"
-#include "messages/migrate/config_wire.hpp"
 #include "messages/migrate/level_8.hpp"
 
 #include <algorithm>
@@ -15,7 +13,18 @@ namespace decoding {
 
 namespace schema = wire::level_8_config;
 
-constexpr std::size_t max_host = 45; // INET6_ADDRSTRLEN less its NUL
+constexpr std::size_t max_host = 45;   // INET6_ADDRSTRLEN less its NUL
+constexpr unsigned on_fail_shift = 12; // in a monitor's tolerateFailures
+
+// An alert among the fence devices; see the schema.
+constexpr const char *wire_alert = "alert", *wire_alert_target = "!alert";
+// And who may change what, in the same way.
+constexpr const char *wire_access = "access", *wire_access_target = "!access";
+// And what the cluster has no field for.
+constexpr const char *wire_more = "more", *wire_more_target = "!more";
+constexpr const char* storage_mark = "=proves"; // a parameter of a device that fences storage
+constexpr char between_choices = '|', before_attribute = '?', numbered_mark = ':'; // which no name has
+constexpr char between_names = ':'; // which no name of a user or group has (passwd(5))
 
 std::string name_from(capnp::Text::Reader text) {
   auto name = text_from(text, max_name, "name");
@@ -354,20 +363,12 @@ cluster cluster_from(schema::Cluster::Reader c) {
 
 } // namespace decoding
 
-cluster cluster_from(wire::level_8_config::Cluster::Reader r) {
-  return decoding::cluster_from(r);
+cluster cluster_from(capnp::AnyStruct::Reader r) {
+  return decoding::cluster_from(r.as<wire::level_8_config::Cluster>());
 }
 
-resource resource_from(wire::level_8_config::Resource::Reader r) {
-  return decoding::resource_from(r);
-}
-
-cluster embedded_cluster(capnp::AnyPointer::Reader from) {
-  return decoding::cluster_from(from.getAs<wire::level_8_config::Cluster>());
-}
-
-result<cluster> decode_cluster(byte_view bytes) {
-  return decode_message<wire::level_8_config::Cluster>(bytes, {.max_bytes = max_encoded}, decoding::cluster_from);
+resource resource_from(capnp::AnyStruct::Reader r) {
+  return decoding::resource_from(r.as<wire::level_8_config::Resource>());
 }
 
 } // namespace troupe::config::level_8

@@ -1,7 +1,7 @@
 # The decoders of the encodings of levels up to 8: see level_8.hpp.
 level_8_schemas = []
 level_8_generated = []
-foreach s : ['command', 'config', 'genesis', 'state']
+foreach s : ['command', 'config', 'state']
   level_8_schemas += 'level_8_' + s + '.capnp'
   level_8_generated += ['level_8_' + s + '.capnp.c++', 'level_8_' + s + '.capnp.h']
 endforeach
@@ -19,6 +19,5 @@ codec_sources += files(
   'command_decode.cpp',
   'config_decode.cpp',
   'config_more.cpp',
-  'genesis.cpp',
   'record_decode.cpp',
 )

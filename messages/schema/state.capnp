@@ -1,5 +1,6 @@
 # The records of the cluster's state (messages/command/records.hpp says what they mean), as they travel in snapshots and
 # enter the state's digest. Append only: never change a type or a number.
+# A $dense struct mirrors the key and then the record: same order, same types (see messages/binding/binding.hpp).
 @0x8af0e689b7c84560;
 
 using Cxx = import "/capnp/c++.capnp";
@@ -7,6 +8,19 @@ $Cxx.namespace("troupe::wire::state");
 
 using Config = import "config.capnp";
 using Command = import "command.capnp";
+
+using import "limits.capnp".max;
+using import "limits.capnp".maxItems;
+using import "limits.capnp".dense;
+using import "limits.capnp".sparse;
+
+# record_decode.cpp checks these against the C++ constants.
+const maxVoters :Int64 = 7;
+const maxLosses :Int64 = 16384;
+const lastCheckAfter :Int64 = 4;
+const lastAttemptEnd :Int64 = 3;
+const lastRefusal :Int64 = 43;
+const lastAccess :Int64 = 8;
 
 struct Entry {
   version @0 :UInt64;
@@ -18,7 +32,7 @@ struct Entry {
     member @5 :Member;
     inventory @6 :Inventory;
     holder @7 :Holder;
-    assignment @8 :Command.Assignment;
+    assignment @8 :Assignment;
     attempt @9 :Attempt;
     failures @10 :Failures;
     directive @11 :StoredDirective;
@@ -58,10 +72,16 @@ struct Entry {
   }
 }
 
-struct DoubleRun {
-  resource @0 :Text;
-  foundOn @1 :Text;
-  alsoOn @2 :List(Text);
+struct Assignment $dense {
+  resource @0 :Text $max(Config.maxName);
+  places @1 :List(Command.Placement) $maxItems(Command.maxPlaces);
+  unplacedAt @2 :Int64;
+}
+
+struct DoubleRun $dense {
+  resource @0 :Text $max(Config.maxName);
+  foundOn @1 :Text $max(Config.maxName);
+  alsoOn @2 :List(Text) $max(Config.maxName) $maxItems(Config.maxNodes);
 }
 
 struct FormerFindings {
@@ -81,8 +101,8 @@ struct Snapshot {
   digest @3 :Data;          # of the whole state; checked after reading
 }
 
-struct Standing {
-  resource @0 :Text;
+struct Standing $dense {
+  resource @0 :Text $max(Config.maxName);
   definedAt @1 :UInt64;
   max @2 :UInt32;
   nodeMax @3 :UInt32;
@@ -123,10 +143,10 @@ struct Member {
   host @17 :Command.HostStatus;
 }
 
-struct Inventory {
-  node @0 :Text;
+struct Inventory $dense {
+  node @0 :Text $max(Config.maxName);
   boot @1 :UInt64;
-  pending @2 :List(Text);
+  pending @2 :List(Text) $max(Config.maxName) $maxItems(Config.maxResources);
 }
 
 struct Holder {
@@ -157,7 +177,7 @@ struct Holder {
   retired @24 :RetiredSettings;
 }
 
-struct RetiredSettings {
+struct RetiredSettings $dense {
   version @0 :UInt64;
   max @1 :UInt32;
   nodeMax @2 :UInt32;
@@ -166,25 +186,25 @@ struct RetiredSettings {
   notify @5 :Bool;
 }
 
-struct CheckWait {
+struct CheckWait $dense {
   id @0 :UInt64;
-  after @1 :UInt8;
-  error @2 :Text;
+  after @1 :UInt8 $max(.lastCheckAfter);
+  error @2 :Text $max(Command.maxNote);
 }
 
-struct Attempt {
-  target @0 :Text;
+struct Attempt $dense {
+  target @0 :Text $max(Config.maxName);
   id @1 :UInt64;
   boot @2 :UInt64;
-  executor @3 :Text;
+  executor @3 :Text $max(Config.maxName);
   session @4 :UInt64;
   level @5 :UInt32;
   openedAt @6 :Int64;
-  ended @7 :UInt8;
-  note @8 :Text;
+  ended @7 :UInt8 $max(.lastAttemptEnd);
+  note @8 :Text $max(Command.maxNote);
   byOperator @9 :Bool;
   failures @10 :UInt32;
-  lastError @11 :Text;
+  lastError @11 :Text $max(Command.maxNote);
   testsPlugs @12 :Bool;
   gateWithoutOff @13 :Int64;
   isTest @14 :Bool;
@@ -245,28 +265,28 @@ struct StoredDirective {
   testFrom @15 :Int64;
 }
 
-struct Answer {
+struct Answer $dense {
   client @0 :UInt64;
   sequence @1 :UInt64;
   index @2 :UInt64;
-  refused @3 :UInt8;
+  refused @3 :UInt8 $max(.lastRefusal);
 }
 
-struct Voter {
-  node @0 :Text;
+struct Voter $dense {
+  node @0 :Text $max(Config.maxName);
   journal @1 :UInt64;
 }
 
-struct Loss {
-  node @0 :Text;
+struct Loss $dense {
+  node @0 :Text $max(Config.maxName);
   at @1 :Int64;
 }
 
-struct Charter {
+struct Charter $dense {
   lineage @0 :Data;
   level @1 :UInt32;
-  voters @2 :List(Voter);
-  recentLosses @3 :List(Loss);
+  voters @2 :List(Voter) $maxItems(.maxVoters);
+  recentLosses @3 :List(Loss) $maxItems(.maxLosses);
   lastChangeAt @4 :UInt64;
   lastChangeFingerprint @5 :UInt64;
 }
@@ -292,93 +312,93 @@ struct News {
   effects @6 :Data; # see messages/embedded/codec.hpp
 }
 
-struct Attribute {
-  node @0 :Text;
-  lasts @1 :UInt8;
-  name @2 :Text;
-  value @3 :Text;
+struct Attribute $dense {
+  node @0 :Text $max(Config.maxName);
+  lasts @1 :UInt8 $max(Command.lastLifetime);
+  name @2 :Text $max(Command.maxAttributeName);
+  value @3 :Text $max(Command.maxAttributeValue);
 }
 
-struct Lease {
-  node @0 :Text;
+struct Lease $dense {
+  node @0 :Text $max(Config.maxName);
   session @1 :UInt64;
   seen @2 :UInt64;
   renewed @3 :Int64;
   lasts @4 :UInt32;         # milliseconds
 }
 
-struct Asked {
-  node @0 :Text;
+struct Asked $dense {
+  node @0 :Text $max(Config.maxName);
   session @1 :UInt64;
 }
 
-struct Notices {
-  resource @0 :Text;
+struct Notices $dense {
+  resource @0 :Text $max(Config.maxName);
   id @1 :UInt64;
-  operation @2 :UInt8;
+  operation @2 :UInt8 $max(Command.lastAction);
   what @3 :Command.Planned;
-  active @4 :List(Command.Placement);
-  stage @5 :UInt8;
-  asked @6 :List(Asked);
+  active @4 :List(Command.Placement) $maxItems(Command.maxPlaces);
+  stage @5 :UInt8 $max(Command.lastNoticeStage);
+  asked @6 :List(Asked) $maxItems(Config.maxNodes);
   ofLostPrimary @7 :Bool;
 }
 
-struct Succession {
-  resource @0 :Text;
+struct Succession $dense {
+  resource @0 :Text $max(Config.maxName);
   what @1 :Command.Planned;
 }
 
-struct Untold {
-  resource @0 :Text;
-  gone @1 :List(Text);
-  primaries @2 :List(Text);
-  failed @3 :List(Text);
+struct Untold $dense {
+  resource @0 :Text $max(Config.maxName);
+  gone @1 :List(Text) $max(Config.maxName) $maxItems(Config.maxNodes);
+  primaries @2 :List(Text) $max(Config.maxName) $maxItems(Config.maxNodes) $sparse;
+  failed @3 :List(Text) $max(Config.maxName) $maxItems(Config.maxNodes) $sparse;
   attempts @4 :UInt32;
   retryAt @5 :Int64;
 }
 
-struct StorageAccess {
-  node @0 :Text;
+struct StorageAccess $dense {
+  node @0 :Text $max(Config.maxName);
   boot @1 :Data;
-  access @2 :UInt8;
-  devices @3 :Text;
+  access @2 :UInt8 $max(.lastAccess);
+  devices @3 :Text $max(Command.maxAttributeValue);
   attempt @4 :UInt64;
-  note @5 :Text;
+  note @5 :Text $max(Command.maxAttributeValue);
 }
 
-struct Fork {
-  node @0 :Text;
+struct Fork $dense {
+  node @0 :Text $max(Config.maxName);
   journal @1 :UInt64;
 }
 
-struct LastCleanup {
+struct LastCleanup $dense {
   at @0 :UInt64;
-  resource @1 :Text;
+  resource @1 :Text $max(Config.maxName);
 }
 
-struct GoneNode {
-  node @0 :Text;
-  reason @1 :Text;
+struct GoneNode $dense {
+  node @0 :Text $max(Config.maxName);
+  reason @1 :Text $max(Command.maxAttributeValue);
 }
 
-struct Token {
+struct Token $dense {
   key @0 :Data;
   grant @1 :Command.TokenGrant;
   expires @2 :Int64;
-  createdBy @3 :Text;
+  createdBy @3 :Text $max(Command.maxAttributeValue);
   uses @4 :UInt32;
   revoked @5 :Bool;
 }
 
-struct Recovery {
+struct Recovery $dense {
   at @0 :Int64;
-  user @1 :Text;
-  node @2 :Text;
-  gone @3 :List(GoneNode);
-  summary @4 :Text;
+  user @1 :Text $max(Command.maxAttributeValue);
+  node @2 :Text $max(Config.maxName);
+  gone @3 :List(GoneNode) $maxItems(Config.maxNodes);
+  summary @4 :Text $max(Command.maxAttributeValue);
 }
 
-struct ClockPeriod {
+struct ClockPeriod $dense {
   until @0 :Int64;
   ahead @1 :Int64;          # milliseconds
 }
