@@ -30,16 +30,6 @@ struct run_ended {
   agents::outcome how;
 };
 
-} // namespace troupe::address::hook_actor
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hook_actor::records_read)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hook_actor::records_written)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hook_actor::leftovers_listed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hook_actor::leftover_ended)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hook_actor::run_ended)
-
-namespace troupe::address::hook_actor {
-
 constexpr duration exit_margin =
     std::chrono::seconds{10}; // for the runtime directory, and for processes that are stuck
 

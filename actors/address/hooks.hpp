@@ -39,8 +39,3 @@ caf::actor spawn_hooks(caf::event_based_actor* parent, env::environment* env, co
                        hook_settings set);
 
 } // namespace troupe::address
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::daemon_leaves)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::finish_hooks)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hooks_finished)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::hook_report)

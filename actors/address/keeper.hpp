@@ -127,13 +127,3 @@ void on_gap_file(keeper_actor* self, const env::disk_result& result);
 [[nodiscard]] bool needs_keeper(const cluster::delta& d);
 
 } // namespace troupe::address
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::joined_as)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::run_call)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::suspend)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::gap_file_answered)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_asked)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_answered)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_inspected)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::host_links_changed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::lease_starved)

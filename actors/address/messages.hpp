@@ -11,9 +11,3 @@ struct begin_leaving {}; // to the keeper, through the executor: a shutdown has 
 struct stand_down {};    // to the keeper, through the executor: the daemon is about to end
 
 } // namespace troupe::address
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::local_status)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::begin_leaving)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_down)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::local_results)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::address::stand_in_overrides)

@@ -18,15 +18,6 @@ struct told_somebody {
   call_result result;
 };
 
-} // namespace
-} // namespace troupe::alerts
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::alerts::told_somebody)
-
-namespace troupe::alerts {
-
-namespace {
-
 cluster::submit submission(alerts_actor* self, command::body what) {
   command::command c;
   c.from.why = reason::result;

@@ -63,11 +63,3 @@ caf::behavior attributes(attributes_actor* self, const watching::directory_ptr& 
                          caf::actor ledger, bool ignores_delays);
 
 } // namespace troupe::attributes
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::note_attribute)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::publish_findings)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::attribute_noted)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::read_attribute)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::list_attributes)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::attribute_list)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::attributes::attribute_read)

@@ -12,6 +12,3 @@ struct watch_quorum {
 };
 
 } // namespace troupe::consensus
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::watch_quorum)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::quorum_change)

@@ -27,16 +27,6 @@ struct disk_said { // the request that was under way
   env::disk_result result;
 };
 
-} // namespace
-} // namespace troupe::consensus
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::store_said)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::disk_said)
-
-namespace troupe::consensus {
-
-namespace {
-
 // The disk holds the actor weakly: who is not there any more is told nothing.
 template <class Make>
 void ask_disk(replica_actor* self, env::disk_request request, Make make) {

@@ -93,5 +93,3 @@ caf::behavior replica_of_log(replica_actor* self, env::environment* env, const w
                              replica_settings set);
 
 } // namespace troupe::consensus
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::disk_failed)

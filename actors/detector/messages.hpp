@@ -45,13 +45,3 @@ struct opinion_list { // for people
 };
 
 } // namespace troupe::detector
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::joined_as)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::watch_opinions)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::leave)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::departed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::ask_opinions)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::opinion_is)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::host_answer)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::life_is_over)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::detector::opinion_list)

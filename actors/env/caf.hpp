@@ -3,8 +3,7 @@
 // CAF prepares each type that is sent to be saved, loaded and printed, and does so again for every place that it could
 // have in a message: some hundred functions a type, in every source that sends it. That was a third of the compiling of
 // the actors, and nothing of it ever ran: what goes to another node is Cap'n Proto's (messages/capnp_guard.hpp). So
-// types that are marked with CAF_ALLOW_UNSAFE_MESSAGE_TYPE, which all of ours are, are held by caf_messages.hpp,
-// in which saving does nothing, as in CAF's.
+// every class in the namespace `troupe` is held by caf_messages.hpp, in which saving does nothing, as in CAF's.
 //
 // This reaches inside of CAF, whose version the build fixes. All sources must agree on it, so only this file includes
 // <caf/all.hpp> or CAF's messages (tests/source_rules.py). Rejected: a message type of our own around a std::any; each

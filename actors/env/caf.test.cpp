@@ -12,13 +12,6 @@ struct counted {
   std::shared_ptr<int> value;
 };
 
-} // namespace troupe::caf_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::caf_test::note)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::caf_test::counted)
-
-namespace troupe::caf_test {
-
 TEST_CASE("a handler that changes a message which others hold as well changes a copy") {
   auto sent = caf::make_message(note{"as sent"});
   auto held = sent;

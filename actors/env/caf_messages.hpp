@@ -8,9 +8,26 @@
 #include <caf/detail/tuple_vals.hpp>
 #include <caf/mailbox_element.hpp>
 
+#include <source_location>
 #include <string>
+#include <string_view>
 #include <typeinfo>
 #include <utility>
+
+// Outside of `troupe`, because GCC omits the function's own namespace from the name of T.
+namespace troupe_types {
+
+template <class T>
+consteval bool is_ours() {
+  return std::string_view(std::source_location::current().function_name()).contains("T = troupe::");
+}
+
+} // namespace troupe_types
+
+// Every class of ours can be a message.
+template <class T>
+  requires std::is_class_v<T> && (troupe_types::is_ours<T>())
+struct caf::allowed_unsafe_message_type<T> : std::true_type {};
 
 namespace troupe::env {
 

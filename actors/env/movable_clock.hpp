@@ -34,8 +34,6 @@ private:
 
 } // namespace troupe::env
 
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::env::wake)
-
 // Here, because CAF must know what may be in a message before it is asked whether it is.
 inline bool troupe::env::movable_clock::is(const delayed_event& e, const caf::abstract_actor* whose, wake which) {
   if (e.subtype != actor_msg_type) return false;

@@ -10,16 +10,6 @@ struct call_ended {
 };
 struct shot_ended {};
 
-} // namespace
-} // namespace troupe::fencing
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::call_ended)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::shot_ended)
-
-namespace troupe::fencing {
-
-namespace {
-
 std::string slice_of(const device_name& device) {
   return std::string(agents::device_slices) + device.text;
 }

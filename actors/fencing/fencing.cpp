@@ -29,16 +29,6 @@ struct slice_ended {
   agents::outcome how;
 };
 
-} // namespace
-} // namespace troupe::fencing
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::agents_at_work)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::slice_ended)
-
-namespace troupe::fencing {
-
-namespace {
-
 // --- devices ---
 
 // Within the spread, by lot.

@@ -25,5 +25,3 @@ void carry_out(fencing_actor* self, duties::outputs all);
 void remark_on(fencing_actor* self, bool trouble, const std::string& text, env::log_kind kind = {});
 
 } // namespace troupe::fencing
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::last_contact_read)

@@ -93,26 +93,3 @@ struct device_said {
 };
 
 } // namespace troupe::fencing
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::own_session)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::follow_detector)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::failed_conditions)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::vouched_for)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::ask_devices)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_list)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::ask_troubles)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_troubles)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_health)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::ask_device)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_status)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::test_device)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::target_presence)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::blame_plug)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::take_job)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::withdraw_jobs)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::configure_device)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::retire_device)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_said)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_error)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_silent)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing::device_read)

@@ -30,19 +30,6 @@ struct search_task { // answered with event_list
   old_line_reader read_old;
 };
 
-} // namespace
-} // namespace troupe::history
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_read)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_written)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::retry_disk)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::read_for_search)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::search_task)
-
-namespace troupe::history {
-
-namespace {
-
 // The disk holds the actor weakly: who is not there any more is told nothing.
 template <class Said>
 void ask_history_disk(history_actor* self, env::disk_request request) {

@@ -57,16 +57,3 @@ struct history_trouble {
 // ask_history (messages/console/console.hpp) is answered with event_list, from memory.
 
 } // namespace troupe::history
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_command)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_recovery)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_kept_events)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::note_snapshot)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::kept_events)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_event)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::found_event)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::search_history)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::ask_history_trouble)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::history::history_trouble)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::ask_history)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::event_list)

@@ -120,26 +120,3 @@ struct network_said {
 };
 
 } // namespace troupe::links
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::post)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::post_to_all)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::subscribe)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::keys_changed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::timers_are)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::terms_changed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::ask_links)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::probe_paths)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::links_status)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::delivered)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::link_is)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::host_is_up)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::watch_streams)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::stream_lost)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::other_lineage)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::network_said)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::certificates_are)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::certificate_shown)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_tokens_are)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::subscribe_to_joins)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_answer)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::links::join_asked)

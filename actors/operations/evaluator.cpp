@@ -13,19 +13,14 @@
 #include "messages/findings/kinds.hpp"
 #include "messages/operations/text.hpp"
 
-namespace troupe::operations::evaluator_detail {
+namespace troupe::operations {
+
+namespace evaluator_detail {
+
 struct think {
   std::function<void()> work;
 };
 struct thought {};
-} // namespace troupe::operations::evaluator_detail
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::operations::evaluator_detail::think)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::operations::evaluator_detail::thought)
-
-namespace troupe::operations {
-
-namespace evaluator_detail {
 
 using actor = caf::event_based_actor;
 

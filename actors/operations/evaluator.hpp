@@ -54,6 +54,3 @@ void check_departure(caf::event_based_actor* self, const evaluator_parts& parts,
                      reply_to<std::optional<cause>> then);
 
 } // namespace troupe::operations
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::ask_node)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::node_facts)

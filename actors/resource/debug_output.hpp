@@ -25,7 +25,3 @@ struct debug_outputs {
 };
 
 } // namespace troupe::resource
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::debug_output)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::ask_debug_outputs)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::debug_outputs)

@@ -277,6 +277,3 @@ auto reply_to(executor_actor* self) {
 }
 
 } // namespace troupe::resource
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::copies_listed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::gates_set)

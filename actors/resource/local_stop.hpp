@@ -25,6 +25,3 @@ struct stopped_locally {
 };
 
 } // namespace troupe::resource
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stop_locally)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::resource::stopped_locally)

@@ -28,15 +28,6 @@ constexpr duration place_again = std::chrono::seconds{5}; // after place() has f
 
 struct send_outbox {};
 
-} // namespace
-} // namespace troupe::supervisor
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::send_outbox)
-
-namespace troupe::supervisor {
-
-namespace {
-
 const cluster::state& seen(director_actor* self) {
   return self->state.follows->now();
 }

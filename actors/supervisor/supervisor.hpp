@@ -45,8 +45,3 @@ caf::behavior supervisor(supervisor_actor* self, env::environment* env, const wa
                          resource_name resource, caf::actor director);
 
 } // namespace troupe::supervisor
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::advised)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::step_told)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::steps_due)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::advise_again)

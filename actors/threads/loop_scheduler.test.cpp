@@ -26,16 +26,6 @@ T got(std::future<T> f) {
   return f.get();
 }
 
-} // namespace
-
-} // namespace troupe::threads_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::threads_test::work)
-
-namespace troupe::threads_test {
-
-namespace {
-
 using plain_actor = watching::observed<caf::event_based_actor>;
 using thinking_actor = watching::observed<threads::thinker>;
 

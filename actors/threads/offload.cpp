@@ -4,21 +4,14 @@
 
 #include <exception>
 
-namespace troupe::threads::offloading {
+namespace troupe::threads {
+
+namespace offloading {
 
 struct step {};
 struct step_ended {
   std::exception_ptr error{};
 };
-
-} // namespace troupe::threads::offloading
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::threads::offloading::step)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::threads::offloading::step_ended)
-
-namespace troupe::threads {
-
-namespace offloading {
 
 // CAF dereferences a null pointer when it spawns a function without arguments, so the work is one.
 template <class Runner>

@@ -24,15 +24,6 @@ struct links_inspected {
 };
 struct link_event {};
 
-} // namespace troupe::tracking
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::check_exited)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::links_inspected)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::link_event)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::neighbours_answered)
-
-namespace troupe::tracking {
-
 namespace actor_detail {
 
 constexpr duration children_end_within = std::chrono::seconds{1};

@@ -53,5 +53,3 @@ caf::behavior tracking(tracking_actor* self, env::environment* env, const watchi
                        tracking_settings set);
 
 } // namespace troupe::tracking
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::tracking::own_session)

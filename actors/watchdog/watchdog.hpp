@@ -45,9 +45,3 @@ caf::behavior keeper(keeper_actor* self, env::environment* env, const watching::
                      keeper_settings set);
 
 } // namespace troupe::watchdog
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::own_session)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::let_go)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::let_go_if_unleased)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::withdraw_lease)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watchdog::stopped)

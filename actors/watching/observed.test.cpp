@@ -12,13 +12,6 @@ struct hold { // keeps its actor busy until the promise is kept
 };
 struct step {};
 
-} // namespace troupe::watching::observed_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watching::observed_test::hold)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::watching::observed_test::step)
-
-namespace troupe::watching::observed_test {
-
 struct counter {
   int steps = 0;
 };

@@ -17,12 +17,6 @@ constexpr sim::machine_index n1{0}, n2{1};
 
 struct commit {}; // what the test has put into the script, to whoever watches
 
-} // namespace troupe::fencing_actors_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::fencing_actors_test::commit)
-
-namespace troupe::fencing_actors_test {
-
 namespace {
 
 config::cluster with_device() {

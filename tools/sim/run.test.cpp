@@ -9,12 +9,6 @@ using namespace std::chrono_literals;
 
 struct nothing {};
 
-} // namespace troupe::sim::run_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::sim::run_test::nothing)
-
-namespace troupe::sim::run_test {
-
 caf::actor idle_node(caf::actor_system& system, env::environment& env, const node::node_options&) {
   return system.spawn([](caf::event_based_actor*, env::environment*) -> caf::behavior { return {[](nothing) {}}; },
                       &env);

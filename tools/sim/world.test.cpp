@@ -24,14 +24,6 @@ struct read_back {
 };
 struct beat {};
 
-} // namespace troupe::sim::world_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::sim::world_test::heard_datagram)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::sim::world_test::read_back)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::sim::world_test::beat)
-
-namespace troupe::sim::world_test {
-
 // What the toy nodes of one test tell it, outside of the world.
 struct notebook {
   std::map<std::string, std::vector<std::string>> notes; // by node

@@ -34,10 +34,3 @@ struct session_is_foreign { // it is numbered by a forked log; the root passes t
 };
 
 } // namespace troupe::consensus
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::replay_halted)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::read_power)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::peer_is_off)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::start_is_blocked)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::session_is_foreign)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::consensus::fork_decided)

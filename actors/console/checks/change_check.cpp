@@ -9,7 +9,9 @@
 
 #include <deque>
 
-namespace troupe::console::checks::metadata_reading {
+namespace troupe::console::checks {
+
+namespace metadata_reading {
 
 struct read_traits { // answered with traits_read
   conf::agent_names of;
@@ -20,16 +22,6 @@ struct traits_read {
 struct call_ended {
   agents::outcome how;
 };
-
-} // namespace troupe::console::checks::metadata_reading
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::metadata_reading::read_traits)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::metadata_reading::traits_read)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::metadata_reading::call_ended)
-
-namespace troupe::console::checks {
-
-namespace metadata_reading {
 
 constexpr duration max_call_time = std::chrono::seconds{5}, call_grace = std::chrono::seconds{1};
 constexpr duration max_launch_time = std::chrono::seconds{8}; // no call begins later

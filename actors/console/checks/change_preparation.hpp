@@ -22,6 +22,3 @@ caf::behavior change_preparation(inquiry_actor* self, env::environment* env, con
                                  const std::string& path, installed_agents installed);
 
 } // namespace troupe::console::checks
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::prepare_change)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::prepared_change)

@@ -32,14 +32,6 @@ struct host_asked {
   result<agents::address::neighbour_answers> answers;
 };
 
-} // namespace troupe::console::checks
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::program_ended)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::host_inspected)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::host_asked)
-
-namespace troupe::console::checks {
-
 namespace {
 
 struct question {

@@ -34,6 +34,3 @@ caf::actor spawn_unit_admission(caf::local_actor* parent, env::environment* env,
                                 const watching::directory_ptr& directory, const std::string& path, caf::actor peers);
 
 } // namespace troupe::console::checks
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::admit_units)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::checks::units_admitted)

@@ -69,11 +69,3 @@ caf::behavior plan_inquiry(watching::observed<threads::plan_thinker>* self, cons
                            const std::string& path);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::inquire_status)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::inquire_why)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::inquire_plan)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::inquire_faults)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::inquire_versions)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::found_faults)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::worked_out)

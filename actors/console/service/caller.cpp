@@ -20,11 +20,6 @@ namespace {
 struct next_request {};
 
 } // namespace
-} // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::next_request)
-
-namespace troupe::console {
 
 namespace serving {
 

@@ -64,5 +64,3 @@ caf::behavior caller(caller_actor* self, env::environment* env, const watching::
                      console_settings settings, transport::caller_id id, transport::caller_credentials who);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::caller_sent)

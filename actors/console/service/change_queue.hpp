@@ -25,7 +25,3 @@ using change_queue_actor = caf::stateful_actor<change_queue_state, watching::obs
 caf::behavior change_queue(change_queue_actor* self, const watching::directory_ptr& directory);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::await_turn)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::turn_begun)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::end_turn)

@@ -20,15 +20,6 @@ struct socket_said {
   transport::control_event event;
 };
 
-} // namespace
-} // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::socket_said)
-
-namespace troupe::console {
-
-namespace {
-
 void on_socket(console_actor* self, const transport::caller_connected& c) {
   auto& state = self->state;
   auto set = state.set;

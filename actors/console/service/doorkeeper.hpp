@@ -38,6 +38,3 @@ using doorkeeper_actor = caf::stateful_actor<doorkeeper_state, watching::observe
 caf::behavior doorkeeper(doorkeeper_actor* self, const watching::directory_ptr& directory, name_lists lists);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::who_is_it)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::caller_known)

@@ -31,5 +31,3 @@ using warning_search_actor = caf::stateful_actor<warning_search_state, watching:
 caf::behavior warning_search(warning_search_actor* self, const watching::directory_ptr& directory, own_knowledge known);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::found_warnings)

@@ -37,5 +37,3 @@ using live_actor = caf::stateful_actor<live_state, watching::observed<threads::y
 caf::behavior live(live_actor* self, status_place where, caf::actor peers, watch what, caf::actor caller);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::live_said)

@@ -7,21 +7,16 @@
 #include "actors/console/service/gathering.hpp"
 #include "messages/operations/text.hpp"
 
-namespace troupe::console::operation_request_detail {
-struct await_admission {};
-struct admission_is {
-  std::optional<operations::cause> refusal;
-};
-} // namespace troupe::console::operation_request_detail
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::operation_request_detail::await_admission)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::operation_request_detail::admission_is)
-
 namespace troupe::console {
 
 namespace operation_request_detail {
 
 using operations::cause;
+
+struct await_admission {};
+struct admission_is {
+  std::optional<operations::cause> refusal;
+};
 
 constexpr duration admission_patience = std::chrono::hours{1};
 

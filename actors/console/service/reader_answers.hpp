@@ -30,6 +30,3 @@ using reader_answers_actor = caf::stateful_actor<reader_answers_state, watching:
 caf::behavior reader_answers(reader_answers_actor* self, const watching::directory_ptr& directory);
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::mask_answer)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::framed_answer)

@@ -32,5 +32,3 @@ private:
 };
 
 } // namespace troupe::console
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::console::refused_order)

@@ -32,7 +32,3 @@ caf::behavior planner(planner_actor* self, const watching::directory_ptr& direct
                       bool skips_repair); // a planted bug
 
 } // namespace troupe::supervisor
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::place_now)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::placed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::placing_failed)

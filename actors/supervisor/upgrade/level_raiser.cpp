@@ -8,20 +8,14 @@
 
 #include <algorithm>
 
-namespace troupe::supervisor::raiser_detail {
+namespace troupe::supervisor {
+
+namespace raiser_detail {
 
 // Sent to itself after an empty plan. The changes that were made during the planning arrive first.
 struct plan_is_empty {
   log_index configuration;
 };
-
-} // namespace troupe::supervisor::raiser_detail
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::supervisor::raiser_detail::plan_is_empty)
-
-namespace troupe::supervisor {
-
-namespace raiser_detail {
 
 const cluster::state& followed(level_raiser_actor* self) {
   return self->state.follows.value().now();

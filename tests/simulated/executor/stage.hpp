@@ -124,5 +124,3 @@ private:
 config::cluster cluster_with(config::no_quorum_policy policy);
 
 } // namespace troupe::executor_test
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::executor_test::open_door)
