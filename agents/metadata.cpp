@@ -2,6 +2,7 @@
 
 #include "agents/action_time.hpp"
 #include "agents/text.hpp"
+#include "messages/types/text.hpp"
 
 #include <pugixml.hpp>
 
@@ -39,11 +40,8 @@ value_type type_of(const pugi::xml_node& content) {
 
 std::vector<std::string> older_names(std::string_view list) {
   std::vector<std::string> out;
-  while (!list.empty()) {
-    auto end = std::min(list.find_first_of(", "), list.size());
-    if (end > 0) out.push_back(readable(list.substr(0, end)));
-    list.remove_prefix(std::min(end + 1, list.size()));
-  }
+  for (const auto name : split_fields(list, ", "))
+    if (!name.empty()) out.push_back(readable(name));
   return out;
 }
 
@@ -70,10 +68,7 @@ described_action read_action(const pugi::xml_node& node) {
   a.name = text_of(node.attribute("name"));
   a.timeout = parse_action_time(node.attribute("timeout").value());
   a.interval = parse_action_time(node.attribute("interval").value());
-  std::string_view depth = node.attribute("depth").value();
-  std::uint32_t level = 0;
-  auto [end, bad] = std::from_chars(depth.data(), depth.data() + depth.size(), level);
-  if (bad == std::errc{} && end == depth.data() + depth.size()) a.depth = level;
+  if (const auto depth = parse_integer<std::uint32_t>(node.attribute("depth").value())) a.depth = *depth;
   a.role = text_of(node.attribute("role"));
   a.automatic = flag(node.attribute("automatic"));
   return a;

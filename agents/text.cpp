@@ -45,10 +45,7 @@ namespace text_detail {
 
 std::string one_line(std::string_view raw) {
   std::string out;
-  for (std::size_t at = 0; at < raw.size();) {
-    auto end = std::min(raw.find('\n', at), raw.size());
-    auto line = raw.substr(at, end - at);
-    at = end + 1;
+  for (auto line : split_fields(raw, "\n")) {
     line = trimmed(line, blanks);
     if (line.empty()) continue;
     if (!out.empty()) out += "; ";

@@ -1,8 +1,9 @@
 #include "transport/endpoint.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
-#include <charconv>
 
 namespace troupe::transport {
 
@@ -11,12 +12,10 @@ namespace {
 constexpr std::size_t mapped_prefix = 12; // ten zeros and ff ff, then the four bytes of IPv4
 
 result<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), port);
-  bool whole = end == text.data() + text.size() && !text.empty() && text.front() != '0';
-  if (failed != std::errc{} || !whole)
+  const auto port = parse_integer<std::uint16_t>(text);
+  if (!port || text.front() == '0')
     return failure("port '" + std::string(text) + "' is not a number from 1 to 65535");
-  return port;
+  return *port;
 }
 
 } // namespace

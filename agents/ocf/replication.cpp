@@ -3,7 +3,6 @@
 #include "messages/types/text.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <set>
 #include <sstream>
@@ -11,12 +10,6 @@
 namespace troupe::agents::ocf {
 
 namespace replication_detail {
-
-std::optional<std::uint64_t> number_in(std::string_view word) {
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(word.begin(), word.end(), value);
-  return error == std::errc{} && end == word.end() ? std::optional(value) : std::nullopt;
-}
 
 bool is_unit(const std::string& word) {
   return word.size() <= replication::max_unit &&
@@ -44,9 +37,9 @@ replication_output read_replication_output(std::string_view output) {
     const std::vector<std::string> words{std::istream_iterator<std::string>(in), {}};
     if (words.size() < 2) continue;
     if (words[0] == "troupe-position:" && words.size() == 2) {
-      out.position = number_in(words[1]);
-    } else if (words[0] == "troupe-lag:" && words.size() == 4 && number_in(words[2]) && is_unit(words[3])) {
-      lags[node_name{words[1]}] = {node_name{words[1]}, number_in(words[2]).value(), words[3]};
+      out.position = parse_integer(words[1]);
+    } else if (words[0] == "troupe-lag:" && words.size() == 4 && parse_integer(words[2]) && is_unit(words[3])) {
+      lags[node_name{words[1]}] = {node_name{words[1]}, parse_integer(words[2]).value(), words[3]};
     } else if (words[0] == "troupe-sync-set:") {
       out.members.clear();
       for (const auto& word : std::set(words.begin() + 1, words.end())) out.members.push_back(node_name{word});

@@ -4,7 +4,6 @@
 #include "messages/types/text.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace troupe::agents::plain_command {
 
@@ -81,9 +80,8 @@ std::expected<std::vector<std::string>, parameter_fault> read_arguments(std::str
 // 0 if the text is not a valid limit.
 std::uint32_t open_files_in(std::string_view text) {
   constexpr std::uint32_t least = 16, most = 1'000'000'000; // Linux allows little more
-  std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc{} && end == text.data() + text.size() && number >= least && number <= most ? number : 0;
+  const auto number = parse_integer<std::uint32_t>(text).value_or(0);
+  return number >= least && number <= most ? number : 0;
 }
 
 } // namespace settings_detail

@@ -1,6 +1,7 @@
 #include "agents/systemd/boot_units.hpp"
 
 #include "agents/systemd/commands.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -78,12 +79,9 @@ bool is_name(std::string_view text) {
 }
 
 std::string value_of(std::string_view block, std::string_view key) {
-  while (!block.empty()) {
-    auto line = block.substr(0, block.find('\n'));
-    block.remove_prefix(std::min(line.size() + 1, block.size()));
+  for (auto line : split_fields(block, "\n"))
     if (line.size() > key.size() && line.starts_with(key) && line[key.size()] == '=')
       return std::string(line.substr(key.size() + 1));
-  }
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "agents/systemd/unit.hpp"
 
 #include "agents/action_time.hpp"
+#include "messages/types/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -28,11 +29,8 @@ std::string unquoted(std::string_view name) {
 }
 
 void add_names(std::vector<std::string>& to, std::string_view listed) {
-  while (!listed.empty()) {
-    auto name = listed.substr(0, listed.find(' '));
-    listed.remove_prefix(std::min(name.size() + 1, listed.size()));
+  for (auto name : split_fields(listed, " "))
     if (!name.empty()) to.push_back(unquoted(name));
-  }
 }
 
 void take_relation(unit_state& into, std::string_view key, std::string_view value) {
@@ -101,9 +99,7 @@ std::string unit_name(std::string_view type) {
 unit_state read_state(std::string_view shown) {
   unit_state out;
   std::string kill_mode;
-  while (!shown.empty()) {
-    auto line = shown.substr(0, shown.find('\n'));
-    shown.remove_prefix(std::min(line.size() + 1, shown.size()));
+  for (auto line : split_fields(shown, "\n")) {
     auto equals = line.find('=');
     if (equals != std::string_view::npos)
       take(out, line.substr(0, equals), std::string(line.substr(equals + 1)), kill_mode);

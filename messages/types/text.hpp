@@ -1,6 +1,10 @@
-// Trimming, case and lists of names. No result depends on the locale.
+// Trimming, splitting, case, numbers and lists of names. No result depends on the locale.
 #pragma once
 
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -18,6 +22,29 @@ inline constexpr std::string_view ascii_whitespace = " \t\r\n\f\v";
 [[nodiscard]] constexpr std::string_view trimmed(std::string_view text, std::string_view ignored = " \t") {
   text = trimmed_end(text, ignored);
   return text.empty() ? text : text.substr(text.find_first_not_of(ignored));
+}
+
+// The fields point into `text`. Any of the separators ends a field, so there is no empty field after the last one.
+[[nodiscard]] inline std::vector<std::string_view> split_fields(std::string_view text, std::string_view separators) {
+  std::vector<std::string_view> out;
+  while (!text.empty()) {
+    out.push_back(text.substr(0, text.find_first_of(separators)));
+    text.remove_prefix(std::min(out.back().size() + 1, text.size()));
+  }
+  return out;
+}
+
+// Unset unless the whole text is a number that fits. It has no plus sign and no blanks.
+template <class Integer = std::uint64_t>
+[[nodiscard]] std::optional<Integer> parse_integer(std::string_view text, int base = 10) {
+  Integer value{};
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, base);
+  return error == std::errc{} && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+}
+
+// "1 node", "2 nodes"
+[[nodiscard]] inline std::string counted(std::size_t count, const char* noun) {
+  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
 // Only ASCII letters change.

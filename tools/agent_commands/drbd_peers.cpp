@@ -1,6 +1,7 @@
 #include "tools/agent_commands/drbd_peers.hpp"
 
-#include <charconv>
+#include "messages/types/text.hpp"
+
 #include <cstdint>
 #include <optional>
 
@@ -9,12 +10,6 @@ namespace troupe::agent_commands {
 namespace drbd_detail {
 
 constexpr std::uint64_t max_ids = 64; // the bits of the mask
-
-std::optional<std::uint64_t> number_of(std::string_view text, int base) {
-  std::uint64_t out = 0;
-  auto [end, why] = std::from_chars(text.begin(), text.end(), out, base);
-  return why == std::errc{} && end == text.end() ? std::optional(out) : std::nullopt;
-}
 
 } // namespace drbd_detail
 
@@ -27,8 +22,8 @@ result<drbd_peers> read_drbd_peers(const std::function<std::string(const std::st
     if (auto peer = variable("DRBD_PEER"); !peer.empty()) out.outdated.push_back(peer);
     return out;
   }
-  auto mask = said.starts_with("0x") ? drbd_detail::number_of(std::string_view(said).substr(2), 16) : std::nullopt;
-  auto own = drbd_detail::number_of(variable("DRBD_MY_NODE_ID"), 10);
+  auto mask = said.starts_with("0x") ? parse_integer(std::string_view(said).substr(2), 16) : std::nullopt;
+  auto own = parse_integer(variable("DRBD_MY_NODE_ID"));
   if (!mask || !own || *own >= drbd_detail::max_ids)
     return failure("UP_TO_DATE_NODES or DRBD_MY_NODE_ID is not a "
                    "valid number");

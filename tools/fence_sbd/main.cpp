@@ -8,12 +8,12 @@
 //
 // `status` waits for msgwait itself, whoever has written the message: nobody has to remember when that was.
 #include "agents/fence/sbd/layout.hpp"
+#include "messages/types/text.hpp"
 #include "tools/fence_sbd/disks.hpp"
 #include "tools/fence_sbd/watchdog.hpp"
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -44,10 +44,8 @@ std::optional<given> read_parameters() {
 
 std::optional<std::uint32_t> rejoin_in(const std::string& text) {
   if (text.empty()) return errand{}.rejoin;
-  std::uint32_t out = 0;
-  auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), out);
-  if (wrong != std::errc() || end != text.data() + text.size() || out > longest_rejoin) return std::nullopt;
-  return out;
+  const auto out = parse_integer<std::uint32_t>(text);
+  return out && *out <= longest_rejoin ? out : std::nullopt;
 }
 
 int fail(const std::string& why) {

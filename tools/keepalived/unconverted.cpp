@@ -1,5 +1,7 @@
 #include "tools/keepalived/unconverted.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 
 namespace troupe::keepalived {
@@ -53,11 +55,8 @@ constexpr row rows[] = {
 };
 
 bool lists(std::string_view keywords, std::string_view keyword) {
-  while (!keywords.empty()) {
-    const auto entry = keywords.substr(0, keywords.find(' '));
+  for (const auto entry : split_fields(keywords, " "))
     if (entry.ends_with('*') ? keyword.starts_with(entry.substr(0, entry.size() - 1)) : keyword == entry) return true;
-    keywords.remove_prefix(std::min(keywords.size(), entry.size() + 1));
-  }
   return false;
 }
 

@@ -1,8 +1,9 @@
 #include "tools/run_command/launch.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <fmt/format.h>
 
-#include <charconv>
 #include <cstring>
 #include <grp.h>
 #include <pwd.h>
@@ -24,9 +25,8 @@ std::optional<account> find_account(const std::string& user) {
   if (user.empty())
     return account_of(::getpwuid(::geteuid())).value_or(account{std::to_string(::geteuid()), "/", ::geteuid()});
   if (auto named = account_of(::getpwnam(user.c_str()))) return named;
-  uid_t number = 0;
-  const auto [end, fault] = std::from_chars(user.data(), user.data() + user.size(), number);
-  return fault == std::errc{} && end == user.data() + user.size() ? account_of(::getpwuid(number)) : std::nullopt;
+  const auto number = parse_integer<uid_t>(user);
+  return number ? account_of(::getpwuid(*number)) : std::nullopt;
 }
 
 bool switch_to(const account& to) {

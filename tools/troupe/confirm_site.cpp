@@ -1,6 +1,7 @@
 #include "tools/troupe/confirm_site.hpp"
 
 #include "actors/console/health/site_steps.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/settle/poll.hpp"
 #include "tools/troupe/change_flags.hpp"
 
@@ -73,9 +74,7 @@ public:
   [[nodiscard]] std::vector<std::string> remaining() const {
     const auto status = answer_to<console::node_status>(options_, console::ask_status{});
     if (!status || !status->cluster) return names_in(request_.site->nodes);
-    std::vector<std::string> names;
-    for (const auto& node : console::next_site_step(*status, request_).remaining) names.push_back(node.text);
-    return names;
+    return texts_of(console::next_site_step(*status, request_).remaining);
   }
 
   [[nodiscard]] log_index index() const { return index_; }

@@ -1,5 +1,7 @@
 #include "tools/trouped/precedence.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -92,9 +94,7 @@ void precedence::lacks(const std::string& what, int error_number) {
 }
 
 std::string precedence::missing() const {
-  std::string out;
-  for (const auto& each : missing_) out += (out.empty() ? "" : "; ") + each;
-  return out;
+  return join_names(missing_, "; ");
 }
 
 } // namespace troupe::daemon

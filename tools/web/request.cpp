@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
-#include <charconv>
 
 namespace troupe::web {
 
@@ -26,11 +25,10 @@ std::optional<std::string> decoded(std::string_view text) {
       out += text[i] == '+' ? ' ' : text[i];
       continue;
     }
-    unsigned value = 0;
     auto digits = text.substr(i + 1, 2);
-    auto [end, fault] = std::from_chars(digits.data(), digits.data() + digits.size(), value, 16);
-    if (fault != std::errc{} || digits.size() != 2 || end != digits.data() + 2) return std::nullopt;
-    out += static_cast<char>(value);
+    const auto value = parse_integer<unsigned>(digits, 16);
+    if (!value || digits.size() != 2) return std::nullopt;
+    out += static_cast<char>(*value);
     i += 2;
   }
   return out;
@@ -39,10 +37,9 @@ std::optional<std::string> decoded(std::string_view text) {
 std::optional<tab> tab_in(std::string_view text) {
   auto dot = text.rfind('.');
   if (dot == std::string_view::npos) return std::nullopt;
-  tab out{std::string(text.substr(0, dot))};
-  auto [end, fault] = std::from_chars(text.data() + dot + 1, text.data() + text.size(), out.turn);
-  if (fault != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return out;
+  const auto turn = parse_integer<decltype(tab::turn)>(text.substr(dot + 1));
+  if (!turn) return std::nullopt;
+  return tab{std::string(text.substr(0, dot)), *turn};
 }
 
 struct known_page {
@@ -92,9 +89,7 @@ std::string bearer_token_of(std::string_view authorization) {
 result<std::vector<std::pair<std::string, std::string>>> parameters_of(std::string_view query) {
   using namespace request_detail;
   std::vector<std::pair<std::string, std::string>> out;
-  while (!query.empty()) {
-    auto part = query.substr(0, query.find('&'));
-    query.remove_prefix(std::min(query.size(), part.size() + 1));
+  for (auto part : split_fields(query, "&")) {
     auto equals = part.find('=');
     auto key = part.substr(0, equals);
     auto value = decoded(equals == std::string_view::npos ? std::string_view() : part.substr(equals + 1));

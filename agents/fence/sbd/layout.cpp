@@ -1,6 +1,7 @@
 #include "agents/fence/sbd/layout.hpp"
 
 #include "messages/types/assert.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -78,9 +79,7 @@ byte_buffer letter(const header& h, message what, std::string_view sender) {
 std::string disks_set_in(std::string_view settings) {
   constexpr std::string_view name = "SBD_DEVICE=";
   std::string found; // the last one counts, as in a shell
-  while (!settings.empty()) {
-    auto line = settings.substr(0, settings.find('\n'));
-    settings.remove_prefix(std::min(line.size() + 1, settings.size()));
+  for (auto line : split_fields(settings, "\n")) {
     line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
     if (!line.starts_with(name)) continue;
     line.remove_prefix(name.size());

@@ -14,8 +14,6 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 namespace troupe::agent_commands {
 
 // The nearest value wins, from the resource up to rsc_defaults.
@@ -70,10 +68,9 @@ static score score_value(const resource_request& r) {
   if (text.starts_with('+')) text.erase(0, 1);
   if (text == "infinity" || text == "-infinity")
     return text == "infinity" ? score::infinity() : score::minus_infinity();
-  std::int64_t number = 0;
-  auto [end, bad] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (bad != std::errc{} || *end != '\0') throw invalid_value(r, "an integer or INFINITY");
-  return score{number};
+  const auto number = parse_integer<std::int64_t>(text);
+  if (!number) throw invalid_value(r, "an integer or INFINITY");
+  return score{*number};
 }
 
 static config::role role_value(const resource_request& r, bool promotable) {

@@ -1,10 +1,9 @@
+#include "messages/types/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/dispatch.hpp"
 #include "tools/agent_commands/views/fence_history.hpp"
 
 #include <fmt/format.h>
-
-#include <charconv>
 
 namespace troupe::agent_commands {
 
@@ -75,10 +74,8 @@ fence_call read_fence_call(options& in, const std::string& target) {
   fence_call c{target, in.time("timeout", std::chrono::minutes{2}), in.time("tolerance", {})};
   in.accept({"tag"});
   if (auto text = in.value("failed-at")) {
-    std::uint32_t seconds = 0;
-    auto [end, bad] = std::from_chars(text->data(), text->data() + text->size(), seconds);
-    if (bad != std::errc{} || *end != '\0' || seconds == 0)
-      throw command_error(usage, "--failed-at needs seconds since 1970");
+    const auto seconds = parse_integer<std::uint32_t>(*text).value_or(0);
+    if (seconds == 0) throw command_error(usage, "--failed-at needs seconds since 1970");
     c.failed_at = stamp{std::chrono::seconds{seconds}};
   }
   return c;

@@ -1,5 +1,6 @@
 #include "tools/agent_commands/views/monitor.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/agent_commands/cluster_text.hpp"
 #include "tools/agent_commands/views/attributes.hpp"
 
@@ -9,10 +10,6 @@ namespace troupe::agent_commands {
 
 std::string section_text(const std::string& title, const std::string& items) {
   return items.empty() ? "" : "\n" + title + ":\n" + items;
-}
-
-static std::string counted(std::size_t count, const char* noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
 static std::string dc_summary(session& s, pugi::xml_node summary) {

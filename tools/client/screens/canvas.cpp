@@ -1,5 +1,6 @@
 #include "tools/client/screens/canvas.hpp"
 
+#include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 
 #include <algorithm>
@@ -150,11 +151,8 @@ std::vector<std::string> wrap(std::string_view text, std::size_t columns, std::s
       now += c;
     });
   };
-  while (!text.empty()) {
-    auto end = std::min(text.find(' '), text.size());
-    if (end > 0) put(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  for (const auto field : split_fields(text, " "))
+    if (!field.empty()) put(field);
   if (!now.empty() || out.empty()) out.push_back(std::move(now));
   if (out.size() <= most) return out;
   out.resize(most);

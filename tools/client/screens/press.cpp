@@ -1,4 +1,5 @@
 // What a key does.
+#include "messages/types/text.hpp"
 #include "tools/client/screens/frame.hpp"
 #include "tools/client/screens/screen.hpp"
 
@@ -184,11 +185,7 @@ reaction press(screen& s, const known& k, const key& pressed, extent size) {
 
 void hear_errand(screen& s, const errand& e, int status, const std::string& output) {
   s.said.clear();
-  for (std::size_t from = 0; from < output.size();) {
-    auto end = std::min(output.find('\n', from), output.size());
-    s.said.push_back(output.substr(from, end - from));
-    from = end + 1;
-  }
+  for (const auto line : split_fields(output, "\n")) s.said.emplace_back(line);
   std::string command = "troupe";
   for (const auto& word : e.arguments) command += " " + word;
   if (s.said.size() <= 1)

@@ -4,11 +4,10 @@
 #include "conf/reference/value_json.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "messages/types/for_people.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
-
-#include <charconv>
 
 namespace troupe::cli {
 
@@ -19,13 +18,6 @@ using nlohmann::ordered_json;
 // A comment, because released versions refuse unknown keys.
 constexpr std::string_view version_mark = "#:troupe-version ";
 
-std::optional<std::uint64_t> number_in(std::string_view text) {
-  std::uint64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto [rest, wrong] = std::from_chars(text.data(), end, number);
-  return wrong == std::errc{} && rest == end ? std::optional(number) : std::nullopt;
-}
-
 constexpr const char* comments_note = "Comments from the applied file are not stored.";
 
 // Files that were written by versions up to level 9 have only this line, and no `comments_note`.
@@ -34,7 +26,7 @@ std::optional<std::uint64_t> released_version_in(std::string_view line) {
   const auto at = line.rfind(before);
   if (!line.starts_with("# The configuration of cluster ") || !line.ends_with('.') || at == line.npos) return {};
   line.remove_suffix(1);
-  return number_in(line.substr(at + before.size()));
+  return parse_integer(line.substr(at + before.size()));
 }
 
 std::string origin_of(const console::config_answer& a) {
@@ -62,13 +54,11 @@ std::string config_text(const console::config_answer& a) {
 
 std::optional<std::uint64_t> base_version_of(std::string_view text) {
   std::optional<std::uint64_t> released;
-  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
-    end = std::min(text.find('\n', at), text.size());
-    auto line = text.substr(at, end - at);
+  for (auto line : split_fields(text, "\n")) {
     line.remove_prefix(std::min(line.find_first_not_of(" \t\xef\xbb\xbf"), line.size()));
     line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
     if (line.starts_with(config_detail::version_mark))
-      if (const auto version = config_detail::number_in(line.substr(config_detail::version_mark.size()))) return version;
+      if (const auto version = parse_integer(line.substr(config_detail::version_mark.size()))) return version;
     if (!released) released = config_detail::released_version_in(line);
   }
   return text.find(config_detail::comments_note) == text.npos ? released : std::nullopt; // or the mark was deleted

@@ -3,6 +3,7 @@
 #include "actors/console/health/quorum.hpp"
 #include "actors/console/health/status_rows.hpp"
 #include "messages/types/for_people.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/failovers.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
@@ -128,10 +129,6 @@ std::string number_or_none(std::uint64_t n) {
 
 bool is_well(const service_row& row) {
   return row.is == health::good || row.is == health::off;
-}
-
-std::string counted(std::size_t count, const char* of) {
-  return fmt::format("{} {}{}", count, of, count == 1 ? "" : "s");
 }
 
 bool has_stalled(const console::node_status& s, const console::member_line& m) {

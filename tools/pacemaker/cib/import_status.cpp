@@ -1,4 +1,5 @@
 // What the status section says of nodes, attributes, failures and promotion scores; whose the histories are.
+#include "messages/types/text.hpp"
 #include "tools/pacemaker/cib/from_cib.hpp"
 #include "tools/pacemaker/cib/unreadable.hpp"
 #include "tools/pacemaker/cib/values.hpp"
@@ -7,7 +8,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace troupe::pacemaker::simulate {
@@ -21,11 +21,9 @@ struct instance_name {
 };
 instance_name split(cib::text name) {
   auto colon = name.rfind(':');
-  if (colon == cib::text::npos || colon + 1 == name.size()) return {name};
-  std::int32_t number = 0;
-  auto [end, bad] = std::from_chars(name.data() + colon + 1, name.data() + name.size(), number);
-  if (bad != std::errc{} || end != name.data() + name.size()) return {name};
-  return {name.substr(0, colon), number};
+  const auto number = colon != cib::text::npos ? parse_integer<std::int32_t>(name.substr(colon + 1)) : std::nullopt;
+  if (!number) return {name};
+  return {name.substr(0, colon), *number};
 }
 
 sched::join_state join_named(cib::text join) {

@@ -1,5 +1,6 @@
 #include "tools/pacemaker/cib/read.hpp"
 
+#include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/pacemaker/cib/other_formats.hpp"
 #include "tools/pacemaker/cib/values.hpp"
@@ -388,12 +389,8 @@ void reader::read_fencing(pugi::xml_node topology) {
                         .target_value = attribute(e, "target-value"),
                         .index = static_cast<int>(to_number(attribute(e, "index")).value_or(0)),
                         .devices = {}};
-    text list = attribute(e, "devices");
-    while (!list.empty()) {
-      auto comma = std::min(list.find(','), list.size());
-      if (comma > 0) level.devices.push_back(list.substr(0, comma));
-      list.remove_prefix(std::min(comma + 1, list.size()));
-    }
+    for (const auto device : split_fields(attribute(e, "devices"), ","))
+      if (!device.empty()) level.devices.push_back(device);
     auto unusable = level.index < 1 || level.index > 9 ? "its index is not from 1 to 9"
                     : level.target.empty() && level.target_pattern.empty() && level.target_attribute.empty()
                         ? "it has no target"

@@ -3,6 +3,7 @@
 #include "conf/timers.hpp"
 #include "conf/toml/units.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "tools/pacemaker/import/agent_data.hpp"
 #include "tools/pacemaker/import/cluster_toml.hpp"
 #include "tools/pacemaker/import/corosync.hpp"
@@ -100,10 +101,6 @@ void report_errors(const arguments& args, draft& d) {
                        fmt::format("{}: `troupe check` refuses this: {}; {}", key.empty() ? "the file" : key, f.what,
                                    f.fix)});
   }
-}
-
-std::string counted(std::size_t n, const char* thing) {
-  return fmt::format("{} {}{}", n, thing, n == 1 ? "" : "s");
 }
 
 } // namespace

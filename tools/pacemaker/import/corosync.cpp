@@ -10,7 +10,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 namespace troupe::pacemaker::import_cib {
@@ -24,18 +23,11 @@ constexpr std::int64_t max_milliseconds = 0xFFFF'FFFF; // Corosync has 32 bits
 
 constexpr std::string_view line_blanks = " \t\r";
 
-std::optional<std::int64_t> number(std::string_view s) {
-  std::int64_t n = 0;
-  auto [end, wrong] = std::from_chars(s.data(), s.data() + s.size(), n);
-  if (wrong != std::errc{} || end != s.data() + s.size()) return std::nullopt;
-  return n;
-}
-
 // One value; `path` is that of its section: "quorum.device.net". Others are Corosync's own affair.
 bool take(corosync& c, const std::string& path, std::string_view key, std::string_view value) {
   if (path == "totem" && key == "cluster_name") c.cluster_name = value;
   if (path == "totem" && (key == "token" || key == "token_coefficient" || key == "consensus")) {
-    auto ms = number(value);
+    auto ms = parse_integer<std::int64_t>(value);
     if (!ms || *ms < 0 || *ms > max_milliseconds) return false;
     const duration time = std::chrono::milliseconds{*ms};
     if (key == "token_coefficient") c.token_coefficient = time;
@@ -55,10 +47,10 @@ bool take(corosync& c, const std::string& path, std::string_view key, std::strin
   if (path == "quorum" && key == "last_man_standing") c.last_man_standing = value == "1";
   if (path == "quorum" && key == "auto_tie_breaker") c.auto_tie_breaker = value == "1";
   if (path == "quorum" && key == "votes" && value != "1") c.weighted = true;
-  if (path == "quorum" && key == "expected_votes") c.expected_votes = number(value);
+  if (path == "quorum" && key == "expected_votes") c.expected_votes = parse_integer<std::int64_t>(value);
   if (path == "quorum" && (key == "allow_downscale" || key == "expected_votes_tracking") && value == "1")
     c.tracks_votes = true;
-  if (path == "quorum.device" && key == "votes") c.device_votes = number(value);
+  if (path == "quorum.device" && key == "votes") c.device_votes = parse_integer<std::int64_t>(value);
   if (path == "quorum.device.net" && key == "algorithm") c.device_has_lms = value == "lms";
   if (path == "quorum.device" && key == "model") c.device_model = value;
   if (path == "quorum.device.net" && key == "host") c.device_host = value;

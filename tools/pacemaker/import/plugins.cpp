@@ -1,5 +1,7 @@
 #include "tools/pacemaker/import/plugins.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -104,10 +106,7 @@ const std::vector<known_plugin>& known_plugins() {
 // "n1:vm1 n2": whom it fences, and what it calls whom it does not call by its name.
 void read_hosts(std::string_view text, std::string_view separators, config::parameters& out) {
   std::string list, map;
-  for (std::size_t at = 0; at < text.size();) {
-    auto end = std::min(text.find_first_of(separators, at), text.size());
-    auto word = text.substr(at, end - at);
-    at = end + 1;
+  for (const auto word : split_fields(text, separators)) {
     auto named = word.find_first_of(":=");
     if (word.empty() || word == "AUTO") continue; // AUTO: whom the device itself names
     list += (list.empty() ? "" : " ") + std::string(word.substr(0, named));

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 namespace troupe::cli::catalog {
 
@@ -15,11 +14,9 @@ namespace key_arguments {
 
 std::optional<conf::value> as_number(std::string_view text) {
   if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
-  std::int64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto [rest, fault] = std::from_chars(text.data(), end, number);
-  if (fault != std::errc{} || rest != end) return std::nullopt;
-  return conf::value{{}, number};
+  const auto number = parse_integer<std::int64_t>(text);
+  if (!number) return std::nullopt;
+  return conf::value{{}, *number};
 }
 
 conf::value as_list(const conf::value_type& item, const std::string& text) {

@@ -8,6 +8,7 @@
 #include "messages/config/numbered.hpp"
 #include "messages/console/conflict_text.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
@@ -32,10 +33,6 @@ struct options {
   bool no_agents = false;
   console::agent_folders folders;
 };
-
-std::string counted(std::size_t n, const char* thing) {
-  return std::to_string(n) + " " + thing + (n == 1 ? "" : "s");
-}
 
 // What was asked of the agents of this machine, for the last line.
 std::string asked_text(const agent_check& asked) {

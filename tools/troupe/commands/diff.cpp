@@ -1,13 +1,13 @@
 // troupe diff [OLD] [NEW]: what is different between two configurations.
 #include "conf/cluster/difference.hpp"
 #include "conf/reader_view.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace troupe::cli {
 
@@ -23,16 +23,9 @@ struct side {
 };
 using use_side = std::function<int(side)>;
 
-std::optional<std::uint64_t> number_in(const std::string& text) {
-  std::uint64_t number = 0;
-  const auto* end = text.data() + text.size();
-  auto [rest, wrong] = std::from_chars(text.data(), end, number);
-  return wrong == std::errc{} && rest == end ? std::optional(number) : std::nullopt;
-}
-
 // A number is a version, all else a file; unset: the one in force.
 int with_side(const options& o, const std::optional<std::string>& what, const use_side& use) {
-  auto version = what ? number_in(*what) : std::nullopt;
+  auto version = what ? parse_integer(*what) : std::nullopt;
   if (what && !version) {
     const auto use_file = [&](const config::cluster* active_nodes) {
       auto file = read_cluster(*what, active_nodes);
@@ -91,7 +84,7 @@ int run(const options& o) {
       return run(asked);
     });
   }
-  bool file = o.what.size() == 1 && !number_in(o.what[0]); // what it would change
+  bool file = o.what.size() == 1 && !parse_integer(o.what[0]); // what it would change
   std::optional<std::string> from = file ? std::nullopt : std::optional(o.what[0]);
   std::optional<std::string> to = file                ? std::optional(o.what[0])
                                   : o.what.size() > 1 ? std::optional(o.what[1])

@@ -3,6 +3,7 @@
 #include "conf/agent_environment.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "messages/types/utf8.hpp"
 #include "tools/client/shell_words.hpp"
 
@@ -10,7 +11,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <sstream>
 
 namespace troupe::cli::takeover {
@@ -49,10 +49,9 @@ std::optional<std::string> from_hex(std::string_view digits) {
   if (digits.size() % 2 != 0) return std::nullopt;
   std::string out;
   for (std::size_t i = 0; i < digits.size(); i += 2) {
-    unsigned char byte = 0;
-    const char* const first = digits.data() + i;
-    if (std::from_chars(first, first + 2, byte, 16).ptr != first + 2) return std::nullopt;
-    out += static_cast<char>(byte);
+    const auto byte = parse_integer<unsigned char>(digits.substr(i, 2), 16);
+    if (!byte) return std::nullopt;
+    out += static_cast<char>(*byte);
   }
   return out;
 }

@@ -1,5 +1,6 @@
 #include "tools/client/views/status/survival.hpp"
 
+#include "messages/types/text.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
 
 #include <fmt/format.h>
@@ -47,14 +48,8 @@ std::string site_survival_text(const cluster_status& c) {
                      obstacle_text(*first->obstacle, words_in(c, *first->obstacle)));
 }
 
-std::vector<std::string> unmeasured_names(const console::survival& forecast) {
-  std::vector<std::string> names;
-  for (const auto& node : forecast.unmeasured) names.push_back(node.text);
-  return names;
-}
-
 std::string with_cut_link_risk(std::string promise, const cluster_status& c) {
-  const auto names = unmeasured_names(*c.survives);
+  const auto names = texts_of(c.survives->unmeasured);
   if (names.empty()) return promise;
   if (!promise.ends_with('.')) promise += '.';
   const auto turn = std::chrono::ceil<std::chrono::seconds>(c.survives->unmeasured_turn).count();
@@ -119,7 +114,7 @@ nlohmann::ordered_json survival_json(const console::node_status& s) {
           {"obstacle", obstacle_json(s.cluster->survives->obstacle)},
           {"sites", sites},
           {"pair_addresses", texts_of(s.cluster->survives->pair_addresses)},
-          {"unmeasured", unmeasured_names(*s.cluster->survives)}};
+          {"unmeasured", texts_of(s.cluster->survives->unmeasured)}};
 }
 
 } // namespace troupe::cli
