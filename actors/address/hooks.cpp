@@ -71,14 +71,6 @@ void say(const hooks_state& state, env::log_level level, const std::string& text
   state.env->log.write(level, "hooks", text);
 }
 
-// A callback for another thread. It sends Message{first..., its argument}, unless this actor has ended.
-template <class Message, class... First>
-auto reply_as(hooks_actor* self, First... first) {
-  return [here = caf::actor_cast<caf::actor_addr>(self), first...](auto last) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{first..., std::move(last)});
-  };
-}
-
 std::string slice_of(const resource_name& name) {
   return std::string(agents::hook_slices) + name.text;
 }
@@ -90,7 +82,7 @@ void end_leftovers(hooks_actor* self, const result<agents::living>& found) {
   for (const auto& scope : found->operations) {
     if (!scope.slice.starts_with(agents::hook_slices)) continue;
     ++state.awaited;
-    state.env->processes.end_scope(scope, duration{}, reply_as<leftover_ended>(self));
+    state.env->processes.end_scope(scope, duration{}, env::reply_as<leftover_ended>(self));
   }
 }
 
@@ -146,7 +138,7 @@ void take_step(hooks_actor* self, hooked_address& a, instant now) {
   }
   auto& run = a.run.value();
   run.is_being_killed = true;
-  self->state.env->processes.end_scope(run.scope.value(), duration{}, reply_as<run_ended>(self, *run.scope, true));
+  self->state.env->processes.end_scope(run.scope.value(), duration{}, env::reply_as<run_ended>(self, *run.scope, true));
 }
 
 void launch_runs(hooks_actor* self) {
@@ -162,7 +154,7 @@ void launch_runs(hooks_actor* self) {
     if (what.state == hook_state::active) a.served_ip = a.subject.ip;
     const auto& ip = a.served_ip.empty() ? a.subject.ip : a.served_ip;
     state.env->processes.run(scope, hook_command(what, name, ip, state.set.variables),
-                             reply_as<run_ended>(self, scope, false));
+                             env::reply_as<run_ended>(self, scope, false));
   }
 }
 
@@ -194,7 +186,7 @@ void write_records(hooks_actor* self) {
   ++state.awaited;
   state.env->runtime_disk->submit({env::remove_file{draft}, env::write_at{draft, 0, {bytes.begin(), bytes.end()}},
                                    env::rename_to{draft, hook_record_file}},
-                                  reply_as<records_written>(self));
+                                  env::reply_as<records_written>(self));
 }
 
 bool is_gone(const hooked_address& a) {
@@ -292,9 +284,9 @@ caf::behavior hooks(hooks_actor* self, env::environment* env, const watching::di
   state.set = std::move(set);
   self->send(state.set.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   state.awaited = env->runtime_disk != nullptr ? 2 : 1;
-  env->processes.list(reply_as<leftovers_listed>(self));
+  env->processes.list(env::reply_as<leftovers_listed>(self));
   if (env->runtime_disk != nullptr)
-    env->runtime_disk->submit({env::read_all{hook_record_file}}, reply_as<records_read>(self));
+    env->runtime_disk->submit({env::read_all{hook_record_file}}, env::reply_as<records_read>(self));
   return {
       [=](const cluster::state_is& s) { on_state(self->state, s), advance(self); },
       [=](const cluster::state_changed& c) { on_delta(self->state, c), advance(self); },

@@ -39,7 +39,7 @@ struct carry_out {
   template <class Call>
   void change(Call run) const {
     if (host == nullptr) return self->send(self, host_answered{failure(no_host)});
-    run(answer_to<host_answered>(self));
+    run(env::reply_as<host_answered>(self));
   }
   void operator()(const start_timer& c) const {
     self->state.pair.core->timer_starts();
@@ -56,7 +56,7 @@ struct carry_out {
   }
   void operator()(const inspect& c) const {
     if (host == nullptr) return self->send(self, host_inspected{failure(no_host)});
-    host->inspect(c.what, answer_to<host_inspected>(self));
+    host->inspect(c.what, env::reply_as<host_inspected>(self));
   }
   void operator()(const open_gates& c) const {
     if (host != nullptr) host->set_gates(c.all, c.places, false, [](const result<void>&) {});

@@ -102,14 +102,6 @@ void post(keeper_actor* self, const node_name& to, const lease_message& message)
 // Calls `then` with the outcome, or with nullptr if the ledger has not taken the command.
 void submit(keeper_actor* self, const char* lane, report_body what, std::function<void(const outcome*)> then);
 
-// The host answers from any thread, perhaps after this actor has ended.
-template <class Message>
-auto answer_to(keeper_actor* self) {
-  return [here = caf::actor_cast<caf::actor_addr>(self)](auto outcome) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(outcome)});
-  };
-}
-
 // keeper_pair.cpp
 void follow_pair(keeper_actor* self, const cluster::state& whole, bool more);
 void follow_pair(keeper_actor* self, const cluster::delta& changed, bool more);

@@ -6,7 +6,7 @@ namespace troupe::address::keeper_detail {
 
 static void use_gap_file(keeper_actor* self, env::disk_request request) {
   self->state.gap_file.is_busy = true;
-  self->state.env->disk.submit(std::move(request), answer_to<gap_file_answered>(self));
+  self->state.env->disk.submit(std::move(request), env::reply_as<gap_file_answered>(self));
 }
 
 void on_gap_file(keeper_actor* self, const env::disk_result& result) {

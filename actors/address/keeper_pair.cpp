@@ -42,7 +42,7 @@ void carry_out_step(keeper_actor* self, pair_step& step, instant now) {
     });
   if (!step.to_ask) return;
   if (state.env->addresses == nullptr) return self->send(self, host_asked{failure("no interfaces")});
-  state.env->addresses->ask(std::move(step.to_ask->questions), step.to_ask->wait, answer_to<host_asked>(self));
+  state.env->addresses->ask(std::move(step.to_ask->questions), step.to_ask->wait, env::reply_as<host_asked>(self));
 }
 
 void add_suspended(const keeper_state& state, orders& all) {

@@ -51,6 +51,28 @@ const standing* standing_of(const state& s, const resource_name& resource) {
   return found == resources.end() ? nullptr : &found->second;
 }
 
+const definition* configured_definition(const state& s, const resource_name& resource) {
+  const auto* configured = standing_of(s, resource);
+  return configured != nullptr ? definition_of(s, resource, configured->defined_at) : nullptr;
+}
+
+const config::group* find_group(const state& s, const std::string& name) {
+  const auto& groups = s.config().value.groups;
+  const auto found = std::ranges::find(groups, config::group_name{name}, &config::group::name);
+  return found == groups.end() ? nullptr : &*found;
+}
+
+const holder* holder_on(const state& s, const resource_name& resource, const node_name& node) {
+  const auto* m = member_of(s, node);
+  const auto* found = m != nullptr ? s.find(holder_key{resource, 0, node, m->boot}) : nullptr;
+  return found != nullptr ? &found->value : nullptr;
+}
+
+bool is_configured_node(const state& s, const node_name& node) {
+  const auto* m = member_of(s, node);
+  return m != nullptr && m->configured;
+}
+
 config::role wanted_role(const state& s, const config::resource& r, const std::string& group) {
   for (auto& subject : {r.name.text, group}) {
     if (subject.empty()) continue;
@@ -209,11 +231,9 @@ bool needs_proof(const state& s, const node_name& node) {
   if (!m || is_braked(s, *m)) return false;
   if (m->dead_up_to && m->boot <= *m->dead_up_to) return false;
   if (std::holds_alternative<lost>(m->here)) return is_unclean_if_lost(s, node);
-  bool stuck = false;
-  for_each_holder_on(s, node, [&](const holder_key& key, const holder& h) {
-    stuck = stuck || (key.boot == m->boot && needs_death(h));
+  return any_holder_on(s, node, [&](const holder_key& key, const holder& h) {
+    return key.boot == m->boot && needs_death(h);
   });
-  return stuck;
 }
 
 const entry<directive>* fencing_ordered(const state& s, const node_name& node) {

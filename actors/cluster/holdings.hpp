@@ -11,6 +11,7 @@ namespace troupe::cluster {
 
 // nullptr: never configured, or removed and held by nobody.
 const member* member_of(const state& s, const node_name& node);
+bool is_configured_node(const state& s, const node_name& node);
 
 // It is here, or may be back at any moment as it was: not lost, left, down or never seen.
 bool is_present(const member& m);
@@ -28,6 +29,10 @@ std::optional<session_id> acting_session(const state& s, const node_name& node);
 
 // The configured resource, or nullptr.
 const standing* standing_of(const state& s, const resource_name& resource);
+const definition* configured_definition(const state& s, const resource_name& resource);
+const config::group* find_group(const state& s, const std::string& name); // nullptr: there is none
+// The holder with ordinal 0 on the node's present (or last) boot, or nullptr.
+const holder* holder_on(const state& s, const resource_name& resource, const node_name& node);
 
 // The role that it is to have: an operator's word for it, or for its group ("": none), else the configuration's.
 config::role wanted_role(const state& s, const config::resource& r, const std::string& group);
@@ -62,6 +67,20 @@ void for_each_holder_of(const state& s, const resource_name& resource, Visit vis
     if (at->first.resource != resource) break;
     visit(at->first, at->second.value);
   }
+}
+
+// True if `test(key, holder)` is true for one of these holders.
+template <class Test>
+bool any_holder_on(const state& s, const node_name& node, Test test) {
+  bool found = false;
+  for_each_holder_on(s, node, [&](const holder_key& key, const holder& h) { found = found || test(key, h); });
+  return found;
+}
+template <class Test>
+bool any_holder_of(const state& s, const resource_name& resource, Test test) {
+  bool found = false;
+  for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) { found = found || test(key, h); });
+  return found;
 }
 
 // True if it is held on some node, on whatever boot.

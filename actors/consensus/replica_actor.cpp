@@ -27,15 +27,6 @@ struct disk_said { // the request that was under way
   env::disk_result result;
 };
 
-// The disk holds the actor weakly: who is not there any more is told nothing.
-template <class Make>
-void ask_disk(replica_actor* self, env::disk_request request, Make make) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->disk.submit(std::move(request), [here, make](env::disk_result r) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, make(std::move(r)));
-  });
-}
-
 // True: it failed, and the node has to end. The mark lets the next start doubt the journal, whatever the cache shows
 // then.
 bool failed(replica_actor* self, const env::disk_result& result) {
@@ -60,7 +51,7 @@ transport::route route_of(const message_body& body, std::size_t size) {
 
 void use_disk(replica_actor* self, env::disk_request request) {
   self->state.disk_busy = true;
-  ask_disk(self, std::move(request), [](env::disk_result r) { return disk_said{std::move(r)}; });
+  self->state.env->disk.submit(std::move(request), env::reply_as<disk_said>(self));
 }
 
 // All that waits, as far as one frame of the journal should grow.
@@ -452,7 +443,7 @@ void on_listed(replica_actor* self, const env::disk_answer& answer) {
     state.names.push_back(std::exchange(name, {}));
   }
   if (!name.empty()) state.names.push_back(name);
-  ask_disk(self, store::read(state.names), [](env::disk_result r) { return store_said{step::read, std::move(r)}; });
+  self->state.env->disk.submit(store::read(state.names), env::reply_as<store_said>(self, step::read));
 }
 
 void on_read(replica_actor* self, env::disk_answer& answer) {
@@ -479,7 +470,7 @@ void on_read(replica_actor* self, env::disk_answer& answer) {
     opened.request.push_back(env::remove_file{state.set.consumes});
     opened.request.push_back(env::sync_folder{});
   }
-  ask_disk(self, std::move(opened.request), [](env::disk_result r) { return store_said{step::opened, std::move(r)}; });
+  self->state.env->disk.submit(std::move(opened.request), env::reply_as<store_said>(self, step::opened));
 }
 
 void on_store(replica_actor* self, store_said& said) {
@@ -516,7 +507,7 @@ caf::behavior replica_of_log(replica_actor* self, env::environment* env, const w
     settle(self); // the disk carries it out before it ends
     self->quit(e.reason);
   });
-  ask_disk(self, store::list(), [](env::disk_result r) { return store_said{step::listed, std::move(r)}; });
+  self->state.env->disk.submit(store::list(), env::reply_as<store_said>(self, step::listed));
   return {[=](store_said& said) { on_store(self, said); },
           [=](state_is_with& owner) { self->state.owner_of_state = owner.actor; }};
 }

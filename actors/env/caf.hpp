@@ -18,3 +18,15 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
+
+namespace troupe::env {
+
+// A callback for any thread. It sends Message{first..., its argument} to `self`, unless that actor has ended.
+template <class Message, class... First>
+auto reply_as(caf::local_actor* self, First... first) {
+  return [here = self->address(), first...](auto last) {
+    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{first..., std::move(last)});
+  };
+}
+
+} // namespace troupe::env

@@ -16,12 +16,8 @@ std::string slice_of(const device_name& device) {
 
 // A device that is not there any more is told nothing: the processes hold it weakly.
 void carry_out_one(device_actor* self, device_work::start_call& c) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
   self->state.env->processes.run({slice_of(self->state.of), c.scope}, std::move(c.what),
-                                 [here, number = c.number](agents::outcome how) {
-                                   if (auto alive = caf::actor_cast<caf::actor>(here))
-                                     caf::anon_send(alive, call_ended{number, std::move(how)});
-                                 });
+                                 env::reply_as<call_ended>(self, c.number));
 }
 
 void carry_out_one(device_actor* self, const device_work::end_call& c) {

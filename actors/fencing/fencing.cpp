@@ -297,9 +297,7 @@ bool concerns_entry(const cluster::change& one, const node_name& us) {
 // --- agents that are nobody's ---
 
 void look_for_agents(fencing_actor* self) {
-  self->state.env->processes.list([here = caf::actor_cast<caf::actor_addr>(self)](result<agents::living> found) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, agents_at_work{std::move(found)});
-  });
+  self->state.env->processes.list(env::reply_as<agents_at_work>(self));
 }
 
 void begin(fencing_actor* self) {
@@ -330,11 +328,7 @@ void end_agents(fencing_actor* self, const result<agents::living>& found) {
       continue;
     }
     remark_on(self, false, fmt::format("killing leftover fence agent processes in {}", slice));
-    state.env->processes.end_slice(slice, call_grace,
-                                   [here = caf::actor_cast<caf::actor_addr>(self), slice](agents::outcome how) {
-                                     if (auto alive = caf::actor_cast<caf::actor>(here))
-                                       caf::anon_send(alive, slice_ended{slice, std::move(how)});
-                                   });
+    state.env->processes.end_slice(slice, call_grace, env::reply_as<slice_ended>(self, slice));
   }
   if (first.left == 0) begin(self);
 }

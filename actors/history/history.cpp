@@ -30,13 +30,9 @@ struct search_task { // answered with event_list
   old_line_reader read_old;
 };
 
-// The disk holds the actor weakly: who is not there any more is told nothing.
 template <class Said>
 void ask_history_disk(history_actor* self, env::disk_request request) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->disk.submit(std::move(request), [here](env::disk_result r) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Said{std::move(r)});
-  });
+  self->state.env->disk.submit(std::move(request), env::reply_as<Said>(self));
 }
 
 void retry_later(history_actor* self, const env::disk_failure& failure) {

@@ -150,10 +150,7 @@ links_status status_of(links_actor* self) {
 
 // An actor that is not there any more is told nothing: the network holds it weakly.
 std::string open(links_actor* self, const std::vector<transport::endpoint>& listen) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  return self->state.env->network.open(listen, [here](transport::network_event event) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, network_said{std::move(event)});
-  });
+  return self->state.env->network.open(listen, env::reply_as<network_said>(self));
 }
 
 } // namespace

@@ -33,11 +33,9 @@ std::optional<cause> unfinished_work(const context& c) {
 }
 
 bool has_primary(const cluster::state& s, const resource_name& resource) {
-  bool found = false;
-  cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key&, const cluster::holder& h) {
-    found = found || h.role == config::role::promoted;
+  return cluster::any_holder_of(s, resource, [&](const cluster::holder_key&, const cluster::holder& h) {
+    return h.role == config::role::promoted;
   });
-  return found;
 }
 
 cluster::vote_check votes_without(const context& c, const rolling_update& what, const node_name& node) {

@@ -268,12 +268,4 @@ void on_probe_ended(executor_actor* self, const command::probed& probe);
 void on_units_listed(executor_actor* self, const units_listed& told);
 void on_order_copy_ended(executor_actor* self, const order_copy_ended& told);
 
-// A callback for any thread, which sends its argument to the executor as a Message.
-template <class Message>
-auto reply_to(executor_actor* self) {
-  return [here = caf::actor_cast<caf::actor_addr>(self)](auto answer) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, Message{std::move(answer)});
-  };
-}
-
 } // namespace troupe::resource

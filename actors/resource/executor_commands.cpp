@@ -81,7 +81,7 @@ void search_copies(executor_actor* self) {
   search.asked = std::move(unsearched);
   auto arguments = executor_commands::searched_commands(*state.view);
   arguments.insert(arguments.begin(), {state.set.agents.commands + "/troupe-run-command", "find-copies"});
-  run_in_background(self, {std::move(arguments), {}, {}}, reply_to<copies_listed>(self));
+  run_in_background(self, {std::move(arguments), {}, {}}, env::reply_as<copies_listed>(self));
 }
 
 void on_copies_listed(executor_actor* self, const copies_listed& told) {

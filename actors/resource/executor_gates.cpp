@@ -37,7 +37,7 @@ void keep_gates(executor_actor* self) {
   if (env::now_of(self) < gates.retry_at) return state.alarm.set(self, gates.retry_at);
   gates.under_way = true;
   gates.applied = gates.wanted;
-  run_in_background(self, set_gates(state.set.gate, gates.wanted), reply_to<gates_set>(self));
+  run_in_background(self, set_gates(state.set.gate, gates.wanted), env::reply_as<gates_set>(self));
 }
 
 void on_gates_set(executor_actor* self, const gates_set& told) {

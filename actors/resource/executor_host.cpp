@@ -12,7 +12,7 @@ void sample_load(executor_actor* self) {
   std::vector<std::string> slices;
   slices.reserve(state.in_sample.size());
   for (const auto& what : state.in_sample) slices.push_back(slice_of(what));
-  state.env->processes.find_busy(std::move(slices), reply_to<load_sampled>(self));
+  state.env->processes.find_busy(std::move(slices), env::reply_as<load_sampled>(self));
 }
 
 void on_load_sampled(executor_actor* self, const load_sampled& sample) {
@@ -50,7 +50,7 @@ void watch_host(executor_actor* self) {
   const auto now = env::now_of(self);
   if (state.host.begin_test(now))
     state.env->processes.run({launch_test_slice, "test-" + std::to_string(++state.last_life)},
-                             {{launch_test_program}, {}, {}, launch_test_timeout, {}}, reply_to<launch_tested>(self));
+                             {{launch_test_program}, {}, {}, launch_test_timeout, {}}, env::reply_as<launch_tested>(self));
   if (state.host.late_monitors_due(state.turns->waiting() > 0 || !state.overdue_monitors.empty(), now))
     find_late_monitors(self, now);
   state.alarm.set(self, state.host.next_deadline());

@@ -10,9 +10,7 @@ namespace troupe::resource {
 // --- starting ---
 
 void look_for_leftovers(executor_actor* self) {
-  self->state.env->processes.list([here = caf::actor_cast<caf::actor_addr>(self)](result<agents::living> found) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, lives_here{std::move(found)});
-  });
+  self->state.env->processes.list(env::reply_as<lives_here>(self));
 }
 
 void end_leftovers(executor_actor* self, const result<agents::living>& found) {
@@ -33,11 +31,7 @@ void end_leftovers(executor_actor* self, const result<agents::living>& found) {
     }
     ++s.left;
     say(self, env::log_level::info, fmt::format("killing leftover agent call {}/{}", scope.slice, scope.scope));
-    state.env->processes.end_scope(scope, kill_grace,
-                                   [here = caf::actor_cast<caf::actor_addr>(self), scope](agents::outcome how) {
-                                     if (auto alive = caf::actor_cast<caf::actor>(here))
-                                       caf::anon_send(alive, leftover_ended{scope, std::move(how)});
-                                   });
+    state.env->processes.end_scope(scope, kill_grace, env::reply_as<leftover_ended>(self, scope));
   }
   state.mode = s;
   if (s.left > 0) return;

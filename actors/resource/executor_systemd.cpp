@@ -24,7 +24,7 @@ static agents::systemd::unit_watch::filter not_held_here(executor_actor* self) {
 static void copy_orders(executor_actor* self) {
   auto& upkeep = self->state.systemd;
   if (auto call = upkeep.order_copy->next())
-    return run_in_background(self, std::move(*call), reply_to<order_copy_ended>(self));
+    return run_in_background(self, std::move(*call), env::reply_as<order_copy_ended>(self));
   if (upkeep.order_copy->failed())
     say(self, env::log_level::warning,
         "cannot order the units of agents before trouped.service. Put this node in standby before a reboot");
@@ -59,7 +59,7 @@ void watch_systemd(executor_actor* self) {
   if (upkeep.listing) return;
   if (auto call = upkeep.watch.ask(not_held_here(self))) {
     upkeep.listing = true;
-    run_in_background(self, std::move(*call), reply_to<units_listed>(self));
+    run_in_background(self, std::move(*call), env::reply_as<units_listed>(self));
   }
 }
 

@@ -39,7 +39,7 @@ void ask(executor_actor* self) {
   auto& look = self->state.units;
   look.under_way = true;
   look.at = env::now_of(self);
-  run_in_background(self, ask_boot(look.asked), reply_to<units_shown>(self));
+  run_in_background(self, ask_boot(look.asked), env::reply_as<units_shown>(self));
 }
 
 bool may_ask_again(executor_actor* self) {
@@ -82,7 +82,7 @@ void continue_survey(executor_actor* self) {
   auto& look = self->state.units;
   if (auto call = look.survey->next()) {
     look.under_way = true;
-    return run_in_background(self, std::move(*call), reply_to<units_shown>(self));
+    return run_in_background(self, std::move(*call), env::reply_as<units_shown>(self));
   }
   const auto done = *std::exchange(look.survey, std::nullopt);
   if (done.failed()) return;

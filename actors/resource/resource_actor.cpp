@@ -13,17 +13,6 @@ namespace troupe::resource {
 
 namespace {
 
-// Outcomes come from any thread, maybe after this actor is gone: it is held weakly.
-template <class Message>
-void send_to(const caf::actor_addr& whom, Message m) {
-  if (auto alive = caf::actor_cast<caf::actor>(whom)) caf::anon_send(alive, std::move(m));
-}
-
-agents::processes::done told_as(instance_actor* self, call_number number) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  return [here, number](agents::outcome how) { send_to(here, call_ended{number, std::move(how)}); };
-}
-
 command::debug_mode debug_mode_of(const instance_state& state) {
   const auto& act = state.core->wants().act;
   return act ? act->debug : command::debug_mode::none;
@@ -34,28 +23,22 @@ void carry_out_one(instance_actor* self, run_program& e) {
     e.call.environment["OCF_TRACE_RA"] = "1";
     e.call.environment["OCF_TRACE_FILE"] = "/dev/stderr";
   }
-  self->state.env->processes.run(e.scope, std::move(e.call), told_as(self, e.number));
+  self->state.env->processes.run(e.scope, std::move(e.call), env::reply_as<call_ended>(self, e.number));
 }
 void carry_out_one(instance_actor* self, call_address& e) {
-  self->send(self->state.set.executor, address::run_call{std::move(e.what), told_as(self, e.number)});
+  self->send(self->state.set.executor, address::run_call{std::move(e.what), env::reply_as<call_ended>(self, e.number)});
 }
 void carry_out_one(instance_actor* self, end_scope& e) {
-  self->state.env->processes.end_scope(e.scope, kill_grace, told_as(self, e.number));
+  self->state.env->processes.end_scope(e.scope, kill_grace, env::reply_as<call_ended>(self, e.number));
 }
 void carry_out_one(instance_actor* self, end_slice& e) {
-  self->state.env->processes.end_slice(e.slice, e.at_once ? duration{} : kill_grace, told_as(self, e.number));
+  self->state.env->processes.end_slice(e.slice, e.at_once ? duration{} : kill_grace, env::reply_as<call_ended>(self, e.number));
 }
 void carry_out_one(instance_actor* self, list_processes& e) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->processes.list([here, number = e.number](result<agents::living> found) {
-    send_to(here, call_listed{number, std::move(found)});
-  });
+  self->state.env->processes.list(env::reply_as<call_listed>(self, e.number));
 }
 void carry_out_one(instance_actor* self, hear_of_ends& e) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->processes.watch(e.what, [here, number = e.number](agents::generation of) {
-    send_to(here, process_gone{number, of});
-  });
+  self->state.env->processes.watch(e.what, env::reply_as<process_gone>(self, e.number));
 }
 void carry_out_one(instance_actor* self, ask_turn& e) {
   auto& set = self->state.set;

@@ -16,10 +16,6 @@ bool is_failure(finding_kind kind) {
          kind == finding_kind::resource_failed;
 }
 
-bool is_failed_start(finding_kind kind) {
-  return kind == finding_kind::start_failed;
-}
-
 bool is_unset_secret(finding_kind kind) {
   return kind == finding_kind::secret_not_set;
 }

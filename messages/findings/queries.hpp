@@ -9,7 +9,6 @@ namespace troupe::console {
 [[nodiscard]] bool is_stall(finding_kind kind);
 // A resource has at most one finding of these kinds. It names the node of the latest failure.
 [[nodiscard]] bool is_failure(finding_kind kind);
-[[nodiscard]] bool is_failed_start(finding_kind kind);
 [[nodiscard]] bool is_unset_secret(finding_kind kind);
 [[nodiscard]] bool is_loss_of_journals(finding_kind kind);
 [[nodiscard]] bool is_lack_of_cgroups(finding_kind kind);

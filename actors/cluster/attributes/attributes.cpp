@@ -50,13 +50,11 @@ bool first_promotion_waits(const state& s, const resource_name& resource) {
   if (auto* a = s.find(assignment_key{resource}))
     for (auto& place : a->value.places)
       if (place.role == config::role::promoted) return false;
-  bool comes_up = false;
-  for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
+  return any_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
     auto* m = member_of(s, key.node);
     bool begun = h.open && std::holds_alternative<starting>(h.now);
-    comes_up = comes_up || (begun && m && m->boot == key.boot && acting_session(s, key.node));
+    return begun && m && m->boot == key.boot && acting_session(s, key.node);
   });
-  return comes_up;
 }
 
 std::optional<score> promotion_score(const state& s, const resource_name& resource, const node_name& node) {

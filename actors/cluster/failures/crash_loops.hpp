@@ -19,10 +19,9 @@ inline std::uint32_t crash_penalty(const state& s, const failure_key& at, const 
   const auto* r = named.as_resource;
   if (r == nullptr || r->failure_threshold > 0 || r->promotable) return 0;
   if (named.clone != nullptr && !named.clone->max) return 0; // it runs on every node
-  bool runs_there = false;
-  for_each_holder_of(s, at.resource, [&](const holder_key& key, const holder& h) {
+  const bool runs_there = any_holder_of(s, at.resource, [&](const holder_key& key, const holder& h) {
     const auto* up = std::get_if<running>(&h.now);
-    runs_there = runs_there || (key.node == at.node && up != nullptr && up->healthy);
+    return key.node == at.node && up != nullptr && up->healthy;
   });
   return runs_there ? 0 : f.count / crashes_per_node;
 }

@@ -16,11 +16,9 @@ bool accepts_proof(const state& s, const resource_name& resource, log_index defi
 bool would_free_left_over(const state& s, const node_name& node, config::proof_kind kind) {
   auto newest = dead_but_held(s, node);
   if (!newest) return false;
-  bool frees = false;
-  for_each_holder_on(s, node, [&](const holder_key& key, const holder& h) {
-    frees = frees || (key.boot <= *newest && accepts_proof(s, key.resource, h.definition, kind));
+  return any_holder_on(s, node, [&](const holder_key& key, const holder& h) {
+    return key.boot <= *newest && accepts_proof(s, key.resource, h.definition, kind);
   });
-  return frees;
 }
 
 bool is_past_fencing(const state& s, const node_name& node) {

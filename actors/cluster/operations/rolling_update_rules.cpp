@@ -19,11 +19,6 @@ using command::rolling_step;
 using operations::command_state, operations::rolling_event, operations::rolling_task, operations::rolling_update;
 using update_progress = operations::rolling_update_progress;
 
-bool is_configured(const state& s, const node_name& node) {
-  const auto* m = member_of(s, node);
-  return m != nullptr && m->configured;
-}
-
 objection conflict_with(const rolling_update& what, const std::optional<command::rolling_progress>& earlier) {
   if (!earlier)
     return what.resumes ? objection{operations::cause{.kind = name_of(cause_kind::nothing_to_resume)}} : std::nullopt;
@@ -47,7 +42,7 @@ std::vector<node_name> choose_nodes(const state& s, const rolling_update& what, 
     std::stable_partition(nodes.begin(), nodes.end(), [&](const auto& node) { return !primaries.contains(node); });
   }
   std::erase_if(
-      nodes, [&](const auto& node) { return !is_configured(s, node) || std::ranges::count(what.excluded, node) > 0; });
+      nodes, [&](const auto& node) { return !is_configured_node(s, node) || std::ranges::count(what.excluded, node) > 0; });
   const bool begun =
       earlier && earlier->step != rolling_step::check && !nodes.empty() && nodes.front() == earlier->remaining.front();
   std::stable_partition(nodes.begin() + (begun ? 1 : 0), nodes.end(), [&](const auto& node) { return node != client; });
@@ -163,7 +158,7 @@ objection prepare(const state& s, const operations::rolling_update& what, operat
   using namespace rolling_rules_detail;
   for (const auto* names : {&what.nodes, &what.excluded})
     for (const auto& node : *names)
-      if (!is_configured(s, node)) return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = node};
+      if (!is_configured_node(s, node)) return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = node};
   const auto earlier = resume_point_before(s, r.id);
   if (auto why = conflict_with(what, earlier)) return why;
   update_progress p{.remaining = choose_nodes(s, what, r.origin, earlier)};

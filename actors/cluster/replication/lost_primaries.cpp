@@ -28,11 +28,9 @@ bool is_primary(const holder& h) {
 template <class Matches>
 bool has_instance(const state& s, const resource_name& resource, const node_name& node, Matches matches) {
   const auto* m = member_of(s, node);
-  bool found = false;
-  for_each_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
-    found = found || (key.node == node && m != nullptr && key.boot == m->boot && matches(h));
+  return any_holder_of(s, resource, [&](const holder_key& key, const holder& h) {
+    return key.node == node && m != nullptr && key.boot == m->boot && matches(h);
   });
-  return found;
 }
 
 bool can_be_demoted(const holder& h) {

@@ -28,12 +28,6 @@ std::optional<std::uint64_t> answer_of(const sync_set& set, const node_name& nod
   return result != nullptr && result->is_answer() ? result->value : std::nullopt;
 }
 
-const holder* instance_on(const state& s, const resource_name& resource, const node_name& node) {
-  const auto* m = member_of(s, node);
-  const auto* found = m != nullptr ? s.find(holder_key{resource, 0, node, m->boot}) : nullptr;
-  return found != nullptr ? &found->value : nullptr;
-}
-
 std::uint32_t max_instances(const state& s, const sync_set& set) {
   const auto* configured = standing_of(s, set.resource);
   return configured != nullptr ? configured->may.max : config::max_instances;
@@ -46,7 +40,7 @@ bool has_no_lag(const sync_set& set, const node_name& node) {
 
 // A replica that runs takes over sooner than a crashed primary recovers.
 bool yields_to_replica(const state& s, const sync_set& set) {
-  if (instance_on(s, set.resource, set.last_primary) != nullptr) return false;
+  if (holder_on(s, set.resource, set.last_primary) != nullptr) return false;
   return std::ranges::any_of(
       set.members, [&](const auto& node) { return has_healthy_instance(s, set, node) && is_candidate(s, set, node); });
 }
@@ -91,14 +85,14 @@ bool is_complete(const state& s, const replication::sync_set& set, const node_na
 }
 
 bool has_healthy_instance(const state& s, const replication::sync_set& set, const node_name& node) {
-  const auto* h = position_detail::instance_on(s, set.resource, node);
+  const auto* h = holder_on(s, set.resource, node);
   const auto* up = h != nullptr ? std::get_if<running>(&h->now) : nullptr;
   return up != nullptr && up->healthy && acting_session(s, node);
 }
 
 bool is_asked(const state& s, const replication::sync_set& set, const node_name& node) {
   return set.question != log_index{} && standing_of(s, set.resource) != nullptr && has_healthy_instance(s, set, node) &&
-         !position_detail::instance_on(s, set.resource, node)->open &&
+         !holder_on(s, set.resource, node)->open &&
          !left_alone(s, set.resource, node, group_of(s, set.resource));
 }
 
@@ -119,7 +113,7 @@ bool is_candidate(const state& s, const replication::sync_set& set, const node_n
 std::optional<score> score_by_position(const state& s, const replication::sync_set& set, const node_name& node) {
   using namespace position_detail;
   if (set.question == log_index{}) {
-    const auto* h = instance_on(s, set.resource, node);
+    const auto* h = holder_on(s, set.resource, node);
     const bool is_adopted = set.last_primary.empty() && h != nullptr && h->role == config::role::promoted;
     if (node == set.last_primary || is_adopted) return primary_score;
     return is_member(set, node) && has_no_lag(set, node) ? std::optional(current_score) : std::nullopt;

@@ -40,12 +40,6 @@ std::set<resource_name> with_dependents(const state& s, const std::vector<resour
   return config::with_dependents(s.model(), {named.begin(), named.end()}, {.order = stops_too});
 }
 
-const holder* holder_on(const state& s, const resource_name& resource, const node_name& node) {
-  const auto* m = member_of(s, node);
-  const auto* found = m != nullptr ? s.find(holder_key{resource, 0, node, m->boot}) : nullptr;
-  return found != nullptr ? &found->value : nullptr;
-}
-
 bool is_offline(const state& s, const node_name& node) {
   const auto* m = member_of(s, node);
   return m == nullptr || !is_present(*m);

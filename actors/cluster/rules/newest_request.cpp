@@ -12,12 +12,6 @@ namespace newest_request {
 using command::directive_kind;
 using config::role;
 
-const config::group* find_group(const state& s, const std::string& name) {
-  const auto& groups = s.config().value.groups;
-  const auto found = std::ranges::find(groups, config::group_name{name}, &config::group::name);
-  return found == groups.end() ? nullptr : &*found;
-}
-
 std::vector<resource_name> resources_of(const state& s, const std::string& subject) {
   const auto* group = find_group(s, subject);
   return group != nullptr ? group->members : std::vector{resource_name{subject}};

@@ -195,12 +195,10 @@ void sweep(transaction& t, const ended_objects& ended) {
 // A removed resource is still active, and `next` gives its name to another service.
 bool is_replaced(const state& s, const config::resource& next) {
   if (standing_of(s, next.name) != nullptr) return false;
-  bool differs = false;
-  for_each_holder_of(s, next.name, [&](const holder_key&, const holder& h) {
+  return any_holder_of(s, next.name, [&](const holder_key&, const holder& h) {
     const auto* had = definition_of(s, next.name, h.definition);
-    differs = differs || had == nullptr || !config::is_same_service(*had, next);
+    return had == nullptr || !config::is_same_service(*had, next);
   });
-  return differs;
 }
 
 // A resource that leaves its group stays in the group's maintenance until that ends.

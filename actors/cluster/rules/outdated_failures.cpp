@@ -9,9 +9,8 @@ namespace troupe::cluster::rules {
 static void expire_failure(transaction& t, const failure_key& key) {
   const auto* found = t.now().find(key);
   if (found == nullptr || found->value.died_with_it || found->value.lost_starts > 0) return;
-  bool needed = false;
-  for_each_holder_of(t.now(), key.resource, [&](const holder_key& at, const holder& h) {
-    needed = needed || (at.node == key.node && (!is_ready(h) || h.open || found->value.failed_promotes > 0));
+  const bool needed = any_holder_of(t.now(), key.resource, [&](const holder_key& at, const holder& h) {
+    return at.node == key.node && (!is_ready(h) || h.open || found->value.failed_promotes > 0);
   });
   if (!needed) t.erase(key);
 }

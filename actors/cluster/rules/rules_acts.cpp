@@ -93,11 +93,9 @@ refusal check_promote(const state& s, const command::act& c, const holder* here)
 
 // The stop on its source hands it over. A good stop on its target would free the place, and it would land there after that.
 bool may_be_on_its_way(const state& s, const command::cell& target) {
-  bool leaves = false;
-  for_each_holder_of(s, target.resource, [&](const holder_key& key, const holder& h) {
-    leaves = leaves || (key.node != target.node && h.open);
+  return any_holder_of(s, target.resource, [&](const holder_key& key, const holder& h) {
+    return key.node != target.node && h.open;
   });
-  return leaves;
 }
 
 // Two nodes hold it from then on, whatever becomes of it: so there is room for no third.

@@ -30,11 +30,6 @@ namespace troupe::cluster::rules {
 
 namespace {
 
-bool configured_node(const state& s, const node_name& node) {
-  auto* m = member_of(s, node);
-  return m && m->configured;
-}
-
 // The node has never joined, and no fence attempt is open for it.
 bool is_only_configured(const state& s, const node_name& node) {
   const auto* last = s.find(attempt_key{node});
@@ -363,7 +358,7 @@ refusal check(const state& s, const provenance&, const command::assigned& c) {
     if (!standing_of(s, item.resource)) return refusal::unknown_resource;
     if (!std::is_sorted(item.places.begin(), item.places.end())) return refusal::bad_config;
     for (auto& place : item.places)
-      if (!configured_node(s, place.node)) return refusal::unknown_node;
+      if (!is_configured_node(s, place.node)) return refusal::unknown_node;
   }
   return refusal::none;
 }
@@ -396,11 +391,9 @@ void effect(transaction& t, const provenance&, const command::voters_elected& c)
 
 // To forget that promotions failed there would have who is well demoted for the next try.
 static bool promoted_elsewhere(const state& s, const failure_key& key) {
-  bool any = false;
-  for_each_holder_of(s, key.resource, [&](const holder_key& at, const holder& h) {
-    any = any || (at.node != key.node && h.role == config::role::promoted && std::holds_alternative<running>(h.now));
+  return any_holder_of(s, key.resource, [&](const holder_key& at, const holder& h) {
+    return at.node != key.node && h.role == config::role::promoted && std::holds_alternative<running>(h.now);
   });
-  return any;
 }
 
 // Otherwise the node would count as untried after each expiry, and healthy resources would move there again and again.

@@ -20,31 +20,20 @@ using command::directive_kind;
 using command::directive_origin;
 using command::origin_kind;
 
-bool is_configured_node(const state& s, const node_name& node) {
-  const auto* m = member_of(s, node);
-  return m != nullptr && m->configured;
-}
-
-const config::group* group_named(const state& s, const std::string& name) {
-  const auto& groups = s.config().value.groups;
-  const auto found = std::ranges::find(groups, config::group_name{name}, &config::group::name);
-  return found == groups.end() ? nullptr : &*found;
-}
-
 // The subject is a resource or a group.
 bool has_promotable(const state& s, const std::string& subject) {
   const auto is_promotable = [&](const resource_name& r) {
     const auto* found = standing_of(s, r);
     return found != nullptr && found->may.promoted_max > 0;
   };
-  const auto* group = group_named(s, subject);
+  const auto* group = find_group(s, subject);
   return is_promotable(resource_name{subject}) ||
          (group != nullptr && std::ranges::any_of(group->members, is_promotable));
 }
 
 refusal check_subject(const state& s, const command::directive& c) {
   const bool node = is_configured_node(s, node_name{c.subject});
-  const bool service = standing_of(s, resource_name{c.subject}) != nullptr || group_named(s, c.subject) != nullptr;
+  const bool service = standing_of(s, resource_name{c.subject}) != nullptr || find_group(s, c.subject) != nullptr;
   switch (c.kind) {
   case directive_kind::standby: return node ? refusal::none : refusal::unknown_node;
   case directive_kind::maintenance:
@@ -191,7 +180,7 @@ void effect(transaction& t, const provenance& from, const command::directive& c)
     apply_directive(t, from, c);
   }
   if (!directive_rules::is_start(c)) return;
-  if (const auto* group = directive_rules::group_named(t.now(), c.subject))
+  if (const auto* group = find_group(t.now(), c.subject))
     for (const auto& r : group->members) directive_rules::end_automatic_stops(t, r.text);
 }
 

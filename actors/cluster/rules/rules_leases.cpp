@@ -15,11 +15,9 @@ namespace troupe::cluster {
 // The source of a live migration can still start the resource here, even after a reset.
 static bool may_still_land(const state& s, const holder_key& key, const holder& h) {
   if (!arrives(h)) return false;
-  bool migrating = false;
-  for_each_holder_of(s, key.resource, [&](const holder_key& other, const holder& source) {
-    migrating = migrating || (other.node != key.node && source.open);
+  return any_holder_of(s, key.resource, [&](const holder_key& other, const holder& source) {
+    return other.node != key.node && source.open;
   });
-  return migrating;
 }
 
 std::vector<holder_key> leased_by(const state& s, const node_name& node) {

@@ -21,12 +21,10 @@ node_name responsible_for(const state& s, const std::string& name) {
 }
 
 bool is_in_use(const state& s, const node_name& node, const std::string& name) {
-  bool used = false;
-  for_each_holder_on(s, node, [&](const holder_key& key, const holder& h) {
+  return any_holder_on(s, node, [&](const holder_key& key, const holder& h) {
     const auto* defined = definition_of(s, key.resource, h.definition);
-    used = used || (defined != nullptr && config::secrets_in(defined->params).contains(name));
+    return defined != nullptr && config::secrets_in(defined->params).contains(name);
   });
-  return used;
 }
 
 } // namespace secret_detail

@@ -87,10 +87,7 @@ void run_next(checker_actor* self, const check_key& key, std::size_t slot) {
   auto& state = self->state;
   auto slice = fmt::format("check::{}", slot);
   auto run = state.kept.at(key).resource->next();
-  auto on_end = [here = caf::actor_cast<caf::actor_addr>(self), key, slot, last = !run](agents::outcome how) {
-    if (auto alive = caf::actor_cast<caf::actor>(here))
-      caf::anon_send(alive, program_ended{key, slot, last, std::move(how)});
-  };
+  auto on_end = env::reply_as<program_ended>(self, key, slot, !run);
   if (run)
     state.env->processes.run({slice, std::to_string(++state.calls)}, std::move(*run), on_end);
   else
@@ -110,10 +107,7 @@ void on_program_end(checker_actor* self, const program_ended& e) {
 void begin_check(checker_actor* self, const check_key& key, std::size_t slot) {
   auto wanted = self->state.kept.at(key).resource->inspection();
   if (!wanted) return run_next(self, key, slot);
-  auto on_found = [here = caf::actor_cast<caf::actor_addr>(self), key, slot](result<agents::address::survey> found) {
-    if (auto alive = caf::actor_cast<caf::actor>(here))
-      caf::anon_send(alive, host_inspected{key, slot, std::move(found)});
-  };
+  auto on_found = env::reply_as<host_inspected>(self, key, slot);
   if (auto* host = self->state.env->addresses) return host->inspect(std::move(*wanted), on_found);
   on_found(failure("this daemon cannot manage addresses. Run trouped as root"));
 }
@@ -129,11 +123,7 @@ void on_inspection(checker_actor* self, const host_inspected& e) {
   auto questions = self->state.kept.at(e.key).resource->inspected(e.found);
   if (questions.empty()) return continue_check(self, e.key, e.slot);
   self->state.env->addresses->ask(
-      std::move(questions), answer_wait,
-      [here = caf::actor_cast<caf::actor_addr>(self), key = e.key, slot = e.slot](auto answers) {
-        if (auto alive = caf::actor_cast<caf::actor>(here))
-          caf::anon_send(alive, host_asked{key, slot, std::move(answers)});
-      });
+      std::move(questions), answer_wait, env::reply_as<host_asked>(self, e.key, e.slot));
 }
 
 void on_answers(checker_actor* self, const host_asked& e) {

@@ -11,20 +11,11 @@ namespace request_detail {
 
 using command::directive_kind;
 
-bool has_request(const cluster_status& c, directive_kind kind, const std::string& subject) {
-  return std::ranges::any_of(c.directives, [&](const auto& d) { return d.kind == kind && d.subject == subject; });
-}
-
-bool is_online(const cluster_status& c, const node_name& node) {
-  auto member = std::ranges::find(c.members, node, &member_line::node);
-  return member != c.members.end() && member->here == presence::joined;
-}
-
 // The functions below return an obstacle and its fix, or nothing.
 std::string maintenance_of(const cluster_status& c, const std::string& subject) {
-  if (has_request(c, directive_kind::maintenance, ""))
+  if (find_directive(c, directive_kind::maintenance, "") != nullptr)
     return "the cluster is in maintenance. Run `troupe maintenance off`.";
-  if (has_request(c, directive_kind::maintenance, subject))
+  if (find_directive(c, directive_kind::maintenance, subject) != nullptr)
     return fmt::format("{0} is in maintenance. Run `troupe maintenance off {0}`.", subject);
   return {};
 }
@@ -36,7 +27,7 @@ std::string resource_obstacle(const cluster_status& c, const service_line& s) {
 }
 
 std::string node_obstacle(const cluster_status& c, const node_name& node) {
-  if (!is_online(c, node)) return node.text + " is not online. Check `troupe status`.";
+  if (!has_presence(c, node, presence::joined)) return node.text + " is not online. Check `troupe status`.";
   return maintenance_of(c, node.text);
 }
 
@@ -51,7 +42,7 @@ std::string obstacle(const cluster_status& c, const command::directive& asked) {
   if (!moves) return asked.node.empty() ? "" : maintenance_of(c, asked.node.text);
   if (const auto* ban = ban_against_move(c, asked.subject, asked.to))
     return fmt::format("{0} is banned from {1}. Run `troupe unban {0} {1}`.", ban->subject, ban->node.text);
-  if (has_request(c, directive_kind::standby, asked.to.text))
+  if (find_directive(c, directive_kind::standby, asked.to.text) != nullptr)
     return fmt::format("{0} is in standby. Run `troupe unstandby {0}`.", asked.to.text);
   return node_obstacle(c, asked.to);
 }
@@ -157,7 +148,7 @@ settle_verdict assess_request(const cluster_status& c, const command::directive&
                                    : unmet(c, asked, left->resource, "is still active on " + node.text);
   }
   if (asked.kind == directive_kind::fence) {
-    const auto goes_on = [&](const attempt_line& a) { return a.target == node && !(a.failed && is_online(c, node)); };
+    const auto goes_on = [&](const attempt_line& a) { return a.target == node && !(a.failed && has_presence(c, node, presence::joined)); };
     const bool open = find_directive(c, asked.kind, asked.subject) != nullptr ||
                       (needs_fencing(c, node) && std::ranges::any_of(c.attempts, goes_on));
     return open ? settle_verdict{settle_result::pending, node.text + " is not yet fenced"} : settle_verdict{};

@@ -140,19 +140,13 @@ public:
     , self_(known.self)
     , pair_(sightings_of(s, known))
     , subject_(subject)
-    , back_(history, group_named(s, subject) ? std::string() : subject) { // a group: of its members everything counts
+    , back_(history, cluster::find_group(s, subject) ? std::string() : subject) { // a group: of its members everything counts
     out_.subject = subject;
-  }
-
-  static const config::group* group_named(const cluster::state& s, const std::string& name) {
-    auto& all = s.config().value.groups;
-    auto found = std::find_if(all.begin(), all.end(), [&](auto& g) { return g.name.text == name; });
-    return found == all.end() ? nullptr : &*found;
   }
 
   // Its members, one after the other; scores in numbers only in the answers about each.
   std::optional<explanation> group() {
-    auto* g = group_named(s_, subject_);
+    auto* g = cluster::find_group(s_, subject_);
     if (!g) return std::nullopt;
     supervisor::situation sees(s_);
     auto placed = scheduler::place_cluster(s_);
@@ -395,7 +389,7 @@ private:
   [[nodiscard]] bool speaks_of_something(const std::string& subject) const {
     auto* m = s_.find(cluster::member_key{node_name{subject}});
     return subject.empty() || (m && m->value.configured) || cluster::standing_of(s_, resource_name{subject}) ||
-           group_named(s_, subject);
+           cluster::find_group(s_, subject);
   }
 
   template <class Explanation>

@@ -65,10 +65,7 @@ void on_refusal(console_actor* self, const refused_order& r) {
 
 // A console that is not there any more is told nothing: the socket holds it weakly.
 std::string open(console_actor* self) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  return self->state.set.socket->open(self->state.set.path, [here](transport::control_event event) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, socket_said{std::move(event)});
-  });
+  return self->state.set.socket->open(self->state.set.path, env::reply_as<socket_said>(self));
 }
 
 } // namespace

@@ -498,13 +498,11 @@ private:
   }
 
   bool stuck_on(const cluster::failure_key& at) const {
-    bool any = false;
-    cluster::for_each_holder_of(state_, at.resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
+    return cluster::any_holder_of(state_, at.resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
       bool stuck =
           std::holds_alternative<cluster::failed>(h.now) || std::holds_alternative<cluster::stop_failed>(h.now);
-      any = any || (key.node == at.node && stuck);
+      return key.node == at.node && stuck;
     });
-    return any;
   }
 
   // An operator wants it there, and knows how often its starts had failed. Those that fail from now on count, and all

@@ -15,11 +15,6 @@ namespace replacement_detail {
 using cluster::definition_key;
 using handover = replacements::handover;
 
-const config::resource* configured_definition(const cluster::state& s, const resource_name& r) {
-  const auto* standing = cluster::standing_of(s, r);
-  return standing != nullptr ? cluster::definition_of(s, r, standing->defined_at) : nullptr;
-}
-
 bool has_parameter(const config::resource* r, const config::parameters::value_type& parameter) {
   if (r == nullptr) return false;
   auto found = r->params.find(parameter.first);
@@ -44,7 +39,7 @@ public:
 
   void add_retired(const definition_key& key) {
     const auto& old = s_.find(key)->value;
-    const auto* now = configured_definition(s_, key.resource);
+    const auto* now = cluster::configured_definition(s_, key.resource);
     std::set<std::string> own, shared;
     for (const auto& parameter : old.params) {
       const auto& [name, value] = parameter;
@@ -103,7 +98,7 @@ std::vector<definition_key> retired_definitions(const cluster::state& s) {
   std::vector<definition_key> out;
   if (s.all<definition_key>().size() == s.config().resources.size()) return out;
   for (const auto& [key, old] : s.all<definition_key>()) {
-    const auto* now = configured_definition(s, key.resource);
+    const auto* now = cluster::configured_definition(s, key.resource);
     if (now == nullptr || (now != &old.value && !config::is_same_service(*now, old.value))) out.push_back(key);
   }
   return out;

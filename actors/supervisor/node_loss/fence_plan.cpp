@@ -270,9 +270,8 @@ void fence_plan::consider(const view& v, instant now, std::vector<command::comma
 
 bool fence_plan::waits_for_stops(const view& v, pace& p, instant now) {
   if (!failed_stops_are_tried_again(v.s, v.target)) return p.cleaned_up.reset(), false;
-  bool under_way = false;
-  for_each_holder_on(v.s, v.target, [&](const holder_key& key, const holder& h) {
-    under_way = under_way || (key.boot == v.node.boot && std::holds_alternative<stop_failed>(h.now) && h.open);
+  const bool under_way = any_holder_on(v.s, v.target, [&](const holder_key& key, const holder& h) {
+    return key.boot == v.node.boot && std::holds_alternative<stop_failed>(h.now) && h.open;
   });
   if (under_way) return true; // its time-out is its limit
   if (!p.cleaned_up) p.cleaned_up = now;

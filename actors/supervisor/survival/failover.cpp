@@ -89,11 +89,9 @@ std::optional<failover_obstacle> pair_obstacle(const cluster::state& before, con
 
 // Such an address outlasts the voter, although that loss ends quorum.
 bool stays_on_cut_off_peer(const cluster::state& s, const std::vector<node_name>& lost, const resource_name& r) {
-  bool stays = false;
-  cluster::for_each_holder_of(s, r, [&](const holder_key& key, const holder&) {
-    stays = stays || (cluster::is_observed(s, key) && std::ranges::count(lost, key.node) == 0);
+  return cluster::any_holder_of(s, r, [&](const holder_key& key, const holder&) {
+    return cluster::is_observed(s, key) && std::ranges::count(lost, key.node) == 0;
   });
-  return stays;
 }
 
 class diagnosis {

@@ -19,11 +19,6 @@ using config::role;
 
 constexpr const char* elected_score = "1";
 
-const config::resource* configured(const cluster::state& s, const resource_name& resource) {
-  const auto* standing = cluster::standing_of(s, resource);
-  return standing != nullptr ? cluster::definition_of(s, resource, standing->defined_at) : nullptr;
-}
-
 bool is_working(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {
   const auto* m = cluster::member_of(s, key.node);
   return cluster::is_ready(h) && m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
@@ -65,7 +60,7 @@ takeover judge_position(const cluster::state& s, const replication::sync_set& se
 
 // The key `promotable.score` allows a promotion without the agent's score, and shows no lag.
 takeover judge_score(const cluster::state& s, const resource_name& resource, const node_name& node) {
-  const auto* r = configured(s, resource);
+  const auto* r = cluster::configured_definition(s, resource);
   if (r == nullptr || !r->promotable) return takeover::no_score;
   if (const auto* set = cluster::sync_set_of(s, resource)) return judge_position(s, *set, node);
   const auto scoring = agents::scoring_of(*r);
@@ -116,7 +111,7 @@ std::optional<node_name> lagging_replica(const cluster::state& s, const resource
 }
 
 bool agent_elects(const cluster::state& s, const resource_name& resource) {
-  const auto* r = successor_detail::configured(s, resource);
+  const auto* r = cluster::configured_definition(s, resource);
   return r != nullptr && agents::scoring_of(*r).elects;
 }
 
@@ -131,7 +126,7 @@ std::vector<command::attribute_item> election_scores(const cluster::state& s, co
       scores.push_back(
           {key.node, command::lifetime::reboot, promotion_attribute(resource), successor_detail::elected_score});
   });
-  const bool needs_more = agents::scoring_of(*successor_detail::configured(s, resource)).needs_all_but_one &&
+  const bool needs_more = agents::scoring_of(*cluster::configured_definition(s, resource)).needs_all_but_one &&
                           replicas + 1 < cluster::standing_of(s, resource)->may.max;
   if (needs_more) scores.clear();
   return scores;

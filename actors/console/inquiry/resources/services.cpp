@@ -38,11 +38,9 @@ using cluster::holder;
 using cluster::holder_key;
 
 bool any_open(const cluster::state& s, const resource_name& r) {
-  bool open = false;
-  cluster::for_each_holder_of(s, r, [&](const holder_key&, const holder& h) {
-    open = open || h.open || cluster::check_wait_of(h);
+  return cluster::any_holder_of(s, r, [&](const holder_key&, const holder& h) {
+    return h.open || cluster::check_wait_of(h);
   });
-  return open;
 }
 
 bool any_held(const cluster::state& s, const resource_name& r) {
