@@ -19,11 +19,7 @@ struct told_somebody {
 };
 
 cluster::submit submission(alerts_actor* self, command::body what) {
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = self->state.set.self;
-  c.what = std::move(what);
-  return {"alerts", std::move(c)};
+  return {"alerts", command::from_node(self->state.set.self, std::move(what))};
 }
 
 void carry_out(alerts_actor* self, const mailroom::call& c) {

@@ -35,10 +35,7 @@ void go_on(attributes_actor* self);
 
 // `answered` gets no outcome if the ledger's queue was full.
 void submit(attributes_actor* self, command::body what, std::function<void(std::optional<outcome>)> answered) {
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = self->state.self;
-  c.what = std::move(what);
+  auto c = command::from_node(self->state.self, std::move(what));
   self->request(self->state.ledger, caf::infinite, cluster::submit{"attributes", std::move(c)})
       .then(
           [self, answered](const cluster::told_outcome& told) {

@@ -221,12 +221,7 @@ void duties::restore(log_index id, duty& d, outputs& out) {
 }
 
 command::command duties::spoken(log_index id, command::body what) const {
-  command::command c;
-  c.from.why = reason::result;
-  c.from.causes = {id};
-  c.from.by.node = self_;
-  c.what = std::move(what);
-  return c;
+  return command::from_node(self_, std::move(what), reason::result, {id});
 }
 
 } // namespace troupe::fencing

@@ -49,9 +49,7 @@ void duties::declare_loss(const device_name& device, const node_name& target, ou
     if (!open->second.readings.reads_off(each.name)) return;
     names += (names.empty() ? "" : ", ") + each.name.text;
   }
-  command::command c;
-  c.from.why = reason::node_silent;
-  c.from.by.node = self_;
+  auto c = command::from_node(self_, {}, reason::node_silent);
   c.what =
       command::node_lost{.node = target,
                          .session = open->second.session,

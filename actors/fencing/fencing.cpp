@@ -213,10 +213,7 @@ void carry_out_one(fencing_actor* self, duties::say& s) {
 }
 
 void note(fencing_actor* self, std::string lane, command::attributes what, auto failed) {
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = self->state.set.self;
-  c.what = std::move(what);
+  auto c = command::from_node(self->state.set.self, std::move(what));
   self->request(self->state.set.ledger, caf::infinite, cluster::submit{std::move(lane), std::move(c)})
       .then([](const cluster::told_outcome&) {}, failed);
 }

@@ -53,10 +53,7 @@ void do_for_half(fencing_actor* self, const split_duties::gave_up& g) {
 }
 
 void do_for_half(fencing_actor* self, const split_duties::may_land& m) {
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = self->state.set.self;
-  c.what = command::late_power_off{m.target};
+  auto c = command::from_node(self->state.set.self, command::late_power_off{m.target});
   carry_out(self, duties::outputs{duties::say{std::move(c)}});
 }
 

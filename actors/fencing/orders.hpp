@@ -34,11 +34,7 @@ struct listen { // whether the target still answers; then duties::listened()
 using output = std::variant<order, withdraw, say, remark, listen>;
 
 inline say report_of(const node_name& self, command::plug_report what) {
-  say out;
-  out.what.from.why = reason::result;
-  out.what.from.by.node = self;
-  out.what.what = std::move(what);
-  return out;
+  return {command::from_node(self, std::move(what))};
 }
 
 using outputs = std::vector<output>;

@@ -70,10 +70,7 @@ void shut_outs::conclude(const work& w, orders::outputs& out) const {
   for (const auto& d : t.devices) by += (by.empty() ? "" : ", ") + d.name.text;
   auto note = w.why_not.empty() ? by + " confirmed that access is revoked" : w.why_not;
   note = console::cut(t.before.empty() ? note : note + "; " + t.before, command::max_note);
-  command::command c;
-  c.from.why = reason::result;
-  c.from.causes = {t.attempt};
-  c.from.by.node = self_;
+  auto c = command::from_node(self_, {}, reason::result, {t.attempt});
   if (w.why_not.empty())
     c.what = command::fence_proof{t.target, t.boot, config::proof_kind::storage, t.attempt, note};
   else

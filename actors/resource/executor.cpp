@@ -124,9 +124,7 @@ void send_report(executor_actor* self) {
   auto report = state.reports->next(*state.view, env::now_of(self), state.host.status(), state.turns->waiting() > 0);
   if (!report) return;
   auto session = report->session;
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = state.set.self;
+  auto c = command::from_node(state.set.self, {});
   std::vector<resource_name> probed;
   for (auto& item : report->items) {
     if (auto* done = std::get_if<command::act_done>(&item); done && c.from.causes.size() < command::max_causes)

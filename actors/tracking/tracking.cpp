@@ -165,10 +165,7 @@ void report(tracking_actor* self, instant now) {
   auto next = state.reporter.next(std::move(results), now);
   if (!next) return;
   log_changes(state, std::get<address::tracking_results>(next->what));
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = state.set.self;
-  c.what = std::move(*next);
+  auto c = command::from_node(state.set.self, std::move(*next));
   const auto answered = [self](std::optional<outcome> answer) {
     self->state.reporter.answered(answer, env::now_of(self));
     advance(self);

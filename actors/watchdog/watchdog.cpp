@@ -41,10 +41,7 @@ void carry_out_one(keeper_actor* self, const guard::disarm&) {
 }
 
 void carry_out_one(keeper_actor* self, const guard::renew& r) {
-  command::command c;
-  c.from.why = reason::result;
-  c.from.by.node = self->state.set.self;
-  c.what = r.what;
+  auto c = command::from_node(self->state.set.self, r.what);
   auto over = [self](bool taken) { carry_out(self, self->state.core->renewed(env::now_of(self), taken)); };
   // No time-out: the desk follows it to its outcome. One that comes late feeds nobody.
   self->request(self->state.set.ledger, caf::infinite, cluster::submit{"watchdog", std::move(c)})

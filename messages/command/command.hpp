@@ -471,4 +471,10 @@ struct command {
   bool operator==(const command&) const = default;
 };
 
+// A command of a node's daemon, which no operator has requested.
+[[nodiscard]] inline command from_node(const node_name& node, body what, reason why = reason::result,
+                                       std::vector<log_index> causes = {}) {
+  return {{.causes = std::move(causes), .why = why, .by = {node}}, std::move(what)};
+}
+
 } // namespace troupe::command

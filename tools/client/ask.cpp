@@ -52,15 +52,7 @@ public:
     return {};
   }
 
-  bool write(byte_view bytes) {
-    while (!bytes.empty()) {
-      auto sent = ::send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
-      if (sent < 0 && errno == EINTR) continue;
-      if (sent <= 0) return false;
-      bytes = bytes.subspan(static_cast<std::size_t>(sent));
-    }
-    return true;
-  }
+  bool write(byte_view bytes) { return send_all(fd_, bytes); }
 
   // So long the daemon may be silent from now on.
   bool patience(std::chrono::seconds most) {
@@ -136,6 +128,16 @@ told read_answer(connection& c, const talk_options& o) {
 }
 
 } // namespace link_detail
+
+bool send_all(int fd, byte_view bytes) {
+  while (!bytes.empty()) {
+    auto sent = ::send(fd, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    if (sent < 0 && errno == EINTR) continue;
+    if (sent <= 0) return false;
+    bytes = bytes.subspan(static_cast<std::size_t>(sent));
+  }
+  return true;
+}
 
 int fail(const std::string& why) {
   std::fprintf(stderr, "troupe: %s\n", printable(why, "\n\t").c_str());

@@ -12,6 +12,8 @@ namespace troupe::cli {
 
 enum exit_status : int { good = 0, bad = 1, usage = 2, unreachable = 3 };
 
+bool send_all(int fd, byte_view bytes); // false: errno has the reason
+
 // Says on stderr why there is no answer.
 int fail(const std::string& why);
 

@@ -2,6 +2,7 @@
 
 #include "actors/env/posix_basics.hpp"
 #include "tools/client/api_token.hpp"
+#include "tools/client/ask.hpp"
 
 #include <algorithm>
 #include <array>
@@ -26,16 +27,6 @@ std::string reach(int fd, const std::string& path) {
   return {};
 }
 
-bool write_all(int fd, byte_view bytes) {
-  while (!bytes.empty()) {
-    auto sent = ::send(fd, bytes.data(), bytes.size(), MSG_NOSIGNAL);
-    if (sent < 0 && errno == EINTR) continue;
-    if (sent <= 0) return false;
-    bytes = bytes.subspan(static_cast<std::size_t>(sent));
-  }
-  return true;
-}
-
 } // namespace conversation_detail
 
 std::string conversation::open(const std::string& socket, const console::request& r, bool read_only) {
@@ -44,7 +35,7 @@ std::string conversation::open(const std::string& socket, const console::request
   fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   auto why = conversation_detail::reach(fd_, socket);
   const auto bytes = console::encode(r, {}, read_only, api_token_of_environment());
-  if (why.empty() && !conversation_detail::write_all(fd_, console::frame(bytes))) why = std::strerror(errno);
+  if (why.empty() && !send_all(fd_, console::frame(bytes))) why = std::strerror(errno);
   if (const auto* w = std::get_if<console::watch>(&r); w != nullptr && !w->node) silence_.emplace(env::posix_now());
   if (why.empty()) return {};
   close();

@@ -1,5 +1,6 @@
 #include "tools/troupe/outage_history.hpp"
 
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/outages.hpp"
 
 #include <algorithm>
@@ -32,11 +33,7 @@ std::vector<outages::account> selected(const console::outage_list& all, const ou
 }
 
 void print_all(const talk_options& o, const std::vector<outages::account>& found, bool with_steps) {
-  if (o.json) {
-    auto out = nlohmann::ordered_json::array();
-    for (const auto& a : found) out.push_back(outage_json(a));
-    return print(out);
-  }
+  if (o.json) return print(list_of(found, outage_json));
   auto text = found.empty() ? std::string("No outages.\n") : with_steps ? std::string() : outages_text(found);
   if (with_steps)
     for (const auto& a : found) text += outages_text({a}) + outage_steps_text(a);

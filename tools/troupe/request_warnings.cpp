@@ -1,5 +1,6 @@
 #include "tools/troupe/request_warnings.hpp"
 
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 
@@ -21,9 +22,6 @@ void report_warnings(const std::vector<operations::explained_cause>& warnings) {
 }
 
 nlohmann::ordered_json reported_warnings() {
-  const auto text_or_null = [](const std::string& text) {
-    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
-  };
   auto out = nlohmann::ordered_json::array();
   for (const auto& each : warnings_so_far())
     out.push_back({{"kind", each.what.kind},

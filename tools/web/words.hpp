@@ -1,13 +1,14 @@
 // Small things that all JSON for the browser has.
 #pragma once
 
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/view.hpp"
-
-#include <nlohmann/json.hpp>
 
 #include <string_view>
 
 namespace troupe::web {
+
+using cli::list_of;
 
 inline std::string_view word_of(cli::health h) { // a class of the page's style
   switch (h) {
@@ -18,13 +19,6 @@ inline std::string_view word_of(cli::health h) { // a class of the page's style
   case cli::health::good: return "good";
   }
   return "bad";
-}
-
-template <class Lines, class Convert>
-nlohmann::ordered_json list_of(const Lines& lines, Convert convert) {
-  auto out = nlohmann::ordered_json::array();
-  for (const auto& line : lines) out.push_back(convert(line));
-  return out;
 }
 
 } // namespace troupe::web

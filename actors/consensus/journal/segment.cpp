@@ -1,5 +1,7 @@
 #include "actors/consensus/journal/segment.hpp"
 
+#include "messages/types/text.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -18,13 +20,8 @@ std::string segment_name(std::uint32_t number) { // plainly: fmt takes longer th
 
 std::optional<std::uint32_t> segment_number_of(std::string_view file) {
   if (!file.starts_with(segment_prefix) || file.size() != segment_prefix.size() + segment_digits) return std::nullopt;
-  std::uint64_t number = 0;
-  for (char c : file.substr(segment_prefix.size())) {
-    if (c < '0' || c > '9') return std::nullopt;
-    number = number * 10 + static_cast<std::uint64_t>(c - '0');
-  }
-  if (number == 0 || number > UINT32_MAX) return std::nullopt;
-  return static_cast<std::uint32_t>(number);
+  const auto number = parse_integer<std::uint32_t>(file.substr(segment_prefix.size()));
+  return number != 0U ? number : std::nullopt;
 }
 
 // version 4, segment size 4, previous end 4, highest before 8, lineage 16, machine 16, journal 8, node

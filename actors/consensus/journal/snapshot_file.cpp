@@ -1,6 +1,7 @@
 #include "actors/consensus/journal/snapshot_file.hpp"
 
 #include "messages/types/assert.hpp"
+#include "messages/types/text.hpp"
 
 #include <fmt/format.h>
 
@@ -23,14 +24,8 @@ std::string snapshot_name(slot_number slot) {
 std::optional<slot_number> snapshot_slot_of(std::string_view file) {
   if (!file.starts_with(snapshot_prefix) || file.size() != snapshot_prefix.size() + snapshot_digits)
     return std::nullopt;
-  std::uint64_t number = 0;
-  for (char c : file.substr(snapshot_prefix.size())) {
-    if (c < '0' || c > '9') return std::nullopt;
-    auto d = static_cast<std::uint64_t>(c - '0');
-    if (number > (UINT64_MAX - d) / 10) return std::nullopt;
-    number = number * 10 + d;
-  }
-  return slot_number{number};
+  const auto number = parse_integer(file.substr(snapshot_prefix.size()));
+  return number ? std::optional(slot_number{*number}) : std::nullopt;
 }
 
 std::optional<std::string> newest_snapshot(std::span<const std::string> names) {

@@ -324,13 +324,9 @@ void fence_plan::consider_watchdog(const view& v, instant now, std::vector<comma
   auto& said = paces_[v.target].watchdog;
   if (!said || now >= *said + propose_fencing_again) {
     said = now;
-    command::command c;
-    c.from.why = reason::deadline_due;
-    c.from.by.node = v.self;
-    c.from.causes.push_back(v.s.version_of(member_key{v.target}));
-    c.what = command::fence_proof{v.target, v.node.boot, config::proof_kind::watchdog, {}, "the watchdog lease "
-                                                                                           "expired"};
-    out.push_back(std::move(c));
+    command::fence_proof proof{v.target, v.node.boot, config::proof_kind::watchdog, {}, "the watchdog lease expired"};
+    const auto cause = v.s.version_of(member_key{v.target});
+    out.push_back(command::from_node(v.self, std::move(proof), reason::deadline_due, {cause}));
   }
   wake_at(*said + propose_fencing_again);
 }
@@ -471,9 +467,7 @@ void fence_plan::propose(const view& v, pace& p, instant now, command::body what
   if (!on_its_way) p.proposed = now;
   wake_at(*p.proposed + propose_fencing_again);
   if (on_its_way) return;
-  command::command c;
-  c.from.why = why;
-  c.from.by.node = v.self;
+  auto c = command::from_node(v.self, {}, why);
   auto stop = v.lost ? std::nullopt : failed_stop_on(v.s, unclean_, v.target, v.node.boot);
   c.from.causes.push_back(v.order != nullptr ? v.order->version
                           : stop             ? *stop

@@ -2,7 +2,7 @@
 
 #include "conf/cluster/cluster_writer.hpp"
 #include "conf/toml/toml_text.hpp"
-#include "messages/config/secret_reference.hpp"
+#include "messages/config/trust.hpp"
 
 namespace troupe::cli {
 
@@ -19,11 +19,6 @@ void add_keys(names& to, const std::string& above, const conf::table& entries) {
     else
       to.insert(key);
   }
-}
-
-void add_secrets(names& to, const config::parameters& params) {
-  for (const auto& [name, value] : params)
-    if (auto secret = config::secret_in(value); !secret.empty()) to.emplace(secret);
 }
 
 void add_of_section(names& to, const conf::section& s, std::string_view kind) {
@@ -43,12 +38,9 @@ std::set<std::string> names_in(const config::cluster& c, std::string_view kind) 
   names out;
   for (const auto& s : conf::sections_of(c)) add_of_section(out, s, kind);
   if (kind != "secrets") return out;
-  for (const auto& r : c.resources) add_secrets(out, r.params);
-  for (const auto& d : c.devices) add_secrets(out, d.params);
-  for (const auto& a : c.alerts) {
-    add_secrets(out, a.params);
-    add_secrets(out, {{"url", a.url}, {"proxy", a.proxy}});
-  }
+  for (const auto& r : c.resources) out.merge(config::secrets_in(r.params));
+  for (const auto& d : c.devices) out.merge(config::secrets_in(d.params));
+  for (const auto& a : c.alerts) out.merge(config::secrets_in(a));
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/operations/text.hpp"
 #include "messages/types/for_people.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/show.hpp"
 
 namespace troupe::cli {
@@ -9,10 +10,6 @@ namespace troupe::cli {
 namespace operation_text_detail {
 
 using json = nlohmann::ordered_json;
-
-json text_or_null(const std::string& text) {
-  return text.empty() ? json() : json(text);
-}
 
 std::int64_t in_milliseconds(duration d) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(d).count();

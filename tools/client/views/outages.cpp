@@ -4,6 +4,7 @@
 #include "messages/types/for_people.hpp"
 #include "messages/types/printable.hpp"
 #include "messages/types/text.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -15,20 +16,16 @@ namespace outage_views {
 
 using nlohmann::ordered_json;
 
-ordered_json or_null(std::string_view text) {
-  return text.empty() ? ordered_json() : ordered_json(text);
-}
-
 ordered_json step_json(const outages::step& s) {
   const bool is_open = s.result == outages::step_result::in_progress;
   return {{"kind", name_of(s.kind)},
           {"node", s.node.text},
-          {"resource", or_null(s.resource.text)},
-          {"action", or_null(s.kind == outages::step_kind::action ? config::name_of(s.action) : "")},
+          {"resource", text_or_null(s.resource.text)},
+          {"action", text_or_null(s.kind == outages::step_kind::action ? config::name_of(s.action) : "")},
           {"began", text_of(s.from)},
           {"ended", is_open ? ordered_json() : ordered_json(text_of(s.to))},
           {"result", name_of(s.result)},
-          {"error", or_null(s.error)},
+          {"error", text_or_null(s.error)},
           {"text", outages::step_text(s)}};
 }
 
@@ -59,34 +56,32 @@ std::string outage_text(const outages::account& a) {
 }
 
 nlohmann::ordered_json outage_json(const outages::account& a) {
-  using outage_views::or_null, nlohmann::ordered_json;
+  using text_or_null, nlohmann::ordered_json;
   const auto& o = a.what;
   auto nodes = texts_of(o.other_nodes);
   if (!o.why.node.empty()) nodes.insert(nodes.begin(), o.why.node.text);
   auto resources = ordered_json::array();
   for (const auto& r : o.resources)
     resources.push_back({{"name", r.resource.text},
-                         {"from", or_null(r.from.text)},
-                         {"to", or_null(r.to.text)},
+                         {"from", text_or_null(r.from.text)},
+                         {"to", text_or_null(r.to.text)},
                          {"state", name_of(r.is)}});
-  auto steps = ordered_json::array();
-  for (const auto& s : o.steps) steps.push_back(outage_views::step_json(s));
   return {{"id", o.id},
           {"entry", o.entry.value},
           {"planned", o.is_planned()},
           {"cause", name_of(o.why.kind)},
           {"nodes", nodes},
-          {"resource", or_null(o.why.resource.text)},
-          {"error", or_null(o.why.error)},
-          {"user", or_null(o.why.user)},
+          {"resource", text_or_null(o.why.resource.text)},
+          {"error", text_or_null(o.why.error)},
+          {"user", text_or_null(o.why.user)},
           {"began", text_of(o.began)},
           {"ended", o.is_over() ? ordered_json(text_of(o.changed)) : ordered_json()},
           {"downtime_ms", a.downtime().count()},
-          {"uncertain", or_null(o.doubt == outages::uncertainty::none ? "" : name_of(o.doubt))},
+          {"uncertain", text_or_null(o.doubt == outages::uncertainty::none ? "" : name_of(o.doubt))},
           {"relapses", o.relapses},
           {"resource_count", o.affected},
           {"resources", resources},
-          {"steps", steps},
+          {"steps", list_of(o.steps, outage_views::step_json)},
           {"omitted_steps", o.omitted_steps},
           {"text", outages::story_text(o)}};
 }

@@ -5,6 +5,7 @@
 #include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/event_json.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -37,27 +38,12 @@ std::string what_of(const console::event& e) {
   return text;
 }
 
-ordered_json json_of(const console::event& e) {
-  return event_json(e);
-}
-
-ordered_json json_of(const console::node_score& n) {
+ordered_json score_json(const console::node_score& n) {
   auto parts = ordered_json::array();
   for (auto& p : n.parts) parts.push_back({{"rule", p.rule}, {"value", p.value}});
   return {{"node", n.node.text}, {"use", n.use},       {"may_run", !n.out},
           {"score", n.total},    {"chosen", n.chosen}, {"failed_starts", n.failed_starts},
           {"parts", parts}};
-}
-
-ordered_json json_of(const console::wait_line& w) {
-  return wait_json(w);
-}
-
-template <class Lines>
-ordered_json list_of(const Lines& lines) {
-  auto out = ordered_json::array();
-  for (auto& line : lines) out.push_back(json_of(line));
-  return out;
 }
 
 } // namespace why_detail
@@ -105,11 +91,11 @@ nlohmann::ordered_json why_json(const console::explanation& e) {
   return {{"subject", e.subject},
           {"unled_as_of", e.unled ? ordered_json(text_of(*e.unled)) : ordered_json()},
           {"now", e.now},
-          {"chain", list_of(e.chain)},
+          {"chain", list_of(e.chain, event_json)},
           {"forgotten", forgotten},
           {"longer", e.longer},
-          {"placement", {{"text", e.placement}, {"nodes", list_of(e.nodes)}}},
-          {"waits", list_of(e.waits)},
+          {"placement", {{"text", e.placement}, {"nodes", list_of(e.nodes, score_json)}}},
+          {"waits", list_of(e.waits, wait_json)},
           {"others", e.others},
           {"outputs", agent_outputs_json(e.outputs)}};
 }

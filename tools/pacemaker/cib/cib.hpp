@@ -176,7 +176,7 @@ struct resource_history {
 
 struct node_state {
   text id, uname;
-  text in_membership, process, join, expected, shutdown_flag;
+  text in_membership, process, join, expected;
   bool remote = false;
   bool remote_fenced = false;
   bool remote_in_maintenance = false;

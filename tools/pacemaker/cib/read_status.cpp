@@ -123,7 +123,6 @@ node_state reader::read_node_state(pugi::xml_node e) {
   s.process = attribute(e, "crmd");
   s.join = attribute(e, "join");
   s.expected = attribute(e, "expected");
-  s.shutdown_flag = attribute(e, "shutdown");
   s.remote = is_true(attribute(e, "remote_node"));
   s.remote_fenced = is_true(attribute(e, "node_fenced")) || to_number(attribute(e, "node_fenced")).value_or(0) > 0;
   s.remote_in_maintenance = is_true(attribute(e, "node_in_maintenance"));

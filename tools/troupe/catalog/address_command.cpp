@@ -3,6 +3,7 @@
 #include "conf/toml/units.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "messages/types/utf8.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/check_client.hpp"
@@ -219,7 +220,6 @@ const console::holder_line* serving_holder(const console::node_status& s, const 
 
 int print_list(const options& o, const config::cluster& c, const console::node_status& s) {
   using json = nlohmann::ordered_json;
-  const auto or_null = [](const std::string& text) { return text.empty() ? json() : json(text); };
   const auto names = o.names();
   auto items = json::array();
   std::vector<table_row> rows{{"NAME", "ADDRESS", "INTERFACE", "RUNS ON"}};
@@ -233,8 +233,8 @@ int print_list(const options& o, const config::cluster& c, const console::node_s
     items.push_back({{"name", r.name.text},
                      {"ip", address->ip},
                      {"prefix", address->prefix},
-                     {"interface", or_null(address->interface)},
-                     {"node", or_null(node)},
+                     {"interface", text_or_null(address->interface)},
+                     {"node", text_or_null(node)},
                      {"stand_in", stands_in}});
     rows.push_back({r.name.text, config::to_text(*address),
                     address->interface.empty() ? "automatic" : address->interface,

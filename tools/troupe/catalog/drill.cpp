@@ -3,6 +3,7 @@
 #include "messages/config/node_kinds.hpp"
 #include "messages/config/plugs.hpp"
 #include "messages/config/trust.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/troupe/daemon_link.hpp"
 
 #include <fmt/format.h>
@@ -32,16 +33,15 @@ void resolve_inconclusive(std::vector<check_report>& reports) {
 
 nlohmann::ordered_json check_json(const check_report& r) {
   using json = nlohmann::ordered_json;
-  auto or_null = [](const std::string& text) { return text.empty() ? json() : json(text); };
   const auto& line = r.line;
   return {{"node", r.node.text},
-          {"resource", or_null(r.task == check_task::device ? "" : r.subject)},
-          {"device", or_null(r.task == check_task::device ? r.subject : "")},
+          {"resource", text_or_null(r.task == check_task::device ? "" : r.subject)},
+          {"device", text_or_null(r.task == check_task::device ? r.subject : "")},
           {"check", console::check_name(line.kind)},
           {"result", result_names.at(static_cast<std::size_t>(line.result))},
-          {"item", or_null(line.item)},
-          {"target", or_null(line.target.text)},
-          {"missing_dependency", or_null(line.missing_dependency.text)},
+          {"item", text_or_null(line.item)},
+          {"target", text_or_null(line.target.text)},
+          {"missing_dependency", text_or_null(line.missing_dependency.text)},
           {"exit_code", line.exit_code ? json(*line.exit_code) : json()},
           {"detail", line.detail},
           {"output", line.output}};

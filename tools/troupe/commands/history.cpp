@@ -3,6 +3,7 @@
 #include "messages/types/for_people.hpp"
 #include "tools/client/settle/wait.hpp"
 #include "tools/client/views/event_json.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/names.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/since.hpp"
@@ -29,9 +30,7 @@ struct options : talk_options {
 
 int show(const options& o, const history_pages& list) {
   if (o.json) {
-    auto out = nlohmann::ordered_json::array();
-    for (auto& e : list.events) out.push_back(event_json(e));
-    print(out);
+    print(list_of(list.events, event_json));
     return good;
   }
   std::vector<table_row> rows;

@@ -1,5 +1,6 @@
 // troupe switchover: requests the operation, and shows its result.
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
@@ -24,14 +25,10 @@ std::int64_t milliseconds_of(duration d) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(d).count();
 }
 
-json node_json(const node_name& node) {
-  return node.empty() ? json() : json(node.text);
-}
-
 json warning_json(const operations::explained_cause& w) {
   return {{"kind", w.what.kind},
-          {"node", node_json(w.what.node)},
-          {"resource", w.what.resource.empty() ? json() : json(w.what.resource.text)},
+          {"node", text_or_null(w.what.node.text)},
+          {"resource", text_or_null(w.what.resource.text)},
           {"text", w.text}};
 }
 

@@ -3,6 +3,7 @@
 #include "conf/secrets.hpp"
 #include "conf/toml/toml_text.hpp"
 #include "messages/types/printable.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/definitions.hpp"
 #include "tools/client/views/why_text.hpp"
 #include "tools/troupe/catalog/section_states.hpp"
@@ -42,10 +43,8 @@ int show_device(const options& o, const config::cluster& c, const config::fence_
   if (!states) return fail(o, states.error());
   const auto found = states->by_name.find(o.subject);
   const auto state = found != states->by_name.end() ? found->second : catalog::section_state{.text = "unknown"};
-  std::vector<std::string> targets;
-  for (const auto& node : d.targets) targets.push_back(node.text);
   console::explanation e{.subject = o.subject};
-  e.now.push_back(fmt::format("fence device {} for {}: {}", o.subject, fmt::join(targets, ", "), state.text));
+  e.now.push_back(fmt::format("fence device {} for {}: {}", o.subject, join_names(d.targets), state.text));
   for (const auto& line : state.details) e.now.push_back(printable(line));
   if (state.is != health::good) e.now.push_back("Run `troupe device test " + o.subject + "` to check it now.");
   auto definitions = conf::sections_of(c);

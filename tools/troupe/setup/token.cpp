@@ -1,5 +1,6 @@
 // troupe token create|list|revoke
 #include "conf/toml/units.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/setup/new_api_token.hpp"
@@ -115,9 +116,7 @@ int fail_unknown_token(const options& o) {
 }
 
 json revoked_json(const std::vector<command::token_id>& ids) {
-  auto texts = json::array();
-  for (const auto& id : ids) texts.push_back(id.text);
-  return {{"id", ids.front().text}, {"ids", texts}};
+  return {{"id", ids.front().text}, {"ids", texts_of(ids)}};
 }
 
 int send_revocations(const options& o, const std::vector<command::token_id>& ids) {

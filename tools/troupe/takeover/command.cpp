@@ -3,6 +3,7 @@
 #include "conf/node_file.hpp"
 #include "conf/toml/units.hpp"
 #include "tools/client/shell_words.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/takeover/fallback.hpp"
 #include "tools/troupe/takeover/framing.hpp"
@@ -93,7 +94,6 @@ std::string fall_back(session& s, const std::string& failed_step) {
 
 nlohmann::ordered_json result_json(const session& s) {
   using json = nlohmann::ordered_json;
-  const auto or_null = [](const std::string& text) { return text.empty() ? json() : json(text); };
   const auto* manager = s.state.nodes.empty() ? nullptr : manager_of(s);
   json out{
       {"changed", s.changed}, {"dry_run", s.given.dry_run}, {"manager", manager != nullptr ? json(manager) : json()}};
@@ -103,9 +103,9 @@ nlohmann::ordered_json result_json(const session& s) {
   for (const auto& d : s.differences)
     out["differences"].push_back({{"differs", d.differs}, {"feature", d.feature}, {"text", d.text}});
   for (const auto& b : s.blockers)
-    out["blockers"].push_back({{"kind", b.kind}, {"subject", or_null(b.subject)}, {"text", b.text}});
+    out["blockers"].push_back({{"kind", b.kind}, {"subject", text_or_null(b.subject)}, {"text", b.text}});
   for (const auto& a : s.actions)
-    out["actions"].push_back({{"action", a.action}, {"resource", or_null(a.resource)}, {"node", or_null(a.node)}});
+    out["actions"].push_back({{"action", a.action}, {"resource", text_or_null(a.resource)}, {"node", text_or_null(a.node)}});
   return out;
 }
 

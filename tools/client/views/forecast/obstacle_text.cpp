@@ -2,6 +2,7 @@
 
 #include "messages/console/console.hpp"
 #include "messages/types/text.hpp"
+#include "tools/client/views/json_values.hpp"
 
 #include <fmt/format.h>
 
@@ -98,15 +99,14 @@ std::string obstacle_text(const console::failover_obstacle& o, const obstacle_wo
 nlohmann::ordered_json obstacle_json(const std::optional<console::failover_obstacle>& o) {
   using nlohmann::ordered_json;
   if (!o) return nullptr;
-  auto or_null = [](const std::string& text) { return text.empty() ? ordered_json() : ordered_json(text); };
   return {{"kind", name_of(o->kind)},
           {"lost", texts_of(o->lost)},
           {"lost_sites", o->lost_sites},
           {"resources", texts_of(o->resources)},
           {"more", o->more},
-          {"node", or_null(o->node.text)},
-          {"device", or_null(o->device.text)},
-          {"directive_subject", or_null(o->directive_subject)}};
+          {"node", text_or_null(o->node.text)},
+          {"device", text_or_null(o->device.text)},
+          {"directive_subject", text_or_null(o->directive_subject)}};
 }
 
 } // namespace troupe::cli

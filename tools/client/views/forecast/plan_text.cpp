@@ -2,6 +2,7 @@
 
 #include "messages/console/conflict_text.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_text.hpp"
 
@@ -175,8 +176,8 @@ nlohmann::ordered_json wait_json(const console::wait_line& w) {
           {"node", w.node.text},
           {"why", name_of(w.why)},
           {"what", w.what},
-          {"blocking_node", w.blocking_node.empty() ? ordered_json() : ordered_json(w.blocking_node.text)},
-          {"blocking_resource", w.blocking_resource.empty() ? ordered_json() : ordered_json(w.blocking_resource.text)}};
+          {"blocking_node", text_or_null(w.blocking_node.text)},
+          {"blocking_resource", text_or_null(w.blocking_resource.text)}};
 }
 
 nlohmann::ordered_json conflicts_json(const std::vector<console::conflict_line>& conflicts) {
@@ -187,26 +188,25 @@ nlohmann::ordered_json conflicts_json(const std::vector<console::conflict_line>&
 
 nlohmann::ordered_json plan_json(const console::plan_answer& p) {
   using namespace plan_detail;
-  auto steps = ordered_json::array(), waits = ordered_json::array();
+  auto steps = ordered_json::array();
   for (auto& s : p.steps)
     steps.push_back({{"wave", s.wave},
                      {"kind", name_of(s.kind)},
                      {"action", s.action ? ordered_json(name_of(*s.action)) : ordered_json()},
-                     {"resource", s.resource.empty() ? ordered_json() : ordered_json(s.resource.text)},
-                     {"node", s.node.empty() ? ordered_json() : ordered_json(s.node.text)},
+                     {"resource", text_or_null(s.resource.text)},
+                     {"node", text_or_null(s.node.text)},
                      {"what", s.what},
                      {"because", s.because}});
-  for (auto& w : p.waits) waits.push_back(wait_json(w));
   auto after = ordered_json::array();
   for (auto& r : p.after)
     after.push_back({{"resource", r.resource.text}, {"node", r.node.text}, {"role", name_of(r.role)}});
   return {{"version", p.version.value},
           {"unled_as_of", p.unled ? ordered_json(text_of(*p.unled)) : ordered_json()},
-          {"refused", p.refused.empty() ? ordered_json() : ordered_json(p.refused)},
+          {"refused", text_or_null(p.refused)},
           {"notices", notices(p.fencing, p.fails_over_by_lease)},
           {"changes", changes_json(p.changes)},
           {"steps", steps},
-          {"waits", waits},
+          {"waits", list_of(p.waits, wait_json)},
           {"others", p.others},
           {"conflicts", conflicts_json(p.conflicts)},
           {"left_out", p.left_out},

@@ -1,6 +1,7 @@
 #include "tools/client/views/forecast/rehearsal_text.hpp"
 
 #include "messages/console/conflict_text.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
@@ -168,11 +169,6 @@ std::string rehearsal_text(const std::vector<loss>& all) {
 nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all) {
   using namespace rehearsal_detail;
   auto milliseconds = [](duration d) { return std::chrono::ceil<std::chrono::milliseconds>(d).count(); };
-  auto texts = [](const std::vector<node_name>& nodes) {
-    auto out = ordered_json::array();
-    for (const auto& n : nodes) out.push_back(n.text);
-    return out;
-  };
   auto losses = ordered_json::array();
   for (const auto& l : all) {
     auto services = ordered_json::array();
@@ -180,7 +176,7 @@ nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all) {
       services.push_back(
           {{"resource", s.service.text},
            {"fate", name_of(s.is)},
-           {"to", texts(s.to)},
+           {"to", texts_of(s.to)},
            {"away_ms",
             s.is == fate::moves || s.is == fate::restarts ? ordered_json(milliseconds(s.away.is)) : ordered_json()},
            {"assumed", s.away.assumed}});
@@ -189,7 +185,7 @@ nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all) {
                       {"services", services},
                       {"unharmed", l.unharmed},
                       {"why", l.why.empty() ? ordered_json() : ordered_json(l.why)},
-                      {"waiting", texts(l.waiting)},
+                      {"waiting", texts_of(l.waiting)},
                       {"obstacle", obstacle_json(l.obstacle)},
                       {"conflicts", conflicts_json(l.conflicts)},
                       {"resets", l.resets},

@@ -11,7 +11,7 @@ namespace troupe::cli {
 
 namespace problem_detail {
 
-using console::finding, console::urgency;
+using console::urgency;
 
 constexpr std::size_t max_consequences_shown = 8;
 

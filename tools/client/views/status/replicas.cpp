@@ -2,6 +2,7 @@
 
 #include "messages/types/text.hpp"
 #include "tools/client/views/colours.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
@@ -28,10 +29,6 @@ bool is_synchronous(const replication::sync_set& set, const node_name& node) {
 std::string lag_text(const replication::lag* lag) {
   if (lag == nullptr) return "not replicating";
   return lag->behind == 0 ? "none" : fmt::format("{} {}", lag->behind, lag->unit);
-}
-
-ordered_json text_or_null(const std::string& text) {
-  return text.empty() ? ordered_json() : ordered_json(text);
 }
 
 ordered_json instance_json(const replication::sync_set& set, const node_name& node) {

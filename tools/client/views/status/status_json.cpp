@@ -2,8 +2,10 @@
 #include "actors/console/health/quorum.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/json_values.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
@@ -16,14 +18,12 @@
 namespace troupe::cli {
 
 static nlohmann::ordered_json procedure_json(const console::directive_line& d) {
-  std::vector<std::string> nodes;
-  if (d.rolling) {
-    for (const auto& node : d.rolling->remaining) nodes.push_back(node.text);
+  if (d.rolling)
     return {{"state", d.rolling->runner.empty() ? "stopped" : "running"},
             {"step", console::rolling_step_name(d.rolling->step)},
-            {"remaining", nodes}};
-  }
+            {"remaining", texts_of(d.rolling->remaining)}};
   if (!d.restart) return nullptr;
+  std::vector<std::string> nodes;
   for (const auto& each : d.restart->remaining)
     if (std::ranges::count(nodes, each.node.text) == 0) nodes.push_back(each.node.text);
   return {{"state", console::restart_state_name(d.restart->state)}, {"step", nullptr}, {"remaining", nodes}};
@@ -43,7 +43,7 @@ ordered_json json_of(const service_line& s) {
   auto places = ordered_json::array();
   for (auto& p : s.places) places.push_back({{"node", p.node.text}, {"ordinal", p.ordinal}, {"role", name_of(p.role)}});
   return {{"resource", s.resource.text},
-          {"group", s.group.empty() ? ordered_json() : ordered_json(s.group)},
+          {"group", text_or_null(s.group)},
           {"cloned", s.cloned},
           {"promotable", s.promotable},
           {"wanted", name_of(s.wanted)},
@@ -70,25 +70,15 @@ ordered_json json_of(const console::overdue_line& o) {
 }
 
 ordered_json json_of(const console::proof_line& p) {
-  auto by = ordered_json::array(), held = ordered_json::array();
-  for (auto& d : p.devices) by.push_back(d.text);
-  for (auto& r : p.held) held.push_back(r.text);
   return {{"node", p.node.text},
           {"boot", p.boot.value},
           {"joined", p.here},
           {"left_over", p.left_over},
           {"attempt_open", p.attempt},
-          {"devices", by},
-          {"last_failure", p.last_failure.empty() ? ordered_json() : ordered_json(p.last_failure)},
-          {"may_run", held},
+          {"devices", texts_of(p.devices)},
+          {"last_failure", text_or_null(p.last_failure)},
+          {"may_run", texts_of(p.held)},
           {"and_more", p.more}};
-}
-
-template <class Lines, class Convert>
-ordered_json list_of(const Lines& lines, Convert convert) {
-  auto out = ordered_json::array();
-  for (auto& line : lines) out.push_back(convert(line));
-  return out;
 }
 
 // A detached member has an end, all others a beginning.
@@ -223,7 +213,7 @@ ordered_json failover_json(const console::failover_summary& f) {
           {"complete", f.over},
           {"recovered", f.recovered},
           {"not_recovered", f.not_recovered},
-          {"resource", f.resource.empty() ? ordered_json() : ordered_json(f.resource.text)},
+          {"resource", text_or_null(f.resource.text)},
           {"outage", f.outage == 0 ? ordered_json() : ordered_json(f.outage)}};
 }
 
