@@ -12,6 +12,9 @@ struct counted {
   std::shared_ptr<int> value;
 };
 
+static_assert(env::local_message<note>);
+static_assert(!env::local_message<std::string> && !env::local_message<std::shared_ptr<note>>);
+
 TEST_CASE("a handler that changes a message which others hold as well changes a copy") {
   auto sent = caf::make_message(note{"as sent"});
   auto held = sent;

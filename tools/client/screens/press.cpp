@@ -185,7 +185,7 @@ reaction press(screen& s, const known& k, const key& pressed, extent size) {
 
 void hear_errand(screen& s, const errand& e, int status, const std::string& output) {
   s.said.clear();
-  for (const auto line : split_fields(output, "\n")) s.said.emplace_back(line);
+  for (const auto each : split_fields(output, "\n")) s.said.emplace_back(each);
   std::string command = "troupe";
   for (const auto& word : e.arguments) command += " " + word;
   if (s.said.size() <= 1)

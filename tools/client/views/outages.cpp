@@ -56,7 +56,7 @@ std::string outage_text(const outages::account& a) {
 }
 
 nlohmann::ordered_json outage_json(const outages::account& a) {
-  using text_or_null, nlohmann::ordered_json;
+  using nlohmann::ordered_json;
   const auto& o = a.what;
   auto nodes = texts_of(o.other_nodes);
   if (!o.why.node.empty()) nodes.insert(nodes.begin(), o.why.node.text);
