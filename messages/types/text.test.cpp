@@ -28,14 +28,14 @@ TEST_CASE("text: lists of names keep their order") {
   CHECK(join_names(std::vector<node_name>{}).empty());
 }
 
-TEST_CASE("a separator ends a field") {
+TEST_CASE("text: a separator ends a field") {
   using fields = std::vector<std::string_view>;
   CHECK(split_fields("", ",").empty());
   CHECK(split_fields("a,,b,", ",") == fields{"a", "", "b"});
   CHECK(split_fields(" a,b", ", ") == fields{"", "a", "b"});
 }
 
-TEST_CASE("an integer is the whole text, and must fit its type") {
+TEST_CASE("text: an integer is the whole text, and must fit its type") {
   CHECK(parse_integer("42") == 42U);
   CHECK(parse_integer<int>("-ff", 16) == -255);
   for (const auto* text : {"", "+1", "-1", " 1", "1s", "256"}) CHECK_FALSE(parse_integer<std::uint8_t>(text));

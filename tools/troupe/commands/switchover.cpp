@@ -42,8 +42,8 @@ json report(const options& o, const switchover_progress& p, const std::vector<op
     if (!o.json) fail("warning: " + w.text + ".");
   }
   return {{"resource", o.what.subject},
-          {"from", node_json(p.route.from.empty() ? o.what.from : p.route.from)},
-          {"to", node_json(p.route.to.empty() ? o.what.to : p.route.to)},
+          {"from", text_or_null((p.route.from.empty() ? o.what.from : p.route.from).text)},
+          {"to", text_or_null((p.route.to.empty() ? o.what.to : p.route.to).text)},
           {"dry_run", o.dry_run},
           {"resources", resources},
           {"downtime_ms", p.downtime ? json(milliseconds_of(*p.downtime)) : json()},
