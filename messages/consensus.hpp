@@ -245,7 +245,7 @@ using message_body = std::variant<pre_vote, pre_vote_answer, prepare, promise, a
 struct message {
   journal_id sender;
   message_body body;
-  std::optional<progress_report> progress{}; // in periodic messages; older versions send none
+  std::optional<progress_report> progress{}; // in periodic messages
   bool operator==(const message&) const = default;
 };
 

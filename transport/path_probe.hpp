@@ -6,7 +6,6 @@
 
 namespace troupe::transport {
 
-
 // `size` is hello_size, max_datagram, full_probe_v4 or full_probe_v6.
 [[nodiscard]] byte_buffer encode_probe(const identity& me, const public_key& to, channel_id channel, std::size_t size);
 // If true, the first hello_size bytes are the hello.

@@ -17,7 +17,8 @@ void say(keeper_actor* self, env::log_level level, const std::string& text) {
 void submit(keeper_actor* self, const char* lane, report_body what, std::function<void(const outcome*)> then) {
   auto& state = self->state;
   const auto why = std::holds_alternative<lease_lapsed>(what) ? reason::deadline_due : reason::result;
-  auto c = command::from_node(state.set.self, command::address_report{state.set.self, state.session, std::move(what)}, why);
+  auto c =
+      command::from_node(state.set.self, command::address_report{state.set.self, state.session, std::move(what)}, why);
   self->request(state.set.ledger, caf::infinite, cluster::submit{lane, std::move(c)})
       .then([self, then](const cluster::told_outcome& told) { then(&told.answer), settle(self); },
             [self, then](const caf::error&) { then(nullptr), settle(self); });

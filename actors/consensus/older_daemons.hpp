@@ -18,9 +18,11 @@ inline bool withholds_vote(const replica_log& log, slot_number applied, std::uin
   if (sender_level >= known_level) return false;
   if (!std::holds_alternative<prepare>(request) && !std::holds_alternative<accept>(request)) return false;
   return sender_level < level || applied < log.snapshot_slot() ||
-         std::any_of(log.from(applied.next()), log.end(), [](const auto& slot) {
-           return std::ranges::any_of(slot.second.value->commands, command::is_import_piece);
-         });
+         std::any_of(
+             log.from(applied.next()), log.end(),
+             [](const auto& slot) {
+               return std::ranges::any_of(slot.second.value->commands, command::is_import_piece);
+             });
 }
 
 } // namespace troupe::consensus

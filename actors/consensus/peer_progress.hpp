@@ -52,14 +52,14 @@ public:
   // A voter is about to fence this node, which must not fence in return.
   [[nodiscard]] bool must_give_way(instant now) const;
   [[nodiscard]] stall_cause withdrawn_for(const node_name& node) const; // none if the node has not withdrawn
-  [[nodiscard]] bool all_voters_report() const;                         // false while one runs an older version
+  [[nodiscard]] bool all_voters_report() const; // false until each one that was heard has sent a report
   // A quorum is reachable, but cannot commit. `own` is this replica's vote if it is blocked too, or null.
   [[nodiscard]] bool quorum_blocked(const voter* own, instant now) const;
   [[nodiscard]] std::vector<stalled_node> stalled(instant now) const;
 
 private:
   struct peer {
-    std::optional<progress_report> report; // unset: an older version
+    std::optional<progress_report> report; // unset: none yet
     instant reported_at{};
     instant heard_at{};                 // any message
     std::optional<instant> asked_at;    // the first pre-vote that it has not heard

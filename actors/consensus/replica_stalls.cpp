@@ -83,7 +83,6 @@ void replica::restart_split(instant now, effects& out) {
 
 void replica::watch_progress(instant now, effects& out) {
   if (own_.observe(log_.chosen(), newest_known(), now)) peers_.log_advanced();
-  // An older leader would ignore the withdrawal: this node would stop its resources, and no node would take over.
   if (!own_.over_limit() || !peers_.all_voters_report() || planted_.has(plant::ignore_stalls)) {
     withdrawn_at_.reset();
   } else if (!withdrawn_at_) {

@@ -102,7 +102,8 @@ void admission::rest(instant until) {
 }
 
 orders::say admission::report(storage_step step_done, std::string note) const {
-  auto c = command::from_node(self_, command::storage_report{self_, session_, step_done, fingerprint_, std::move(note)});
+  auto c =
+      command::from_node(self_, command::storage_report{self_, session_, step_done, fingerprint_, std::move(note)});
   return {std::move(c)};
 }
 

@@ -132,13 +132,3 @@ struct node_parts {
 };
 
 } // namespace troupe::node
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::leave)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::leave_for_good)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::set_override)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::override_result)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::ask_parts)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::node_parts)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::init_cluster)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::formed_cluster)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::operator_command)

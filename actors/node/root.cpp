@@ -21,11 +21,6 @@ struct root_disk_said {
 };
 
 } // namespace
-} // namespace troupe::node
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::root_disk_said)
-
-namespace troupe::node {
 
 void say(root_actor* self, env::log_level level, const std::string& text, env::log_kind kind) {
   self->state.env->log.signal({kind}, level, "node", text);
@@ -49,12 +44,8 @@ void give_up(root_actor* self, const std::string& why, env::log_kind kind) {
   end(self, caf::exit_reason::user_shutdown);
 }
 
-// A root that is not there any more is told nothing: the disk holds it weakly.
 void ask_disk(root_actor* self, disk_step step, env::disk_request request) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->disk.submit(std::move(request), [here, step](env::disk_result r) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, root_disk_said{step, std::move(r)});
-  });
+  self->state.env->disk.submit(std::move(request), env::reply_as<root_disk_said>(self, step));
 }
 
 namespace {

@@ -22,5 +22,3 @@ void on_certificate_issued(root_actor* self, const node_name& from, byte_view en
 void on_certificate_shown(root_actor* self, const links::member_certificate& c);
 
 } // namespace troupe::node
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::certificate_disk_result)

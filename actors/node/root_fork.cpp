@@ -15,10 +15,7 @@ namespace {
 constexpr duration copy_check_interval = std::chrono::seconds{5};
 
 void ask_fork_disk(root_actor* self, fork_disk_result::step step, env::disk_request request) {
-  auto here = caf::actor_cast<caf::actor_addr>(self);
-  self->state.env->disk.submit(std::move(request), [here, step](env::disk_result r) {
-    if (auto alive = caf::actor_cast<caf::actor>(here)) caf::anon_send(alive, fork_disk_result{step, std::move(r)});
-  });
+  self->state.env->disk.submit(std::move(request), env::reply_as<fork_disk_result>(self, step));
 }
 
 // Sets or removes the report, unless the log already agrees. The stale node repeats this after each join.
@@ -97,7 +94,8 @@ void on_fork_decided(root_actor* self, const consensus::fork_decided& fork) {
   state.yielding = stale_log{fork.journal};
   state.kept_out = "its log has forked and is stale. It is stopping its resources and will then rejoin";
   stop_deciding(self);
-  if (is_importing(state)) return end_stale_actors(self); // it has no executor; the probes after its join find what runs
+  if (is_importing(state))
+    return end_stale_actors(self); // it has no executor; the probes after its join find what runs
   stop_stale_resources(self);
 }
 

@@ -22,5 +22,3 @@ void on_fork_disk(root_actor* self, const fork_disk_result& done);
 void on_fork_time(root_actor* self);
 
 } // namespace troupe::node
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::fork_disk_result)

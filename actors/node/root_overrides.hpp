@@ -21,5 +21,3 @@ void on_override_disk(root_actor* self, const override_disk_result& done);
 address::own_addresses own_addresses_of(const root_actor* self);
 
 } // namespace troupe::node
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::node::override_disk_result)

@@ -61,7 +61,8 @@ void let_go_and_step_aside(root_actor* self, const node_name& because_of) {
 
 void unless_it_holds(root_actor* self, const node_name& because_of) {
   const auto& own = self->state.self;
-  if (is_importing(self->state) && own && own->boot_mark != self->state.env->host.boot) // it has run nothing in this boot
+  if (is_importing(self->state) && own &&
+      own->boot_mark != self->state.env->host.boot) // it has run nothing in this boot
     return let_go_and_step_aside(self, because_of);
   auto executor = find_service(self, service::executor);
   if (!executor) return;

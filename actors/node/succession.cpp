@@ -35,9 +35,9 @@ result<estate> read_estate(const charter_on_disk& charter, const std::vector<std
   auto& log = seen->start.log;
   log.begin_with(consensus::make_configuration(formed.voters));
 
-  auto from = log.snapshot()                             ? cluster::read_any_snapshot(*log.snapshot(), old_data)
+  auto from = log.snapshot()                            ? cluster::read_any_snapshot(*log.snapshot(), old_data)
               : old_data && formed.level < oldest_level ? old_data->form(formed)
-                                                         : cluster::form(formed);
+                                                        : cluster::form(formed);
   if (!from) return std::unexpected(from.error());
   if (from->constitution().level >= oldest_level) old_data = nullptr;
   cluster::fold all(std::move(*from), old_data);

@@ -150,7 +150,8 @@ static void report_suspensions(executor_actor* self, instant now) {
   address::addresses_served told{state.set.self};
   for (const auto& [name, gap] : std::exchange(keeper.gaps, {}))
     told.addresses.push_back({name, gap.as_of(now), false});
-  auto c = command::from_node(state.set.self, command::address_report{state.set.self, state.view->session(), std::move(told)});
+  auto c = command::from_node(state.set.self,
+                              command::address_report{state.set.self, state.view->session(), std::move(told)});
   self->request(state.set.ledger, caf::infinite, cluster::submit{"address-gaps", std::move(c)})
       .then([](const cluster::told_outcome&) {}, [](const caf::error&) {}); // it only completes a record
 }

@@ -50,7 +50,8 @@ void watch_host(executor_actor* self) {
   const auto now = env::now_of(self);
   if (state.host.begin_test(now))
     state.env->processes.run({launch_test_slice, "test-" + std::to_string(++state.last_life)},
-                             {{launch_test_program}, {}, {}, launch_test_timeout, {}}, env::reply_as<launch_tested>(self));
+                             {{launch_test_program}, {}, {}, launch_test_timeout, {}},
+                             env::reply_as<launch_tested>(self));
   if (state.host.late_monitors_due(state.turns->waiting() > 0 || !state.overdue_monitors.empty(), now))
     find_late_monitors(self, now);
   state.alarm.set(self, state.host.next_deadline());

@@ -2,7 +2,6 @@
 
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/requests/tickets.hpp"
 #include "actors/cluster/rules/apply.hpp"
@@ -110,10 +109,6 @@ std::vector<cluster::record_key> remove_leftovers(cluster::state& s) {
   forget_orphans(t);
   // The replay has noted a pending power-on for each fencing, and no old entry ends one.
   erase_if<cluster::plug_key>(t, [](const cluster::plug_key&) { return true; });
-  // The nodes publish their findings again, as records.
-  erase_if<cluster::attribute_key>(t, [](const cluster::attribute_key& key) {
-    return key.lasts == command::lifetime::reboot && key.name.starts_with(cluster::trouble_attribute);
-  });
   return t.commit();
 }
 

@@ -88,7 +88,8 @@ result<cluster::applied> apply_accepted(state& s, command::command& c, cluster::
   if (outcome != refusal::none && std::visit([&](const auto& body) { return can_apply(s, body, outcome); }, c.what))
     outcome = refusal::none;
   if (outcome != refusal::none && must_not_be_lost(c.what))
-    return failure(fmt::format("the history lists it as applied, but it does not fit the state ({})", name_of(outcome)));
+    return failure(
+        fmt::format("the history lists it as applied, but it does not fit the state ({})", name_of(outcome)));
   return cluster::apply_decided(s, c, outcome, log);
 }
 

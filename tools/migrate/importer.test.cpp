@@ -109,7 +109,8 @@ std::optional<std::vector<directive>> lasting_claims(const directive_key& key, c
   claims.back().other_claims.clear();
   std::erase_if(claims, [](const directive& d) { return d.origin.kind == command::origin_kind::operation; });
   for (auto& claim : claims)
-    if (claim.origin.kind == command::origin_kind::shutdown_lock) claim.note.clear(); // the kernel's wording has changed
+    if (claim.origin.kind == command::origin_kind::shutdown_lock)
+      claim.note.clear(); // the kernel's wording has changed
   const bool is_progress = key.kind == command::directive_kind::restart || key.kind == command::directive_kind::rolling;
   return is_progress || claims.empty() ? std::nullopt : std::optional(claims);
 }
@@ -161,7 +162,8 @@ void check_stored_data(const state& got, const state& expected) {
           return std::optional(std::tuple(m.machine, m.boot_mark, m.boot, m.session, m.dead_up_to));
         }) == "");
   for (const auto& [key, m] : expected.all<member_key>())
-    for (const auto& boot : m.value.dead_marks) CHECK(std::ranges::contains(member_of(got, key.node)->dead_marks, boot));
+    for (const auto& boot : m.value.dead_marks)
+      CHECK(std::ranges::contains(member_of(got, key.node)->dead_marks, boot));
 }
 
 // Whatever may be active by the true state may be active by the imported one, so nothing starts a second time.
@@ -220,7 +222,9 @@ TEST_CASE("import: without a history, the kernel decides, and nothing that a rel
 
 TEST_CASE("import: an entry that cannot be read is named, and not skipped") {
   auto s = released_level_9();
-  const auto is_change = [](const auto& e) { return std::holds_alternative<command::config_set>(command::decode(e)->what); };
+  const auto is_change = [](const auto& e) {
+    return std::holds_alternative<command::config_set>(command::decode(e)->what);
+  };
   const auto change = std::ranges::find_if(s.log, is_change);
   change->resize(change->size() / 2);
   const auto got = s.replayed();
@@ -228,7 +232,8 @@ TEST_CASE("import: an entry that cannot be read is named, and not skipped") {
   CHECK(got.error().text.starts_with(fmt::format("cannot import entry {}: ", change - s.log.begin() + 1)));
 }
 
-TEST_CASE("import: a logged import replaces the provisional state, but only directly after the entries that it covers") {
+TEST_CASE(
+    "import: a logged import replaces the provisional state, but only directly after the entries that it covers") {
   const auto s = released_level_9();
   const auto leader = s.replayed().value();
   const auto pieces = command::cut_import(encode_snapshot(leader), 1024);

@@ -48,7 +48,8 @@ void old_requests::after_request(cluster::transaction& t, const command::directi
   }
   if (level_ >= claims_level) return;
 
-  // A request had a single origin: the newest replaced the others, and a lift ended it. A shutdown left a standby alone.
+  // A request had a single origin: the newest replaced the others, and a lift ended it. A shutdown left a standby
+  // alone.
   if (request.kind == directive_kind::shutdown)
     for (const auto& [key, had] : directives_)
       if (key.kind == directive_kind::standby) t.put(key, had.value);
@@ -73,7 +74,8 @@ void old_requests::after_change(cluster::transaction& t, const command::config_s
   const auto is_left_alone = [&](const directive_key& key) {
     const auto names_it = [&](const auto& d) { return d.kind == key.kind && d.subject == key.subject; };
     if (std::ranges::any_of(change.restored.directives, names_it)) return false;
-    return key.kind == directive_kind::target_role || (level_ < claims_level && key.kind == directive_kind::maintenance);
+    return key.kind == directive_kind::target_role ||
+           (level_ < claims_level && key.kind == directive_kind::maintenance);
   };
   for (const auto& [key, has] : std::map(s.all<directive_key>())) {
     if (has.version != t.at() || !is_left_alone(key)) continue;
@@ -88,9 +90,8 @@ void old_requests::after_change(cluster::transaction& t, const command::config_s
   for (const auto& [key, had] : directives_) {
     const bool is_of_resource = key.kind == directive_kind::target_role || key.kind == directive_kind::move ||
                                 key.kind == directive_kind::ban || key.kind == directive_kind::maintenance;
-    const bool is_lifted = std::ranges::any_of(change.restored.directives, [&](const auto& d) {
-      return d.kind == key.kind && d.subject == key.subject;
-    });
+    const bool is_lifted = std::ranges::any_of(
+        change.restored.directives, [&](const auto& d) { return d.kind == key.kind && d.subject == key.subject; });
     const bool has_node = key.node.empty() || cluster::member_of(s, key.node) != nullptr;
     if (is_of_resource && !is_lifted && has_node && s.find(key) == nullptr &&
         had.value.origin.kind != command::origin_kind::shutdown_lock && !nodes_.contains(node_name{key.subject}))

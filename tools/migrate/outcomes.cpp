@@ -16,7 +16,7 @@ recorded_outcomes::recorded_outcomes(const std::vector<byte_buffer>& files) {
       if (!event || history::is_carried(std::string_view(part))) continue;
       if (event->data.kind != console::event_kind::cluster_recovered) {
         lines_.try_emplace(event->index, event->refused, event->why, std::move(event->node));
-      } else if (event != recovery) { // its line also heads each later file
+      } else if (event != recovery) {                                 // its line also heads each later file
         lines_.erase(lines_.lower_bound(event->index), lines_.end()); // the new lineage uses these numbers again
         recovery = std::move(event);
       }

@@ -15,12 +15,11 @@ namespace troupe::daemon {
 
 namespace upgrade_detail {
 
-constexpr const char* rolling_steps =
-    "For a rolling upgrade without stopping resources, run on one node at a time:\n"
-    "    troupe maintenance on NODE --reason upgrade\n"
-    "    systemctl restart trouped\n"
-    "    troupe wait NODE\n"
-    "    troupe maintenance off NODE\n";
+constexpr const char* rolling_steps = "For a rolling upgrade without stopping resources, run on one node at a time:\n"
+                                      "    troupe maintenance on NODE --reason upgrade\n"
+                                      "    systemctl restart trouped\n"
+                                      "    troupe wait NODE\n"
+                                      "    troupe maintenance off NODE\n";
 
 constexpr const char* import_steps =
     "Do NOT restart the nodes one at a time. Resources keep running through these steps:\n"
@@ -56,17 +55,18 @@ result<std::uint32_t> stored_level(const std::filesystem::path& data, const gene
   for (const auto& entry : std::filesystem::directory_iterator(data)) names.push_back(entry.path().filename());
   const auto name = consensus::newest_snapshot(names);
   if (!name) return formed.level;
-  const auto level = read_if_present(data / *name)
-                         .and_then([](const byte_buffer& file) { return consensus::decode_snapshot(file); })
-                         .and_then([](const consensus::snapshot& s) {
-                           const std::array records{consensus::identity_record(journal_id{1}),
-                                                    consensus::journal_record{consensus::record_kind::snapshot, s.slot, s.state}};
-                           return consensus::recover(records);
-                         })
-                         .and_then([](const consensus::recovered& r) {
-                           return cluster::read_any_snapshot(*r.log.snapshot(), migrate::make_importer({}).get());
-                         })
-                         .transform([](const cluster::state& s) { return s.constitution().level; });
+  const auto level =
+      read_if_present(data / *name)
+          .and_then([](const byte_buffer& file) { return consensus::decode_snapshot(file); })
+          .and_then([](const consensus::snapshot& s) {
+            const std::array records{consensus::identity_record(journal_id{1}),
+                                     consensus::journal_record{consensus::record_kind::snapshot, s.slot, s.state}};
+            return consensus::recover(records);
+          })
+          .and_then([](const consensus::recovered& r) {
+            return cluster::read_any_snapshot(*r.log.snapshot(), migrate::make_importer({}).get());
+          })
+          .transform([](const cluster::state& s) { return s.constitution().level; });
   if (!level) return failure(fmt::format("{}: {}", (data / *name).string(), level.error().text));
   return *level;
 }
@@ -78,7 +78,8 @@ result<upgrade_advice> advise_upgrade(const std::string& data, const node_name& 
   const auto charter = read_charter(data);
   if (!charter) return std::unexpected(charter.error());
   if (!charter->formed && !charter->damage.empty()) return failure(charter->damage);
-  if (!charter->formed) return upgrade_advice{.text = "This node is not in a cluster. Run `systemctl restart trouped`.\n"};
+  if (!charter->formed)
+    return upgrade_advice{.text = "This node is not in a cluster. Run `systemctl restart trouped`.\n"};
   const auto level = stored_level(data, *charter->formed);
   if (!level) return std::unexpected(level.error());
   if (*level >= oldest_level) return upgrade_advice{.text = rolling_steps};

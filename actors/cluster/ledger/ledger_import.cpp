@@ -39,7 +39,8 @@ void propose(ledger_actor* self) {
       self, has_large_snapshot(state.content),
       [&state, pieces, now = time_now(self), date = state.env->calendar.now(), longest = state.to_log->longest()] {
         try {
-          *pieces = command::cut_import(encode_snapshot(state.import.old_data->finish(state.content, now, date)), longest);
+          *pieces =
+              command::cut_import(encode_snapshot(state.import.old_data->finish(state.content, now, date)), longest);
         } catch (const std::logic_error& e) {
           *pieces = failure(e.what());
         }

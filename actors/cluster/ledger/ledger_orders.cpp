@@ -25,8 +25,8 @@ std::string why_not_yet(const state& s, const command::body& what) {
   auto [needs, part] = level_needed(what);
   if (needs <= oldest_level) return {};
   return fmt::format(
-      "{} needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`", part, needs,
-      level);
+      "{} needs level {}, but the cluster is at level {}. Upgrade all nodes, then run `troupe raise-level`", part,
+      needs, level);
 }
 
 bool may_propose(ledger_actor* self, const command::command& c) {

@@ -74,5 +74,3 @@ inline bool goes_by_relay(const ledger_state& s) {
 struct flush_batch {};
 
 } // namespace troupe::cluster::ledger_parts
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ledger_parts::flush_batch)

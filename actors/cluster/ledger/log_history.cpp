@@ -16,7 +16,8 @@ consensus::member_history history_of_member(const member& m) {
           .dead_is_complete = m.dead_marks.size() < max_dead_boots};
 }
 
-// A state from an old level records no change until the next one. The time of its configuration is then the fingerprint.
+// A state from an old level records no change until the next one. The time of its configuration is then the
+// fingerprint.
 consensus::milestone last_change_of(const state& s) {
   const auto& recorded = s.constitution().last_change;
   auto configured_at = s.version_of(configuration_key{});

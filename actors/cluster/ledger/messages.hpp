@@ -125,23 +125,3 @@ struct applied_command {
 };
 
 } // namespace troupe::cluster
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::submit)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::told_outcome)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::close_lane)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::read_state)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ask_configurations)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::configurations_are)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ask_state)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::watch_state)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::propose_now)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::not_proposed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_is)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_changed)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::leader_is)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::state_read)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::standing_of_node)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::removal_requested)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::ledger_halted)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::reseal_secret)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(troupe::cluster::resealed_secret)

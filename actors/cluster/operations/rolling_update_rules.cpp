@@ -41,8 +41,9 @@ std::vector<node_name> choose_nodes(const state& s, const rolling_update& what, 
     for (const auto& [key, found] : s.all<member_key>()) nodes.push_back(key.node);
     std::stable_partition(nodes.begin(), nodes.end(), [&](const auto& node) { return !primaries.contains(node); });
   }
-  std::erase_if(
-      nodes, [&](const auto& node) { return !is_configured_node(s, node) || std::ranges::count(what.excluded, node) > 0; });
+  std::erase_if(nodes, [&](const auto& node) {
+    return !is_configured_node(s, node) || std::ranges::count(what.excluded, node) > 0;
+  });
   const bool begun =
       earlier && earlier->step != rolling_step::check && !nodes.empty() && nodes.front() == earlier->remaining.front();
   std::stable_partition(nodes.begin() + (begun ? 1 : 0), nodes.end(), [&](const auto& node) { return node != client; });
@@ -158,7 +159,8 @@ objection prepare(const state& s, const operations::rolling_update& what, operat
   using namespace rolling_rules_detail;
   for (const auto* names : {&what.nodes, &what.excluded})
     for (const auto& node : *names)
-      if (!is_configured_node(s, node)) return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = node};
+      if (!is_configured_node(s, node))
+        return operations::cause{.kind = name_of(cause_kind::unknown_node), .node = node};
   const auto earlier = resume_point_before(s, r.id);
   if (auto why = conflict_with(what, earlier)) return why;
   update_progress p{.remaining = choose_nodes(s, what, r.origin, earlier)};

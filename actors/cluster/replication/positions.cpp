@@ -92,8 +92,7 @@ bool has_healthy_instance(const state& s, const replication::sync_set& set, cons
 
 bool is_asked(const state& s, const replication::sync_set& set, const node_name& node) {
   return set.question != log_index{} && standing_of(s, set.resource) != nullptr && has_healthy_instance(s, set, node) &&
-         !holder_on(s, set.resource, node)->open &&
-         !left_alone(s, set.resource, node, group_of(s, set.resource));
+         !holder_on(s, set.resource, node)->open && !left_alone(s, set.resource, node, group_of(s, set.resource));
 }
 
 bool is_awaited(const state& s, const replication::sync_set& set, const node_name& node) {

@@ -35,9 +35,8 @@ static bool has_one_instance(const state& s, const resource_name& resource) {
 // A failed probe or stop interrupts no service, and neither does the failure of a second copy.
 static bool interrupts_service(const state& s, const failure_key& key, failed_operation operation) {
   if (operation == failed_operation::probe || operation == failed_operation::stop) return false;
-  const bool serves_elsewhere = any_holder_of(s, key.resource, [&](const holder_key& other, const holder& h) {
-    return other.node != key.node && is_ready(h);
-  });
+  const bool serves_elsewhere = any_holder_of(
+      s, key.resource, [&](const holder_key& other, const holder& h) { return other.node != key.node && is_ready(h); });
   return !serves_elsewhere || !has_one_instance(s, key.resource);
 }
 

@@ -78,7 +78,8 @@ TEST_CASE("import: another hash of the configuration is no fork, but another joi
   auto importing = log_with(self, 1, true);
   auto exact = log_with(peer, 2, false);
   const auto sees_fork = [&] {
-    return std::pair{importing.has_forked(peer, exact.summary({}), {}), exact.has_forked(self, importing.summary({}), {})};
+    return std::pair{importing.has_forked(peer, exact.summary({}), {}),
+                     exact.has_forked(self, importing.summary({}), {})};
   };
   CHECK(sees_fork() == std::pair{false, false});
   CHECK(exact.has_forked(self, log_with(self, 1, false).summary({}), {}));

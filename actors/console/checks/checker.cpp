@@ -122,8 +122,7 @@ void on_inspection(checker_actor* self, const host_inspected& e) {
   constexpr duration answer_wait = std::chrono::milliseconds{250};
   auto questions = self->state.kept.at(e.key).resource->inspected(e.found);
   if (questions.empty()) return continue_check(self, e.key, e.slot);
-  self->state.env->addresses->ask(
-      std::move(questions), answer_wait, env::reply_as<host_asked>(self, e.key, e.slot));
+  self->state.env->addresses->ask(std::move(questions), answer_wait, env::reply_as<host_asked>(self, e.key, e.slot));
 }
 
 void on_answers(checker_actor* self, const host_asked& e) {

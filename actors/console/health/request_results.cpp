@@ -148,7 +148,9 @@ settle_verdict assess_request(const cluster_status& c, const command::directive&
                                    : unmet(c, asked, left->resource, "is still active on " + node.text);
   }
   if (asked.kind == directive_kind::fence) {
-    const auto goes_on = [&](const attempt_line& a) { return a.target == node && !(a.failed && has_presence(c, node, presence::joined)); };
+    const auto goes_on = [&](const attempt_line& a) {
+      return a.target == node && !(a.failed && has_presence(c, node, presence::joined));
+    };
     const bool open = find_directive(c, asked.kind, asked.subject) != nullptr ||
                       (needs_fencing(c, node) && std::ranges::any_of(c.attempts, goes_on));
     return open ? settle_verdict{settle_result::pending, node.text + " is not yet fenced"} : settle_verdict{};

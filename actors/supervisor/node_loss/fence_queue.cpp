@@ -167,9 +167,8 @@ bool fence_plan::waits_for_actions(const view& v, pace& p, instant now) {
   if (has_test_gate(v.s, v.target)) return false;
   if (!acting_session(v.s, v.target) || needs_proof(v.s, v.target) || cluster_time(now) < v.node.acts_from)
     return false;
-  const bool is_acting = any_holder_on(v.s, v.target, [&](const holder_key&, const holder& h) {
-    return h.open && h.open->id > v.last->value.id;
-  });
+  const bool is_acting = any_holder_on(
+      v.s, v.target, [&](const holder_key&, const holder& h) { return h.open && h.open->id > v.last->value.id; });
   if (std::exchange(p.target_acts, is_acting)) p.idle_since = now;
   const auto limit = p.not_before + longest_wait_for_actions;
   const auto until = is_acting ? limit : std::min(limit, p.idle_since + idle_before_retry);

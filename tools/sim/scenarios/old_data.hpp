@@ -1,5 +1,6 @@
-// The draw `import`: the cluster is founded below oldest_level by daemons of the previous release, and is then upgraded.
-// All daemons stop and start at different times, and one machine loses power when the import is about to be logged.
+// The draw `import`: the cluster is founded below oldest_level by daemons of the previous release, and is then
+// upgraded. All daemons stop and start at different times, and one machine loses power when the import is about to be
+// logged.
 //
 // The old rules are gone, so the old daemons run today's. Instead, the importer forgets an instance, as a replay with
 // other rules could.

@@ -101,7 +101,8 @@ result<node::estate> read_estate(env::posix_folder& folder) {
     files[std::get<env::read_all>(asked[i]).file] = std::move(read->results.at(i));
   auto history = run_on(folder, history::history_book::read());
   if (!history) return std::unexpected(history.error());
-  return node::read_estate(node::parse_charter(*charter), names, files, migrate::make_importer(std::move(history->results)).get());
+  return node::read_estate(node::parse_charter(*charter), names, files,
+                           migrate::make_importer(std::move(history->results)).get());
 }
 
 result<std::vector<cluster::gone_node>> gone_nodes(const options& o) {

@@ -105,7 +105,8 @@ nlohmann::ordered_json result_json(const session& s) {
   for (const auto& b : s.blockers)
     out["blockers"].push_back({{"kind", b.kind}, {"subject", text_or_null(b.subject)}, {"text", b.text}});
   for (const auto& a : s.actions)
-    out["actions"].push_back({{"action", a.action}, {"resource", text_or_null(a.resource)}, {"node", text_or_null(a.node)}});
+    out["actions"].push_back(
+        {{"action", a.action}, {"resource", text_or_null(a.resource)}, {"node", text_or_null(a.node)}});
   return out;
 }
 
