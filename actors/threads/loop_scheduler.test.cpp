@@ -9,6 +9,8 @@
 
 #include <future>
 
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(std::function<void()>)
+
 namespace troupe::threads_test {
 
 using namespace std::chrono_literals;
