@@ -12,6 +12,7 @@ from .tree import Tree
 LAST_RELEASE = "d214545"
 LAST_RELEASE_LEVEL = 12
 UPGRADES = ("rolling_upgrade", "upgrade_*")  # files in tests/install
+UPGRADES_BY_DEFAULT = ("rolling_upgrade", "upgrade_addresses", "upgrade_import", "upgrade_operations")
 
 # The steps that run without --all. They must cover every part, in about three hours on two cores with their builds.
 DEFAULT = (
@@ -22,7 +23,7 @@ DEFAULT = (
     "model/even_split",
     "debian13/demo",
     "packages/portable_contents/*", "packages/first_cluster/*",
-    *(f"upgrade/{file}/*" for file in ("rolling_upgrade", "upgrade_addresses", "upgrade_operations")),
+    *(f"upgrade/{file}/*" for file in UPGRADES_BY_DEFAULT),
     "takeover/round_trip/test_takeover_failover_and_handback",
     "services/postgresql", "services/migration/move",
     "openstack/power",
