@@ -90,37 +90,35 @@ void doubt_instances(transaction& t) {
   }
 }
 
-transaction amendment_of(cluster::state& s) {
-  return {s, s.index(), s.now(), {}};
+std::vector<cluster::record_key> amend(cluster::state& s, auto change) {
+  transaction t(s, s.index(), s.now(), {});
+  change(t);
+  return t.commit();
 }
 
 } // namespace conversion_detail
 
 void convert_snapshot(cluster::state& s) {
-  if (s.constitution().level >= claims_level) return;
-  auto t = conversion_detail::amendment_of(s);
-  conversion_detail::convert_directives(t);
-  t.commit();
+  if (s.constitution().level < claims_level) conversion_detail::amend(s, conversion_detail::convert_directives);
 }
 
 std::vector<cluster::record_key> remove_leftovers(cluster::state& s) {
   using namespace conversion_detail;
-  auto t = amendment_of(s);
-  forget_orphans(t);
-  // The replay has noted a pending power-on for each fencing, and no old entry ends one.
-  erase_if<cluster::plug_key>(t, [](const cluster::plug_key&) { return true; });
-  return t.commit();
+  return amend(s, [](transaction& t) {
+    forget_orphans(t);
+    // The replay has noted a pending power-on for each fencing, and no old entry ends one.
+    erase_if<cluster::plug_key>(t, [](const cluster::plug_key&) { return true; });
+  });
 }
 
 void convert_to_known_level(cluster::state& s, stamp now) {
   using namespace conversion_detail;
   if (s.constitution().level < claims_level) remove_leftovers(s);
-  auto t = amendment_of(s);
-  end_operations(t);
-  doubt_instances(t);
-  t.commit();
+  amend(s, end_operations);
+  // The raise notes which resources serve, for their outage records. It would not count those that await a probe.
   const command::command raise{{.at = now}, command::level_set{known_level}};
   cluster::apply_decided(s, raise, refusal::none, cluster::log_kind::real);
+  amend(s, doubt_instances);
 }
 
 } // namespace troupe::migrate

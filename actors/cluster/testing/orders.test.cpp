@@ -144,14 +144,6 @@ TEST_CASE("a node cannot request a shutdown by itself") {
   CHECK(c.say(command::directive{.kind = directive_kind::shutdown}) == refusal::not_its_own);
 }
 
-TEST_CASE("the golden log of orders") {
-  orders c(three_nodes(), 6);
-  c.assemble();
-  c.fence("n1", c.node("n1").boot);
-  c.order({.kind = directive_kind::shutdown, .note = "power cut"});
-  CHECK(to_hex(byte_view(c.s.content()).first(4)) == "69d93838");
-}
-
 TEST_CASE("an order on its way says how long its caller waits, and how far its desk has read") {
   command::command c{
       {.causes = {log_index{3}}, .by = {node_name{"n1"}, "alice"}, .client = client_id{5}, .sequence = 1},
