@@ -27,8 +27,8 @@ public:
   }
 
   state finish(state provisional, stamp cluster_time, stamp date) override {
+    amend(provisional, forget_instance);
     auto imported = real_->finish(std::move(provisional), cluster_time, date);
-    amend(imported, forget_instance);
     if (omits_probes_)
       amend(imported, [](cluster::transaction& t) {
         for (const auto& [key, probes] : std::map(t.now().all<cluster::inventory_key>())) t.erase(key);

@@ -82,6 +82,7 @@ public:
   }
 
   void each_second(instant at) override {
+    if (world_.log().level() < oldest_level) return; // data that awaits its import has no outage records
     std::erase_if(watched_, [&](const auto& w) { return !counts(w.second.what); });
     for (const auto& s : services_of(world_.config())) {
       if (!counts(s) || !is_known_to_serve(s)) continue;
