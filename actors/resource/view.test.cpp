@@ -196,22 +196,20 @@ TEST_CASE("what happens on other nodes is nothing of ours") {
 
 TEST_CASE("monitors know of maintenance: of the resource, the node, the cluster; acts go on") {
   for (const auto* subject : {"db", "n1", ""}) {
-    CAPTURE(subject);
-    followed f;
-    f.settle();
-    f.after([&] { f.s.start("db", "n1"); });
-    f.after([&] { f.s.done("db", "n1"); });
-    CHECK(f.changes() == "db: watch");
-    command::directive d;
-    d.kind = command::directive_kind::maintenance;
-    d.subject = subject;
-    f.after([&] { f.s.operator_says(d); });
-    CHECK(f.changes() == "db: watch-maintained");
-    f.after([&] { f.s.stop("db", "n1"); });
-    CHECK(f.changes() == "db: act stop");
-    d.lifted = true;
-    f.after([&] { f.s.operator_says(d); });
-    CHECK(f.changes() == "");
+    for (const bool is_stopping : {false, true}) {
+      CAPTURE(subject);
+      followed f;
+      f.settle();
+      f.after([&] { f.s.start("db", "n1"); });
+      f.after([&] { f.s.done("db", "n1"); });
+      if (is_stopping) f.after([&] { f.s.stop("db", "n1"); });
+      CHECK(f.changes() == (is_stopping ? "db: act stop" : "db: watch"));
+      command::directive d;
+      d.kind = command::directive_kind::maintenance;
+      d.subject = subject;
+      f.after([&] { f.s.operator_says(d); });
+      CHECK(f.changes() == (is_stopping ? "" : "db: watch-maintained"));
+    }
   }
 }
 

@@ -127,7 +127,8 @@ def test_a_snapshot_that_cannot_be_imported_is_named_and_kept(needs_lab):
         state = (DATA / "imports/level-9-43a0489-pair/expected").read_bytes()[:1000]
         body = b"TRS1" + (1).to_bytes(8, "little") + bytes(16) + len(state).to_bytes(8, "little") + state
         snapshot = data / f"snapshot-{1:020}"
-        snapshot.write_bytes(content := hashlib.blake2b(body, digest_size=32).digest() + body)
+        checksum = hashlib.blake2b(len(body).to_bytes(8, "little") + body, digest_size=32).digest()
+        snapshot.write_bytes(content := checksum + body)
         c["n1"].machine.boot()
         c.wait("status names the file", lambda: f"cannot import the file {snapshot.name}"
                in c["n1"].troupe("status").out.replace("\n", " "))

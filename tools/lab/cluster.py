@@ -218,7 +218,8 @@ class Cluster:
         texts = []
         for n in self:
             texts += [f"--- {n.name}", repr(n.troupe("status")), repr(n.troupe("history", "--last", 40))]
-            texts += [n.machine.log.read_text(errors="replace")[-3000:]]
+            if n.machine.log.exists():  # not if the node has never booted
+                texts += [n.machine.log.read_text(errors="replace")[-3000:]]
         return "\n".join([*texts, "--- starts and stops", self.run_log.path.read_text()])
 
     def up(self):

@@ -8,7 +8,6 @@
 #include "actors/cluster/rules/orphans.hpp"
 #include "actors/cluster/rules/reprobe.hpp"
 #include "actors/cluster/rules/rules_tickets.hpp"
-#include "messages/causes/kinds.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>
@@ -68,7 +67,8 @@ void end_operations(transaction& t) {
   std::vector<operations::record> open;
   for (const auto* r : cluster::open_operations(t.now())) open.push_back(*r);
   for (auto& r : open) {
-    r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = "the upgrade"}};
+    r.cancelled_by = "the upgrade";
+    cluster::rules::end_as_cancelled(r);
     cluster::rules::store_operation(t, std::move(r));
   }
   erase_if<directive_key>(t, [](const directive_key& key) { return key.kind == command::directive_kind::restart; });

@@ -42,6 +42,7 @@ void end_needless_ticket_fencing(transaction& t);
 
 // Keeps the record's times up to date. With a result, it drops the operation's claims and reservations.
 void store_operation(transaction& t, operations::record r);
+void end_as_cancelled(operations::record& r);
 void apply_effect(transaction& t, operations::record& r, const operations::effect& e);
 
 } // namespace troupe::cluster::rules

@@ -44,7 +44,7 @@ void follow(transaction& t, const command::command&, const operations::restart&,
   auto& p = std::get<command::restart_progress>(r.step);
   if (p.state != command::restart_state::running) return;
   if (r.cancelled_by.empty()) return note_restart_progress(t.now(), p);
-  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
+  end_as_cancelled(r);
 }
 
 } // namespace troupe::cluster::rules

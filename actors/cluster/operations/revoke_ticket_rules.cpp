@@ -47,7 +47,7 @@ void cancel_fencing(transaction& t, const operations::revoke_ticket& what, opera
   const auto& p = std::get<operations::revocation_progress>(r.step);
   for (const auto& node : p.fenced) drop_claim(t, fence_key(node), origin_of(what));
   if (std::ranges::any_of(p.fenced, [&](const auto& node) { return is_being_fenced(t.now(), node); })) return;
-  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
+  end_as_cancelled(r);
 }
 
 // A resource that was removed while it was active may be one that needed the ticket.

@@ -149,10 +149,6 @@ std::string user_of(const command::provenance& from) {
   return console::cut(from.by.user.value_or(from.by.node.text), operations::max_owner);
 }
 
-void end_as_cancelled(operations::record& r) {
-  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
-}
-
 } // namespace rolling_rules_detail
 
 objection prepare(const state& s, const operations::rolling_update& what, operations::record& r) {

@@ -105,6 +105,10 @@ void close(transaction& t, record& r) {
 
 } // namespace operation_detail
 
+void end_as_cancelled(operations::record& r) {
+  r.result = {operations::ending::cancelled, {.kind = name_of(cause_kind::cancelled), .name = r.cancelled_by}};
+}
+
 void store_operation(transaction& t, operations::record r) {
   using namespace operation_detail;
   TROUPE_ASSERT(r.step.index() == r.what.index(), "an operation has the progress of its kind");

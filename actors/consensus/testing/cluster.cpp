@@ -179,6 +179,7 @@ static void compact(std::vector<journal_record>& disk, slot_number snapshot) {
     bool of_slot = r.kind == record_kind::accepted || r.kind == record_kind::chosen;
     if (of_slot ? r.slot > snapshot : newest) kept.push_back(std::move(r));
   }
+  std::ranges::stable_partition(kept, [](const auto& r) { return r.kind == record_kind::snapshot; }); // as the store does
   disk = std::move(kept);
 }
 

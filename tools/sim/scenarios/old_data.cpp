@@ -27,7 +27,7 @@ public:
   }
 
   state finish(state provisional, stamp cluster_time, stamp date) override {
-    amend(provisional, forget_instance);
+    amend(provisional, forget_instances);
     auto imported = real_->finish(std::move(provisional), cluster_time, date);
     if (omits_probes_)
       amend(imported, [](cluster::transaction& t) {
@@ -43,16 +43,17 @@ private:
     t.commit();
   }
 
-  // A probe can only find an instance of the active definition, on a node that has not rebooted since.
-  static void forget_instance(cluster::transaction& t) {
+  // A probe can only find an instance of the active definition, on a node that has not rebooted since. The resource
+  // seems to be failing over, so that its start requests no probes of its own.
+  static void forget_instances(cluster::transaction& t) {
     const auto& s = t.now();
-    for (const auto& [key, held] : s.all<cluster::holder_key>()) {
+    for (const auto& [key, held] : std::map(s.all<cluster::holder_key>())) {
       const auto* configured = cluster::standing_of(s, key.resource);
       const auto* node = cluster::member_of(s, key.node);
       if (configured == nullptr || configured->defined_at != held.value.definition || configured->may.max > 1) continue;
       if (!cluster::is_present(*node) || node->boot != key.boot || !cluster::is_ready(held.value)) continue;
-      t.erase(cluster::assignment_key{key.resource});
-      return cluster::rules::free_holder(t, cluster::holder_key(key));
+      t.put(cluster::assignment_key{key.resource}, {{}, s.now()});
+      cluster::rules::free_holder(t, key);
     }
   }
 

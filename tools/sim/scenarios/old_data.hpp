@@ -2,7 +2,7 @@
 // upgraded. All daemons stop and start at different times, and one machine loses power when the import is about to be
 // logged.
 //
-// The old rules are gone, so the old daemons run today's. Instead, the importer forgets an instance, as a replay with
+// The old rules are gone, so the old daemons run today's. Instead, the importer forgets instances, as a replay with
 // other rules could.
 #pragma once
 
