@@ -1,7 +1,8 @@
 // An older daemon skips an import, and would go on with its own state. So it must get nothing chosen after one.
 //
 // A quorum has accepted each chosen import, and none of its members votes for an older daemon from then on. The links
-// refuse such a peer too, but only when the import has been applied. Pure.
+// refuse such a peer too, but only when the import has been applied. Nor can a member be downgraded: before it accepts
+// an import, it marks its data folder (replica_settings::before_import). Pure.
 #pragma once
 
 #include "actors/consensus/replica_log.hpp"

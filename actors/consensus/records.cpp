@@ -1,5 +1,7 @@
 #include "actors/consensus/records.hpp"
 
+#include "messages/command/command_pieces.hpp"
+
 #include <algorithm>
 #include <optional>
 
@@ -97,6 +99,11 @@ journal_record accepted_record(slot_number slot, ballot number, const batch& val
   put_ballot(r.payload, number);
   put_batch(r.payload, value);
   return r;
+}
+
+bool accepts_import(const journal_record& r) {
+  const auto value = r.kind == record_kind::accepted ? get_batch(byte_view(r.payload).subspan(ballot_bytes)) : std::nullopt;
+  return value && std::ranges::any_of((*value)->commands, command::is_import_piece);
 }
 
 journal_record chosen_record(slot_number up_to) {

@@ -17,6 +17,8 @@ journal_record chosen_record(slot_number up_to);
 // The payload is what a snapshot's file holds as well: who votes as of that slot, then the state.
 journal_record snapshot_record(slot_number slot, const configuration& voters, const byte_buffer& state);
 
+[[nodiscard]] bool accepts_import(const journal_record& r); // a piece of one
+
 // An acceptor's memory.
 struct recovered {
   journal_id journal; // 0: an empty journal, the owner gives it an id

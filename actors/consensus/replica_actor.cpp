@@ -68,7 +68,10 @@ void write_next(replica_actor* self) {
   }
   state.waiting.erase(state.waiting.begin(), at);
   state.settle_at = env::now_of(self) + rest;
-  use_disk(self, state.writing->persist(records));
+  auto request = state.writing->persist(records);
+  if (!state.set.before_import.empty() && std::ranges::any_of(records, accepts_import))
+    request.insert_range(request.begin(), std::exchange(state.set.before_import, {}));
+  use_disk(self, std::move(request));
 }
 
 void settle(replica_actor* self) {

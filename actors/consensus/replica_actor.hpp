@@ -35,6 +35,7 @@ struct replica_settings {
   bool merges_forks = false;        // a plant
   bool serves_anybody = false;      // a plant
   std::string consumes;             // a file that must be gone before the first word; empty: none
+  env::disk_request before_import;  // done before the journal takes a piece of an import; see older_daemons.hpp
   caf::actor links;
   caf::actor root; // told: disk_failed
 };

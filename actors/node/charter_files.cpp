@@ -10,6 +10,8 @@ namespace troupe::node {
 
 namespace {
 
+constexpr std::uint32_t imported_mark = 1000; // added to the level in the file
+
 env::disk_request replace_whole(const std::string& name, const byte_buffer& content) {
   auto temporary = name + ".new";
   auto sum = digest_of({content});
@@ -57,6 +59,7 @@ charter_on_disk parse_charter(const env::disk_answer& answer) {
     auto read = content ? formation::decode_genesis(*content) : failure("checksum mismatch");
     if (read) out.formed = std::move(*read);
     else out.damage = "the file genesis is damaged: " + read.error().text;
+    if (out.formed) out.formed->level %= imported_mark;
   }
   if (answer.found.at(1)) {
     auto content = checked(answer.results.at(1));
@@ -73,6 +76,11 @@ charter_on_disk parse_charter(const env::disk_answer& answer) {
 
 env::disk_request write_genesis(const genesis& g, const std::string& file) {
   return replace_whole(file, formation::encode_genesis(g));
+}
+
+env::disk_request shut_out_older_daemons(genesis g) {
+  g.level += imported_mark;
+  return write_genesis(g);
 }
 
 env::disk_request write_reservation(journal_id journal) {

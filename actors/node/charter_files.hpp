@@ -1,6 +1,6 @@
 // Three small files in the data folder, made durable before anything that rests on them is said.
 //
-// "genesis": which cluster this node belongs to; written once. "reservation": the journal id that was promised to the
+// "genesis": which cluster this node belongs to; it never changes. "reservation": the journal id that was promised to the
 // initiator of a cluster. It is consumed when the journal begins, before the replica says its first word: a journal that
 // is lost later must not come back under the same id, since what it promised is lost with it.
 // "members": the nodes that may connect (peer_list.hpp). Without it, the node counts as one that has not joined yet.
@@ -34,6 +34,9 @@ struct charter_on_disk {
 charter_on_disk parse_charter(const env::disk_answer& answer);
 
 env::disk_request write_genesis(const genesis& g, const std::string& file = genesis_file);
+// Writes the same genesis with a level that no daemon supports, so that older daemons refuse to start with this folder.
+// parse_charter() restores the level.
+env::disk_request shut_out_older_daemons(genesis g);
 env::disk_request write_reservation(journal_id journal);
 env::disk_request write_members(const saved_members& members);
 

@@ -145,6 +145,7 @@ void start_ledger(root_actor* self, cluster::state first, std::shared_ptr<cluste
   r.voters = g.voters;
   r.fresh = state.reserved.value_or(journal_id{state.env->entropy.number() | 1});
   if (state.reserved) r.consumes = reservation_file;
+  if (old_data) r.before_import = shut_out_older_daemons(g);
   r.limits = limits;
   r.segment_size = sizes.journal_segment;
   r.ignores_failed_sync = state.env->planted(plant::ignore_failed_sync);

@@ -1,4 +1,4 @@
-"""Clusters that the real previous release runs on data of an older level. They need the import of docs/guide/upgrade.md."""
+"""The import of docs/guide/upgrade.md, on clusters that the real previous release runs at an older level."""
 import json
 import signal
 import subprocess
@@ -44,7 +44,7 @@ def start(node, programs):
 
 def wait_for_advice(node, older):
     node.cluster.wait("the new daemon names the old ones and the procedure",
-                      lambda: node.findings("join-blocked", cause=f"{older}. Run `troupe maintenance on`"))
+                      lambda: node.findings("join-blocked", cause=f"{older}. Unless the cluster is in maintenance"))
 
 
 @pytest.mark.parametrize("release, shape", [("084a5d7", "three"), ("43a0489", "pair"), ("c45f940", "three")])
@@ -60,7 +60,7 @@ def test_resources_keep_running_through_an_import(release, shape):
             stop(node)
         for node in c:
             start(node, NEW)
-        troupe(NEW, c["n1"], "wait")
+        troupe(NEW, c["n1"], "wait", *(node.name for node in c))
         troupe(NEW, c["n1"], "maintenance", "off")
         troupe(NEW, c["n1"], "wait")
         wait_level(c, NEW_LEVEL)
@@ -78,7 +78,7 @@ def test_a_rolling_upgrade_by_mistake_names_the_procedure_and_can_be_undone():
         run_previous_release(c, "c45f940")
         before = c.run_log.lines()
         troupe(NEW, c["n1"], "maintenance", "on")
-        for node, older in ((c["n1"], "n2, n3"), (c["n2"], "still runs on n3")):  # the second makes a quorum of new daemons
+        for node, older in ((c["n1"], "n2, n3"), (c["n2"], "still runs on n3")):  # n2 makes a quorum of new daemons
             stop(node)
             start(node, NEW)
             wait_for_advice(node, older)
@@ -91,6 +91,42 @@ def test_a_rolling_upgrade_by_mistake_names_the_procedure_and_can_be_undone():
         troupe(OLD, c["n1"], "maintenance", "off")
         troupe(OLD, c["n1"], "wait")
         assert c.run_log.lines() == before
+
+
+def test_changes_after_a_downgrade_survive_an_import_that_failed_on_full_disks():
+    """The journal is preallocated, so it has room for the import. The snapshot has none."""
+    with lab_in() as c:
+        for node in c:
+            subprocess.run(["mount", "-t", "tmpfs", "-o", "size=24m", "none", node.folder / "data"], check=True)
+            c.undo.callback(subprocess.run, ["umount", "--lazy", node.folder / "data"], check=True)
+        run_previous_release(c, "c45f940")
+        troupe(OLD, c["n1"], "maintenance", "on")
+        for node in c:
+            stop(node)
+        for node in c:
+            assert subprocess.run(["cp", "/dev/zero", node.folder / "data/fill"]).returncode == 1
+            start(node, NEW)
+        c.wait("a disk is reported", lambda: any("data disk error" in node.machine.log.read_text() for node in c))
+        for node in c:
+            node.machine.crash()
+            (node.folder / "data/fill").unlink()
+        for node in c:
+            install(node, OLD)
+            node.machine.boot()
+        c.settled()
+        for value in ("71", "72"):
+            troupe(OLD, c["n1"], "set", "resource.db.stickiness", value, "--yes")
+        for node in c:
+            stop(node)
+        for node in c:
+            start(node, NEW)
+        wait_level(c, NEW_LEVEL)
+        assert configuration_of(c)["resource"]["db"]["stickiness"] == 72
+
+        stop(c["n1"])
+        start(c["n1"], OLD)
+        assert c["n1"].machine.expect("ended") != "0"
+        assert "level 1011" in c["n1"].machine.log.read_text()
 
 
 def test_a_forgotten_old_daemon_is_refused_after_the_import():
@@ -113,7 +149,7 @@ def test_a_forgotten_old_daemon_is_refused_after_the_import():
 
 
 def test_a_node_without_a_snapshot_of_the_level_fetches_one_from_the_previous_release():
-    """The cluster was raised. n1 was offline when the other nodes wrote their first snapshot. They still have the log."""
+    """After a raise, n1 was offline when the other nodes wrote their first snapshot. They still have the log."""
     with lab_in() as c:
         run_previous_release(c, "c45f940")
         troupe(OLD, c["n1"], "raise-level")

@@ -26,7 +26,7 @@ constexpr const char* import_steps =
     "    troupe maintenance on --reason upgrade    # once\n"
     "    systemctl stop trouped                    # on all nodes; then upgrade all of them\n"
     "    systemctl start trouped                   # on all nodes\n"
-    "    troupe wait                               # once\n"
+    "    troupe wait NODE...                       # once, with the names of all nodes\n"
     "    troupe maintenance off\n"
     "See docs/guide/upgrade.md.\n";
 

@@ -26,8 +26,8 @@ std::string status_text(const ledger_state& state, const std::vector<node_name>&
     return fmt::format("importing data of feature level {}. This needs quorum: start the new trouped on all nodes",
                        state.import.level);
   return fmt::format("its data has feature level {}, which a rolling upgrade does not support. An older trouped still "
-                     "runs on {}. Run `troupe maintenance on` there, stop trouped on all nodes, upgrade them, and "
-                     "start trouped again. See docs/guide/upgrade.md",
+                     "runs on {}. Unless the cluster is in maintenance, run `troupe maintenance on` there. Then stop "
+                     "and upgrade each older trouped, and start it again. See docs/guide/upgrade.md",
                      state.import.level, join_names(older));
 }
 

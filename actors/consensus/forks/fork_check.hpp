@@ -55,6 +55,11 @@ public:
     is_provisional_ = is_provisional;
   }
 
+  // A provisional state that has halted is known to be wrong, so it proves nothing.
+  void halted() {
+    if (is_provisional_) milestones_.clear();
+  }
+
   [[nodiscard]] log_summary summary(const log_position& ours) const;
   [[nodiscard]] bool has_forked(const node_name& peer, const log_summary& theirs, const log_position& ours) const;
 

@@ -25,7 +25,10 @@ public:
   fork_guard(caf::event_based_actor* owner, env::environment& env, replica& core, settings set);
 
   void applied(const applied_up_to& progress);
-  void halted() { replay_until_.reset(); }
+  void halted() {
+    replay_until_.reset();
+    check_.halted();
+  }
   void is_off(const node_name& peer);
   void fencing_is(caf::actor fencing);
 

@@ -91,6 +91,10 @@ TEST_CASE("import: another hash of the configuration is no fork, but another joi
   join(importing, 7, true);
   join(exact, 8, false);
   CHECK(sees_fork() == std::pair{true, true});
+  exact.halted();
+  CHECK(sees_fork() == std::pair{true, true});
+  importing.halted();
+  CHECK(sees_fork() == std::pair{false, false});
 }
 
 } // namespace troupe::consensus_testing::import_test
