@@ -197,6 +197,18 @@ TEST_CASE("link: nothing passes to or from a member whose program is too old, un
   CHECK(exchange(2) == 4);
 }
 
+TEST_CASE("link: what has waited for a stream is not sent to a member that turns out to be too old") {
+  for (const auto level : {1U, 2U}) {
+    two_nodes w;
+    w.boot("n1", {test_lineage(1), 2, 2});
+    w.send("n1", "n2", route::stream, "waited");
+    w.boot("n2", {test_lineage(1), level});
+    REQUIRE(w.run_until([&] { return w.up(); }));
+    w.run_for(1s);
+    CHECK(w.at("n2").got.size() == level - 1);
+  }
+}
+
 TEST_CASE("link: another cluster's node is refused, a node without a cluster is let in") {
   two_nodes w;
   w.boot("n1", {test_lineage(1), 1});
