@@ -140,7 +140,7 @@ def test_a_forgotten_old_daemon_is_refused_after_the_import():
         wait_level(c, NEW_LEVEL, [c["n1"], c["n2"]])
         start(c["n3"], OLD)
         c.wait("n3 is named", lambda: c["n1"].findings("connection-rejected", node="n3", cause="old version"))
-        c.wait("n3 has no quorum", lambda: c["n3"].findings("no-quorum"))
+        c.wait("n3 has no quorum", lambda: "Quorum: NO" in c["n3"].troupe("status").out)
         stop(c["n3"])
         start(c["n3"], NEW)
         c.settled()

@@ -197,15 +197,15 @@ TEST_CASE("link: nothing passes to or from a member whose program is too old, un
   CHECK(exchange(2) == 4);
 }
 
-TEST_CASE("link: what has waited for a stream is not sent to a member that turns out to be too old") {
+TEST_CASE("link: what has waited for a handshake is not sent to a member that turns out to be too old") {
   for (const auto level : {1U, 2U}) {
     two_nodes w;
     w.boot("n1", {test_lineage(1), 2, 2});
-    w.send("n1", "n2", route::stream, "waited");
+    for (auto by : {route::datagram, route::stream}) w.send("n1", "n2", by, "waited");
     w.boot("n2", {test_lineage(1), level});
     REQUIRE(w.run_until([&] { return w.up(); }));
     w.run_for(1s);
-    CHECK(w.at("n2").got.size() == level - 1);
+    CHECK(w.at("n2").got.size() == 2 * (level - 1));
   }
 }
 
