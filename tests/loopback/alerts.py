@@ -95,7 +95,7 @@ def test_a_new_leader_tells_what_the_old_one_could_not(cluster):
     leader = cluster[cluster.settled()]
     first, second = (n for n in cluster if n is not leader)
     first.end()
-    cluster.wait("it is tried in vain", lambda: "boss is away" in leader.troupe("status").out)
+    cluster.wait("it is tried in vain", lambda: "(secret) is away" in leader.troupe("status").out)
     first.start()
     cluster.settled()
     leader.kill()
