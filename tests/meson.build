@@ -31,6 +31,7 @@ unit_tests += [['sim', files(
 
 unit_tests += [['requests', files(
   'simulated/requests/advice.cpp',
+  'simulated/requests/answers.test.cpp',
   'simulated/requests/clusters.cpp',
   'simulated/requests/judges.cpp',
   'simulated/requests/matrix.test.cpp',

@@ -19,7 +19,8 @@ inline const std::string ticket_name = "site";
 struct cluster_shape {
   std::string name;
   std::size_t full_nodes = 0;
-  bool has_witness = false; // the last machine
+  bool has_witness = false;   // the last machine
+  bool has_addresses = false; // the machines can hold virtual IPs
 
   [[nodiscard]] std::size_t machines() const { return full_nodes + (has_witness ? 1 : 0); }
   [[nodiscard]] node_name last_full_node() const { return node_name{"n" + std::to_string(full_nodes)}; }

@@ -21,7 +21,8 @@ enum class topic : char {
   accepted, // the name of a request
   refused,
   warned,
-  advice, // the command of `status`, without its arguments
+  advice,  // the command of `status`, without its arguments
+  answers, // all that is pinned of one cluster
 };
 
 struct fact {

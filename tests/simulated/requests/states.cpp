@@ -1,5 +1,6 @@
 #include "tests/simulated/requests/states.hpp"
 
+#include "messages/config/virtual_ip.hpp"
 #include "tools/sim/alternatives.hpp"
 #include "tools/sim/machines/replicating_agent.hpp"
 
@@ -186,6 +187,61 @@ void begin_failing_switchover(test_cluster& c) {
   open(c, operations::switchover{});
 }
 
+void overlap_maintenances(test_cluster& c) {
+  direct(c, {directive_kind::maintenance, busy_node.text});
+  direct(c, {directive_kind::maintenance, "web"});
+  c.strike(faults::service_dies{busy_node, "app"});
+  c.pass(15s); // its monitor
+}
+
+void revoke_ticket(test_cluster& c) {
+  c.require(console::order{command::ticket_set{ticket_name, command::ticket_state::standby}});
+  c.settle();
+}
+
+auto after_request(command::directive d) {
+  return [d](test_cluster& c) {
+    direct(c, d);
+    c.settle();
+  };
+}
+
+void fail_all_starts(test_cluster& c) {
+  c.strike(faults::agent_fails{{}, "fs", "start"});
+  c.strike(faults::service_dies{busy_node, "fs"});
+  c.pass(1min);
+}
+
+void unplug_busy_node(test_cluster& c) {
+  break_fence_device(c);
+  c.strike(faults::power_loss{busy_node, true});
+  c.settle();
+}
+
+void lose_tape_node(test_cluster& c) {
+  c.strike(faults::power_loss{tape_node, true});
+  c.pass(30s);
+}
+
+// Two nodes without fence devices have one voter. The address stays on both sides.
+void split_plain_pair(test_cluster& c) {
+  auto address = *c.log().resource("vip");
+  config::cluster bare;
+  bare.name = c.log().config().name;
+  bare.nodes = c.log().config().nodes;
+  c.require(console::order{command::config_set{c.log().config_version(), bare}});
+  c.settle();
+  address.agent = config::address_agent();
+  address.params["ip"] = "198.51.100.10/24";
+  address.pair_failover = true;
+  bare.resources = {address};
+  bare.locations = {{"vip", tape_node, score{100}}};
+  c.require(console::order{command::config_set{c.log().config_version(), bare}});
+  c.pass(20s);
+  c.strike(faults::partition{{busy_node}, {tape_node}});
+  c.pass(20s);
+}
+
 } // namespace states
 
 std::vector<cluster_state> cluster_states() {
@@ -216,6 +272,23 @@ std::vector<cluster_state> cluster_states() {
     all.push_back({std::string(operations::kind_of(kind)) + " is open", enter, true});
   }
   all.push_back({"no replica is complete", leave_no_complete_replica});
+  return all;
+}
+
+std::vector<cluster_state> explained_states() {
+  using namespace states;
+  auto all = cluster_states();
+  all.append_range(std::vector<cluster_state>{
+      {"two maintenances overlap", overlap_maintenances},
+      {"a ticket is missing", revoke_ticket},
+      {"the only node is in standby", after_request({directive_kind::standby, tape_node.text})},
+      {"the only node is banned", after_request({.kind = directive_kind::ban, .subject = "tape", .node = tape_node})},
+      {"the only node is lost", lose_tape_node},
+      {"a dependency is stopped", after_request({directive_kind::target_role, "db", false, config::role::stopped})},
+      {"every start fails", fail_all_starts},
+      {"the busy node is unfenceable", unplug_busy_node},
+      {"a pair is split", split_plain_pair},
+  });
   return all;
 }
 

@@ -14,6 +14,8 @@ struct cluster_state {
 };
 
 [[nodiscard]] std::vector<cluster_state> cluster_states();
+// Those, and further ones in which only the answers are checked (answers.test.cpp).
+[[nodiscard]] std::vector<cluster_state> explained_states();
 
 inline const public_key token_key{{std::byte{7}}}; // of the token that one state has
 

@@ -45,7 +45,7 @@ static world_options world_for(const cluster_shape& shape, trace::line_sink trac
   o.plan.machines = machine_names(shape.machines());
   o.plan.faults_for = o.plan.unattended_for = longest_run;
   o.sizes = node::tuning{};
-  o.drawn = draws({"console"});
+  o.drawn = shape.has_addresses ? draws({"console", "addresses"}) : draws({"console"});
   o.with_operators = false;
   return o;
 }

@@ -1,0 +1,167 @@
+// What the cluster tells an operator in each state. The answers are pinned in answers/, so that each changed sentence
+// is a visible decision. TROUPE_REWRITE_ANSWERS=1 rewrites the files.
+#include "tests/simulated/requests/sending.hpp"
+#include "tests/simulated/requests/states.hpp"
+#include "tools/client/views/forecast/rehearsal_text.hpp"
+#include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/view.hpp"
+
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <fstream>
+#include <regex>
+#include <sstream>
+
+namespace troupe::sim::request_matrix::answers {
+
+using command::directive_kind;
+
+// Each question goes to its own copy of the cluster, so all of them meet the same state.
+class interview {
+public:
+  explicit interview(test_cluster& c)
+    : c_(c)
+    , node_(c.console_node()) {}
+
+  facts run() && {
+    section("status", [&] { return overview(); });
+    section("wait", [&] { return verdict({}); });
+    for (const auto& r : c_.log().config().resources) section("why " + r.name.text, [&] { return about(r.name); });
+    for (const auto& node : {busy_node, tape_node})
+      section("standby --dry-run " + node.text, [&] { return dry_run({directive_kind::standby, node.text}); });
+    section("move --dry-run web n2",
+            [&] { return dry_run({.kind = directive_kind::move, .subject = "web", .to = tape_node}); });
+    section("rehearse", [&] { return rehearsal(); });
+    found_.insert({topic::answers, text_});
+    return std::move(found_);
+  }
+
+private:
+  void section(const std::string& title, const std::function<std::string()>& ask) {
+    for (const auto& f : in_copy([&] { return facts{{topic::answers, ask()}}; })) {
+      if (f.about == topic::violation)
+        found_.insert({f.about, title + ": " + f.text});
+      else if (!f.text.empty())
+        text_ += "$ " + title + "\n" + f.text + "\n";
+    }
+  }
+
+  template <class Answer>
+  Answer answer_to(console::request what) {
+    return std::get<Answer>(c_.ask(node_, std::move(what)));
+  }
+
+  console::node_status status(console::ask_status what) { return answer_to<console::node_status>(std::move(what)); }
+
+  std::string overview() {
+    const auto view = cli::view_of(status({.with_survival = true}));
+    auto out = view.summary + "\n" + view.survives + "\n";
+    for (const auto& p : view.problems) {
+      if (p.label == console::urgency::notice) continue;
+      out += fmt::format("[{}] {}\n", console::entry_of(p.cause.kind).name, p.cause.what);
+      for (const auto& line : cli::detail_lines(p, false)) out += "  " + line + "\n";
+    }
+    for (const auto& row : view.services)
+      if (row.is != cli::health::good) out += row.name + ": " + row.state + "\n";
+    return out;
+  }
+
+  std::string verdict(std::vector<std::string> names) {
+    const auto v = status({.settling = console::settle_question{.names = std::move(names)}}).settling->verdict;
+    return v.reached() ? "reached\n"
+                       : (v.kind == console::settle_result::pending ? "pending: " : "blocked: ") + v.reason + "\n";
+  }
+
+  std::string dry_run(command::directive d) {
+    const auto answer = c_.ask(node_, console::ask_plan{.tried = {console::order{std::move(d)}}});
+    const auto* plan = std::get_if<console::plan_answer>(&answer);
+    if (plan == nullptr || !is_accepted(plan->tried.at(0)))
+      return "refused: " + text_of(plan != nullptr ? console::answer(plan->tried.at(0)) : answer) + "\n";
+    std::string out;
+    for (const auto& w : plan->tried.at(0).warnings) out += "warning: " + w.text + "\n";
+    for (const auto& line : plan->others) out += "undone: " + line + "\n";
+    return out.empty() ? "no warning\n" : out;
+  }
+
+  // Empty if the resource serves.
+  std::string about(const resource_name& r) {
+    const auto s = cli::view_of(status({}));
+    if (std::ranges::find(s.services, r.text, &cli::service_row::name)->is == cli::health::good) return {};
+    const auto why = answer_to<console::explanation>(console::ask_why{r.text});
+    std::string out;
+    for (const auto& line : why.now) out += line + "\n";
+    return out + "wait: " + verdict({r.text});
+  }
+
+  std::string rehearsal() {
+    const auto& config = c_.log().config();
+    const auto calm = answer_to<console::plan_answer>(console::ask_plan{});
+    std::vector<cli::loss> all;
+    const auto lose = [&](cli::lost_thing kind, const std::string& name, const std::vector<node_name>& nodes) {
+      const cli::what_if then{nodes, answer_to<console::plan_answer>(console::ask_plan{.failing = nodes})};
+      all.push_back(cli::judge_loss(kind, name, config, calm, then, cli::agent_times(config, {})));
+    };
+    lose(cli::lost_thing::node, "n1", {busy_node});
+    lose(cli::lost_thing::node, "n2", {tape_node});
+    if (config.nodes.size() > 2) lose(cli::lost_thing::pair, "n2 and n3", {tape_node, node_name{"n3"}});
+    lose(cli::lost_thing::network, "1", machine_names(config.nodes.size()));
+    return cli::rehearsal_text(all);
+  }
+
+  test_cluster& c_;
+  node_name node_;
+  std::string text_;
+  facts found_;
+};
+
+std::string path_of(const cluster_state& state) {
+  auto name = state.name;
+  std::ranges::replace(name, ' ', '-');
+  return "tests/simulated/requests/answers/" + name + ".txt";
+}
+
+// Times and counters follow from the order of messages, which any change of the daemon can shift.
+std::string without_numbers(const std::string& text) {
+  static const std::regex number(R"(\d{4}-\d\d-\d\d [\d:]+Z|\b[\d.]+(ms|s|min| times)\b|)"
+                                 R"((attempt |tries: |#|[oO]peration (\w+ )?|fail count )\d+)");
+  return std::regex_replace(text, number, "<N>");
+}
+
+void check_pinned(const std::string& path, const std::string& text) {
+  if (std::getenv("TROUPE_REWRITE_ANSWERS") != nullptr) std::ofstream(path) << text;
+  std::stringstream pinned;
+  pinned << std::ifstream(path).rdbuf();
+  std::istringstream actual(text);
+  std::string was;
+  std::string is;
+  int at = 0;
+  for (int line = 1; was == is && (pinned || actual); ++line) {
+    if (!std::getline(pinned, was)) was.clear();
+    if (!std::getline(actual, is)) is.clear();
+    at = line;
+  }
+  CHECK_MESSAGE(was == is, fmt::format("{}:{}", path, at));
+}
+
+TEST_CASE("answers: status, why, waits, dry runs and rehearsals are as pinned") {
+  const auto states = explained_states();
+  std::vector<std::string> texts(states.size());
+  for (const auto& shape : {cluster_shape{.name = "pair", .full_nodes = 2, .has_addresses = true}, {"three", 3}}) {
+    test_cluster c(shape, {});
+    for (std::size_t i = 0; i < states.size(); ++i) {
+      if (states[i].name == "a pair is split" && !shape.has_addresses) continue;
+      const auto found = in_copy([&] {
+        states[i].enter(c);
+        return interview(c).run();
+      });
+      for (const auto& text : texts_of(found, topic::violation))
+        FAIL_CHECK(fmt::format("{}/{}: {}", shape.name, states[i].name, text));
+      for (const auto& text : texts_of(found, topic::answers)) texts[i] += "=== " + shape.name + "\n" + text;
+    }
+  }
+  for (std::size_t i = 0; i < states.size(); ++i) check_pinned(path_of(states[i]), without_numbers(texts[i]));
+}
+
+} // namespace troupe::sim::request_matrix::answers
