@@ -1,7 +1,8 @@
 // The assumptions of "what if" questions. They bypass the kernel's rules, so use them only on a copy of the state.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/cluster/holdings.hpp"
+#include "messages/promotion.hpp"
 
 #include <vector>
 
@@ -41,9 +42,34 @@ inline void suppose_no_failures(transaction& t) {
   for (const auto& key : keys) t.erase(key);
 }
 
-inline void suppose_no_lag(transaction& t) {
-  while (!t.now().all<replica_scores_key>().empty())
-    t.erase(replica_scores_key{t.now().all<replica_scores_key>().begin()->first});
+// All requests of this kind are cancelled. False: there was none.
+inline bool suppose_lifted(transaction& t, command::directive_kind kind) {
+  std::vector<directive_key> keys;
+  for (const auto& [key, found] : t.now().all<directive_key>())
+    if (key.kind == kind) keys.push_back(key);
+  for (const auto& key : keys) t.erase(key);
+  return !keys.empty();
+}
+
+// Nothing has failed, and all nodes but `except` are online with replicas that have caught up. The operator's requests
+// stay, unless they are for fencing.
+inline void suppose_healthy(transaction& t, const node_name& except = {}) {
+  const auto& s = t.now();
+  suppose_no_failures(t);
+  suppose_lifted(t, command::directive_kind::fence);
+  while (!s.all<replica_scores_key>().empty()) t.erase(replica_scores_key{s.all<replica_scores_key>().begin()->first});
+  for (const auto& [key, h] : std::map(s.all<holder_key>()))
+    if (key.node != except && (!acting_session(s, key.node) || std::holds_alternative<stop_failed>(h.value.now)))
+      t.erase(key);
+  for (const auto& n : s.config().value.nodes) {
+    if (n.name == except) continue;
+    if (!acting_session(s, n.name)) t.erase(inventory_key{n.name});
+    if (has_own_standby(s, n.name)) t.erase(directive_key{command::directive_kind::standby, n.name.text});
+    suppose_online(t, n.name);
+    for (const auto& r : s.config().value.resources)
+      for (const auto lasts : {command::lifetime::reboot, command::lifetime::forever})
+        if (r.promotable) t.put(attribute_key{n.name, lasts, promotion_attribute(r.name)}, {"1"});
+  }
 }
 
 } // namespace troupe::cluster

@@ -4,6 +4,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reports/record_text.hpp"
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/what_if.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/causes/kinds.hpp"
@@ -18,7 +19,14 @@ using config::role;
 using supervisor::takeover;
 
 struct outlook {
+  outlook(const cluster::state& before, supervisor::plan made, const std::set<node_name>& ignored)
+    : plan(std::move(made))
+    , found(before, plan, ignored)
+    , counted(found) {}
+  outlook(const outlook&) = delete;
+
   supervisor::plan plan;
+  diagnosis::cluster_diagnosis found;
   census counted;
 };
 
@@ -73,12 +81,21 @@ void add_failures(const cluster::state& s, const std::optional<node_name>& excep
   }
 }
 
-void add_lag(const cluster::state& s, loss& found) {
-  const auto node = supervisor::lagging_replica(s, found.resource);
-  if (!node) return;
-  found.is_lag = true;
-  found.nodes = {*node};
-  found.detail = supervisor::lag_text(s, found.resource, *node);
+// Also without the requests that keep resources from the other nodes for a while.
+cluster::state at_its_best(const cluster::state& s, const node_name& except) {
+  using command::directive_kind;
+  return cluster::what_if(s, [&](cluster::transaction& t) {
+    cluster::suppose_healthy(t, except);
+    for (const auto& [key, found] : s.all<cluster::directive_key>()) {
+      const bool of_other_node = key.subject != except.text && cluster::is_configured_node(s, node_name{key.subject});
+      if (key.kind == directive_kind::ban || key.kind == directive_kind::move)
+        cluster::rules::drop_claims_if(t, key, [](const cluster::directive& claim) {
+          return claim.expires || claim.origin.kind == command::origin_kind::operation;
+        });
+      else if (of_other_node && (key.kind == directive_kind::standby || key.kind == directive_kind::maintenance))
+        t.erase(key);
+    }
+  });
 }
 
 cluster::state with_bans(cluster::state s, const std::map<cluster::directive_key, role>& bans) {
@@ -130,23 +147,25 @@ public:
     if (asked_.departing)
       out_.votes = cluster::can_spare(asked_.before, *asked_.departing, asked_.seen.faults, asked_.asking);
     auto with = look_at(asked_.after);
-    auto without = serves_everything(with) ? outlook{{}, with.counted} : look_at(asked_.before);
-    for (auto& each : differences(with_promises(without.counted), with.counted)) add(each, with.plan);
-    add_unfit_successors(without.counted, with.counted);
+    out_.with = out_.without = with.counted;
+    std::set<node_name> fenced_anyway;
+    if (!serves_everything(with)) {
+      auto without = look_at(asked_.before);
+      out_.without = std::move(without.counted);
+      fenced_anyway = fence_targets(without.plan);
+    }
+    for (auto& each : losses_between(with_promises(out_.without), out_.with)) add(each, with);
+    add_unfit_successors(out_.without, out_.with);
     add_stranded(with.plan);
-    add_fenced(without.plan, with.plan);
+    add_fenced(fenced_anyway, with.plan);
     if (!fence_targets(with.plan).empty()) suppose_fencing_fails();
-    suppose_starts_fail(without.counted, with.counted);
+    suppose_starts_fail(out_.without, out_.with);
     mark_pinned();
     out_.plan = std::move(with.plan);
-    out_.without = std::move(without.counted);
-    out_.with = std::move(with.counted);
     return std::move(out_);
   }
 
 private:
-  using counts = std::map<resource_name, copies>;
-
   // A plan supposes an election only for a primary that it ends itself. An earlier step may have ended one.
   [[nodiscard]] cluster::state with_pending_elections(cluster::state s) const {
     std::vector<resource_name> pending;
@@ -163,8 +182,7 @@ private:
         .now = asked_.seen.now, .with_reasons = false, .fencing_succeeds = fencing_succeeds};
     auto plan = supervisor::make_plan(with_pending_elections(s), question, asked_.seen.self);
     out_.incomplete = out_.incomplete || plan.cut;
-    auto counted = census::of_plan(s, plan.after, ignored_);
-    return {std::move(plan), std::move(counted)};
+    return {s, std::move(plan), ignored_};
   }
 
   // Most requests leave nothing to do and nothing down. They need no second plan.
@@ -178,44 +196,42 @@ private:
 
   // An earlier step may have done damage that undoing it does not repair. A resource that is down without a failure
   // depends on one that an operator has stopped.
-  [[nodiscard]] counts with_promises(const census& without) const {
-    auto expected = without.all();
+  [[nodiscard]] census with_promises(census expected) const {
     const bool can_return = asked_.departing && cluster::acting_session(asked_.before, *asked_.departing);
     for (const auto& each : asked_.promised) {
-      auto& counted = expected[each.resource];
+      auto& counted = expected.all[each.resource];
       if (!can_return || has_failures(asked_.after, each.resource)) counted.running = std::max(counted.running, 1U);
       if (each.promoted && counted.running > 0) counted.promoted = std::max(counted.promoted, 1U);
     }
     return expected;
   }
 
-  [[nodiscard]] std::vector<loss> differences(const counts& expected, const census& with) const {
+  [[nodiscard]] std::vector<loss> losses_between(const census& expected, const census& with) const {
     std::vector<loss> found;
-    for (const auto& [resource, was] : expected) {
-      const auto wanted = wanted_.find(resource);
-      if (wanted == wanted_.end() || wanted->second == role::stopped) continue;
-      const auto& will = with.of(resource);
-      if (will.running < was.running) found.push_back({.resource = resource, .remaining = will.running});
-      if (will.running > 0 && will.promoted < was.promoted && wanted->second == role::promoted)
+    for (const auto& [resource, fate, was, will] : diagnosis::compare(expected, with)) {
+      const auto wanted = wanted_.contains(resource) ? wanted_.at(resource) : role::stopped;
+      if (will.running < was.running && wanted != role::stopped)
+        found.push_back({.resource = resource, .remaining = will.running});
+      if (will.running > 0 && will.promoted < was.promoted && wanted == role::promoted)
         found.push_back({.resource = resource, .primary = true, .remaining = will.promoted});
     }
     return found;
   }
 
-  void add(loss found, const supervisor::plan& plan) {
-    for (const auto& w : plan.waits)
-      if (w.at.resource == found.resource && !w.other.empty() && !cluster::acting_session(asked_.after, w.other)) {
-        found.kind = loss_kind::blocked;
-        found.nodes = {w.other};
-        break;
-      }
-    cluster::for_each_holder_of(plan.after, found.resource, [&](const auto& key, const cluster::holder& h) {
-      if (!ignored_.contains(key.node) || (found.primary && h.role != role::promoted)) return;
+  void add(loss found, outlook& with) {
+    using diagnosis::blocker_kind;
+    const auto why = with.found.of(found.resource).blocked_by.value_or(diagnosis::blocker{blocker_kind::no_node});
+    if (why.kind <= blocker_kind::node_not_ready &&
+        (ignored_.contains(why.node) || !cluster::acting_session(asked_.after, why.node))) {
       found.kind = loss_kind::blocked;
-      found.nodes = {key.node};
-    });
-    if (found.kind == loss_kind::no_node) add_failures(asked_.after, asked_.departing, found);
-    if (found.kind == loss_kind::no_node && found.primary) add_lag(plan.after, found);
+      found.nodes = {why.node};
+    } else if (found.kind == loss_kind::no_node && row_of(why.kind).scope == diagnosis::blocker_scope::failure) {
+      add_failures(asked_.after, asked_.departing, found);
+    } else if (found.kind == loss_kind::no_node && found.primary && why.kind == blocker_kind::lagging) {
+      found.is_lag = true;
+      found.nodes = {why.node};
+      found.detail = supervisor::lag_text(with.plan.after, found.resource, why.node);
+    }
     if (found.is_outage() && found.kind != loss_kind::failed) certain_.emplace(found.resource, found.primary);
     out_.losses.push_back(std::move(found));
   }
@@ -226,8 +242,8 @@ private:
 
   // Only for resources that serve now, and would be interrupted.
   void add_unfit_successors(const census& without, const census& with) {
-    const auto present = census::of_present(asked_.before);
-    for (const auto& [resource, planned] : with.all()) {
+    const census present(asked_.before);
+    for (const auto& [resource, planned] : with.all) {
       const auto& now = present.of(resource);
       if (std::ranges::includes(planned.places, now.places)) continue;
       for (const auto& [node, as] : planned.places) {
@@ -249,28 +265,29 @@ private:
     }
   }
 
-  void add_fenced(const supervisor::plan& without, const supervisor::plan& with) {
+  void add_fenced(const std::set<node_name>& anyway, const supervisor::plan& with) {
     if (asked_.after.config().value.fencing == config::fencing_policy::off) return;
     auto targets = fence_targets(with);
     for (const auto& [key, found] : asked_.before.all<cluster::holder_key>())
       if (loses_its_grace(asked_, key)) targets.insert(key.node);
     std::erase_if(targets, [&](const auto& node) { return cluster::is_guest(asked_.after, node); }); // it is a resource
-    std::ranges::set_difference(targets, fence_targets(without), std::back_inserter(out_.fenced));
+    std::ranges::set_difference(targets, anyway, std::back_inserter(out_.fenced));
   }
 
   void suppose_fencing_fails() {
-    const auto without = look_at(asked_.before, false), with = look_at(without_nodes(asked_.after, out_.fenced), false);
-    for (auto& each : differences(without.counted.all(), with.counted)) {
+    const auto after = without_nodes(asked_.after, out_.fenced);
+    auto with = look_at(after, false);
+    for (auto& each : losses_between(look_at(asked_.before, false).counted, with.counted)) {
       each.kind = loss_kind::blocked;
-      if (!is_certain(each)) add(each, with.plan);
+      if (!is_certain(each)) add(each, with);
     }
   }
 
   // The starts and promotions that the result depends on, except those that the request itself causes.
   [[nodiscard]] std::map<cluster::directive_key, role> pending_starts(const census& without, const census& with) const {
-    const auto present = census::of_present(asked_.before);
+    const census present(asked_.before);
     std::map<cluster::directive_key, role> bans;
-    for (const auto& [resource, planned] : with.all())
+    for (const auto& [resource, planned] : with.all)
       for (const auto& [node, as] : planned.places) {
         const auto& ready = present.of(resource).places;
         if (ready.contains({node, as}) || ready.contains({node, role::promoted})) continue;
@@ -295,9 +312,8 @@ private:
   void suppose_starts_fail(const census& planned_without, const census& planned_with) {
     const auto bans = pending_starts(planned_without, planned_with);
     if (bans.empty()) return;
-    const auto without = look_at(with_bans(asked_.before, bans));
-    const auto with = look_at(with_bans(without_abandoned_starts(asked_), bans));
-    for (auto& each : differences(without.counted.all(), with.counted)) {
+    for (auto& each : losses_between(look_at(with_bans(asked_.before, bans)).counted,
+                                     look_at(with_bans(without_abandoned_starts(asked_), bans)).counted)) {
       each.kind = loss_kind::unconfirmed;
       if (each.is_outage() && !is_certain(each)) out_.losses.push_back(std::move(each));
     }
@@ -306,7 +322,7 @@ private:
   void mark_pinned() {
     const auto is_candidate = [](const loss& each) { return each.is_outage() && each.kind != loss_kind::stranded; };
     if (!asked_.departing || std::ranges::none_of(out_.losses, is_candidate)) return;
-    const auto at_best = census::of_present(look_at(as_if_healthy(asked_.after, *asked_.departing)).plan.after);
+    const auto at_best = look_at(at_its_best(asked_.after, *asked_.departing)).counted;
     for (auto& each : out_.losses) {
       const auto& best = at_best.of(each.resource);
       each.pinned = is_candidate(each) && (each.primary ? best.promoted : best.running) == 0;
@@ -342,6 +358,12 @@ cause lag_cause(const loss& of_primary) {
 
 cause gate_cause(const successor& gated) {
   return {.kind = name_of(cause_kind::late_fencing), .resource = gated.resource, .nodes = {gated.node}};
+}
+
+bool has_failures(const cluster::state& s, const resource_name& resource) {
+  const auto& all = s.all<cluster::failure_key>();
+  const auto first = all.lower_bound({resource});
+  return first != all.end() && first->first.resource == resource;
 }
 
 std::set<node_name> unresponsive_nodes(const observations& seen) {

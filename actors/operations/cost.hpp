@@ -3,15 +3,17 @@
 // It compares two plans: that of the state without the request, and that of the state with it. Both have the claims of
 // the open operations. A plan assumes that everything succeeds, so the comparison is repeated for each thing that is
 // still uncertain: once with every fence device failing, and once with every pending start and health check failing.
-// The nodes that take over are judged by supervisor/survival/successor.hpp.
+// The diagnosis says what serves at the end of each plan, and why the rest does not.
 //
 // Operations refuse or wait (drain.hpp, restart.cpp, switchover_plan.cpp). Other requests warn (request_warnings.hpp).
 #pragma once
 
-#include "actors/operations/copies.hpp"
+#include "actors/diagnosis/effects.hpp"
 #include "actors/operations/core.hpp"
 
 namespace troupe::operations {
+
+using diagnosis::census;
 
 enum class loss_kind : std::uint8_t {
   no_node,     // constraints, directives, scores or dependencies leave no node for it
@@ -72,6 +74,8 @@ cost cost_of(const cost_question& asked);
 cause lag_cause(const cluster::state& s, const successor& lagging);
 cause gate_cause(const successor& gated);
 cause lag_cause(const loss& of_primary); // for loss::is_lag
+
+bool has_failures(const cluster::state& s, const resource_name& resource);
 
 // Stalled or silent nodes. Their instances do not count.
 std::set<node_name> unresponsive_nodes(const observations& seen);

@@ -14,13 +14,6 @@ namespace deferral {
 // Without the node, which may differ between two plans that do the same for a resource.
 using action_set = std::set<std::pair<resource_name, supervisor::step_action>>;
 
-std::vector<cluster::directive_key> maintenance_in(const cluster::state& s) {
-  std::vector<cluster::directive_key> out;
-  for (const auto& [key, found] : s.all<cluster::directive_key>())
-    if (key.kind == command::directive_kind::maintenance) out.push_back(key);
-  return out;
-}
-
 bool has_unmanaged(const cluster::state& s) {
   return !std::ranges::all_of(s.config().value.resources, &config::resource::managed);
 }
@@ -38,9 +31,7 @@ action_set actions_if_managed(const cluster::state& s, const observations& seen)
   std::optional<config::cluster> all_managed;
   if (has_unmanaged(s))
     for (auto& r : all_managed.emplace(s.config().value).resources) r.managed = true;
-  const auto end_maintenance = [&](cluster::transaction& t) {
-    for (const auto& key : maintenance_in(s)) t.erase(key);
-  };
+  const auto end_maintenance = [](auto& t) { cluster::suppose_lifted(t, command::directive_kind::maintenance); };
   return actions_of(cluster::what_if(s, end_maintenance), std::move(all_managed), seen);
 }
 
@@ -49,7 +40,8 @@ action_set actions_if_managed(const cluster::state& s, const observations& seen)
 std::vector<resource_name> deferred_resources(const cluster::state& before, const cluster::state& after,
                                               const observations& seen) {
   using namespace deferral;
-  if (maintenance_in(after).empty() && !has_unmanaged(after)) return {};
+  const auto is_maintenance = [](const auto& row) { return row.first.kind == command::directive_kind::maintenance; };
+  if (std::ranges::none_of(after.all<cluster::directive_key>(), is_maintenance) && !has_unmanaged(after)) return {};
   auto actions = actions_if_managed(after, seen);
   if (!actions.empty())
     for (const auto& each : actions_of(after, std::nullopt, seen)) actions.erase(each);

@@ -67,14 +67,10 @@ cause cause_of(const std::vector<loss>& lost, const node_name& node) {
   return why;
 }
 
-bool is_on(const copies& counted, const node_name& node) {
-  return std::ranges::any_of(counted.places, [&](const auto& place) { return place.first == node; });
-}
-
 // The node has the only working instance of a clone.
 bool serves_alone(const cluster::state& s, const census& present, const loss& each, const node_name& node) {
   return !each.primary && cluster::standing_of(s, each.resource)->may.max != 1 &&
-         is_on(present.of(each.resource), node);
+         present.of(each.resource).nodes().contains(node);
 }
 
 drain_progress affected_by(const context& c, const node_name& node, const census& present, const cost& found) {
@@ -150,7 +146,7 @@ std::optional<cause> rest_on_node(const cluster::state& s, const node_name& node
 }
 
 std::optional<cause> shortage(const context& c, const drain_progress& p, const census& planned) {
-  const auto present = census::of_present(c.state, unresponsive_nodes(c.seen));
+  const census present(c.state, unresponsive_nodes(c.seen));
   for (const auto& each : p.awaited) {
     const auto &now = present.of(each.resource), &expected = planned.of(each.resource);
     if (now.running < expected.running) return cause{name_of(cause_kind::not_ready), {}, each.resource};
@@ -179,7 +175,7 @@ drain_plan plan_drain(const context& c, const node_name& node, const outage_poli
   if (config::is_witness(c.state.config().value, node)) return {};
   const auto found = cost_of_drain(c, node);
   if (found.incomplete) return {cause{name_of(cause_kind::plan_incomplete), node}};
-  const auto present = census::of_present(c.state);
+  const census present(c.state);
   const auto lost = unaccepted(found, accepts);
   std::set<resource_name> stopping;
   for (const auto& each : found.losses)

@@ -1,6 +1,5 @@
 # The leader's decisions about operations: one core for each kind.
 operation_sources += files(
-  'copies.cpp',
   'core.cpp',
   'cost.cpp',
   'drain.cpp',

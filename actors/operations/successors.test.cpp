@@ -1,8 +1,8 @@
 // The forecast, the warnings and the operations must agree on whether a node can take over.
 #include "actors/cluster/testing/plug_script.hpp"
+#include "actors/diagnosis/survival.hpp"
 #include "actors/operations/request_warnings.hpp"
 #include "actors/operations/testing.hpp"
-#include "actors/supervisor/survival/survival.hpp"
 #include "messages/causes/kinds.hpp"
 
 #include <algorithm>
@@ -48,7 +48,7 @@ struct one_successor : stage {
 
   // Each is a kind, or empty if nothing is in the way.
   [[nodiscard]] std::string forecast() const {
-    const auto found = supervisor::survival_of(s, {}, n1, clock);
+    const auto found = diagnosis::survival_of(s, {}, n1, clock);
     return found.tolerated_losses > 0 ? "" : std::string(name_of(found.obstacle.value().kind));
   }
   [[nodiscard]] std::string warning(command::body what) const {

@@ -47,10 +47,11 @@ std::optional<cause> awaited(const cluster::state& s, const switchover_progress&
   };
   if (is_active_on(s, route, other))
     return cause{.kind = name_of(cause_kind::still_active), .node = other, .resource = route.resource};
-  if (!ready_nodes(s, route.resource, route.promoted).contains(node)) return not_ready(route.resource, route.promoted);
+  if (!diagnosis::copies_of(s, route.resource).nodes(route.promoted).contains(node))
+    return not_ready(route.resource, route.promoted);
   for (const auto& r : p.resources) {
     const auto assigned = assigned_nodes(s, r.resource, r.promoted);
-    const auto ready = ready_nodes(s, r.resource, r.promoted);
+    const auto ready = diagnosis::copies_of(s, r.resource).nodes(r.promoted);
     if (std::ranges::count_if(ready, [&](const auto& n) { return assigned.contains(n); }) < std::int64_t{r.count})
       return not_ready(r.resource, r.promoted);
   }

@@ -109,7 +109,7 @@ private:
   }
 
   [[nodiscard]] bool has_arrived() const {
-    const auto nodes = ready_nodes(plan_.after, route_.resource, route_.promoted);
+    const auto nodes = diagnosis::copies_of(plan_.after, route_.resource).nodes(route_.promoted);
     return nodes.contains(route_.to) && !nodes.contains(route_.from);
   }
 
@@ -131,7 +131,8 @@ private:
       const bool promoted = step.action == step_action::promote;
       const bool is_new = !holding_nodes(c_.state, step.resource, promoted).contains(step.node);
       if (promoted && is_new) p.primaries.push_back(primary_for(step.resource, step.node));
-      const auto count = static_cast<std::uint32_t>(ready_nodes(c_.state, step.resource, promoted).size());
+      const auto count =
+          static_cast<std::uint32_t>(diagnosis::copies_of(c_.state, step.resource).nodes(promoted).size());
       if (count == 0) continue; // it does not serve now, so the switchover does not answer for it
       auto entry = std::ranges::find_if(
           p.resources, [&](const auto& each) { return each.resource == step.resource && each.promoted == promoted; });
@@ -143,7 +144,7 @@ private:
 
   // The score of an instance that is not running says nothing about its data now.
   [[nodiscard]] std::optional<cause> promotion_obstacle(const switched_primary& primary) const {
-    if (ready_nodes(c_.state, primary.resource, false).contains(primary.to))
+    if (diagnosis::copies_of(c_.state, primary.resource).nodes().contains(primary.to))
       return cluster::score_obstacle(c_.state, primary);
     return cause{.kind = name_of(cause_kind::no_replica), .node = primary.to, .resource = primary.resource};
   }
@@ -240,7 +241,8 @@ private:
       if (touched.contains({step.node, step.resource}) && !retries_on_source(step) && !(retries && is_down))
         return cause{.kind = name_of(cause_kind::action_pending), .node = step.node, .resource = step.resource};
     }
-    if (ready_nodes(c_.state, route_.resource, route_.promoted).contains(route_.from)) return std::nullopt;
+    if (diagnosis::copies_of(c_.state, route_.resource).nodes(route_.promoted).contains(route_.from))
+      return std::nullopt;
     return cause{.kind = name_of(cause_kind::action_pending), .node = route_.from, .resource = route_.resource};
   }
 
@@ -299,7 +301,7 @@ static node_name best_target(const context& c, const switchover_route& route, co
 // The scheduler never proposes a replica without a usable score. The first one shows why there is no target.
 static node_name first_replica(const cluster::state& s, const switchover_route& route) {
   const auto primaries = holding_nodes(s, route.resource, true);
-  for (const auto& node : ready_nodes(s, route.resource, false))
+  for (const auto& node : diagnosis::copies_of(s, route.resource).nodes())
     if (route.promoted && !primaries.contains(node)) return node;
   return {};
 }

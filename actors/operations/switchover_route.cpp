@@ -1,7 +1,6 @@
 #include "actors/operations/switchover_route.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/readiness.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/operations/text.hpp"
@@ -21,17 +20,6 @@ node_set holding_nodes(const cluster::state& s, const resource_name& r, bool pro
   node_set out;
   cluster::for_each_holder_of(s, r, [&](const cluster::holder_key& key, const cluster::holder& h) {
     if (!promoted || h.role == config::role::promoted) out.insert(key.node);
-  });
-  return out;
-}
-
-node_set ready_nodes(const cluster::state& s, const resource_name& r, bool promoted) {
-  node_set out;
-  cluster::for_each_holder_of(s, r, [&](const cluster::holder_key& key, const cluster::holder& h) {
-    const auto* m = cluster::member_of(s, key.node);
-    const bool online = m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
-    if (online && cluster::is_ready(h) && !h.open && (!promoted || h.role == config::role::promoted))
-      out.insert(key.node);
   });
   return out;
 }

@@ -1,6 +1,7 @@
 // What a switchover moves, where that is now, and the claims that move it. Pure.
 #pragma once
 
+#include "actors/diagnosis/effects.hpp"
 #include "actors/operations/core.hpp"
 
 namespace troupe::operations::switching {
@@ -11,7 +12,6 @@ using or_cause = std::expected<Value, cause>;
 
 // `promoted`: only instances in that role count.
 node_set holding_nodes(const cluster::state& s, const resource_name& r, bool promoted);
-node_set ready_nodes(const cluster::state& s, const resource_name& r, bool promoted); // healthy, and with no action
 node_set assigned_nodes(const cluster::state& s, const resource_name& r, bool promoted);
 node_set placed_nodes(const std::vector<command::assignment>& items, const resource_name& r, bool promoted);
 

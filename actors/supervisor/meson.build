@@ -27,12 +27,10 @@ planning_sources += files(
   'actions/retry_waits.cpp',
   'actions/plan.cpp',
   'actions/undone.cpp',
-  'survival/failover.cpp',
   'survival/known_faults.cpp',
   'survival/sbd_disks.cpp',
   'survival/site_loss.cpp',
   'survival/successor.cpp',
-  'survival/survival.cpp',
   'upgrade/level_raise.cpp',
 )
 core_sources += files(
@@ -116,7 +114,6 @@ unit_tests += [['supervisor', files(
   'testing/readiness.test.cpp',
   'actions/standstill.test.cpp',
   'actions/turns.test.cpp',
-  'survival/survival.test.cpp',
   'testing/unknown_state.test.cpp',
   'upgrade/level_raise.test.cpp',
 )]]

@@ -42,6 +42,7 @@ static void fields(wire_fields& w, explanation& x) {
   w("others", x.others);
   w.maybe("unled", "asOf", x.unled);
   w("outputs", x.outputs);
+  w.maybe("hasCause", "cause", x.cause);
 }
 static void fields(wire_fields& w, change_line& x) {
   w("kind", x.kind);
@@ -97,11 +98,10 @@ static void fields(wire_fields& w, plan_answer& x) {
   w("lastSbdDisks", x.last_sbd_disks);
   w("deadAddresses", x.dead_addresses);
   w("failsOverByLease", x.fails_over_by_lease);
-  w("unserved", x.unserved);
   if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
   if (w.reads() || !x.conflicts.empty()) w("conflicts", x.conflicts);
-  if (w.reads() || !x.served_alone.empty()) w("servedAlone", x.served_alone);
   if (w.reads() || !x.pair_addresses.empty()) w("pairAddresses", x.pair_addresses);
+  w.maybe("hasEffects", "effects", x.effects);
 }
 static void fields(wire_fields& w, version_line& x) {
   w("version", x.version);

@@ -37,6 +37,14 @@ void fields(wire_fields& w, refusal_cause& x) {
   for (auto& each : listed.subjects) x.subjects[each.key] = std::move(each.value);
 }
 
+void fields(wire_fields& w, resource_cause& x) {
+  bound_parts::convert<wire::console_parts::ResourceCause>(w, x);
+}
+
+void fields(wire_fields& w, loss_effects& x) {
+  bound_parts::convert<wire::console_parts::LossEffects>(w, x);
+}
+
 void fields(wire_fields& w, settle_question& x) {
   bound_parts::convert<wire::console_parts::SettleQuestion>(w, x);
 }

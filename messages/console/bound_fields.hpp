@@ -11,6 +11,8 @@ void fields(wire_fields& w, settle_question& x);
 void fields(wire_fields& w, settle_answer& x);
 void fields(wire_fields& w, failure_tally& x);
 void fields(wire_fields& w, site_confirmation& x);
+void fields(wire_fields& w, resource_cause& x);
+void fields(wire_fields& w, loss_effects& x);
 
 } // namespace troupe::console
 

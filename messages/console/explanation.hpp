@@ -36,9 +36,10 @@ struct explanation {
   std::vector<std::string> placement{}; // a resource: why here and not there; the first line tells the rule
   std::vector<node_score> nodes{};      // the same for programs
   std::vector<wait_line> waits{};
-  std::vector<std::string> others{};  // what else waits: a sentence each
-  std::optional<stamp> unled{};       // no leader is heard: so old is the state that this rests on
-  std::vector<output_line> outputs{}; // of the last failure on each node, newest first; not for read-only users
+  std::vector<std::string> others{};     // what else waits: a sentence each
+  std::optional<stamp> unled{};          // no leader is heard: so old is the state that this rests on
+  std::vector<output_line> outputs{};    // of the last failure on each node, newest first; not for read-only users
+  std::optional<resource_cause> cause{}; // of the resource, or of the first member of the group that has one
   bool operator==(const explanation&) const = default;
 };
 

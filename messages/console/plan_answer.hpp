@@ -74,11 +74,10 @@ struct plan_answer {
   std::vector<device_name> last_sbd_disks{};   // SBD devices that reset their targets if one more disk fails
   std::vector<dead_address> dead_addresses{};
   bool fails_over_by_lease = false;            // no failover would need fencing
-  std::vector<resource_name> unserved{};       // if `leaderless`: addresses whose lease could not be renewed
-  std::vector<resource_name> served_alone{};   // if `leaderless`: addresses that `no-quorum` does not stop
   std::vector<ordered> tried{};                // one for each of ask_plan::tried
   std::vector<conflict_line> conflicts{};      // for the first resources that stay down
   std::vector<resource_name> pair_addresses{}; // those whose `pair-failover` acts
+  std::optional<loss_effects> effects{};       // see ask_plan::with_effects
   TROUPE_DECLARE_SPECIAL_MEMBERS(plan_answer);
   bool operator==(const plan_answer&) const = default;
 };

@@ -33,6 +33,8 @@ static void fields(wire_fields& w, ask_plan& x) {
   w("reloadable", x.reloadable, config::max_resources);
   if (w.reads() || !x.tried.empty()) w("tried", x.tried, max_tried_changes);
   w("onlyOutcomes", x.only_outcomes);
+  w("withEffects", x.with_effects);
+  w("cutOff", x.cut_off);
 }
 static void fields(wire_fields& w, ask_node& x) {
   w("node", x.node);

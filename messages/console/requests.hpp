@@ -90,6 +90,8 @@ struct ask_plan { // what would be done; what if
   // quorum, and ignores the fields above.
   std::vector<change_request> tried{};
   bool only_outcomes = false; // with `tried`: no plan is made
+  bool with_effects = false;  // of the loss; costs a second plan
+  bool cut_off = false;       // with `with_effects`: the failing nodes have only lost their network
   bool operator==(const ask_plan&) const = default;
 };
 struct ask_attribute { // from agents, through their commands

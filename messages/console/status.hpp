@@ -5,6 +5,7 @@
 #include "messages/command/directive_origin.hpp"
 #include "messages/console/forecast.hpp"
 #include "messages/console/health.hpp"
+#include "messages/console/resource_cause.hpp"
 #include "messages/console/settling.hpp"
 #include "messages/console/wait_reason.hpp"
 #include "messages/findings/finding.hpp"
@@ -131,11 +132,10 @@ struct service_line {
   std::vector<command::placement> places{};
   service_state now{};
   bool promotable = false;
-  std::optional<stamp> again{}; // when it is due: until then its start waits, for its failures
-  bool too_many = false;        // more instances run than may
-  // If it can run nowhere: a dependency that is down, or an offline node that could run it.
-  resource_name needs_resource{};
-  node_name needs_node{};
+  std::optional<stamp> again{};   // when it is due: until then its start waits, for its failures
+  bool too_many = false;          // more instances run than may
+  resource_name needs_resource{}; // the resource that it waits for
+  std::optional<resource_cause> cause{};
   bool pair_failover = false;              // the key acts
   bool unserved = false;                   // the pair is apart, and the answering node sees nobody serve it
   std::optional<bool> stand_in_override{}; // on the answering node

@@ -156,7 +156,7 @@ static void fields(wire_fields& w, service_line& x) {
   w.maybe("hasAgain", "again", x.again);
   w("tooMany", x.too_many);
   w("needsResource", x.needs_resource);
-  w("needsNode", x.needs_node);
+  w.maybe("hasCause", "cause", x.cause);
   w("pairFailover", x.pair_failover);
   w("unserved", x.unserved);
   w.maybe("hasStandInOverride", "standInOverride", x.stand_in_override);

@@ -117,6 +117,8 @@ struct PlanQuestion @0xa70c4e3d95e186ab {
   restored @7 :Command.RestoredState;
   tried @8 :List(Request); # each is an order or a fence
   onlyOutcomes @9 :Bool;
+  withEffects @10 :Bool;
+  cutOff @11 :Bool;
 }
 
 struct Reseal {
@@ -307,11 +309,13 @@ struct Service @0xd2b7f9e8409c3156 {
   again @10 :Int64;
   tooMany @11 :Bool;
   needsResource @12 :Text;
-  needsNode @13 :Text;
+  needsNode @13 :Text; # unused
   pairFailover @14 :Bool;
   unserved @15 :Bool;
   hasStandInOverride @16 :Bool;
   standInOverride @17 :Bool;
+  hasCause @18 :Bool;
+  cause @19 :Parts.ResourceCause;
 }
 
 struct Wait @0xe3c80af951ad4267 {
@@ -517,6 +521,8 @@ struct Explanation @0xda3f7160c814b9de {
   unled @9 :Bool;
   asOf @10 :Int64;
   outputs @11 :List(Output);
+  hasCause @12 :Bool;
+  cause @13 :Parts.ResourceCause;
 }
 
 struct Change @0xeb408271d925caef {
@@ -559,11 +565,13 @@ struct Plan @0x8d62a493fb47ec01 {
   lastSbdDisks @18 :List(Text);
   deadAddresses @19 :List(DeadAddress);
   failsOverByLease @20 :Bool;
-  unserved @21 :List(Text);
+  unserved @21 :List(Text); # unused
   tried @22 :List(TriedChange);
   conflicts @23 :List(RuleConflict);
-  servedAlone @24 :List(Text);
+  servedAlone @24 :List(Text); # unused
   pairAddresses @25 :List(Text);
+  hasEffects @26 :Bool;
+  effects @27 :Parts.LossEffects;
 }
 
 struct RuleConflict @0xe81b42b75d1ca923 {

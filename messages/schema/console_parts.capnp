@@ -21,6 +21,31 @@ struct RefusalCause {
   subjects @1 :List(Subject) $maxItems(16);
 }
 
+# resource_cause.hpp
+struct ResourceCause {
+  kind @0 :Text $max(Config.maxName);
+  resource @1 :Text $max(.maxText);
+  node @2 :Text $max(.maxText);
+  what @3 :Text $max(.maxText);
+  nextCommand @4 :Text $max(.maxText);
+}
+
+enum Fate { down @0; moves @1; restarts @2; reduced @3; }
+
+struct Effect {
+  resource @0 :Text $max(.maxText);
+  is @1 :Fate;
+  to @2 :List(Text) $max(.maxText) $maxItems(.maxRows);
+  wasOnLostNode @3 :Bool;
+  standsIn @4 :Bool;
+}
+
+struct LossEffects {
+  harmed @0 :List(Effect) $maxItems(.maxRows);
+  unharmed @1 :UInt32;
+  why @2 :Text $max(.maxText);
+}
+
 # settling.hpp
 enum SettleResult { reached @0; pending @1; blocked @2; timeout @3; unreachable @4; }
 enum SettleScope { named @0; existing @1; all @2; idle @3; }

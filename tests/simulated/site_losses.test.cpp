@@ -1,7 +1,7 @@
 // Site a fails in each way that docs/guide/quorum.md lists. Whole nodes run in the simulator under all standard judges.
+#include "actors/diagnosis/survival.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/fencing/messages.hpp"
-#include "actors/supervisor/survival/survival.hpp"
 #include "messages/config/sites.hpp"
 #include "tests/simulated/site_clusters.hpp"
 #include "tools/sim/scenarios/site_draws.hpp"
@@ -79,7 +79,7 @@ public:
     return static_cast<int>(count);
   }
   [[nodiscard]] console::survival forecast() const {
-    return supervisor::survival_of(state, {}, console_node(), state.now());
+    return diagnosis::survival_of(state, {}, console_node(), state.now());
   }
   [[nodiscard]] std::optional<console::failover_obstacle> obstacle() const { return forecast().sites.at(0).obstacle; }
 

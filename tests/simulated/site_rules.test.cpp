@@ -1,7 +1,7 @@
 // Sites in the configuration, the kernel and the leader's cores.
+#include "actors/diagnosis/forecast.hpp"
 #include "actors/supervisor/node_loss/election.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
-#include "actors/supervisor/survival/failover.hpp"
 #include "conf/validate/validate.hpp"
 #include "messages/config/sites.hpp"
 #include "tests/simulated/site_clusters.hpp"
@@ -202,7 +202,7 @@ TEST_CASE("sites: a plan loses the fence devices with the last node, and sbd res
   const node_name a1{"a1"}, a2{"a2"}, b1{"b1"};
   scripted c(layout{2, 2});
   auto obstacle = [&](const supervisor::plan_question& asked) {
-    return supervisor::failover_obstacle_of(c.s, supervisor::make_plan(c.s, asked, b1));
+    return diagnosis::failover_obstacle_of(c.s, diagnosis::census(c.s), supervisor::make_plan(c.s, asked, b1));
   };
   CHECK_FALSE(obstacle({.failing = {a1, b1}}));
   CHECK(obstacle({.failing = {a1, a2}}).value().kind == console::obstacle_kind::fence_device_lost);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/fencing/device_work.hpp"
 #include "messages/console/checks.hpp"
 

@@ -13,14 +13,6 @@ namespace troupe::console {
 
 namespace assessment {
 
-void add_findings_of_state(const node_status& s, finding_list& found) {
-  std::set<resource_name> failed; // a failure that has not been recovered may also follow from the rows
-  for (const auto& f : found)
-    if (is_failure(f.kind)) failed.insert(f.resource);
-  for (const auto& f : s.cluster->findings)
-    if (!is_failure(f.kind) || failed.insert(f.resource).second) found.push_back(f);
-}
-
 // Without quorum, only half of the voters can accept one, for another voter. So can a lone voter that has booted.
 bool takes_confirmation(const node_status& s, const finding& f) {
   if (!s.cluster || f.kind == finding_kind::quorum_needs_fencing || quorum_of(s).state != quorum_state::no) return true;
@@ -79,8 +71,7 @@ finding_list collect_findings(const node_status& s) {
     add_node_findings(s, found);
     add_site_findings(s, found);
     add_fencing_findings(s, found);
-    add_resource_findings(*s.cluster, found);
-    add_findings_of_state(s, found);
+    found.append_range(s.cluster->findings);
   }
   for (auto& f : found) {
     f = describe(std::move(f));

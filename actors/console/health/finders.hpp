@@ -11,7 +11,6 @@ void add_local_findings(const node_status& s, finding_list& out); // also withou
 void add_node_findings(const node_status& s, finding_list& out);
 void add_site_findings(const node_status& s, finding_list& out);
 void add_fencing_findings(const node_status& s, finding_list& out);
-void add_resource_findings(const cluster_status& c, finding_list& out);
 
 [[nodiscard]] finding_list policy_findings(config::fencing_policy policy, bool fails_over_by_lease);
 

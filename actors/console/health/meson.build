@@ -9,7 +9,6 @@ status_sources += files(
   'problems.cpp',
   'quorum.cpp',
   'request_results.cpp',
-  'resource_findings.cpp',
   'resource_text.cpp',
   'settled.cpp',
   'site_steps.cpp',

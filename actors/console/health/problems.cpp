@@ -1,5 +1,6 @@
 #include "actors/console/health/problems.hpp"
 
+#include "actors/console/findings/resources.hpp"
 #include "actors/console/health/finders.hpp"
 #include "actors/console/health/quorum.hpp"
 #include "actors/console/health/sites.hpp"
@@ -12,7 +13,8 @@ namespace troupe::console {
 
 namespace grouping {
 
-constexpr int max_chain = 200; // dependencies that are followed from one resource
+using diagnosis::blocker_kind;
+using diagnosis::blocker_scope;
 
 using topic = std::pair<finding_scope, std::string>;
 
@@ -26,16 +28,9 @@ urgency worst_of(const finding_list& group) {
   return worst;
 }
 
-bool waits_for_node(wait_reason why) {
-  return why == wait_reason::unclean || why == wait_reason::not_joined || why == wait_reason::gated ||
-         why == wait_reason::not_probed || why == wait_reason::not_let_in || why == wait_reason::launch_fault ||
-         why == wait_reason::lease_expired;
-}
-
 // These make it unnecessary to say what else the resource waits for.
 bool explains_wait(const finding& f) {
-  return urgency_of(f) != urgency::warning || f.kind == finding_kind::down_in_maintenance ||
-         f.kind == finding_kind::down_unmanaged;
+  return urgency_of(f) != urgency::warning || f.kind == finding_kind::down_unmanaged;
 }
 
 bool is_about_site(const finding& f) {
@@ -61,14 +56,19 @@ public:
         named_.insert(f.resource);
         named_.insert(f.resources.begin(), f.resources.end());
       }
+      if (f.kind == finding_kind::down_in_maintenance)
+        for (const auto& r : f.resources) of_root_causes_[r] = home_of(f);
       if (const auto home = home_of(f))
         groups_[*home].push_back(std::move(f));
       else
         out.push_back({f, {}, urgency_of(f)});
     }
-    if (status_.cluster) trace_all();
+    if (status_.cluster) add_resources();
     for (auto& [about, group] : groups_) {
-      for (auto& f : group) f = describe(std::move(f));
+      for (auto& f : group) {
+        const bool names_cause = f.kind == finding_kind::no_eligible_node || f.kind == finding_kind::resource_waiting;
+        if (f.what.empty()) f = names_cause ? with_cause(f, *services_.at(f.resource)->cause) : describe(f);
+      }
       std::ranges::stable_sort(group, {}, &finding::kind);
       add_affected(about, group);
       out.push_back({group.front(), {group.begin() + 1, group.end()}, worst_of(group)});
@@ -131,90 +131,19 @@ private:
     return std::nullopt;
   }
 
-  void trace_all() {
-    const auto& c = *status_.cluster;
-    for (const auto& s : c.services) services_[s.resource] = &s;
-    for (const auto& w : c.waits)
-      if (w.why != wait_reason::act_open && w.why != wait_reason::health_check && !w.resource.empty())
-        waits_[w.resource].push_back(&w);
-    for (const auto& s : c.services)
-      if (s.now != service_state::good && s.now != service_state::stopped) trace(s.resource, 0);
-    for (const auto& each : waits_) trace(each.first, 0);
-    if (quorum_of(status_).state == quorum_state::yes) add_unexplained();
-  }
-
-  [[nodiscard]] bool runs_as_wanted(const service_line& s) const {
-    if (s.wanted == config::role::stopped || s.now == service_state::stopped) return true;
-    if (s.now != service_state::good) return false;
-    std::set<node_name> running;
-    for_each_holder(*status_.cluster, s.resource, [&](const holder_line& h) {
-      if (h.now == phase::running) running.insert(h.node);
-    });
-    return std::ranges::all_of(s.places, [&](const auto& p) { return running.contains(p.node); });
-  }
-
-  // The cluster is healthy only if every wanted instance runs, whether or not a finder knows the cause.
-  void add_unexplained() {
-    for (const auto& s : status_.cluster->services)
-      if (!runs_as_wanted(s) && !named_.contains(s.resource) && !trace(s.resource, 0))
-        collect(topic_of_kind(finding_kind::resource_not_running), finding_kind::resource_not_running, s.resource);
-  }
-
-  // The group that explains why the resource is not as configured.
-  std::optional<topic> trace(const resource_name& r, int depth) {
-    if (depth > max_chain) return std::nullopt;
-    const auto [known, is_new] = traced_.try_emplace(r); // an empty entry also ends a cycle
-    if (!is_new) return known->second;
-    if (services_.contains(r) && services_.at(r)->unserved) // its finding names the cause
-      return known->second = existing({finding_scope::resource, r.text});
-    auto outside = blocking_node(r);
-    if (!outside) outside = blocking_resource(r, depth);
-    if (outside) affected_[*outside].push_back(r);
-    return known->second = outside ? outside : own_cause(r);
-  }
-
-  [[nodiscard]] std::vector<const wait_line*> waits_of(const resource_name& r) const {
-    const auto found = waits_.find(r);
-    return found == waits_.end() ? std::vector<const wait_line*>{} : found->second;
-  }
-
-  [[nodiscard]] bool is_in_state(const resource_name& r, service_state state) const {
-    return services_.contains(r) && services_.at(r)->now == state;
-  }
-
-  [[nodiscard]] std::optional<topic> blocking_node(const resource_name& r) const {
-    std::vector<topic> candidates;
-    for_each_holder(*status_.cluster, r, [&](const holder_line& h) {
-      if (h.now == phase::unknown || h.now == phase::stop_failed || (h.open && stalled_.contains(h.node)))
-        candidates.push_back(node_topic(h.node));
-    });
-    for (const auto* w : waits_of(r)) {
-      if (no_quorum_ || w->why == wait_reason::alone) candidates.emplace_back(finding_scope::quorum, "");
-      if (waits_for_node(w->why))
-        candidates.push_back(node_topic(w->blocking_node.empty() ? w->node : w->blocking_node));
+  void add_resources() {
+    for (const auto& s : status_.cluster->services) services_[s.resource] = &s;
+    for (const auto& s : status_.cluster->services) {
+      if (!s.cause || s.now == service_state::stopped) continue;
+      const auto scope = diagnosis::row_of(*s.cause).scope;
+      const auto outside = scope == blocker_scope::quorum ? existing({finding_scope::quorum, {}})
+                           : scope == blocker_scope::node ? existing(node_topic(s.cause->node))
+                                                          : std::nullopt;
+      const auto* root = services_.at(s.cause->resource)->cause ? services_.at(s.cause->resource) : &s;
+      if (!outside && !of_root_causes_.contains(root->resource)) of_root_causes_[root->resource] = own_topic(*root);
+      if (const auto home = outside ? outside : of_root_causes_.at(root->resource); home && (outside || root != &s))
+        affected_[*home].push_back(s.resource);
     }
-    if (services_.contains(r) && !services_.at(r)->needs_node.empty())
-      candidates.push_back(node_topic(services_.at(r)->needs_node));
-    if (is_in_state(r, service_state::not_placed))
-      for (const auto& m : status_.cluster->members)
-        if (m.not_probed > 0 && (m.here == presence::lost || m.here == presence::suspected || m.here == presence::down))
-          candidates.push_back(node_topic(m.node));
-    for (const auto& each : candidates)
-      if (groups_.contains(each)) return each;
-    return std::nullopt;
-  }
-
-  std::optional<topic> blocking_resource(const resource_name& r, int depth) {
-    if (const auto own = existing({finding_scope::resource, r.text});
-        own && worst_of(groups_.at(*own)) == urgency::critical)
-      return std::nullopt;
-    std::vector<resource_name> needed;
-    if (services_.contains(r)) needed.push_back(services_.at(r)->needs_resource);
-    for (const auto* w : waits_of(r)) needed.push_back(w->blocking_resource);
-    for (const auto& other : needed)
-      if (!other.empty() && !is_in_state(other, service_state::good))
-        if (auto found = trace(other, depth + 1)) return found;
-    return std::nullopt;
   }
 
   // Adds the resource to the group's one finding of this kind.
@@ -226,25 +155,31 @@ private:
     return about;
   }
 
-  std::optional<topic> own_cause(const resource_name& r) {
+  // The cluster is healthy only if every wanted instance runs, so a resource gets a finding here if it has none yet.
+  std::optional<topic> own_topic(const service_line& root) {
+    using enum finding_kind;
+    const auto& r = root.resource;
+    const auto& why = diagnosis::row_of(*root.cause);
+    const bool is_named = why.scope == blocker_scope::request || why.scope == blocker_scope::node;
     const topic own{finding_scope::resource, r.text};
-    if (is_in_state(r, service_state::stopped)) return collect(own, finding_kind::dependency_stopped, r);
-    if (is_in_state(r, service_state::nowhere))
-      return collect(existing(own).value_or(topic_of_kind(finding_kind::no_eligible_node)),
-                     finding_kind::no_eligible_node, r);
-    if (is_in_state(r, service_state::not_placed)) {
+    const topic shared{finding_scope::none, root.cause->what};
+    if (why.kind == blocker_kind::stopped) return collect(own, dependency_stopped, r);
+    if (root.now == service_state::nowhere)
+      return collect(existing(own).value_or(is_named ? shared : topic_of_kind(no_eligible_node)), no_eligible_node, r);
+    if (root.now == service_state::not_placed) {
       const auto absent =
           first_node_topic([&](const auto& m) { return m.here == presence::never_seen && !is_joining(status_, m); });
-      return collect(absent.value_or(topic_of_kind(finding_kind::placement_pending)), finding_kind::placement_pending,
-                     r);
+      return collect(absent.value_or(topic_of_kind(placement_pending)), placement_pending, r);
     }
-    const auto waits = waits_of(r);
-    if (!waits.empty() && std::ranges::none_of(groups_[own], explains_wait))
-      groups_[own].push_back({.kind = finding_kind::resource_waiting,
-                              .node = waits.front()->node,
-                              .resource = r,
-                              .what = waits.front()->what});
-    return existing(own);
+    const bool waits = root.now != service_state::good && why.kind != blocker_kind::in_progress &&
+                       why.kind != blocker_kind::not_running;
+    if (waits && (!existing(own) || std::ranges::none_of(groups_[own], explains_wait))) {
+      if (why.scope == blocker_scope::request) return collect(existing(own).value_or(shared), resource_waiting, r);
+      groups_[own].push_back(
+          {.kind = resource_waiting, .node = root.cause->node, .resource = r, .what = root.cause->what});
+    }
+    if (existing(own) || named_.contains(r) || root.wanted == config::role::stopped) return existing(own);
+    return collect(topic_of_kind(resource_not_running), resource_not_running, r);
   }
 
   [[nodiscard]] bool has_instance(const resource_name& r, phase in) const {
@@ -284,8 +219,7 @@ private:
   std::map<topic, finding_list> groups_;              // none is empty
   std::map<topic, std::vector<resource_name>> affected_;
   std::map<resource_name, const service_line*> services_;
-  std::map<resource_name, std::vector<const wait_line*>> waits_;
-  std::map<resource_name, std::optional<topic>> traced_;
+  std::map<resource_name, std::optional<topic>> of_root_causes_;
 };
 
 } // namespace grouping

@@ -56,7 +56,8 @@ std::string under_way(const cluster_status& c, const service_line& s) {
 std::string plain_state(const cluster_status& c, const service_line& s, std::size_t running) {
   switch (s.now) {
   case service_state::good: return s.cloned ? fmt::format("{} running", running) : "running";
-  case service_state::stopped: return "stopped (disabled)";
+  case service_state::stopped:
+    return s.cause && s.cause->next_command.empty() ? "stopped (" + s.cause->what + ")" : "stopped (disabled)";
   case service_state::under_way: return under_way(c, s);
   case service_state::due: return s.again ? "FAILED, next try at " + date_text(*s.again) : "action scheduled";
   case service_state::waits: return "waiting";

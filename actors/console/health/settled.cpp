@@ -2,10 +2,11 @@
 
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/health/dependents.hpp"
-#include "actors/console/health/finders.hpp"
 #include "actors/console/health/request_results.hpp"
 #include "actors/console/health/resource_text.hpp"
 #include "actors/console/health/sites.hpp"
+#include "actors/console/health/status_rows.hpp"
+#include "actors/diagnosis/blocker.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/text.hpp"
@@ -23,11 +24,15 @@ using command::directive_kind;
 constexpr std::uint32_t hopeless_attempts = 3;                    // the cluster keeps trying, but the wait ends
 constexpr duration promotion_patience = std::chrono::minutes{2};  // agents set scores in a later monitor
 constexpr duration attribute_patience = std::chrono::seconds{30}; // agents such as ping set attributes with a delay
-constexpr std::size_t max_dependency_chain = 256;
 constexpr std::size_t max_explained = 256;
 
-bool is_at_rest(service_state s) {
-  return s == service_state::good || s == service_state::stopped;
+bool has_cause(const service_line& s, diagnosis::blocker_kind kind) {
+  return s.cause && diagnosis::row_of(*s.cause).kind == kind;
+}
+
+bool is_failing(const service_line& s) {
+  return s.cause && s.cause->resource == s.resource &&
+         diagnosis::row_of(*s.cause).scope == diagnosis::blocker_scope::failure;
 }
 
 earlier_state state_of(const service_line& s) {
@@ -141,16 +146,11 @@ public:
     if (configuration != nullptr)
       for (const auto& l : configuration->locations)
         if (!l.where.empty()) placed_by_attributes_.insert(l.what);
-    for (const auto& w : c_.waits) waits_[w.resource].push_back(&w);
-    add_resource_findings(c_, facts_);
-    add_node_findings(status, facts_);
-    for (const auto& f : facts_) facts_of_[f.resource].push_back(&f);
+    for (const auto& f : c_.findings) facts_.emplace(f.resource, f.kind);
     unreachable_.insert(goal_.silent.begin(), goal_.silent.end());
-    for (const auto& f : facts_)
-      if (f.kind == finding_kind::node_unreachable) unreachable_.insert(f.node);
     if (std::ranges::any_of(c_.members, [](const auto& m) { return !m.cut_from.empty(); }))
       unreachable_.clear(); // a third node may relay
-    retrying_ = std::ranges::any_of(facts_, is_failure, &finding::kind) ||
+    retrying_ = std::ranges::any_of(c_.services, is_failing) ||
                 std::ranges::any_of(c_.attempts, [](const auto& a) { return a.failed || a.failures > 0; });
   }
 
@@ -278,17 +278,16 @@ private:
   }
 
   [[nodiscard]] settle_verdict assess_service(const service_line& s) const {
-    const auto& root = root_cause(s);
+    const auto& root = s.cause ? *service(s.cause->resource) : s;
     if (auto v = keeps_failing(root); !v.reached()) return v;
     if (const auto step = steps_.find(s.resource); step != steps_.end()) {
-      const auto& waits = rows_of(waits_, root);
-      const bool unclean = !waits.empty() && waits.front()->why == wait_reason::unclean;
-      return {settle_result::pending, unclean || failure_of(root) != nullptr ? explain(root) : step->second->what};
+      const bool is_held_up = has_cause(s, diagnosis::blocker_kind::node_unclean) || is_failing(root);
+      return {settle_result::pending, is_held_up ? explain(root) : step->second->what};
     }
     if (s.now == service_state::under_way || s.now == service_state::due || s.now == service_state::not_placed)
       return {settle_result::pending, explain(s)};
     if (has_fact(finding_kind::stopped_after_failure, s)) return {settle_result::blocked, explain(s), usual_patience};
-    if (is_at_rest(s.now)) return assess_resting(s);
+    if (is_at_rest(s)) return assess_resting(s);
     if (is_stopped_on_purpose(s, root)) return {};
     if (steps_.contains(root.resource)) return {settle_result::pending, explain(root)};
     if (root.now == service_state::nowhere && is_among(root, placed_by_attributes_))
@@ -324,7 +323,7 @@ private:
     if (goal_.may_stop.contains(s.resource)) return true;
     if (!goal_.after_change && is_called_by_name(s)) return false;
     const bool expected = expected_stops_.contains(s.resource);
-    if (is_held_down(root))
+    if (const auto* awaited = service(root.needs_resource); is_held_down(root) || (awaited && is_held_down(*awaited)))
       return expected || !(was_in_state(s, earlier_state::running) || was_in_state(s, earlier_state::demoted));
     // The status does not always name the cause.
     bool active = false;
@@ -332,27 +331,14 @@ private:
     return expected && (!active || s.now == service_state::not_promoted) && !is_called_by_name(s);
   }
 
-  [[nodiscard]] const service_line& root_cause(const service_line& s) const {
-    const auto* at = &s;
-    for (std::size_t i = 0; i < max_dependency_chain && !is_at_rest(at->now) && failure_of(*at) == nullptr; ++i) {
-      const auto* next = service(at->needs_resource);
-      for (const auto* w : rows_of(waits_, *at))
-        if (next == nullptr) next = service(w->blocking_resource);
-      if (next == nullptr || next == at) break;
-      at = next;
-    }
-    return *at;
-  }
-
   [[nodiscard]] settle_verdict keeps_failing(const service_line& s) const {
-    for (const auto* w : rows_of(waits_, s))
-      if (auto v = hopeless_fencing(w->blocking_node.empty() ? w->node : w->blocking_node); !v.reached()) return v;
+    if (s.cause && diagnosis::row_of(*s.cause).scope == diagnosis::blocker_scope::node)
+      if (auto v = hopeless_fencing(s.cause->node); !v.reached()) return v;
     if (auto v = has_failed_everywhere(s); !v.reached()) return v;
-    const auto* current = s.again ? failure_of(s) : nullptr;
     const auto moves = [&](const auto& step) { return step.resource == s.resource && step.kind == step_kind::place; };
-    if (current == nullptr) return {};
+    if (!s.again || !is_failing(s)) return {};
     for (const auto& f : c_.failures) {
-      if (f.resource != s.resource || f.node != current->node) continue;
+      if (f.resource != s.resource || f.node != s.cause->node) continue;
       const bool old = goal_.with_baseline ||
                        std::ranges::count(goal_.known_failures, failure_count{f.resource, f.node, f.count}) > 0;
       const auto needed = std::ranges::any_of(plan_.steps, moves) ? 2 * hopeless_attempts : hopeless_attempts;
@@ -374,7 +360,7 @@ private:
     // The promotion of an instance that cannot start is no new attempt, and it may not have a node yet.
     const auto is_repeated = [&](const step_line* step) { return step->node.empty() || nodes.contains(step->node); };
     if (attempts < hopeless_attempts || next.empty() || !std::ranges::all_of(next, is_repeated)) return {};
-    if (failure_of(s) != nullptr) return {settle_result::blocked, explain(s)};
+    if (is_failing(s)) return {settle_result::blocked, explain(s)};
     return {settle_result::blocked,
             fmt::format("{0} has failed {1} times, on {2}. The cluster keeps trying. Run `troupe why {0}`.",
                         s.resource.text, attempts, join_names(std::vector(nodes.begin(), nodes.end())))};
@@ -414,31 +400,30 @@ private:
     return has_presence(c_, node, presence::joined) && !unreachable_.contains(node);
   }
 
-  // Only the first reason of each kind is shown, and the search for one is too slow for thousands of resources.
+  // The problem under which `status` lists the resource. Only the first reason of each kind is shown, and the search
+  // is too slow for thousands of resources.
   [[nodiscard]] std::string explain(const service_line& s) const {
-    if (++explained_ > max_explained)
-      return fmt::format("{0}: {1}. Run `troupe why {0}`.", s.resource.text, state_text(c_, s));
-    if (!problems_) problems_ = status_.health ? status_.health->problems : assess_health(status_).problems;
+    if (++explained_ == 1) problems_ = assess_health(status_).problems;
     const auto concerns = [&](const finding& f) {
-      return f.resource == s.resource || std::ranges::count(f.resources, s.resource) > 0;
+      return f.resource == s.resource || std::ranges::contains(f.resources, s.resource);
     };
-    for (const auto& p : *problems_) {
-      if (p.label == urgency::notice) continue;
-      if (concerns(p.cause)) return text_of(p.cause);
-      if (std::ranges::any_of(p.consequences, concerns)) return s.resource.text + ": " + text_of(p.cause);
+    const auto blocks = [&](const finding& f) {
+      return is_impact(f) && std::ranges::contains(f.resources, s.resource);
+    };
+    const auto lists = [&](const problem& p) {
+      return p.label != urgency::notice && (concerns(p.cause) || std::ranges::any_of(p.consequences, concerns));
+    };
+    auto p = problems_.end();
+    if (explained_ <= max_explained) {
+      p = std::ranges::find_if(problems_, [&](auto& each) { return std::ranges::any_of(each.consequences, blocks); });
+      if (p == problems_.end()) p = std::ranges::find_if(problems_, lists);
     }
-    const auto w = std::ranges::find(c_.waits, s.resource, &wait_line::resource);
-    return fmt::format("{}. Run `troupe why {}`.",
-                       w != c_.waits.end() ? w->what : s.resource.text + ": " + state_text(c_, s), s.resource.text);
+    if (p != problems_.end()) return (concerns(p->cause) ? "" : s.resource.text + ": ") + text_of(p->cause);
+    return fmt::format("{0}: {1}. Run `troupe why {0}`.", s.resource.text, s.cause ? s.cause->what : state_text(c_, s));
   }
 
-  [[nodiscard]] const finding* failure_of(const service_line& s) const {
-    for (const auto* f : rows_of(facts_of_, s))
-      if (is_failure(f->kind)) return f;
-    return nullptr;
-  }
   [[nodiscard]] bool has_fact(finding_kind kind, const service_line& s) const {
-    return std::ranges::count(rows_of(facts_of_, s), kind, &finding::kind) > 0;
+    return facts_.contains({s.resource, kind});
   }
   [[nodiscard]] const service_line* service(const resource_name& name) const {
     const auto found = services_.find(name);
@@ -454,13 +439,11 @@ private:
   std::set<resource_name> on_named_nodes_; // before the change, or in a step of the plan
   std::set<node_name> unreachable_;
   std::vector<node_name> awaiting_fencing_;
-  mutable std::optional<std::vector<problem>> problems_;
+  mutable std::vector<problem> problems_;
   mutable std::size_t explained_ = 0;
-  by_resource<wait_line> waits_;
-  by_resource<finding> facts_of_;
+  std::set<std::pair<resource_name, finding_kind>> facts_;
   by_resource<step_line> next_attempts_;    // the starts and promotions of the plan
   by_resource<failed_action> new_failures_; // during this wait
-  finding_list facts_;
   std::map<resource_name, const service_line*> services_;
   std::map<resource_name, const step_line*> steps_; // the next one of each resource
   std::map<resource_name, earlier_state> earlier_;

@@ -2,6 +2,7 @@
 
 #include "actors/console/health/assessment.hpp"
 #include "actors/console/inquiry/local_status.hpp"
+#include "actors/diagnosis/testing.hpp"
 #include "messages/console/console_codec.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/testing.hpp"
@@ -12,6 +13,8 @@
 namespace troupe::status_answer_test {
 
 using namespace troupe::console;
+using diagnosis::blocker_kind;
+using diagnosis::test::blame;
 
 const node_name n1{"n1"};
 
@@ -42,6 +45,7 @@ TEST_CASE("health: an outage beyond the row limit is a problem, and its rows are
   auto& last = whole.cluster->services.back();
   last.now = service_state::nowhere;
   last.places.clear();
+  blame(last, blocker_kind::no_node);
   whole.cluster->holders.pop_back();
   const auto told = status_answer(whole);
   REQUIRE(told.health->problems.size() == 1);
@@ -55,8 +59,9 @@ TEST_CASE("health: the worst problem keeps its rows among thousands of lesser on
   for (auto& line : c.services) {
     line.now = service_state::due;
     c.failures.push_back({.resource = line.resource, .node = n1, .count = 1});
+    add(c.findings, {.kind = finding_kind::action_scheduled, .resource = line.resource});
   }
-  c.failures.back().failed_starts = 1;
+  add(c.findings, {.kind = finding_kind::start_failed, .node = n1, .resource = c.services.back().resource});
   const auto told = status_answer(whole);
   CHECK(signature_of(told.health->problems.at(0).cause) == "start-failed n1 r19999");
   CHECK(told.health->problems.size() == 1 + max_problems_of_a_kind + 1);
@@ -78,23 +83,11 @@ TEST_CASE("health: a finding beyond the limit of its list is judged") {
 TEST_CASE("health: a wanted instance that does not run is a problem, even without a known cause") {
   auto whole = with_resources(3);
   whole.cluster->services[0].now = service_state::left_alone;
+  for (const auto i : {0U, 2U}) blame(whole.cluster->services[i], blocker_kind::not_running);
   whole.cluster->holders.pop_back();
   const auto told = status_answer(whole);
   REQUIRE(told.health->problems.size() == 1);
   CHECK(signature_of(told.health->problems[0].cause) == "resource-not-running r00000 [r00000 r00002]");
-}
-
-TEST_CASE("health: a move that a ban prevents recommends unban") {
-  auto s = with_resources(1);
-  const node_name n2{"n2"};
-  s.cluster->members.push_back({.node = n2, .here = presence::joined});
-  s.cluster->services[0].group = "web";
-  s.cluster->directives = {{.kind = command::directive_kind::move, .subject = "web", .to = n2},
-                           {.kind = command::directive_kind::ban, .subject = "r00000", .node = n2}};
-  const auto problems = assess_health(s).problems;
-  REQUIRE(problems.size() == 1);
-  CHECK(problems[0].cause.kind == finding_kind::move_blocked);
-  CHECK(problems[0].cause.next_command == "troupe unban r00000 n2");
 }
 
 TEST_CASE("status: a member is not listed as an unknown node") {

@@ -25,13 +25,21 @@ static void add_double_runs(cluster_status& out, const cluster::state& s) {
                        .nodes = found.value.also_on});
 }
 
-cluster_status whole_status(const cluster::state& s, stamp now) {
-  return whole_status(s, now, analyze_state(s, now));
+cluster_status whole_status(const cluster::state& s, stamp now, const own_knowledge& known) {
+  diagnosis::cluster_diagnosis d(s, known, now);
+  status_cache unused;
+  return whole_status(d, now, unused);
 }
 
-cluster_status whole_status(const cluster::state& s, stamp now, const state_analysis& analysis) {
+cluster_status whole_status(diagnosis::cluster_diagnosis& d, stamp now, status_cache& cache) {
+  const auto& s = d.state();
+  const auto analysis = cache.analysis(d, now);
   auto out = cluster::status_of(s, all_rows);
-  add_services(out, s, now, analysis.services);
+  out.services = analysis->resources.lines;
+  out.waits = analysis->resources.waits;
+  out.findings = analysis->resources.findings;
+  add_overdue_actions(out, d, now);
+  add_unfenced_nodes(out, s, now);
   add_weaknesses(out, s, now);
   for (auto& f : booting_nodes(s, now)) add(out.findings, std::move(f));
   add_address_findings(out, s, now);
@@ -39,10 +47,12 @@ cluster_status whole_status(const cluster::state& s, stamp now, const state_anal
   add_sync_sets(out, s);
   add_double_runs(out, s);
   add_unreadable_secrets(out, s);
-  out.findings.insert(out.findings.end(), analysis.conflicts.begin(), analysis.conflicts.end());
   add_ordered_fencings(out, s, all_rows);
   add_operations(out, s, now);
-  add_level_findings(out.findings, s, now, analysis.level_raise);
+  add_level_findings(out.findings, s, now, analysis->level_raise);
+  out.findings.append_range(*cache.next_losses(s));
+  correct_pair_status(out, d);
+  cluster::show_dates(out, s, now);
   return out;
 }
 
@@ -51,9 +61,6 @@ std::vector<finding> cluster_findings(const cluster::state& s, stamp now) {
   // The view of a follower that has joined, hears a leader, and has nothing of its own to report.
   node_status view{.session = session_id{}, .cluster = whole_status(s, now)};
   view.replica = {.as = part::follower, .leader = s.constitution().voters.front().node};
-  add_next_losses(*view.cluster, s, now);
-  correct_pair_status(*view.cluster, s, {});
-  cluster::show_dates(*view.cluster, s, now);
   return flattened(assess_health(view).problems);
 }
 

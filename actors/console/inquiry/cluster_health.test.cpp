@@ -118,6 +118,13 @@ TEST_CASE("health: instances in maintenance that break a new colocation") {
   CHECK(c.found() == "constraint-broken n1 db");
 }
 
+std::vector<finding> placement_findings_of(const cluster::state& s) {
+  diagnosis::cluster_diagnosis d(s);
+  std::vector<finding> found;
+  add_placement_findings(found, s, report_resources(d));
+  return found;
+}
+
 TEST_CASE("health: a search that has reached its limit") {
   constexpr std::size_t nodes = 12;
   auto configuration = scheduler::native_fixture::cluster_of(nodes, {});
@@ -129,8 +136,7 @@ TEST_CASE("health: a search that has reached its limit") {
   }
   scheduler::native_fixture::world w(configuration);
   w.commit();
-  std::vector<finding> found;
-  add_placement_findings(found, w.log.s, services_of(w.log.s, w.log.clock));
+  const auto found = placement_findings_of(w.log.s);
   REQUIRE(found.size() == 1);
   CHECK(found[0].kind == finding_kind::placement_search_limit);
   CHECK(w.at(found[0].resource.text.c_str()) == "-");
@@ -158,8 +164,7 @@ TEST_CASE("health: a move that the cluster declines is offered with its command"
     w.commit();
     w.lift(directive_kind::standby, "n1");
     w.commit();
-    std::vector<finding> found;
-    add_placement_findings(found, w.log.s, services_of(w.log.s, w.log.clock));
+    const auto found = placement_findings_of(w.log.s);
     REQUIRE(found.size() == 1);
     CHECK(found[0].kind == offer.first);
     CHECK(found[0].resource.text == "report");
@@ -286,7 +291,7 @@ TEST_CASE("health: the check of further losses admits its limit") {
   shop c;
   c.lose("n3");
   cluster_status out;
-  add_next_losses(out, c.s, c.clock, 1);
+  add_next_losses(out, c.s, 1);
   CHECK(signature_of(out.findings.at(out.findings.size() - 1)) == "failover-check-incomplete");
 }
 

@@ -1,15 +1,12 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
-#include "actors/cluster/ledger/status_view.hpp"
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/console/health/failure_tally.hpp"
 #include "actors/console/health/settled.hpp"
 #include "actors/console/health/status_answer.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/new_faults.hpp"
-#include "actors/console/inquiry/addresses/pair_status.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/resources/services.hpp"
 #include "actors/console/inquiry/versions.hpp"
 #include "actors/console/inquiry/why.hpp"
 #include "messages/causes/kinds.hpp"
@@ -23,13 +20,9 @@ node_status status(const inquire_status& asked) {
   auto s = as_known_here(asked.whole, known);
   auto now = std::max(asked.now, s->now());
   const auto cache = asked.cache ? asked.cache : std::make_shared<status_cache>();
-  auto out = whole_status(*s, now, *cache->analysis(*s, now));
+  diagnosis::cluster_diagnosis found(*s, known, now);
+  auto out = whole_status(found, now, *cache);
   out.halted = cut(asked.halted, max_shown);
-  add_stopped(out, known);
-  const auto losses = cache->next_losses(*s);
-  out.findings.insert(out.findings.end(), losses->begin(), losses->end());
-  correct_pair_status(out, *s, known);
-  cluster::show_dates(out, *s, now);
   if (asked.survives) out.outages = cluster::recent_outages(*s, now);
   if (asked.survives && !asked.known.unled) out.survives = asked.survives->of(*s, asked.known, now);
   auto whole = joined_status(asked.local, std::move(out));
@@ -43,7 +36,8 @@ node_status status(const inquire_status& asked) {
 
 answer why(const inquire_why& asked) {
   const auto known = with_lapsed_addresses(*asked.whole, asked.known);
-  if (auto found = explain(asked.whole, *asked.history, asked.subject, known)) return std::move(*found);
+  if (auto found = explain(*as_known_here(asked.whole, known), *asked.history, asked.subject, known))
+    return std::move(*found);
   return failed{"there is no resource, group or node " + asked.subject + ". Run `troupe status` to list the names.",
                 because(refusal_kind::unknown_name, {{"name", asked.subject}})};
 }

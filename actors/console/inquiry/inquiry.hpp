@@ -5,7 +5,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/inquiry/local_status.hpp"
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/fencing/survival_check.hpp"

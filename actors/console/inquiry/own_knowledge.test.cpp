@@ -1,8 +1,8 @@
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
+#include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/resources/services.hpp"
 #include "actors/console/inquiry/why.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 
@@ -26,11 +26,11 @@ static cluster::state_ptr db_on_n3() {
 }
 
 static cluster_status status(const cluster::state_ptr& whole, const own_knowledge& known) {
-  auto s = as_known_here(whole, known);
-  auto out = cluster::status_of(*s);
-  add_services(out, *s, s->now());
-  add_stopped(out, known);
-  return out;
+  return whole_status(*as_known_here(whole, known), whole->now(), known);
+}
+
+static std::optional<explanation> why(const cluster::state_ptr& whole, const char* name, const own_knowledge& known) {
+  return explain(*as_known_here(whole, known), {}, name, known);
 }
 
 TEST_CASE("what a node has stopped by itself is not said to run there") {
@@ -42,9 +42,9 @@ TEST_CASE("what a node has stopped by itself is not said to run there") {
   CHECK(shown.holders.empty());
   CHECK(shown.services.at(0).now == service_state::waits);
   CHECK(shown.waits.back().what == sentence);
-  CHECK(explain(s, {}, "db", known)->now == lines{sentence, "db is assigned to n3"});
-  CHECK(explain(s, {}, "n3", known)->now == lines{sentence, "n3 is online"});
-  CHECK(explain(s, {}, "n1", known)->now == lines{"n1 is online"});
+  CHECK(why(s, "db", known)->now == lines{sentence, "db is assigned to n3"});
+  CHECK(why(s, "n3", known)->now == lines{sentence, "n3 is online"});
+  CHECK(why(s, "n1", known)->now == lines{"n1 is online"});
 }
 
 TEST_CASE("who was not heard since the cluster came back is not spoken of as if it were here") {
@@ -56,7 +56,7 @@ TEST_CASE("who was not heard since the cluster came back is not spoken of as if 
         "no contact since the cluster restarted; it is declared lost after 120s (boot-grace)");
   CHECK(shown.holders.at(0).now == phase::unknown);
   CHECK(shown.services.at(0).now == service_state::waits);
-  CHECK(explain(s, {}, "db", known)->now.at(0) == "db may still be active on n3: its state is unknown (last report)");
+  CHECK(why(s, "db", known)->now.at(0) == "db was last seen on n3; its state is unknown");
 
   auto plan = answer_plan(s, {}, known);
   CHECK(plan.steps.at(0).what == "fence n3 with power, executed by n1");

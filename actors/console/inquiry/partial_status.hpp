@@ -2,7 +2,7 @@
 // the whole status, apart from the fields of a member that need a judgement, such as `unprovable`. Pure.
 #pragma once
 
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "messages/console/console.hpp"
 
 namespace troupe::console {

@@ -5,10 +5,9 @@
 #include "actors/cluster/calendars.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"
-#include "actors/console/inquiry/addresses/pair_sightings.hpp"
+#include "actors/diagnosis/forecast.hpp"
 #include "actors/console/inquiry/fencing/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
-#include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
 #include "conf/cluster/difference.hpp"
 #include "messages/config/numbered.hpp"
@@ -92,6 +91,17 @@ void add_waits(plan_answer& out, const supervisor::plan& made, const node_name& 
              {r, 0, each.serving, wait_reason::not_joined, text_of(r, each, self), each.serving});
 }
 
+void add_unplaced(plan_answer& out, const cluster::state& before, const supervisor::plan& made) {
+  diagnosis::cluster_diagnosis after(before, made);
+  for (const auto& r : made.after.config().value.resources) {
+    const auto* assigned = made.after.find(cluster::assignment_key{r.name});
+    if ((assigned != nullptr && !assigned->value.places.empty()) || cluster::is_held(made.after, r.name)) continue;
+    const auto& line = after.of(r.name).line;
+    if (const auto why = after.root_cause(r.name); why && line.wanted != config::role::stopped && line.managed)
+      append(out.others, out.left_out, r.name.text + " stays stopped: " + cause_of(*why).what);
+  }
+}
+
 // For the resources that lack an instance or a primary when the plan ends.
 void add_rule_conflicts(plan_answer& out, const cluster::state& after, const std::vector<running_line>& running) {
   std::map<resource_name, config::role> reached;
@@ -132,7 +142,7 @@ void add_steps(plan_answer& out, std::vector<supervisor::planned_step> steps) {
 }
 
 plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,
-                        supervisor::known_faults faults, stamp now) {
+                        supervisor::known_faults faults, stamp now, const std::vector<node_name>& away) {
   using namespace plan_detail;
   plan_answer out;
   auto& before = s.config().value;
@@ -143,9 +153,10 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
     if (std::ranges::count(before.devices, d) == 0) faults.untested_devices.insert(d.name);
     if (supervisor::next_disk_failure_resets(s, d)) out.last_sbd_disks.push_back(d.name);
   }
-  auto made = supervisor::make_plan(
-      s, {asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps, asked.settled, faults, now,
-          true, asked.reloadable, asked.failing_sites, asked.restored, asked.after_maintenance}, self);
+  supervisor::plan_question question{asked.configuration, asked.failing, asked.standby, supervisor::max_plan_steps,
+                                     asked.settled, faults, now, true, asked.reloadable, asked.failing_sites,
+                                     asked.restored, asked.after_maintenance};
+  auto made = supervisor::make_plan(s, question, self);
   out.refused = cut(made.refused, max_shown);
   out.cut = made.cut;
   add_steps(out, made.steps);
@@ -153,19 +164,29 @@ plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const no
   add_waits(out, made, self);
   for (auto& o : made.others) append(out.others, out.left_out, cut(o, max_shown));
   out.leaderless = made.leaderless;
-  if (!made.lost.empty() && made.refused.empty()) out.obstacle = supervisor::failover_obstacle_of(s, made);
+  if (!made.lost.empty() && made.refused.empty())
+    out.obstacle = diagnosis::failover_obstacle_of(s, diagnosis::census(s), made);
+  if (asked.with_effects && made.refused.empty()) {
+    question.failing = away;
+    question.failing_sites.clear();
+    question.with_reasons = false;
+    out.effects = diagnosis::effects_of_loss(s, supervisor::make_plan(s, question, self), made, asked.cut_off);
+  }
   out.watchdog_wait = made.watchdog_wait;
   for (auto& [key, lease] : s.all<cluster::lease_key>())
     if (supervisor::fences_itself_without_quorum(s, key.node)) out.self_fencing.push_back(key.node);
   auto running = runs_after(made.after, made.lost);
-  std::erase_if(running, [&](const running_line& line) { return made.unserved.contains(line.resource); });
-  for (const auto& [name, node] : made.served_by_survivor)
-    if (!made.served_alone.contains(name)) running.push_back({name, node, config::role::started});
+  if (const auto& alone = made.without_quorum) {
+    std::erase_if(running, [&](const running_line& line) { return alone->unserved.contains(line.resource); });
+    for (const auto& [name, node] : alone->served_by_survivor)
+      if (!alone->served_alone.contains(name)) running.push_back({name, node, config::role::started});
+  }
   out.pair_addresses = cluster::pair_addresses(made.after);
   for (const auto& line : running) append(out.after, out.left_out, line);
-  for (const auto& name : made.unserved) append(out.unserved, out.left_out, name);
-  for (const auto& name : made.served_alone) append(out.served_alone, out.left_out, name);
-  if (made.refused.empty() && !made.leaderless && !made.cut) add_rule_conflicts(out, made.after, running);
+  if (made.refused.empty() && !made.leaderless && !made.cut) {
+    add_unplaced(out, s, made);
+    add_rule_conflicts(out, made.after, running);
+  }
   out.fails_over_by_lease = cluster::fails_over_by_lease(made.after) || cluster::has_only_pair_addresses(made.after);
   if (asked.configuration) add_deferred_stops(out, s, *asked.configuration, running);
   return out;
@@ -175,7 +196,7 @@ plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_k
   auto away = awaited(*s, known);
   std::erase_if(away, [&](auto& node) { return std::ranges::count(asked.failing, node) > 0; });
   asked.failing.insert(asked.failing.begin(), away.begin(), away.end());
-  auto out = answer_plan(*without_stopped(s, known), asked, known.self, faults_of(*s, known), now);
+  auto out = answer_plan(*without_stopped(s, known), asked, known.self, faults_of(*s, known), now, away);
   out.dead_addresses = dead_addresses_of(asked.configuration ? *asked.configuration : s->config().value, known);
   for (auto& node : away)
     append(out.others, out.left_out, node.text + " is assumed to stay offline: " + awaited_text(*s));

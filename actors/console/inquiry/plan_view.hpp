@@ -1,7 +1,7 @@
 // The answer to `troupe plan`: what a configuration changes, and what the cluster would do. Pure.
 #pragma once
 
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 #include "messages/console/console.hpp"
@@ -14,9 +14,10 @@ void add_changes(std::vector<change_line>& to, std::uint64_t& left_out, const co
 
 void add_steps(plan_answer& out, std::vector<supervisor::planned_step> steps);
 
-// `self`: the node that is asked.
+// `self`: the node that is asked. `away`: the failing nodes that are gone already.
 plan_answer answer_plan(const cluster::state& s, const ask_plan& asked, const node_name& self,
-                        supervisor::known_faults faults = {}, stamp now = {});
+                        supervisor::known_faults faults = {}, stamp now = {},
+                        const std::vector<node_name>& away = {});
 
 // The same with what this node knows beside the log: who is awaited is supposed to stay away.
 plan_answer answer_plan(const cluster::state_ptr& s, ask_plan asked, const own_knowledge& known, stamp now = {});

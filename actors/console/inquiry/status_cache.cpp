@@ -8,13 +8,6 @@
 
 namespace troupe::console {
 
-state_analysis analyze_state(const cluster::state& s, stamp now) {
-  state_analysis out{services_of(s, now), {}, plan_of_pending_raise(s, now)};
-  add_conflicts(out.conflicts, s.config().value);
-  add_placement_findings(out.conflicts, s, out.services);
-  return out;
-}
-
 template <class Value>
 std::shared_ptr<const Value> status_cache::find(const slot<Value>& in, const digest& state) {
   const std::lock_guard lock(mutex_);
@@ -28,10 +21,14 @@ void status_cache::store(slot<Value>& in, const digest& state, std::shared_ptr<c
   in.value.swap(value);
 }
 
-std::shared_ptr<const state_analysis> status_cache::analysis(const cluster::state& s, stamp now) {
-  if (auto known = find(analysis_, s.content())) return known;
-  auto made = std::make_shared<const state_analysis>(analyze_state(s, now));
-  if (std::ranges::count(made->services.lines, service_state::due, &service_line::now) == 0)
+std::shared_ptr<const state_analysis> status_cache::analysis(diagnosis::cluster_diagnosis& d, stamp now) {
+  const auto& s = d.state();
+  if (auto known = d.is_local() ? nullptr : find(analysis_, s.content())) return known;
+  state_analysis found{report_resources(d), plan_of_pending_raise(s, now)};
+  add_conflicts(found.resources.findings, s.config().value);
+  add_placement_findings(found.resources.findings, s, found.resources);
+  auto made = std::make_shared<const state_analysis>(std::move(found));
+  if (!d.is_local() && !std::ranges::contains(made->resources.lines, service_state::due, &service_line::now))
     store(analysis_, s.content(), made);
   return made;
 }
@@ -39,7 +36,7 @@ std::shared_ptr<const state_analysis> status_cache::analysis(const cluster::stat
 std::shared_ptr<const std::vector<finding>> status_cache::next_losses(const cluster::state& s) {
   if (auto known = find(next_losses_, s.content())) return known;
   cluster_status found;
-  add_next_losses(found, s, s.now());
+  add_next_losses(found, s);
   auto made = std::make_shared<const std::vector<finding>>(std::move(found.findings));
   store(next_losses_, s.content(), made);
   return made;

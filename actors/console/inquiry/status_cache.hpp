@@ -2,9 +2,8 @@
 // never used for another one. The inquiries of one daemon share it, on any thread.
 #pragma once
 
-#include "actors/cluster/state.hpp"
+#include "actors/console/findings/resources.hpp"
 #include "actors/console/inquiry/level_findings.hpp"
-#include "actors/console/inquiry/resources/services.hpp"
 
 #include <memory>
 #include <mutex>
@@ -13,15 +12,13 @@ namespace troupe::console {
 
 // Does not depend on the time, unless a service is due.
 struct state_analysis {
-  service_lines services;
-  std::vector<finding> conflicts;
+  resource_report resources;
   supervisor::raise_plan level_raise{};
 };
-state_analysis analyze_state(const cluster::state& s, stamp now);
 
 class status_cache {
 public:
-  std::shared_ptr<const state_analysis> analysis(const cluster::state& s, stamp now);
+  std::shared_ptr<const state_analysis> analysis(diagnosis::cluster_diagnosis& d, stamp now);
   std::shared_ptr<const std::vector<finding>> next_losses(const cluster::state& s); // see add_next_losses()
 
 private:

@@ -13,17 +13,22 @@ TEST_CASE("an analysis is used again only for the same state, and not while a se
   status_cache cache;
   const auto is_current = [&] {
     const auto later = p.s.now() + std::chrono::minutes{1};
-    return whole_status(p.s, later, *cache.analysis(p.s, later)) == whole_status(p.s, later);
+    diagnosis::cluster_diagnosis d(p.s, {}, later);
+    return whole_status(d, later, cache) == whole_status(p.s, later);
   };
   const auto is_reused = [&] {
-    const auto first = cache.analysis(p.s, p.s.now());
-    return cache.analysis(p.s, p.s.now()) == first;
+    diagnosis::cluster_diagnosis d(p.s, {}, p.s.now());
+    const auto first = cache.analysis(d, p.s.now());
+    return cache.analysis(d, p.s.now()) == first;
   };
   p.assign("db", {"n1"});
   CHECK_FALSE(is_reused());
   CHECK(is_current());
   p.settle();
   CHECK(is_reused());
+  CHECK(is_current());
+  diagnosis::cluster_diagnosis without_quorum(p.s, {node_name{"n2"}, true, {}, {}});
+  CHECK(cache.analysis(without_quorum, p.s.now())->resources.lines.at(0).cause.value().kind == "no-quorum");
   CHECK(is_current());
   const auto losses = cache.next_losses(p.s);
   CHECK((cache.next_losses(p.s) == losses));

@@ -2,23 +2,16 @@
 
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"
-#include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/attributes/conditions.hpp"
-#include "actors/cluster/failures/crash_loops.hpp"
 #include "actors/cluster/fencing/left_over.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/guests.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/new_lineage.hpp"
 #include "actors/cluster/reports/record_text.hpp"
-#include "actors/cluster/what_if.hpp"
 #include "actors/console/inquiry/fencing/storage_view.hpp"
 #include "actors/console/inquiry/published_findings.hpp"
-#include "actors/console/inquiry/resources/instance_findings.hpp"
-#include "actors/console/inquiry/resources/unmanaged_findings.hpp"
-#include "actors/scheduler/native/place_cluster.hpp"
-#include "actors/supervisor/survival/successor.hpp"
-#include "agents/ocf/exit_codes.hpp"
+#include "actors/diagnosis/forecast.hpp"
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
 
@@ -31,14 +24,7 @@ namespace troupe::console {
 
 namespace weakness_view {
 
-using cluster::failure_key;
 using cluster::member_key;
-using command::directive_kind;
-
-// Its own word: its daemon was to leave.
-bool own_standby(const cluster::directive_key& key, const cluster::directive& d) {
-  return key.kind == directive_kind::standby && d.origin.kind == command::origin_kind::node_shutdown;
-}
 
 class finder {
 public:
@@ -52,9 +38,8 @@ public:
     gates();
     rests();
     locks();
-    add_unmanaged_findings(out_, s_);
     add_published_findings(out_, s_);
-    add_instance_findings(out_, s_);
+    hosts();
     tickets();
     unguarded();
     beyond_devices();
@@ -68,11 +53,6 @@ public:
       m.shut_out = cluster::access_of(s_, m.node).is == cluster::access::out;
       m.given_up = m.configured && cluster::is_given_up(s_, m.node);
     }
-    if (!s_.all<failure_key>().empty()) kept_away();
-  }
-
-  void forecast(std::size_t work) {
-    if (is_weakened()) next_losses(work);
   }
 
 private:
@@ -226,145 +206,18 @@ private:
     if (!f.nodes.empty()) say(std::move(f));
   }
 
-  // --- what failures keep from a node ---
-
-  void kept_away() {
-    for (auto& [key, found] : s_.all<failure_key>()) {
-      auto& f = found.value;
-      auto* configured = cluster::standing_of(s_, key.resource);
-      if (!is_joined(key.node) || !configured || f.count == 0) continue;
-      auto* d = cluster::definition_of(s_, key.resource, configured->defined_at);
-      auto threshold = d->failure_threshold, of_promoted = d->promotable ? d->promotable->failure_threshold : 0;
-      auto report = [&, &at = key](finding_kind kind) {
-        say({.kind = kind,
-             .node = at.node,
-             .resource = at.resource,
-             .count = f.count,
-             .exit_code = f.exit_code,
-             .result = agents::ocf::exit_text(f.exit_code),
-             .cause = shortened(cluster::failure_detail(f), max_noted)});
-      };
-      if (of_promoted > 0 && f.count >= of_promoted) report(finding_kind::promotion_banned);
-      if (is_there(key)) continue;
-      if (cannot_run(s_, key.resource, key.node))
-        report(finding_kind::resource_cannot_run);
-      else if (threshold > 0 && f.count >= threshold)
-        report(finding_kind::failure_threshold_reached);
-      else if (f.failed_starts > 0)
-        report(finding_kind::node_avoided);
-      else if (cluster::crash_penalty(s_, key, f) > 0)
-        report(finding_kind::crashes_avoided);
+  void hosts() {
+    for (const auto& [key, entry] : s_.all<member_key>()) {
+      const auto& host = entry.value.host;
+      if (host == command::host_status{} || !is_joined(key.node)) continue;
+      if (!host.launch_error.empty())
+        say({.kind = finding_kind::launch_failing, .node = key.node, .cause = host.launch_error});
+      else
+        say({.kind = finding_kind::monitors_late,
+             .node = key.node,
+             .resources = host.late_monitors,
+             .more_resources = host.more_late_monitors});
     }
-  }
-
-  static bool cannot_run(const cluster::state& s, const resource_name& r, const node_name& node) {
-    return supervisor::judge_successor(s, r, node, config::role::started) == supervisor::takeover::cannot_run;
-  }
-
-  // It runs there after all, or is to: what it waits for is told with it.
-  [[nodiscard]] bool is_there(const failure_key& at) const {
-    bool held = false;
-    cluster::for_each_holder_of(s_, at.resource, [&](auto& key, auto&) { held = held || key.node == at.node; });
-    auto* a = s_.find(cluster::assignment_key{at.resource});
-    return held || (a && std::ranges::any_of(a->value.places, [&](auto& p) { return p.node == at.node; }));
-  }
-
-  // --- one more loss ---
-
-  [[nodiscard]] bool is_weakened() const {
-    auto& directives = s_.all<cluster::directive_key>();
-    return !s_.all<failure_key>().empty() ||
-           std::ranges::any_of(s_.config().value.nodes, [&](auto& n) { return !is_joined(n.name); }) ||
-           std::ranges::any_of(directives, [](auto& d) { return own_standby(d.first, d.second.value); });
-  }
-
-  // As if its death were proved. A node that a late power-off may still hit only delays the failover, as in a plan.
-  static void lose(cluster::transaction& t, const node_name& gone) {
-    for (auto& n : t.now().config().value.nodes)
-      if (t.now().now() < cluster::member_of(t.now(), n.name)->acts_from)
-        t.update(member_key{n.name}, [](cluster::member& m) { m.acts_from = {}; });
-    t.update(member_key{gone}, [&](cluster::member& m) { m.here = cluster::down{}; });
-    cluster::for_each_holder_on(t.now(), gone, [&](const cluster::holder_key& key, const cluster::holder& h) {
-      if (h.role == config::role::promoted) supervisor::suppose_election(t, key.resource);
-    });
-  }
-
-  // As if all nodes were online, and nothing had ever failed.
-  static void suppose_healthy(cluster::transaction& t) {
-    auto& s = t.now();
-    cluster::suppose_all_online(t);
-    cluster::suppose_no_failures(t);
-    cluster::suppose_no_lag(t);
-    for (auto& [key, h] : std::map(s.all<cluster::holder_key>()))
-      if (std::holds_alternative<cluster::stop_failed>(h.value.now))
-        t.update(key, [](cluster::holder& now) { now.now = cluster::running{}; });
-    for (auto& [key, d] : std::map(s.all<cluster::directive_key>()))
-      if (own_standby(key, d.value)) t.erase(key);
-    for (auto& r : s.config().value.resources) // what an agent would say once it runs there
-      if (r.promotable)
-        for (auto& n : s.config().value.nodes)
-          if (!cluster::promotion_score(s, r.name, n.name))
-            t.put(cluster::attribute_key{n.name, command::lifetime::reboot, promotion_attribute(r.name)}, {"1"});
-  }
-
-  // Where its agent refuses it place() sends it only for want of a better node: that is no place to go on.
-  static config::role best_of(const cluster::state& s, const resource_name& r,
-                              const std::vector<command::placement>& places) {
-    auto best = config::role::stopped;
-    for (auto& p : places)
-      if (!cannot_run(s, r, p.node)) best = std::max(best, p.role);
-    return best;
-  }
-
-  // What runs now, or is to, and would nowhere, or nowhere promoted.
-  [[nodiscard]] std::set<resource_name> stopped_by(const cluster::state& then) const {
-    std::set<resource_name> out;
-    for (auto& item : scheduler::place_cluster(then).items) {
-      auto* now = s_.find(cluster::assignment_key{item.resource});
-      if (now && best_of(then, item.resource, item.places) < best_of(s_, item.resource, now->value.places))
-        out.insert(item.resource);
-    }
-    return out;
-  }
-
-  [[nodiscard]] std::set<node_name> in_use() const {
-    std::set<node_name> out;
-    for (auto& [key, a] : s_.all<cluster::assignment_key>())
-      for (auto& p : a.value.places)
-        if (is_joined(p.node)) out.insert(p.node);
-    return out;
-  }
-
-  void next_losses(std::size_t work) {
-    auto& c = s_.config().value;
-    auto each = std::max<std::size_t>(1, c.nodes.size() * c.resources.size());
-    auto left = std::max<std::size_t>(1, work / each);
-    auto copy = s_;
-    for (auto& node : in_use()) {
-      if (left-- == 0) return say({.kind = finding_kind::failover_check_incomplete});
-      next_loss(copy, node);
-    }
-  }
-
-  void next_loss(cluster::state& copy, const node_name& node) {
-    std::set<resource_name> stopped, as_configured;
-    {
-      cluster::transaction what_if(copy, copy.index().next(), copy.now(), {}); // undone at its end
-      lose(what_if, node);
-      stopped = stopped_by(what_if.now());
-    }
-    if (stopped.empty()) return;
-    {
-      cluster::transaction what_if(copy, copy.index().next(), copy.now(), {});
-      suppose_healthy(what_if);
-      lose(what_if, node);
-      as_configured = stopped_by(what_if.now());
-    }
-    std::vector<resource_name> names;
-    for (auto& r : stopped)
-      if (!as_configured.contains(r)) names.push_back(r);
-    if (names.empty()) return;
-    say({.kind = finding_kind::no_failover_node, .node = node, .resource = names[0], .resources = names});
   }
 
   cluster_status& out_;
@@ -378,8 +231,23 @@ void add_weaknesses(cluster_status& out, const cluster::state& s, stamp now) {
   weakness_view::finder(out, s, now).find();
 }
 
-void add_next_losses(cluster_status& out, const cluster::state& s, stamp now, std::size_t work) {
-  weakness_view::finder(out, s, now).forecast(work);
+void add_next_losses(cluster_status& out, const cluster::state& s, std::size_t work) {
+  const auto& c = s.config().value;
+  const auto is_away = [&](auto& n) {
+    return !cluster::acting_session(s, n.name) || cluster::has_own_standby(s, n.name);
+  };
+  if (s.all<cluster::failure_key>().empty() && std::ranges::none_of(c.nodes, is_away)) return;
+  std::set<node_name> in_use;
+  for (const auto& [key, a] : s.all<cluster::assignment_key>())
+    for (const auto& p : a.value.places)
+      if (cluster::acting_session(s, p.node)) in_use.insert(p.node);
+  auto left = std::max<std::size_t>(1, work / std::max<std::size_t>(1, c.nodes.size() * c.resources.size()));
+  auto copy = s;
+  for (const auto& node : in_use) {
+    if (left-- == 0) return add(out.findings, {.kind = finding_kind::failover_check_incomplete});
+    if (const auto down = diagnosis::without_successor(copy, node); !down.empty())
+      add(out.findings, {.kind = finding_kind::no_failover_node, .node = node, .resource = down[0], .resources = down});
+  }
 }
 
 } // namespace troupe::console

@@ -17,6 +17,6 @@ inline constexpr std::size_t max_supposed = 25'000'000;
 // Appends to the findings. `now`: as for add_services().
 void add_weaknesses(cluster_status& out, const cluster::state& s, stamp now);
 // The resources that one more loss would stop. In a weakened cluster this costs a placement for each node.
-void add_next_losses(cluster_status& out, const cluster::state& s, stamp now, std::size_t work = max_supposed);
+void add_next_losses(cluster_status& out, const cluster::state& s, std::size_t work = max_supposed);
 
 } // namespace troupe::console

@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/weakness.hpp"
 
 #include "actors/cluster/testing/storage_script.hpp"
-#include "actors/console/inquiry/resources/services.hpp"
+#include "actors/console/inquiry/cluster_health.hpp"
 #include "messages/findings/testing.hpp"
 
 #include <doctest/doctest.h>
@@ -63,10 +63,9 @@ struct shop : script {
             refusal::none);
   }
   std::vector<finding> found() {
-    cluster_status out;
-    add_weaknesses(out, s, clock);
-    add_next_losses(out, s, clock);
-    return out.findings;
+    auto all = whole_status(s, clock).findings;
+    std::erase_if(all, [](const finding& f) { return urgency_of(f) == urgency::progress && !f.resource.empty(); });
+    return all;
   }
   lines told() {
     lines all;

@@ -14,15 +14,12 @@
 #include "actors/console/inquiry/addresses/address_findings.hpp"
 #include "actors/console/inquiry/causes.hpp"
 #include "actors/console/inquiry/resources/failure_outputs.hpp"
-#include "actors/console/inquiry/addresses/pair_sightings.hpp"
+#include "actors/diagnosis/diagnosis.hpp"
 #include "actors/console/inquiry/resources/placement_findings.hpp"
 #include "actors/console/inquiry/fencing/storage_view.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
-#include "actors/supervisor/placement/placing.hpp"
-#include "actors/supervisor/actions/ready.hpp"
-#include "actors/supervisor/actions/situation.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/conflict_text.hpp"
 #include "messages/console/procedure_text.hpp"
@@ -47,34 +44,6 @@ std::string when(const cluster::state& s, stamp cluster_time) {
 std::string note_of(const std::string& note) {
   return note.empty() ? "" : ": " + note;
 }
-
-struct phase_text {
-  const resource_name& r;
-  const node_name& n;
-  config::role role;
-
-  std::string operator()(const cluster::starting&) const {
-    return fmt::format("{} is starting on {}", r.text, n.text);
-  }
-  std::string operator()(const cluster::running& now) const {
-    auto as = role == config::role::promoted ? " (promoted)" : "";
-    if (now.healthy) return fmt::format("{} runs on {}{}", r.text, n.text, as);
-    return fmt::format("{} runs on {}{} and is not healthy ({})", r.text, n.text, as, exit_text(now.exit_code));
-  }
-  std::string operator()(const cluster::failed& f) const {
-    return fmt::format("{} failed on {} ({}) and must be stopped there", r.text, n.text, exit_text(f.exit_code));
-  }
-  std::string operator()(const cluster::stop_failed& f) const {
-    if (f.instead != config::consequence::usual)
-      return fmt::format("{} failed on {} ({}), and on-fail = \"{}\"", r.text, n.text, exit_text(f.exit_code),
-                         name_of(f.instead));
-    return fmt::format("{} failed to stop on {} ({})", r.text, n.text,
-                       f.stuck ? "the agent cannot be killed" : exit_text(f.exit_code));
-  }
-  std::string operator()(const cluster::unknown&) const {
-    return fmt::format("{} may still be active on {}: its state is unknown", r.text, n.text);
-  }
-};
 
 struct presence_text {
   const node_name& n;
@@ -125,22 +94,42 @@ std::string directive_text(const cluster::state& s, const cluster::directive_key
   return on;
 }
 
-// `away`: the node is not online, so its last report may be out of date.
-std::string instance_text(const holder_key& key, const cluster::holder& h, bool away) {
-  bool active = std::holds_alternative<cluster::running>(h.now) || std::holds_alternative<cluster::starting>(h.now);
-  if (away && active) return fmt::format("{} was last seen on {}; its state is unknown", key.resource.text, key.node.text);
-  return std::visit(phase_text{key.resource, key.node, h.role}, h.now) + (away ? " (last report)" : "");
+std::string instance_text(const cluster::state& s, const resource_name& r, const diagnosis::instance& each) {
+  using enum cluster::instance_state;
+  const auto* h = cluster::holder_on(s, r, each.node);
+  const auto* unstopped = h != nullptr ? std::get_if<cluster::stop_failed>(&h->now) : nullptr;
+  const auto result = exit_text(each.exit_code);
+  const auto* last = cluster::acting_session(s, each.node) ? "" : " (last report)";
+  const auto runs = fmt::format("{} runs on {}{}", r.text, each.node.text,
+                                each.role == config::role::promoted ? " (promoted)" : "");
+  switch (each.state) {
+  case starting: return fmt::format("{} is starting on {}", r.text, each.node.text);
+  case checking: return runs + ", but its health check has not passed yet";
+  case serving: return runs;
+  case changing: return fmt::format("{}; {} in progress", runs, name_of(*each.action));
+  case failed:
+    return fmt::format("{} failed on {} ({}){}{}", r.text, each.node.text, result, last,
+                       each.action ? fmt::format("; {} in progress", name_of(*each.action)) : "");
+  case stop_failed:
+    if (unstopped != nullptr && unstopped->instead != config::consequence::usual)
+      return fmt::format("{} failed on {} ({}), and on-fail = \"{}\"{}", r.text, each.node.text, result,
+                         name_of(unstopped->instead), last);
+    return fmt::format("{} failed to stop on {} ({}){}", r.text, each.node.text,
+                       unstopped != nullptr && unstopped->stuck ? "the agent cannot be killed" : result, last);
+  case unknown: break;
+  }
+  return fmt::format("{} was last seen on {}; its state is unknown", r.text, each.node.text);
 }
 
 class explainer {
 public:
-  explainer(const cluster::state& s, const std::vector<event>& history, const std::string& subject,
-            const own_knowledge& known)
-    : s_(s)
-    , self_(known.self)
-    , pair_(sightings_of(s, known))
+  explainer(diagnosis::cluster_diagnosis& d, const std::vector<event>& history, const std::string& subject)
+    : d_(d)
+    , s_(d.state())
+    , self_(d.knowledge().self)
+    , pair_(d.sightings())
     , subject_(subject)
-    , back_(history, cluster::find_group(s, subject) ? std::string() : subject) { // a group: of its members everything counts
+    , back_(history, cluster::find_group(s_, subject) ? std::string() : subject) { // a group: of its members everything counts
     out_.subject = subject;
   }
 
@@ -148,10 +137,9 @@ public:
   std::optional<explanation> group() {
     auto* g = cluster::find_group(s_, subject_);
     if (!g) return std::nullopt;
-    supervisor::situation sees(s_);
     auto placed = scheduler::place_cluster(s_);
     for (auto& r : g->members) {
-      about(r, sees);
+      about(r);
       if (auto why = scheduler::explain(placed, r); why && !pair_.contains(r)) add_lines(with_lags(*why));
     }
     add_conflicts(placed, g->members);
@@ -162,8 +150,7 @@ public:
 
   std::optional<explanation> resource() {
     resource_name r{subject_};
-    supervisor::situation sees(s_);
-    if (!about(r, sees)) return std::nullopt;
+    if (!about(r)) return std::nullopt;
     directives({"", subject_, cluster::group_of(s_, r)});
     if (cluster::standing_of(s_, r) && !pair_.contains(r)) placement(r);
     back_.follow(out_);
@@ -174,18 +161,19 @@ public:
     node_name n{subject_};
     auto* m = s_.find(cluster::member_key{n});
     if (!m) return std::nullopt;
+    for (const auto& [resource, ordinal] : d_.knowledge().stopped.instances)
+      if (n == self_) say(stopped_text(resource, n, d_.knowledge().stopped.why), {});
     member(n);
     dead_boot(n, m->value.boot);
     spared(n, m->value);
     directives({"", subject_});
-    std::vector<std::string> runs;
-    cluster::for_each_holder_on(s_, n, [&](const holder_key& key, const cluster::holder& h) {
-      bool away = key.boot != m->value.boot || !std::holds_alternative<cluster::joined>(m->value.here);
-      if (runs.size() < max_rows / 2 && !pair_.contains(key.resource)) runs.push_back(instance_text(key, h, away));
-    });
+    std::set<resource_name> held;
+    cluster::for_each_holder_on(s_, n, [&](const holder_key& key, const auto&) { held.insert(key.resource); });
+    for (const auto& r : held)
+      for (const auto& each : d_.instances_of(r))
+        if (each.node == n && !pair_.contains(r) && out_.now.size() < max_rows / 2) say(instance_text(s_, r, each), {});
     for (const auto& [r, seen] : pair_)
-      if (seen.serving == n || (seen.why && n == self_)) runs.push_back(cut(text_of(r, seen, self_), max_shown));
-    out_.now.insert(out_.now.end(), runs.begin(), runs.end());
+      if (seen.serving == n || (seen.why && n == self_)) say(text_of(r, seen, self_), {});
     if (auto* unseen = s_.find(cluster::inventory_key{n}))
       say(fmt::format("{} resources are not yet probed on this node", unseen->value.pending.size()), {});
     fencing(n);
@@ -206,15 +194,20 @@ public:
 
 private:
   // False: there is no such resource.
-  bool about(const resource_name& r, supervisor::situation& sees) {
-    if (pair_.contains(r)) return about_pair_address(r), true;
-    bool anywhere = false;
-    cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const cluster::holder& h) {
-      held(key, h);
-      anywhere = true;
-    });
+  bool about(const resource_name& r) {
     auto* configured = cluster::standing_of(s_, r);
-    if (!configured && !anywhere) return false;
+    if (!configured && !cluster::is_held(s_, r)) return false;
+    if (const auto root = d_.root_cause(r); root && !out_.cause) out_.cause = cause_of(*root);
+    const auto& c = d_.of(r);
+    cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const cluster::holder& h) {
+      back_.from(s_.version_of(key));
+      if (h.open) back_.from(h.open->id);
+    });
+    if (pair_.contains(r)) return say(text_of(r, pair_.at(r), self_), {}), failures(r), true;
+    for (const auto& each : c.instances) {
+      say(instance_text(s_, r, each), {});
+      if (!cluster::acting_session(s_, each.node)) member(each.node);
+    }
     if (configured)
       assignment(r);
     else
@@ -225,21 +218,16 @@ private:
         say(note, {});
     if (cluster::first_promotion_waits(s_, r))
       out_.others.push_back(r.text + ": promotion waits for the starts in progress");
-    auto advice = supervisor::advise(sees, r);
-    again(r, advice);
-    for (auto& w : advice.waits)
-      if (out_.waits.size() < max_rows)
-        out_.waits.push_back({w.at.resource, w.at.ordinal, w.at.node, w.why, text_of(w), w.other, w.resource});
+    if (c.line.now == service_state::due && c.failed_on)
+      out_.others.push_back(fmt::format("{0} will be retried after a delay that grows with its fail count. Fix the "
+                                        "cause, then run `troupe cleanup {0}` to retry now.",
+                                        r.text));
+    for (const auto& w : c.waits)
+      if (w.why == wait_reason::alone)
+        out_.now.insert(out_.now.begin(), w.what);
+      else if (out_.waits.size() < max_rows)
+        out_.waits.push_back(w);
     return true;
-  }
-
-  // The assignment and the waits follow from holders that are out of date.
-  void about_pair_address(const resource_name& r) {
-    say(text_of(r, pair_.at(r), self_), {});
-    cluster::for_each_holder_of(s_, r, [&](const holder_key& key, const cluster::holder&) {
-      back_.from(s_.version_of(key));
-    });
-    failures(r);
   }
 
   void failures(const resource_name& r) {
@@ -265,32 +253,9 @@ private:
           e->index);
   }
 
-  // Due, and nothing is in its way: after a failure it is the supervisor that waits.
-  void again(const resource_name& r, const supervisor::advice& advice) {
-    auto& all = s_.all<cluster::failure_key>();
-    bool failed = std::any_of(all.begin(), all.end(), [&](auto& row) { return row.first.resource == r; });
-    if (failed && advice.waits.empty() && !advice.steps.empty())
-      out_.others.push_back(fmt::format("{0} will be retried after a delay that grows with its fail count. Fix the "
-                                        "cause, then run `troupe cleanup {0}` to retry now.",
-                                        r.text));
-  }
-
   void say(std::string sentence, log_index by) {
     if (out_.now.size() < max_rows) out_.now.push_back(cut(std::move(sentence), max_shown));
     back_.from(by);
-  }
-
-  void held(const holder_key& key, const cluster::holder& h) {
-    auto* found = s_.find(key);
-    auto* m = cluster::member_of(s_, key.node);
-    bool away = !m || m->boot != key.boot || !std::holds_alternative<cluster::joined>(m->here);
-    auto text = instance_text(key, h, away);
-    static constexpr const char* words[] = {"start", "stop", "promote", "demote"};
-    if (h.open && !std::holds_alternative<cluster::starting>(h.now))
-      text += fmt::format("; {} in progress", words[static_cast<std::size_t>(h.open->action)]);
-    say(std::move(text), found->version);
-    if (h.open) back_.from(h.open->id);
-    if (away) member(key.node);
   }
 
   // How the node is, said once; and the attempts to prove it dead.
@@ -362,12 +327,10 @@ private:
 
   void assignment(const resource_name& r) {
     auto* a = s_.find(cluster::assignment_key{r});
-    if (!a) {
-      auto why = scheduler::explain(scheduler::place_cluster(s_), r);
-      bool nowhere = why && why->places.empty() && !supervisor::too_early_to_place(s_, r);
-      return say(nowhere ? r.text + " is not assigned to any node" : r.text + " is not placed yet",
+    if (!a)
+      return say(r.text + (d_.of(r).line.now == service_state::not_placed ? " is not placed yet"
+                                                                          : " is not assigned to any node"),
                  s_.version_of(cluster::configuration_key{}));
-    }
     std::string where;
     for (auto& p : a->value.places)
       where += (where.empty() ? "" : ", ") + p.node.text + (p.role == config::role::promoted ? " (promoted)" : "");
@@ -445,43 +408,30 @@ private:
     }
   }
 
+  diagnosis::cluster_diagnosis& d_;
   const cluster::state& s_;
   node_name self_;
-  pair_sightings pair_;
+  const pair_sightings& pair_;
   std::string subject_;
   causes back_;
   std::set<node_name> members_;
   explanation out_;
 };
 
-std::optional<explanation> explain_any(const cluster::state& s, const std::vector<event>& history,
-                                       const std::string& subject, const own_knowledge& known) {
-  if (auto found = explainer(s, history, subject, known).resource()) return found;
-  if (auto found = explainer(s, history, subject, known).group()) return found;
-  if (auto found = explainer(s, history, subject, known).node()) return found;
-  return explainer(s, history, subject, known).left_behind();
-}
-
 } // namespace why_detail
 
 std::optional<explanation> explain(const cluster::state& s, const std::vector<event>& history,
-                                   const std::string& subject) {
-  return why_detail::explain_any(s, history, subject, {});
-}
-
-std::optional<explanation> explain(const cluster::state_ptr& s, const std::vector<event>& history,
                                    const std::string& subject, const own_knowledge& known) {
-  auto found = why_detail::explain_any(*as_known_here(s, known), history, subject, known);
+  using why_detail::explainer;
+  diagnosis::cluster_diagnosis d(s, known, s.now());
+  auto found = explainer(d, history, subject).resource();
+  if (!found) found = explainer(d, history, subject).group();
+  if (!found) found = explainer(d, history, subject).node();
+  if (!found) found = explainer(d, history, subject).left_behind();
   if (!found) return found;
-  found->outputs = failure_outputs(*s, subject);
-  if (known.unled) found->unled = cluster::date_of(*s, s->now());
-  std::vector<std::string> first;
-  for (auto& [resource, ordinal] : known.stopped.instances) {
-    bool meant = subject == resource.text || subject == known.self.text || subject == cluster::group_of(*s, resource);
-    if (meant && first.size() + found->now.size() < max_rows)
-      first.push_back(stopped_text(resource, known.self, known.stopped.why));
-  }
-  found->now.insert(found->now.begin(), first.begin(), first.end());
+  found->outputs = failure_outputs(s, subject);
+  if (known.unled) found->unled = cluster::date_of(s, s.now());
+  if (found->now.size() > max_rows) found->now.resize(max_rows);
   return found;
 }
 

@@ -8,7 +8,7 @@
 // for. What the history has no more is named by its index: each record keeps its first cause and reason all the same.
 #pragma once
 
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "messages/console/console.hpp"
 
 #include <optional>
@@ -16,11 +16,8 @@
 namespace troupe::console {
 
 // nullopt: there is no resource, group or node of that name, and none that still runs. Of a group: all its members. `history` in the log's order.
+// `s` is as_known_here().
 std::optional<explanation> explain(const cluster::state& s, const std::vector<event>& history,
-                                   const std::string& subject);
-
-// The same with what this node knows beside the log.
-std::optional<explanation> explain(const cluster::state_ptr& s, const std::vector<event>& history,
-                                   const std::string& subject, const own_knowledge& known);
+                                   const std::string& subject, const own_knowledge& known = {});
 
 } // namespace troupe::console

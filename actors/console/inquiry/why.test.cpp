@@ -293,7 +293,7 @@ TEST_CASE("what is no longer configured: what has failed and what was said of it
   };
   auto held = explain(c.s, c.history, "db"); // what has failed has to be stopped there
   REQUIRE(held);
-  CHECK(held->now[0] == "db failed on n1 (exit code 1) and must be stopped there");
+  CHECK(held->now[0] == "db failed on n1 (exit code 1)");
   check(*held);
 
   auto stop =

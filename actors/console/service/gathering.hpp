@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/console/inquiry/fencing/survival_check.hpp"
-#include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"
 #include "messages/console/console.hpp"

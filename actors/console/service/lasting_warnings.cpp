@@ -5,7 +5,7 @@
 #include "actors/console/health/finders.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/fencing/survival_check.hpp"
-#include "actors/supervisor/survival/survival.hpp"
+#include "actors/diagnosis/survival.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"
 
@@ -28,7 +28,7 @@ static std::set<finding_kind> kinds_sent_by_nodes(const cluster::state& s) {
 static std::vector<finding> forecast_warnings(const cluster::state& s, stamp now, const own_knowledge& known) {
   std::vector<finding> out;
   if (s.config().value.nodes.size() < 2) return out;
-  const auto forecast = supervisor::survival_of(s, faults_of(s, known), known.self, now);
+  const auto forecast = diagnosis::survival_of(s, faults_of(s, known), known.self, now);
   auto report = [&](const std::optional<failover_obstacle>& obstacle, const std::string& site) {
     if (!obstacle || obstacle->kind == obstacle_kind::not_checked) return;
     add(out, {.kind = finding_kind::failover_not_assured,

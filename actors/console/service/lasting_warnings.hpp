@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/cluster/ledger/messages.hpp"
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"
 #include "messages/findings/finding.hpp"

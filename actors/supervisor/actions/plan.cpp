@@ -17,7 +17,6 @@
 #include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/actions/supposed_replicas.hpp"
 #include "actors/supervisor/actions/undone.hpp"
-#include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/site_loss.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/config/node_kinds.hpp"
@@ -67,10 +66,8 @@ public:
       cluster::transaction restored(s_, s_.index().next(), s_.now(), {});
       for (auto& [key, lease] : leases) restored.put(key, lease.value);
       restored.commit();
-      out_.unserved = unserved_addresses(s_, [&](auto& n) { return is_gone(n); });
-      out_.served_alone = addresses_served_alone(s_, [&](auto& n) { return is_gone(n); });
-      out_.served_by_survivor = served_by_survivor(s_, [&](auto& n) { return is_gone(n); });
-      say_all(without_majority(s_, [&](auto& n) { return is_gone(n); }));
+      out_.without_quorum = lose_quorum(s_, [&](auto& n) { return is_gone(n); });
+      say_all(out_.without_quorum->sentences);
     } else if (out_.refused.empty()) {
       if (incremental_) ready_.skip_unaffected();
       ready_.begin(s_);
@@ -213,7 +210,7 @@ private:
       if (bad != refusal::none) return fmt::format("cannot simulate the loss of {}: {}", n.text, plain_text(bad));
     }
     for (auto& n : nodes) lose_guests_of(n);
-    for (auto& one : doubtful_promotion_scores(s_).items) say(command::attributes{{one}}, one.node);
+    for (auto& one : doubtful_promotion_scores(s_)) say(command::attributes{{one}}, one.node);
     for (auto& v : s_.constitution().voters)
       if (is_gone(self_) && cluster::acting_session(s_, v.node)) self_ = v.node; // the next leader
     return {};
@@ -668,7 +665,6 @@ private:
       out_.others.push_back(f.target.text + ": " + f.text);
     }
     say_all(left_to_nodes(s_));
-    say_all(without_place(s_));
   }
 
   void say_all(std::vector<std::string> sentences) {

@@ -16,6 +16,7 @@
 #pragma once
 
 #include "actors/supervisor/actions/ready.hpp"
+#include "actors/supervisor/actions/undone.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 #include "messages/console/forecast.hpp"
 
@@ -71,9 +72,7 @@ struct plan {
   std::optional<duration> watchdog_wait{};                     // the longest lease that had to expire
   std::set<std::string> lost_sites{};
   bool only_whole_sites = false; // no other node was asked to fail
-  std::set<resource_name> unserved{}; // if `leaderless`: see unserved_addresses()
-  std::set<resource_name> served_alone{}; // if `leaderless`: see addresses_served_alone()
-  std::map<resource_name, node_name> served_by_survivor{}; // if `leaderless`: see the function
+  std::optional<quorum_loss> without_quorum{}; // if `leaderless`
   std::size_t placements = 0, examined = 0; // the work: runs of place(), and resources and instances that ready() read
 };
 

@@ -280,18 +280,6 @@ TEST_CASE("a question that the kernel refuses is no plan") {
   CHECK(plan_of(w.log.s, {bad, {}, {}}).refused.starts_with("the configuration would be rejected: it removes node n3"));
 }
 
-TEST_CASE("an operator sees what no node may run, and is not told of what he has stopped himself") {
-  auto w = settled(shop());
-  w.log.operator_says(command::directive{.kind = directive_kind::target_role, .subject = "redis"});
-  for (auto n : {"n1", "n2", "n3"}) w.direct(directive_kind::standby, n);
-  auto p = plan_of(w.log.s);
-  CHECK(p.others == lines{"db stays stopped: no node is allowed to run it", "web stays stopped: no node is allowed to run it"});
-  auto next = shop(); // what is new has no place to lose
-  next.resources.push_back(plain("zed"));
-  p = plan_of(w.log.s, {.configuration = next, .failing = {}, .standby = {}});
-  CHECK(p.others.back() == "zed stays stopped: no node is allowed to run it");
-}
-
 TEST_CASE("a new target that an operator's word goes before is said to change nothing") {
   auto w = settled(shop());
   auto next = shop();

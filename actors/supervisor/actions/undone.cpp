@@ -3,7 +3,6 @@
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"
-#include "actors/supervisor/placement/placing.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 #include "messages/config/even_split.hpp"
 
@@ -47,68 +46,60 @@ std::map<resource_name, node_name> served_by_survivor(const cluster::state& s,
   return out;
 }
 
-std::set<resource_name> unserved_addresses(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
+static void find_served_addresses(quorum_loss& out, const cluster::state& s,
+                                  const std::function<bool(const node_name&)>& gone) {
   std::set<node_name> remaining;
   for (const auto& [key, m] : s.all<member_key>())
     if (!gone(key.node)) remaining.insert(key.node);
-  std::set<resource_name> out;
   for (const auto& [key, lease] : s.all<cluster::address_lease_key>()) {
+    if (!gone(key.node)) out.served_alone.merge(cluster::served_without_quorum(s.model(), key.node, lease.value));
     if (cluster::can_be_renewed(lease.value, gone(key.node) ? std::set{key.node} : remaining)) continue;
-    for (const auto& held : cluster::guarded_addresses(s, key.node)) out.insert(held.resource);
+    for (const auto& held : cluster::guarded_addresses(s, key.node)) out.unserved.insert(held.resource);
   }
-  const auto served = served_by_survivor(s, gone);
-  for (const auto& r : cluster::pair_addresses(s))
-    if (served.contains(r))
-      out.erase(r);
-    else if (cluster::is_held(s, r))
-      out.insert(r);
-  return out;
+  out.served_by_survivor = served_by_survivor(s, gone);
+  for (const auto& r : cluster::pair_addresses(s)) {
+    out.served_alone.erase(r);
+    if (cluster::is_held(s, r)) out.unserved.insert(r);
+  }
+  for (const auto& [r, node] : out.served_by_survivor) {
+    out.unserved.erase(r);
+    if (cluster::may_be_active_on(s, r, node).active > 0) out.served_alone.insert(r);
+  }
 }
 
-std::set<resource_name> addresses_served_alone(const cluster::state& s,
-                                               const std::function<bool(const node_name&)>& gone) {
-  std::set<resource_name> out;
-  for (const auto& [key, lease] : s.all<cluster::address_lease_key>())
-    if (!gone(key.node)) out.merge(cluster::served_without_quorum(s.model(), key.node, lease.value));
-  for (const auto& r : cluster::pair_addresses(s)) out.erase(r);
-  for (const auto& [r, node] : served_by_survivor(s, gone))
-    if (cluster::may_be_active_on(s, r, node).active > 0) out.insert(r);
-  return out;
-}
-
-std::vector<std::string> without_majority(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
+quorum_loss lose_quorum(const cluster::state& s, const std::function<bool(const node_name&)>& gone) {
   auto& voters = s.constitution().voters;
   auto left = std::count_if(voters.begin(), voters.end(), [&](auto& v) { return !gone(v.node); });
-  std::vector<std::string> out{fmt::format(
-      "No quorum with {} of {} voters left: nothing would be fenced, started or moved", left, voters.size())};
   bool stops = s.config().value.no_quorum == config::no_quorum_policy::stop;
-  const bool is_half = stops && 2 * left == std::ssize(voters);
+  quorum_loss out{stops && s.config().value.fencing != config::fencing_policy::off && 2 * left == std::ssize(voters)};
+  find_served_addresses(out, s, gone);
+  auto& said = out.sentences;
+  said.push_back(fmt::format("No quorum with {} of {} voters left: nothing would be fenced, started or moved", left,
+                             voters.size()));
   const auto stopped_by_half = config::stopped_in_even_split(s.model());
-  const auto unserved = unserved_addresses(s, gone);
-  const auto served = addresses_served_alone(s, gone);
-  for (const auto& [r, node] : served_by_survivor(s, gone))
-    if (!served.contains(r))
-      out.push_back(fmt::format("{} would still take over {} as a stand-in (pair-failover)", node.text, r.text));
+  for (const auto& [r, node] : out.served_by_survivor)
+    if (!out.served_alone.contains(r))
+      said.push_back(fmt::format("{} would still take over {} as a stand-in (pair-failover)", node.text, r.text));
   for (auto& [key, m] : s.all<member_key>()) {
     std::string held, lapsed, kept;
-    const bool keeps = is_half && std::ranges::count(voters, key.node, &voter::node) > 0;
+    const bool keeps = out.is_half && std::ranges::count(voters, key.node, &voter::node) > 0;
+    const bool freezes = !stops && !fences_itself_without_quorum(s, key.node);
     cluster::for_each_holder_on(s, key.node, [&](const cluster::holder_key& at, const cluster::holder&) {
-      const bool is_kept = served.contains(at.resource) || (keeps && !stopped_by_half.contains(at.resource));
-      auto& list = unserved.contains(at.resource) ? lapsed : is_kept ? kept : held;
+      const bool is_kept = out.served_alone.contains(at.resource) || (keeps && !stopped_by_half.contains(at.resource));
+      auto& list = out.unserved.contains(at.resource) ? lapsed : is_kept ? kept : held;
       list += (list.empty() ? "" : ", ") + at.resource.text;
+      if (&list != &lapsed && (is_kept || freezes)) out.kept.emplace(at.resource, at.node);
     });
-    if (!lapsed.empty() && !gone(key.node))
-      out.push_back(fmt::format("{} would stop serving {}: {}", key.node.text, lapsed,
-                                cluster::has_only_pair_addresses(s) ? "it is not allowed or not fit to serve alone"
-                                                                    : "too few voters renew its lease"));
-    if (!kept.empty() && !gone(key.node)) out.push_back(fmt::format("{} would keep serving {}", key.node.text, kept));
-    if (held.empty() || gone(key.node)) continue;
-    if (!stops && fences_itself_without_quorum(s, key.node)) {
-      out.push_back(fmt::format("{} would stop {}, or be reset by its watchdog", key.node.text, held));
-      continue;
-    }
-    out.push_back(stops ? fmt::format("{} would stop {} (no-quorum = stop)", key.node.text, held)
-                        : fmt::format("{} would keep running {} (no-quorum = freeze)", key.node.text, held));
+    if (gone(key.node)) continue;
+    if (!lapsed.empty())
+      said.push_back(fmt::format("{} would stop serving {}: {}", key.node.text, lapsed,
+                                 cluster::has_only_pair_addresses(s) ? "it is not allowed or not fit to serve alone"
+                                                                     : "too few voters renew its lease"));
+    if (!kept.empty()) said.push_back(fmt::format("{} would keep serving {}", key.node.text, kept));
+    if (held.empty()) continue;
+    said.push_back(stops     ? fmt::format("{} would stop {} (no-quorum = stop)", key.node.text, held)
+                   : freezes ? fmt::format("{} would keep running {} (no-quorum = freeze)", key.node.text, held)
+                             : fmt::format("{} would stop {}, or be reset by its watchdog", key.node.text, held));
   }
   return out;
 }
@@ -120,22 +111,6 @@ std::vector<std::string> left_to_nodes(const cluster::state& s) {
       out.push_back(fmt::format("trouped on {0} is restarting, but its resources are managed: {0} will be fenced "
                                 "unless it rejoins first",
                                 key.node.text));
-  return out;
-}
-
-std::vector<std::string> without_place(const cluster::state& s) {
-  std::vector<std::string> out;
-  for (auto& r : s.config().value.resources) {
-    auto* a = s.find(cluster::assignment_key{r.name});
-    auto group = cluster::group_of(s, r.name);
-    if (cluster::wanted_role(s, r, group) == config::role::stopped) continue;
-    if (!a && too_early_to_place(s, r.name))
-      out.push_back(r.name.text + " is not placed until all nodes have joined and probed it");
-    else if (cluster::left_alone(s, r.name, {}, group))
-      continue; // also that it runs nowhere
-    else if (!a || a->value.places.empty())
-      out.push_back(r.name.text + " stays stopped: no node is allowed to run it");
-  }
   return out;
 }
 

@@ -1,7 +1,7 @@
 #include "actors/cluster/testing/tracking.hpp"
+#include "actors/diagnosis/survival.hpp"
 #include "actors/scheduler/native/fixture.hpp"
 #include "actors/supervisor/placement/placing.hpp"
-#include "actors/supervisor/survival/survival.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 
 namespace troupe::supervisor::address_moves_test {
@@ -115,7 +115,7 @@ TEST_CASE("the forecast promises no failover of an address to an unfit node") {
   directed d(c);
   for (const auto* name : {"n1", "n2", "n3"}) d.follow(report_tracking(d, name, "vip", {holds, holds}));
   CHECK(d.place_and_act() == lines{"start vip n1"});
-  const auto forecast = [&] { return survival_of(d.s, {}, node_name{"n1"}, d.s.now()); };
+  const auto forecast = [&] { return diagnosis::survival_of(d.s, {}, node_name{"n1"}, d.s.now()); };
   d.follow(report_tracking(d, "n2", "vip", {holds, failed}));
   CHECK(forecast().tolerated_losses == 1);
   d.follow(report_tracking(d, "n3", "vip", {failed, holds}));

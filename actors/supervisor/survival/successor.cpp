@@ -2,8 +2,7 @@
 
 #include "actors/cluster/attributes/attributes.hpp"
 #include "actors/cluster/attributes/replica_lag.hpp"
-#include "actors/cluster/holdings.hpp"
-#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/instance_state.hpp"
 #include "actors/cluster/replication/fallen_scores.hpp"
 #include "actors/cluster/replication/positions.hpp"
 #include "agents/needs.hpp"
@@ -19,15 +18,10 @@ using config::role;
 
 constexpr const char* elected_score = "1";
 
-bool is_working(const cluster::state& s, const cluster::holder_key& key, const cluster::holder& h) {
-  const auto* m = cluster::member_of(s, key.node);
-  return cluster::is_ready(h) && m != nullptr && cluster::is_trusted(*m) && m->boot == key.boot;
-}
-
 role working_role(const cluster::state& s, const resource_name& resource, const node_name& node) {
   auto best = role::stopped;
   cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
-    if (key.node != node || !is_working(s, key, h)) return;
+    if (key.node != node || !works(state_of(s, key, h))) return;
     const bool is_being_promoted = h.open && h.open->action == config::action::promote;
     best = std::max(best, is_being_promoted ? role::started : h.role);
   });
@@ -103,11 +97,21 @@ std::string lag_text(const cluster::state& s, const resource_name& resource, con
 std::optional<node_name> lagging_replica(const cluster::state& s, const resource_name& resource) {
   std::optional<node_name> found;
   cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
-    if (!found && cluster::is_lagging(s, resource, key.node) && successor_detail::is_working(s, key, h) &&
+    if (!found && cluster::is_lagging(s, resource, key.node) && works(state_of(s, key, h)) &&
         judge_successor(s, resource, key.node, config::role::promoted) == takeover::lags)
       found = key.node;
   });
   return found;
+}
+
+std::vector<command::attribute_item> doubtful_promotion_scores(const cluster::state& s) {
+  std::vector<command::attribute_item> scores;
+  for (const auto& [key, found] : s.all<cluster::failure_key>())
+    if (const auto* r = cluster::configured_definition(s, key.resource);
+        r != nullptr && r->promotable && cluster::acting_session(s, key.node) &&
+        cannot_start(judge_successor(s, key.resource, key.node, config::role::started)))
+      scores.push_back({key.node, command::lifetime::reboot, promotion_attribute(key.resource), "-INFINITY"});
+  return scores;
 }
 
 bool agent_elects(const cluster::state& s, const resource_name& resource) {
@@ -120,7 +124,7 @@ std::vector<command::attribute_item> election_scores(const cluster::state& s, co
   std::vector<command::attribute_item> scores;
   std::uint32_t replicas = 0;
   cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
-    if (h.role == config::role::promoted || !successor_detail::is_working(s, key, h)) return;
+    if (h.role == config::role::promoted || !works(state_of(s, key, h))) return;
     ++replicas;
     if (!cluster::promotion_score(s, resource, key.node))
       scores.push_back(

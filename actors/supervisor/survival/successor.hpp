@@ -35,6 +35,10 @@ std::string lag_text(const cluster::state& s, const resource_name& resource, con
 // A working replica that placement passes over only because it lags.
 std::optional<node_name> lagging_replica(const cluster::state& s, const resource_name& resource);
 
+// Makes each instance whose start has failed ineligible for promotion. A plan assumes that its next start succeeds, so
+// its old score would take the primary from the replica that really takes over.
+std::vector<command::attribute_item> doubtful_promotion_scores(const cluster::state& s);
+
 // --- Agents that elect ---
 
 bool agent_elects(const cluster::state& s, const resource_name& resource);

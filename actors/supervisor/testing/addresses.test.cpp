@@ -1,8 +1,8 @@
 // The failover of addresses by the expiry of a lease, in ready() and in plans.
 #include "actors/cluster/testing/address_steps.hpp"
+#include "actors/diagnosis/survival.hpp"
 #include "actors/supervisor/actions/plan.hpp"
 #include "actors/supervisor/node_loss/failing_nodes.hpp"
-#include "actors/supervisor/survival/survival.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 
 namespace troupe::supervisor::address_test {
@@ -118,21 +118,21 @@ TEST_CASE("a plan releases the address of a lost node, and its database waits fo
   CHECK(made.steps.at(0).resource == vip);
   CHECK(cluster::may_be_active_on(made.after, vip, n1).active == 0);
   CHECK(cluster::is_held(made.after, vip));
-  const auto obstacle = survival_of(c.s, {}, n2, c.clock).obstacle.value();
+  const auto obstacle = diagnosis::survival_of(c.s, {}, n2, c.clock).obstacle.value();
   CHECK(obstacle.kind == console::obstacle_kind::no_fence_device);
   CHECK(obstacle.resources == std::vector{resource_name{"db"}});
 }
 
 TEST_CASE("addresses survive the loss of a node with three voters, unless they are pinned") {
   served c;
-  CHECK(survival_of(c.s, {}, n2, c.clock).tolerated_losses == 1);
+  CHECK(diagnosis::survival_of(c.s, {}, n2, c.clock).tolerated_losses == 1);
   SUBCASE("maintenance") {
     c.operator_says(command::directive{.kind = command::directive_kind::maintenance, .subject = "vip"});
   }
   SUBCASE("two voters") {
     c.say(command::voters_elected{{{n1, journal_id{1}}, {n2, journal_id{2}}}});
   }
-  CHECK(survival_of(c.s, {}, n2, c.clock).tolerated_losses == 0);
+  CHECK(diagnosis::survival_of(c.s, {}, n2, c.clock).tolerated_losses == 0);
 }
 
 TEST_CASE("without quorum an address stops even under no-quorum = freeze") {
@@ -140,7 +140,7 @@ TEST_CASE("without quorum an address stops even under no-quorum = freeze") {
   configured.no_quorum = config::no_quorum_policy::freeze;
   const served c(configured);
   const auto made = make_plan(c.s, {.failing = {n2, n3}}, n1);
-  CHECK(made.unserved == std::set{vip});
+  CHECK(made.without_quorum->unserved == std::set{vip});
   CHECK(made.others.back() == "n1 would stop serving vip: too few voters renew its lease");
 }
 

@@ -1,5 +1,6 @@
 // What the cluster tells an operator in each state. The answers are pinned in answers/, so that each changed sentence
 // is a visible decision. TROUPE_REWRITE_ANSWERS=1 rewrites the files.
+#include "actors/diagnosis/blocker.hpp"
 #include "tests/simulated/requests/sending.hpp"
 #include "tests/simulated/requests/states.hpp"
 #include "tools/client/views/forecast/rehearsal_text.hpp"
@@ -18,6 +19,28 @@ namespace troupe::sim::request_matrix::answers {
 
 using command::directive_kind;
 
+bool has_finding(const console::problem& p, const std::function<bool(const console::finding&)>& test) {
+  return test(p.cause) || std::ranges::any_of(p.consequences, test);
+}
+
+bool lists(const console::problem& p, const resource_name& r) {
+  return has_finding(p, [&](const auto& f) { return f.resource == r || std::ranges::contains(f.resources, r); });
+}
+
+bool names_cause(const console::problem& p, const console::resource_cause& cause) {
+  using enum diagnosis::blocker_scope;
+  return has_finding(p, [&](const console::finding& f) {
+    switch (diagnosis::row_of(cause).scope) {
+    case quorum: return console::entry_of(f.kind).scope == console::finding_scope::quorum;
+    case node: return f.node == cause.node;
+    case failure: return f.resource == cause.resource && f.node == cause.node;
+    case request: return f.next_command == cause.next_command;
+    case resource: break;
+    }
+    return f.resource == cause.resource || std::ranges::contains(f.resources, cause.resource);
+  });
+}
+
 // Each question goes to its own copy of the cluster, so all of them meet the same state.
 class interview {
 public:
@@ -29,6 +52,8 @@ public:
     section("status", [&] { return overview(); });
     section("wait", [&] { return verdict({}); });
     for (const auto& r : c_.log().config().resources) section("why " + r.name.text, [&] { return about(r.name); });
+    for (const auto& r : c_.log().config().resources)
+      section("causes of " + r.name.text, [&] { return conflicts(r.name); });
     for (const auto& node : {busy_node, tape_node})
       section("standby --dry-run " + node.text, [&] { return dry_run({directive_kind::standby, node.text}); });
     section("move --dry-run web n2",
@@ -92,16 +117,51 @@ private:
     const auto why = answer_to<console::explanation>(console::ask_why{r.text});
     std::string out;
     for (const auto& line : why.now) out += line + "\n";
+    if (why.cause) out += "cause: " + text_of(*why.cause) + "\n";
     return out + "wait: " + verdict({r.text});
+  }
+
+  // The page shows the problems of `status` and the answer of `why`. Returns nothing: a disagreement is a violation.
+  std::string conflicts(const resource_name& r) {
+    const auto alone = [](const std::function<std::string()>& ask) {
+      return *texts_of(in_copy([&] { return facts{{topic::answers, ask()}}; }), topic::answers).begin();
+    };
+    const auto of_why = alone([&] {
+      const auto cause = answer_to<console::explanation>(console::ask_why{r.text}).cause;
+      return cause ? cause->what : "";
+    });
+    const auto of_wait = alone([&] { return verdict({r.text}); });
+    const auto of_dry_run =
+        alone([&] { return dry_run({directive_kind::target_role, r.text, false, config::role::started}); });
+    const auto s = status({});
+    const auto& line = *std::ranges::find(s.cluster->services, r, &console::service_line::resource);
+    const auto expect = [&](bool holds, std::string_view who, const std::string& said) {
+      if (!holds) throw std::runtime_error(fmt::format("{} says '{}', but the cause is '{}'", who, said, of_why));
+    };
+    expect(of_why == (line.cause ? line.cause->what : ""), "status", line.cause ? line.cause->what : "");
+    if (!line.cause || line.now == console::service_state::stopped) return {};
+    const auto problem = std::ranges::find_if(
+        s.health->problems, [&](const auto& p) { return lists(p, r) && names_cause(p, *line.cause); });
+    expect(problem != s.health->problems.end(), "status", "no such problem");
+    expect(!of_wait.starts_with("blocked") || of_wait.contains(problem->cause.what) ||
+               of_wait.contains("fencing of " + line.cause->node.text + " has failed"),
+           "the wait", of_wait);
+    const auto stays = r.text + " stays stopped: ";
+    if (line.now == console::service_state::nowhere ||
+        (of_dry_run.contains(stays) && line.cause->kind != "in-progress"))
+      expect(of_dry_run.contains(stays + of_why), "the dry run", of_dry_run);
+    if (line.cause->kind == "maintenance") expect(of_dry_run.contains(of_why), "the dry run", of_dry_run);
+    return {};
   }
 
   std::string rehearsal() {
     const auto& config = c_.log().config();
-    const auto calm = answer_to<console::plan_answer>(console::ask_plan{});
     std::vector<cli::loss> all;
     const auto lose = [&](cli::lost_thing kind, const std::string& name, const std::vector<node_name>& nodes) {
-      const cli::what_if then{nodes, answer_to<console::plan_answer>(console::ask_plan{.failing = nodes})};
-      all.push_back(cli::judge_loss(kind, name, config, calm, then, cli::agent_times(config, {})));
+      const console::ask_plan question{
+          .failing = nodes, .with_effects = true, .cut_off = kind == cli::lost_thing::network};
+      const auto planned = answer_to<console::plan_answer>(question);
+      all.push_back(cli::judge_loss(kind, name, config, planned, cli::agent_times(config, {})));
     };
     lose(cli::lost_thing::node, "n1", {busy_node});
     lose(cli::lost_thing::node, "n2", {tape_node});
@@ -145,7 +205,7 @@ void check_pinned(const std::string& path, const std::string& text) {
   CHECK_MESSAGE(was == is, fmt::format("{}:{}", path, at));
 }
 
-TEST_CASE("answers: status, why, waits, dry runs and rehearsals are as pinned") {
+TEST_CASE("answers: status, why, waits, dry runs and rehearsals are as pinned, and name the same cause") {
   const auto states = explained_states();
   std::vector<std::string> texts(states.size());
   for (const auto& shape : {cluster_shape{.name = "pair", .full_nodes = 2, .has_addresses = true}, {"three", 3}}) {

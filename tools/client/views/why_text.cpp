@@ -53,6 +53,7 @@ std::string why_text(const console::explanation& e) {
   std::string out;
   if (e.unled) out += unled_text(*e.unled) + "\n";
   for (auto& line : e.now) out += line + "\n";
+  if (e.cause) out += "Cause: " + text_of(*e.cause) + "\n";
   for (std::size_t i = 0; i < std::min(e.outputs.size(), max_outputs_shown); ++i)
     out += "\n" + agent_output_text(e.outputs[i]);
   if (e.outputs.size() > max_outputs_shown)
@@ -91,6 +92,7 @@ nlohmann::ordered_json why_json(const console::explanation& e) {
   return {{"subject", e.subject},
           {"unled_as_of", e.unled ? ordered_json(text_of(*e.unled)) : ordered_json()},
           {"now", e.now},
+          {"cause", cause_json(e.cause)},
           {"chain", list_of(e.chain, event_json)},
           {"forgotten", forgotten},
           {"longer", e.longer},

@@ -48,7 +48,7 @@ public:
     , file_(std::move(file))
     , config_(file_ ? *file_ : asked<console::config_answer>(o, console::ask_config{}).configuration)
     , times_(config_, asked<console::event_list>(o, console::ask_history{console::max_history}).events)
-    , calm_(plan(file_, {})) {
+    , calm_(plan({file_})) {
     if (!file_) status_ = asked<console::node_status>(o, console::ask_status{.with_survival = true});
   }
 
@@ -92,18 +92,21 @@ public:
   }
 
 private:
-  console::plan_answer plan(const std::optional<config::cluster>& c, std::vector<node_name> failing) {
-    return asked<console::plan_answer>(options_, console::ask_plan{c, std::move(failing), {}, file_.has_value()});
+  console::plan_answer plan(console::ask_plan question) {
+    question.settled = file_.has_value();
+    question.with_effects = true;
+    auto planned = asked<console::plan_answer>(options_, question);
+    if (planned.refused.empty() && !planned.effects) throw no_answer_to_it(outdated_daemon());
+    return planned;
   }
 
   loss without(lost_thing kind, std::string name, const std::vector<node_name>& nodes) {
-    return judge_loss(kind, std::move(name), config_, calm_, {nodes, plan(file_, nodes)}, times_);
+    const auto planned = plan({.configuration = file_, .failing = nodes, .cut_off = kind == lost_thing::network});
+    return judge_loss(kind, std::move(name), config_, planned, times_);
   }
 
   loss without_site(const std::string& site) {
-    const console::ask_plan question{.configuration = file_, .settled = file_.has_value(), .failing_sites = {site}};
-    const what_if then{config::nodes_in(config_, site), asked<console::plan_answer>(options_, question)};
-    return judge_loss(lost_thing::site, site, config_, calm_, then, times_);
+    return judge_loss(lost_thing::site, site, config_, plan({.configuration = file_, .failing_sites = {site}}), times_);
   }
 
   void pairs(std::vector<loss>& out) {
@@ -129,11 +132,11 @@ private:
     std::vector<target_loss> targets;
     for (const auto& t : d.targets)
       targets.push_back({t, *std::ranges::find(known, t.text, &loss::name),
-                         judge_loss(lost_thing::node, t.text, rest, calm_, {{t}, plan(rest, {t})}, times_)});
+                         judge_loss(lost_thing::node, t.text, rest, plan({rest, {t}}), times_)});
     auto out = judge_device(d.name, targets);
     if (std::ranges::count(calm_.last_sbd_disks, d.name) == 0) return out;
     auto online = online_among(d.targets, known);
-    auto reset = judge_loss(lost_thing::device, d.name.text, rest, calm_, {online, plan(rest, online)}, times_);
+    auto reset = judge_loss(lost_thing::device, d.name.text, rest, plan({rest, online}), times_);
     reset.resets = true;
     reset.waiting = out.waiting;
     reset.why = "if one disk fails, sbd resets every node that uses it";
@@ -146,9 +149,9 @@ private:
     if (config_.nodes.size() != 2) return std::nullopt;
     std::vector<loss> either;
     for (const auto& shot : config_.nodes) {
-      what_if then{{shot.name}, plan(file_, {shot.name})};
-      if (then.planned.leaderless || !then.planned.refused.empty()) return std::nullopt;
-      either.push_back(judge_loss(lost_thing::network, n.name, config_, calm_, then, times_));
+      const auto then = plan({file_, {shot.name}});
+      if (then.leaderless || !then.refused.empty()) return std::nullopt;
+      either.push_back(judge_loss(lost_thing::network, n.name, config_, then, times_));
     }
     auto worse =
         std::ranges::max(either, {}, [](const loss& l) { return std::pair(count_of(l, fate::down), l.harmed.size()); });

@@ -2,8 +2,8 @@
 
 #include "actors/cluster/testing/address_steps.hpp"
 #include "actors/console/inquiry/cluster_health.hpp"
-#include "actors/console/inquiry/own_knowledge.hpp"
 #include "actors/console/inquiry/why.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 #include "messages/findings/testing.hpp"
 

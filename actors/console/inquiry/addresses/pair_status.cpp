@@ -10,26 +10,6 @@ namespace troupe::console {
 
 namespace pair_rows {
 
-void correct_service(cluster_status& out, service_line& line, const pair_sighting& seen, const node_name& self) {
-  line.too_many = false;
-  line.again.reset();
-  line.needs_node = {};
-  line.needs_resource = {};
-  if (seen.is_stopped) {
-    line.now = service_state::stopped;
-  } else if (seen.serving.empty()) {
-    line.now = service_state::waits;
-    line.unserved = true;
-  } else if (seen.is_unwanted) {
-    line.now = service_state::waits;
-    out.waits.push_back(
-        {line.resource, 0, seen.serving, wait_reason::not_joined, text_of(line.resource, seen, self), seen.serving});
-  } else {
-    line.now = service_state::good;
-    line.places = {command::placement{seen.serving}};
-  }
-}
-
 // The log's word on the holder no longer applies. Without quorum, its track results are out of date too.
 bool is_superseded(const finding& f, const pair_sightings& seen, bool has_quorum) {
   using enum finding_kind;
@@ -87,19 +67,17 @@ void correct_pair_holders(std::vector<holder_line>& holders, const cluster::stat
   for (auto& h : holders) h.pair_failover = cluster::has_pair_failover(s, h.resource);
 }
 
-void correct_pair_status(cluster_status& out, const cluster::state& s, const own_knowledge& known) {
+void correct_pair_status(cluster_status& out, const diagnosis::cluster_diagnosis& d) {
   using namespace pair_rows;
-  const auto seen = sightings_of(s, known);
+  const auto& s = d.state();
+  const auto& known = d.knowledge();
+  const auto& seen = d.sightings();
   if (seen.empty() && !cluster::is_plain_pair(s)) return;
   correct_pair_holders(out.holders, s, seen);
-  const auto is_seen = [&](const auto& line) { return seen.contains(line.resource); };
-  std::erase_if(out.waits, is_seen);
-  std::erase_if(out.overdue, is_seen);
   const auto& overrides = known.addresses.overrides.serves;
   for (auto& line : out.services) {
     line.pair_failover = cluster::fails_over_in_pair(s, line.resource);
     if (overrides.contains(line.resource)) line.stand_in_override = overrides.at(line.resource);
-    if (is_seen(line)) correct_service(out, line, seen.at(line.resource), known.self);
   }
   std::erase_if(out.findings, [&](const finding& f) { return is_superseded(f, seen, !known.unled); });
   add_findings(out, s, known, seen);

@@ -1,7 +1,7 @@
 // Corrects a status by what is known of the addresses of a plain pair (pair_sightings.hpp). Pure.
 #pragma once
 
-#include "actors/console/inquiry/addresses/pair_sightings.hpp"
+#include "actors/diagnosis/diagnosis.hpp"
 
 namespace troupe::console {
 
@@ -9,6 +9,6 @@ namespace troupe::console {
 void correct_pair_holders(std::vector<holder_line>& holders, const cluster::state& s, const pair_sightings& seen);
 
 // Also the resources, their waits and the findings.
-void correct_pair_status(cluster_status& out, const cluster::state& s, const own_knowledge& known);
+void correct_pair_status(cluster_status& out, const diagnosis::cluster_diagnosis& d);
 
 } // namespace troupe::console

@@ -8,7 +8,7 @@
 #include "actors/console/inquiry/cluster_health.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/inquiry/why.hpp"
-#include "actors/supervisor/survival/survival.hpp"
+#include "actors/diagnosis/survival.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/findings/testing.hpp"
@@ -38,12 +38,11 @@ struct shown {
   shown(const script& c, const own_knowledge& known) {
     const auto whole = std::make_shared<const cluster::state>(c.s);
     const auto s = as_known_here(whole, with_lapsed_addresses(c.s, known));
-    status = {.node = known.self, .session = session_id{}, .cluster = whole_status(*s, c.clock)};
+    status = {.node = known.self, .session = session_id{}, .cluster = whole_status(*s, c.clock, known)};
     status.replica = {.as = part::follower, .leader = known.unled ? node_name{} : n1};
     status.links = {{known.self == n1 ? n2 : n1, false, false}};
     if (known.unled) status.unled = known.unled_for;
-    correct_pair_status(*status.cluster, *s, known);
-    why = explain(whole, {}, "vip", known).value().now.at(0);
+    why = explain(*s, {}, "vip", known).value().now.at(0);
   }
   [[nodiscard]] std::vector<finding> findings() const { return flattened(assess_health(status).problems); }
   [[nodiscard]] lines found() const {
@@ -64,7 +63,7 @@ lines found_in(const script& c) {
 }
 
 survival forecast_of(const script& c) {
-  return supervisor::survival_of(c.s, {}, n1, c.clock);
+  return diagnosis::survival_of(c.s, {}, n1, c.clock);
 }
 
 void request(script& c, command::directive d) {

@@ -7,8 +7,8 @@
 #include "actors/cluster/reports/node_findings.hpp"
 #include "actors/cluster/rules/apply.hpp"
 #include "actors/console/inquiry/weakness.hpp"
+#include "actors/diagnosis/survival.hpp"
 #include "actors/fencing/slowest_off.hpp"
-#include "actors/supervisor/survival/survival.hpp"
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
 
@@ -87,7 +87,7 @@ survival survival_check::of(const cluster::state& s, const own_knowledge& known,
     std::lock_guard lock(mutex_);
     if (last_ && last_->state == state && last_->faults == faults && now < last_->expires) return last_->result;
   }
-  auto result = supervisor::survival_of(s, faults, known.self, now);
+  auto result = diagnosis::survival_of(s, faults, known.self, now);
   result.unmeasured = fencing::unmeasured_voters(s);
   if (!result.unmeasured.empty() && s.has(feature::full_turns)) result.unmeasured_turn = fencing::turn_length(s);
   const auto expires = forecast_expiry(s, now);

@@ -1,7 +1,7 @@
 // The survival forecast of `status`, and the faults that it shares with `plan --fail` and `rehearse`.
 #pragma once
 
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/supervisor/survival/known_faults.hpp"
 
 #include <mutex>

@@ -37,7 +37,7 @@ finding finding_of(const scheduler::offer& offered) {
                    .cause = fmt::format("{}", fmt::join(others, " and "))});
 }
 
-void add_placement_findings(std::vector<finding>& out, const cluster::state& s, const service_lines& services) {
+void add_placement_findings(std::vector<finding>& out, const cluster::state& s, const resource_report& services) {
   auto broken = scheduler::broken_rules(s);
   broken.resize(std::min(broken.size(), max_broken_rules_shown));
   for (auto& each : broken)

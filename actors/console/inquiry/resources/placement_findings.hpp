@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/cluster/state.hpp"
-#include "actors/console/inquiry/resources/services.hpp"
+#include "actors/console/findings/resources.hpp"
 
 namespace troupe::scheduler {
 struct offer;
@@ -13,6 +13,6 @@ namespace troupe::console {
 
 [[nodiscard]] finding finding_of(const scheduler::offer& offered);
 
-void add_placement_findings(std::vector<finding>& out, const cluster::state& s, const service_lines& services);
+void add_placement_findings(std::vector<finding>& out, const cluster::state& s, const resource_report& services);
 
 } // namespace troupe::console

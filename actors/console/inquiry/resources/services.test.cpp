@@ -1,6 +1,6 @@
-#include "actors/console/inquiry/resources/services.hpp"
-
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/cluster_health.hpp"
+#include "actors/console/inquiry/resources/services.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -21,11 +21,7 @@ struct shop : script {
     for (auto n : nodes) a.places.push_back({node_name{n}, 0, config::role::started});
     REQUIRE(say(command::assigned{{a}}) == refusal::none);
   }
-  cluster_status status() {
-    cluster_status out;
-    add_services(out, s, clock);
-    return out;
-  }
+  cluster_status status() { return whole_status(s, clock); }
   // "db good", and a line for each wait: "db n2 unclean"
   std::vector<std::string> text() {
     static constexpr const char* states[] = {"good",  "stopped", "under way",  "due",    "waits",
@@ -137,8 +133,7 @@ TEST_CASE("devices are named, and no more of what is held than fits a line") {
   script c(many);
   c.join("n1"); // and nobody has looked yet
   c.lose("n1");
-  cluster_status told;
-  add_services(told, c.s, c.clock);
+  const auto told = whole_status(c.s, c.clock);
   REQUIRE(told.proofs.size() == 1);
   CHECK(told.proofs[0].devices == std::vector{device_name{"ipmi-n1"}});
   CHECK(told.proofs[0].held.size() == max_held_shown);
@@ -191,7 +186,7 @@ TEST_CASE("a fence attempt ages by the clock, also when nothing is said in the l
   shop c;
   cluster_status out;
   out.attempts = {{node_name{"n2"}, node_name{"n1"}, c.s.now(), "no route", true}};
-  add_services(out, c.s, c.s.now() + 2h);
+  add_unfenced_nodes(out, c.s, c.s.now() + 2h);
   CHECK(out.attempts[0].age == 2h);
 }
 

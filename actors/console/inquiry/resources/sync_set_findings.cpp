@@ -115,8 +115,12 @@ void add_sync_sets(cluster_status& out, const cluster::state& s) {
     });
     const bool is_undecided = line.now == service_state::not_promoted && line.needs_resource.empty();
     if ((is_undecided && set->question != log_index{} && !any_complete) ||
-        (line.wanted == config::role::promoted && sync_set_findings::waits_for_failed_promotion(s, *set)))
+        (line.wanted == config::role::promoted && sync_set_findings::waits_for_failed_promotion(s, *set))) {
+      std::erase_if(out.findings, [&](const finding& f) {
+        return f.kind == finding_kind::not_promoted && f.resource == line.resource;
+      });
       add(out.findings, sync_set_findings::unproven(s, *set));
+    }
   }
 }
 

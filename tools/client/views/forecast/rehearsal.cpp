@@ -1,6 +1,5 @@
 #include "tools/client/views/forecast/rehearsal.hpp"
 
-#include "messages/config/even_split.hpp"
 #include "messages/config/model.hpp"
 #include "messages/config/ordering.hpp"
 
@@ -16,19 +15,6 @@ namespace troupe::cli {
 namespace rehearsal_detail {
 
 using console::plan_answer;
-
-struct service_places {
-  std::set<node_name> nodes, promoted;
-};
-
-std::map<resource_name, service_places> services_in(const plan_answer& p) {
-  std::map<resource_name, service_places> out;
-  for (const auto& r : p.after) {
-    out[r.resource].nodes.insert(r.node);
-    if (r.role == config::role::promoted) out[r.resource].promoted.insert(r.node);
-  }
-  return out;
-}
 
 class time_away {
 public:
@@ -62,27 +48,9 @@ private:
   std::map<resource_name, length_of_time> known_;
 };
 
-// Where each service is stopped, and where it is demoted, on the way.
-std::map<resource_name, service_places> interrupted_by(const plan_answer& p) {
-  std::map<resource_name, service_places> out;
-  for (const auto& s : p.steps) {
-    if (s.action == console::step_action::stop) out[s.resource].nodes.insert(s.node);
-    if (s.action == console::step_action::demote) out[s.resource].promoted.insert(s.node);
-  }
-  return out;
-}
-
 bool is_released(const plan_answer& p, const resource_name& r) {
   return std::ranges::any_of(p.steps,
                              [&](const auto& s) { return s.kind == console::step_kind::release && s.resource == r; });
-}
-
-bool goes_on(const service_places& before, const service_places& after, const service_places& interrupted) {
-  const auto& was = before.promoted.empty() ? before.nodes : before.promoted;
-  const auto& is = before.promoted.empty() ? after.nodes : after.promoted;
-  return std::ranges::any_of(was, [&](const node_name& n) {
-    return is.contains(n) && !interrupted.nodes.contains(n) && !interrupted.promoted.contains(n);
-  });
 }
 
 } // namespace rehearsal_detail
@@ -103,81 +71,25 @@ length_of_time longest_away(const loss& l) {
   return out;
 }
 
-loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, const console::plan_answer& calm,
-                const what_if& then, const agent_times& times) {
-  const auto& planned = then.planned;
+loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, const console::plan_answer& planned,
+                const agent_times& times) {
   loss out{kind, std::move(name)};
   out.not_rehearsed = planned.refused;
-  if (!planned.refused.empty()) return out;
+  if (!planned.effects) return out;
   out.obstacle = planned.obstacle;
-  const auto voters = config::electors(c);
-  const auto is_lost = [&](const node_name& n) { return std::ranges::count(then.lost, n) > 0; };
-  const bool stops = planned.leaderless && c.no_quorum == config::no_quorum_policy::stop;
-  const bool is_half =
-      c.fencing != config::fencing_policy::off && 2 * std::ranges::count_if(voters, is_lost) == std::ssize(voters);
-  bool all_stop = stops && !is_half;
-  if (planned.leaderless)
-    out.why = all_stop ? "no quorum, so every node stops its resources" : "no quorum, so no resource is recovered";
-  const auto& paired = planned.pair_addresses;
-  if (planned.leaderless && !paired.empty() && planned.fails_over_by_lease)
-    out.why = "no quorum, so the configuration cannot change";
-  else if (planned.leaderless && !paired.empty())
-    out.why += ", except for addresses with pair-failover";
-  else if (all_stop && !planned.served_alone.empty())
-    out.why += ", except for addresses that need only their lease";
-  // Who is cut off and not dead goes on, if that is what no-quorum says.
-  bool cut_off = planned.leaderless && kind == lost_thing::network;
-  auto after = all_stop ? std::map<resource_name, service_places>{} : services_in(cut_off ? calm : planned);
-  if (stops && is_half)
-    for (const auto& service : config::stopped_in_even_split(config::model(c))) after.erase(service);
-  if (planned.leaderless && !stops && !planned.self_fencing.empty()) {
-    out.why += "; nodes with an armed watchdog stop their resources or are reset";
-    for (auto& [service, places] : after)
-      for (const auto& node : planned.self_fencing) {
-        places.nodes.erase(node);
-        places.promoted.erase(node);
-      }
-  }
-  for (const auto& service : planned.unserved) after.erase(service);
-  if (planned.obstacle && planned.obstacle->kind == console::obstacle_kind::replica_behind) {
-    const auto is_promoted = [&](const resource_name& service) { return !after[service].promoted.empty(); };
-    out.why = std::ranges::any_of(planned.obstacle->resources, is_promoted)
-                  ? "a replica that lags is promoted, which may lose data"
-                  : "the replica on " + planned.obstacle->node.text + " lags, and is not promoted";
-  } else if (planned.obstacle) {
-    for (const auto& service : planned.obstacle->resources) after.erase(service);
-  }
-  for (const auto& [service, places] : services_in(calm))
-    if (std::ranges::count(planned.served_alone, service) > 0 || (cut_off && std::ranges::count(paired, service) > 0))
-      after[service] = places;
-  for (const auto& [service, places] : services_in(planned))
-    if (planned.leaderless && std::ranges::count(paired, service) > 0) after[service] = places;
-  if (cut_off && !paired.empty()) out.why += "; if ARP does not pass either, both nodes serve the addresses";
-  auto fenced = planned.watchdog_wait ? length_of_time{*planned.watchdog_wait} : times.noticed() + times.proved();
+  out.unharmed = planned.effects->unharmed;
+  out.why = planned.effects->why;
+  const auto fenced = planned.watchdog_wait ? length_of_time{*planned.watchdog_wait} : times.noticed() + times.proved();
   time_away takes(c, planned, times);
-  auto interrupted = interrupted_by(planned);
-  for (const auto& each : services_in(calm)) {
-    const auto& service = each.first;
-    const auto& before = each.second;
-    const auto& now = after[service];
-    std::vector<node_name> there(now.nodes.begin(), now.nodes.end());
-    if (now.nodes.empty() || (!before.promoted.empty() && now.promoted.empty())) {
-      out.harmed.push_back({service, fate::down});
-    } else if (!goes_on(before, now, interrupted[service])) {
-      if (!now.promoted.empty()) there.assign(now.promoted.begin(), now.promoted.end());
-      auto died = std::ranges::any_of(then.lost, [&](const node_name& n) { return before.nodes.contains(n); });
-      auto begins = died ? fenced : length_of_time{}; // else it is only moved
-      // A lease expires just before its node is declared lost.
-      if (died && is_released(planned, service) && !takes.follows_others(service)) begins = times.noticed();
-      if (planned.leaderless && std::ranges::count(paired, service) > 0) // a stand-in is no step of the plan
-        begins = times.noticed() + times.of(config::action::start, service);
-      out.harmed.push_back(
-          {service, goes_on(before, now, {}) ? fate::restarts : fate::moves, there, begins + takes.of(service)});
-    } else if (now.nodes.size() < before.nodes.size()) {
-      out.harmed.push_back({service, fate::reduced, there});
-    } else {
-      ++out.unharmed;
-    }
+  for (const auto& each : planned.effects->harmed) {
+    const auto& service = each.resource;
+    auto begins = each.was_on_lost_node ? fenced : length_of_time{};
+    // A lease expires just before its node is declared lost.
+    if (each.was_on_lost_node && is_released(planned, service) && !takes.follows_others(service))
+      begins = times.noticed();
+    if (each.stands_in) begins = times.noticed() + times.of(config::action::start, service);
+    const bool returns = each.is == fate::moves || each.is == fate::restarts;
+    out.harmed.push_back({service, each.is, each.to, returns ? begins + takes.of(service) : length_of_time{}});
   }
   for (const auto& conflict : planned.conflicts)
     if (std::ranges::count(out.harmed, service_fate{conflict.resource, fate::down}) > 0)

@@ -9,12 +9,7 @@
 
 namespace troupe::cli {
 
-enum class fate : std::uint8_t { // of a service; the worst first
-  down,                          // runs nowhere until what was lost is back, or somebody acts
-  moves,                         // is away for a while
-  restarts,                      // so it is, and comes back where it was
-  reduced,                       // goes on with fewer instances
-};
+using console::fate;
 
 struct service_fate {
   resource_name service;
@@ -44,13 +39,9 @@ std::size_t count_of(const loss& l, fate f);
 bool is_single(const loss& l); // a device matters only with a lost node, unless it resets nodes
 length_of_time longest_away(const loss& l);
 
-struct what_if {
-  std::vector<node_name> lost;  // nodes that the others hear no more
-  console::plan_answer planned; // what the daemon would do then
-};
-// `calm`: the plan when nothing is lost.
-loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, const console::plan_answer& calm,
-                const what_if& then, const agent_times& times);
+// Adds the times to a plan that was asked for with_effects.
+loss judge_loss(lost_thing kind, std::string name, const config::cluster& c, const console::plan_answer& planned,
+                const agent_times& times);
 
 // Without a device: the loss of each of its targets as it would be then, and as it is with it.
 struct target_loss {

@@ -36,15 +36,15 @@ config::cluster three() {
   return c;
 }
 
-plan_answer runs(std::vector<console::running_line> after) {
+plan_answer harms(std::vector<console::effect_line> harmed, std::uint32_t unharmed = 0) {
   plan_answer p;
-  p.after = std::move(after);
+  p.effects = {std::move(harmed), unharmed};
   return p;
 }
-console::running_line at(const resource_name& r, const node_name& n) {
-  return {r, n, config::role::started};
+console::effect_line moves(const resource_name& r, const node_name& n) {
+  return {r, fate::moves, {n}, true};
 }
-const plan_answer calm = runs({at(cache, n1), at(cache, n2), at(db, n1), at(site, n1)});
+const plan_answer calm = harms({}, 3), all_down = harms({{cache}, {db}, {site}}), site_down = harms({{site}}, 2);
 
 // db has started within 3 s and site within 1 s; n3 was once proved dead within 2 s.
 std::vector<console::event> history() {
@@ -68,7 +68,7 @@ std::vector<console::event> history() {
 }
 
 plan_answer without_n1() {
-  auto p = runs({at(cache, n2), at(db, n2), at(site, n2)});
+  auto p = harms({moves(db, n2), moves(site, n2), {cache, fate::reduced, {n2}}});
   p.steps = {{2, console::step_kind::act, db, n2, "start db on n2", "", console::step_action::start},
              {3, console::step_kind::act, site, n2, "start site on n2", "", console::step_action::start}};
   return p;
@@ -78,7 +78,7 @@ TEST_CASE("how long a service is away: noticed, proved dead, and its start after
   auto c = three();
   auto noticed = conf::timers_of(c).lost_if_suspected;
   cli::agent_times seen(c, history());
-  auto l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, seen);
+  auto l = cli::judge_loss(lost_thing::node, "n1", c, without_n1(), seen);
   REQUIRE(l.harmed.size() == 3);
   CHECK(l.harmed[0] == cli::service_fate{site, fate::moves, {n2}, {noticed + 2s + 3s + 1s, false}});
   CHECK(l.harmed[1] == cli::service_fate{db, fate::moves, {n2}, {noticed + 2s + 3s, false}});
@@ -95,45 +95,30 @@ TEST_CASE("how long a service is away: noticed, proved dead, and its start after
     CHECK(cli::agent_times(c, later).proved() == cli::length_of_time{20s, true});
   }
   SUBCASE("what stays, and is stopped because it comes after what moves, is away as well") {
-    auto apart = runs({at(db, n1), at(site, n2)});
-    auto then = runs({at(db, n3), at(site, n2)});
+    auto then = harms({moves(db, n3), {site, fate::restarts, {n2}}});
     then.steps = {{1, console::step_kind::act, site, n2, "stop site on n2", "", console::step_action::stop},
                   {2, console::step_kind::act, db, n3, "start db on n3", "", console::step_action::start},
                   {3, console::step_kind::act, site, n2, "start site on n2", "", console::step_action::start}};
-    l = cli::judge_loss(lost_thing::node, "n1", c, apart, {{n1}, then}, seen);
+    l = cli::judge_loss(lost_thing::node, "n1", c, then, seen);
     CHECK(l.unharmed == 0);
     CHECK(cli::rehearsal_text({l}).find("; restarts: site (4.0s)") != std::string::npos);
   }
   SUBCASE("what nobody has measured is the most that is allowed, and said to be assumed") {
-    l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, cli::agent_times(c, {}));
+    l = cli::judge_loss(lost_thing::node, "n1", c, without_n1(), cli::agent_times(c, {}));
     CHECK(l.harmed[1].away == cli::length_of_time{noticed + 20s + 40s, true});
     CHECK(cli::rehearsal_text({l}).find("db to n2 (at most 6") != std::string::npos);
   }
-}
-
-TEST_CASE("no majority: what no-quorum says becomes of the services") {
-  auto c = three();
-  cli::agent_times times(c, {});
-  auto alone = runs({at(cache, n2)});
-  alone.leaderless = true;
-  auto judged = [&](lost_thing kind) { return cli::judge_loss(kind, "x", c, calm, {{n1, n3}, alone}, times); };
-  CHECK(count_of(judged(lost_thing::pair), fate::down) == 3);
-  c.no_quorum = config::no_quorum_policy::freeze;
-  CHECK(count_of(judged(lost_thing::pair), fate::down) == 2);
-  CHECK(judged(lost_thing::network).unharmed == 3); // its nodes are cut off, not dead
-  alone.self_fencing = {n1};
-  CHECK(count_of(judged(lost_thing::network), fate::down) == 2);
 }
 
 TEST_CASE("the weakest spot is a single loss that leaves most down; pairs come after that") {
   auto c = three();
   cli::agent_times times(c, {});
   auto judged = [&](lost_thing kind, const char* name, const plan_answer& then) {
-    return cli::judge_loss(kind, name, c, calm, {{n1}, then}, times);
+    return cli::judge_loss(kind, name, c, then, times);
   };
   auto borne = judged(lost_thing::node, "n1", without_n1());
-  auto pair = judged(lost_thing::pair, "n1 and n2", runs({}));
-  auto bad = judged(lost_thing::node, "n2", runs({at(cache, n1), at(db, n1)}));
+  auto pair = judged(lost_thing::pair, "n1 and n2", all_down);
+  auto bad = judged(lost_thing::node, "n2", site_down);
   CHECK(cli::weakest({borne, pair, bad})->name == "n2");
   CHECK(cli::weakest({borne, pair})->name == "n1 and n2");
   CHECK(cli::bears_each_loss({borne, pair}));
@@ -152,10 +137,10 @@ TEST_CASE("that the only network is needed everybody knows: it does not hide the
   auto c = three();
   cli::agent_times times(c, {});
   auto judged = [&](lost_thing kind, const char* name, const plan_answer& then) {
-    return cli::judge_loss(kind, name, c, calm, {{n1}, then}, times);
+    return cli::judge_loss(kind, name, c, then, times);
   };
-  auto only = judged(lost_thing::network, "1", runs({}));
-  auto bad = judged(lost_thing::node, "n2", runs({at(cache, n1), at(db, n1)}));
+  auto only = judged(lost_thing::network, "1", all_down);
+  auto bad = judged(lost_thing::node, "n2", site_down);
   CHECK(cli::rehearsal_text({bad, only}).find("\nWeakest spot: the loss of node n2 leaves 1 resource down.") !=
         std::string::npos);
   CHECK(cli::rehearsal_text({only}).starts_with("Any one node can fail. Single points of failure: the network.\n"));
@@ -168,8 +153,8 @@ TEST_CASE("that the only network is needed everybody knows: it does not hide the
 TEST_CASE("a device is as good as what would wait without it; the n-th addresses are a network") {
   auto c = three();
   cli::agent_times times(c, {});
-  auto with = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, without_n1()}, times);
-  auto without = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, runs({at(cache, n2)})}, times);
+  auto with = cli::judge_loss(lost_thing::node, "n1", c, without_n1(), times);
+  auto without = cli::judge_loss(lost_thing::node, "n1", c, harms({{db}, {site}}), times);
   auto power = cli::judge_device(device_name{"power"}, {{n1, with, without}, {n2, with, with}});
   CHECK(power.waiting == std::vector<node_name>{n1});
   CHECK(cli::rehearsal_text({power}).find("no automatic failover of db, site from n1") != std::string::npos);
@@ -183,7 +168,7 @@ TEST_CASE("a device is as good as what would wait without it; the n-th addresses
   CHECK(cli::bears_each_loss({with, power})); // its loss alone stops nothing
   CHECK(cli::rehearsal_text({with, power})
             .starts_with("Any one node can fail. Single points of failure: fence device power."));
-  auto less = cli::judge_loss(lost_thing::node, "n2", c, calm, {{n2}, runs({at(cache, n1), at(db, n1)})}, times);
+  auto less = cli::judge_loss(lost_thing::node, "n2", c, site_down, times);
   CHECK(cli::rehearsal_text({power, less}).find("\nWeakest spot: the loss of node n2 leaves 1 resource down.") !=
         std::string::npos);
 
@@ -208,24 +193,16 @@ TEST_CASE("a failover by watchdog takes as long as the lease") {
   auto c = three();
   auto planned = without_n1();
   planned.watchdog_wait = 22s;
-  auto l = cli::judge_loss(lost_thing::node, "n1", c, calm, {{n1}, planned}, cli::agent_times(c, history()));
+  auto l = cli::judge_loss(lost_thing::node, "n1", c, planned, cli::agent_times(c, history()));
   CHECK(l.harmed.at(1).away == cli::length_of_time{22s + 3s, false});
 }
 
-TEST_CASE("an address fails over without the time for fencing, and is down when its lease is not renewed") {
+TEST_CASE("an address fails over without the time for fencing") {
   auto c = three();
-  c.no_quorum = config::no_quorum_policy::freeze;
   const cli::agent_times times(c, history());
-  auto planned = runs({at(db, n2)});
+  auto planned = harms({moves(db, n2)});
   planned.steps = {{1, console::step_kind::release, db, n1}};
-  const auto before = runs({at(db, n1)});
-  CHECK(cli::judge_loss(lost_thing::node, "n1", c, before, {{n1}, planned}, times).harmed.at(0).away ==
-        times.noticed());
-
-  plan_answer cut_off;
-  cut_off.leaderless = true;
-  cut_off.unserved = {db};
-  CHECK(cli::judge_loss(lost_thing::network, "1", c, before, {{n1}, cut_off}, times).harmed.at(0).is == fate::down);
+  CHECK(cli::judge_loss(lost_thing::node, "n1", c, planned, times).harmed.at(0).away == times.noticed());
 }
 
 } // namespace troupe::rehearsal_test

@@ -35,19 +35,13 @@ TEST_CASE("status: failed fencing is one problem, with the device errors and all
   CHECK(json["findings"][1]["caused_by"] == 0);
 }
 
-TEST_CASE("status: an unrelated failure is a separate problem") {
-  auto s = failing_fencing();
-  s.cluster->services.push_back(service("mail", {"n1"}, service_state::due));
-  s.cluster->failures = {{.resource = resource_name{"mail"}, .node = n1, .failed_starts = 1}};
-  CHECK(outline(s).ends_with("; start-failed n1 mail < action-scheduled mail"));
-}
-
 TEST_CASE("status: lost quorum is one problem") {
   auto s = healthy();
   auto& c = *s.cluster;
   s.replica.leader = {};
   s.links = {{n2}, {n3}};
   c.members[2].here = presence::down;
+  for (auto* line : {&c.services.front(), &c.services.back()}) blame(*line, diagnosis::blocker_kind::no_quorum, n1);
   CHECK(outline(s) == "no-quorum [n2 n3] < resources-unknown [db redis], peers-unreachable [n2 n3], node-fenced n3");
 }
 
@@ -59,34 +53,6 @@ TEST_CASE("status: an election is a problem only if it lasts") {
   CHECK(outline(s) == "leader-election");
   s.unled = 5s;
   CHECK(outline(s) == "no-leader");
-}
-
-TEST_CASE("status: resources that can run nowhere are listed under what they need") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.holders.clear();
-  c.services.pop_back();
-  for (auto& line : c.services) line.now = service_state::nowhere;
-  CHECK(outline(s) == "no-eligible-node db [db vip haproxy]");
-  c.services[1].needs_resource = db;
-  c.services[2].needs_resource = vip;
-  SUBCASE("a failed dependency") {
-    c.failures = {{.resource = db, .node = n1, .failed_starts = 1}};
-    CHECK(outline(s) == "start-failed n1 db < resources-blocked db [vip haproxy], no-eligible-node db [db]");
-  }
-  SUBCASE("a stopped dependency") {
-    c.services[0].now = service_state::stopped;
-    CHECK(outline(s) == "dependency-stopped db [db] < resources-blocked db [vip haproxy]");
-  }
-  SUBCASE("an offline node") {
-    c.members[1].here = presence::down;
-    c.services[0].needs_node = n2;
-    CHECK(outline(s) == "node-fenced n2 < resources-blocked [db vip haproxy], quorum-at-risk n2 [n2]");
-  }
-  SUBCASE("a cycle") {
-    c.services[0].needs_resource = haproxy;
-    CHECK(cli::problems(s).size() == 1);
-  }
 }
 
 TEST_CASE("status: nothing is shown as running on a lost or suspected node") {
@@ -109,7 +75,10 @@ TEST_CASE("status: a new cluster is in progress, unless its nodes stay away") {
   auto& c = *s.cluster;
   c.holders.clear();
   for (auto& m : c.members) m.here = presence::never_seen;
-  for (auto& line : c.services) line.now = service_state::not_placed;
+  for (auto& line : c.services) {
+    line.now = service_state::not_placed;
+    blame(line, diagnosis::blocker_kind::not_placed);
+  }
   s.session.reset();
   s.replica.leader = {};
   s.links = {{n2}, {n3}};
@@ -127,8 +96,11 @@ TEST_CASE("status: a new cluster is in progress, unless its nodes stay away") {
 TEST_CASE("status: a thousand problems of one kind are cut, but not the lists in JSON") {
   auto s = healthy();
   auto& c = *s.cluster;
-  for (int i = 0; i < 1000; ++i)
-    c.waits.push_back({resource_name{"r" + std::to_string(i)}, 0, n2, wait_reason::turn, "waits"});
+  for (int i = 0; i < 1000; ++i) {
+    auto& line = c.services.emplace_back(service(("r" + std::to_string(i)).c_str(), {"n2"}, service_state::waits));
+    blame(line, diagnosis::blocker_kind::waiting);
+    c.waits.push_back({line.resource, 0, n2, wait_reason::turn, "waits"});
+  }
   CHECK(cli::problems(s).size() == 51);
   CHECK(find_kind(s, finding_kind::truncated).value().count == 950);
   CHECK(status_json(s)["cluster"]["waits"].size() == 1000);

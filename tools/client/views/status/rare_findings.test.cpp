@@ -76,9 +76,6 @@ TEST_CASE("status: requests that are not carried out yet") {
   auto& c = *s.cluster;
   c.waits = {{{}, 0, n3, wait_reason::fence_ordered, "fencing of n3 was requested"}};
   CHECK(outline(s) == "fencing-requested n3");
-  c.waits.clear();
-  c.directives = {{.kind = directive_kind::move, .subject = "db", .to = n4}};
-  CHECK(outline(s) == "move-target-offline n4 db db");
 }
 
 TEST_CASE("status: resources that wait for probes") {
@@ -86,19 +83,12 @@ TEST_CASE("status: resources that wait for probes") {
   auto& c = *s.cluster;
   c.holders.erase(c.holders.begin());
   c.services[0].now = service_state::not_placed;
+  blame(c.services[0], diagnosis::blocker_kind::not_placed);
   CHECK(outline(s) == "placement-pending db [db]");
   c.members[2].not_probed = 1;
   c.services[0].now = service_state::waits;
-  c.waits = {{db, 0, n2, wait_reason::not_probed, "db waits", n3}};
+  blame(c.services[0], diagnosis::blocker_kind::node_not_ready, n3);
   CHECK(outline(s) == "probes-pending n3 < resources-delayed [db]");
-}
-
-TEST_CASE("status: a promotion that has failed") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.services[3].now = service_state::not_promoted;
-  c.failures = {{.resource = resource_name{"redis"}, .node = n2, .count = 1, .failed_promotes = 1}};
-  CHECK(outline(s) == "promote-failed n2 redis < not-promoted redis");
 }
 
 } // namespace troupe::status_test

@@ -39,18 +39,6 @@ TEST_CASE("status: failed fencing is a problem while it is needed, and otherwise
   CHECK(outline(s) == "fencing-failed n2");
 }
 
-TEST_CASE("status: a resource that runs twice comes first") {
-  auto s = failing_fencing();
-  auto& c = *s.cluster;
-  c.holders.insert(c.holders.begin(), held("db", "n1"));
-  c.services[0].too_many = true;
-  CHECK(outline(s).starts_with("multiple-active db [n1 n2]; "));
-  CHECK(status_json(s)["findings"][0]["severity"] == "danger");
-  CHECK(status_json(s)["cluster"]["services"][0]["too_many"] == true);
-  c.waits.push_back({db, 0, n1, wait_reason::unmanaged, ""});
-  CHECK(outline(s).starts_with("multiple-active-unmanaged db"));
-}
-
 TEST_CASE("status: each way in which a node is offline") {
   auto s = healthy();
   auto& c = *s.cluster;
@@ -163,51 +151,6 @@ TEST_CASE("status: silent peers") {
   CHECK_FALSE(find_kind(s, finding_kind::node_unreachable));
 }
 
-TEST_CASE("status: actions") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.holders.back() = held("vip", "n1", phase::starting, action::start);
-  CHECK(outline(s) == "action-running n1 vip");
-  c.overdue = {{.resource = vip, .node = n1}};
-  CHECK(outline(s) == "action-overdue n1 vip < action-running n1 vip");
-  c.members[0].here = presence::detached;
-  CHECK(find_kind(s, finding_kind::action_unknown));
-  CHECK_FALSE(find_kind(s, finding_kind::action_running));
-}
-
-TEST_CASE("status: a failure stays visible during the retry") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.services[0].now = service_state::due;
-  c.failures = {{db, n2, 3, stamp{}, 1, "no disk"}};
-  CHECK(outline(s) == "action-scheduled db");
-  c.services[0].again = stamp{8s};
-  CHECK(outline(s) == "resource-failed n2 db < action-scheduled db");
-  c.failures[0].failed_starts = 3;
-  c.services[0] = service("db", {"n2"}, service_state::under_way);
-  c.holders[0] = held("db", "n2", phase::starting, action::start);
-  CHECK(outline(s) == "start-failed n2 db < action-running n2 db");
-  CHECK(cli::findings(s).at(0).cause == "no disk");
-}
-
-TEST_CASE("status: a move that has no effect") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.directives = {{.kind = directive_kind::move, .subject = "db", .to = n2}};
-  CHECK(cli::is_healthy(s));
-  c.directives[0].to = n3;
-  CHECK(outline(s) == "move-blocked n3 db db");
-  c.directives.push_back({.kind = directive_kind::maintenance, .subject = "n3"});
-  CHECK(std::ranges::count(cli::findings(s), "Cannot move db to n3: n3 is in maintenance", &console::finding::what) ==
-        1);
-  c.directives.pop_back();
-  c.services[0].promotable = true;
-  CHECK(cli::is_healthy(s));
-  c.services[0].places[0].role = role::promoted;
-  c.directives.push_back({.kind = directive_kind::standby, .subject = "n3"});
-  CHECK(outline(s) == "move-target-standby n3 db db");
-}
-
 TEST_CASE("status: quorum is at risk when no vote is spare") {
   auto s = healthy();
   auto& c = *s.cluster;
@@ -272,22 +215,6 @@ TEST_CASE("status: two voters without quorum") {
     s.unproved = {n2};
   }
   CHECK(signature_of(cli::findings(s).at(0)) == expected);
-}
-
-TEST_CASE("status: a resource that fails while it is unmanaged") {
-  auto s = healthy();
-  auto& c = *s.cluster;
-  c.holders[0].now = phase::failed;
-  c.waits = {{db, 0, n2, wait_reason::unmanaged, "db is unmanaged"}};
-  CHECK(outline(s) == "down-unmanaged n2 db");
-  for (const auto* subject : {"", "db"}) {
-    c.directives = {{.kind = directive_kind::maintenance, .subject = subject}};
-    CHECK(cli::findings(s).at(0).next_command == lifting(directive_kind::maintenance, subject));
-  }
-  c.holders[0].now = phase::running;
-  CHECK(outline(s) == "resource-waiting n2 db");
-  c.holders.erase(c.holders.begin());
-  CHECK(outline(s) == "down-in-maintenance n2 db db [db]");
 }
 
 TEST_CASE("status: findings of an unknown kind keep their text and severity") {

@@ -49,6 +49,7 @@ ordered_json json_of(const service_line& s) {
           {"wanted", name_of(s.wanted)},
           {"managed", s.managed},
           {"state", word_of(s.now)},
+          {"cause", cause_json(s.cause)},
           {"too_many", s.too_many},
           {"pair_failover", s.pair_failover},
           {"stand_in_override", or_null(s.stand_in_override.has_value(), s.stand_in_override == true ? "on" : "off")},

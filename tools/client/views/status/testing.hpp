@@ -1,6 +1,7 @@
 // Sample answers for the tests of `status`.
 #pragma once
 
+#include "actors/diagnosis/testing.hpp"
 #include "messages/findings/testing.hpp"
 #include "messages/level.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -10,6 +11,7 @@ namespace troupe::status_test {
 using namespace troupe::console;
 using namespace std::chrono_literals;
 using cli::status_json, cli::status_text, command::directive_kind, config::action, config::role;
+using diagnosis::test::blame;
 
 inline const node_name n1{"n1"}, n2{"n2"}, n3{"n3"}, n4{"n4"};
 inline const resource_name db{"db"}, vip{"vip"}, haproxy{"haproxy"};
@@ -65,7 +67,10 @@ inline node_status failing_fencing() {
   auto s = healthy();
   auto& c = *s.cluster;
   c.members[1] = member("n2", presence::lost);
-  for (auto& line : c.services) line.now = service_state::waits;
+  for (auto& line : c.services) {
+    line.now = service_state::waits;
+    blame(line, diagnosis::blocker_kind::node_unclean, n2);
+  }
   c.holders = {held("db", "n2"), held("redis", "n1"), held("redis", "n2")};
   c.waits = {{db, 0, n3, wait_reason::unclean, "db waits", n2},
              {vip, 0, n1, wait_reason::predecessor, "vip waits", {}, db},

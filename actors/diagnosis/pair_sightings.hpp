@@ -1,7 +1,7 @@
 // Who serves the addresses of a plain pair that is apart. The log may not know it, so the views ask here. Pure.
 #pragma once
 
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 #include "messages/console/console.hpp"
 
 #include <map>

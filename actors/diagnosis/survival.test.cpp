@@ -1,9 +1,9 @@
-#include "actors/supervisor/survival/survival.hpp"
+#include "actors/diagnosis/survival.hpp"
 
 #include "actors/cluster/fencing/device_reach.hpp"
 #include "actors/cluster/reports/trouble_attributes.hpp"
+#include "actors/diagnosis/forecast.hpp"
 #include "actors/scheduler/native/fixture.hpp"
-#include "actors/supervisor/survival/failover.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
 #include "messages/promotion.hpp"
 
@@ -11,6 +11,7 @@
 
 namespace troupe::supervisor::survival_test {
 
+using namespace diagnosis;
 using namespace scheduler::native_fixture;
 using kind = console::obstacle_kind;
 

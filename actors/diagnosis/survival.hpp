@@ -4,7 +4,7 @@
 
 #include "actors/supervisor/survival/known_faults.hpp"
 
-namespace troupe::supervisor {
+namespace troupe::diagnosis {
 
 // Limits on the work of one answer, in units of about one resource in one plan. The first covers each single loss of 32
 // nodes with 1,000 resources. Simultaneous losses are planned only while the total stays below the second.
@@ -12,6 +12,7 @@ inline constexpr std::size_t max_single_loss_work = 100'000;
 inline constexpr std::size_t max_multiple_loss_work = 10'000;
 
 // `now` is cluster time.
-console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now);
+console::survival survival_of(const cluster::state& s, const supervisor::known_faults& faults, const node_name& self,
+                              stamp now);
 
-} // namespace troupe::supervisor
+} // namespace troupe::diagnosis

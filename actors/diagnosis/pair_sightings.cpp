@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/addresses/pair_sightings.hpp"
+#include "actors/diagnosis/pair_sightings.hpp"
 
 #include "actors/cluster/addresses/address_tracking.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"

@@ -1,13 +1,16 @@
-#include "actors/supervisor/survival/survival.hpp"
+#include "actors/diagnosis/survival.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/supervisor/survival/failover.hpp"
+#include "actors/diagnosis/forecast.hpp"
 #include "conf/conflicts/conflicts.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>
 
-namespace troupe::supervisor {
+namespace troupe::diagnosis {
+
+using supervisor::known_faults;
+using supervisor::plan_question;
 
 namespace survival_detail {
 
@@ -28,7 +31,8 @@ std::size_t work_of_one_plan(const cluster::state& s) {
   return resources + s.all<cluster::holder_key>().size() + nodes * (10 + resources / 100);
 }
 
-console::survival of_nodes(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
+console::survival of_nodes(const cluster::state& s, const census& present, const known_faults& faults,
+                           const node_name& self, stamp now) {
   std::size_t work = 0;
   for (std::uint32_t tolerated = 0;; ++tolerated) {
     auto nodes = nodes_to_lose(s, tolerated > 0);
@@ -43,7 +47,7 @@ console::survival of_nodes(const cluster::state& s, const known_faults& faults, 
       for (std::size_t i = 0; i < nodes.size(); ++i)
         if (chosen[i] != 0) asked.failing.push_back(nodes[i]);
       auto made = make_plan(s, asked, self);
-      if (auto obstacle = failover_obstacle_of(s, made)) return {tolerated, obstacle};
+      if (auto obstacle = failover_obstacle_of(s, present, made)) return {tolerated, obstacle};
       // The brake holds back whichever loss is noticed last, so another order of the same losses may block.
       for (const auto& node : asked.failing)
         if (tolerated > 0 && cluster::is_braked(made.after, *cluster::member_of(made.after, node)))
@@ -63,8 +67,9 @@ std::optional<console::failover_obstacle> general_obstacle(const cluster::state&
 } // namespace survival_detail
 
 console::survival survival_of(const cluster::state& s, const known_faults& faults, const node_name& self, stamp now) {
+  const census present(s);
   const auto general = survival_detail::general_obstacle(s);
-  auto out = general ? console::survival{0, general} : survival_detail::of_nodes(s, faults, self, now);
+  auto out = general ? console::survival{0, general} : survival_detail::of_nodes(s, present, faults, self, now);
   out.pair_addresses = surviving_pair_addresses(s);
   std::size_t work = 0;
   for (const auto& site : config::sites_of(s.config().value)) {
@@ -75,9 +80,9 @@ console::survival survival_of(const cluster::state& s, const known_faults& fault
     auto obstacle = general;
     if (!obstacle && work > max_single_loss_work) obstacle = {console::obstacle_kind::not_checked};
     const plan_question asked{.faults = faults, .now = now, .with_reasons = false, .failing_sites = {site}};
-    out.sites.push_back({site, obstacle ? obstacle : failover_obstacle_of(s, make_plan(s, asked, self))});
+    out.sites.push_back({site, obstacle ? obstacle : failover_obstacle_of(s, present, make_plan(s, asked, self))});
   }
   return out;
 }
 
-} // namespace troupe::supervisor
+} // namespace troupe::diagnosis

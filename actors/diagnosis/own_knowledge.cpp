@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/own_knowledge.hpp"
+#include "actors/diagnosis/own_knowledge.hpp"
 
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/addresses/plain_pair.hpp"
