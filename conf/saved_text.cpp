@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdint>
+#include <iconv.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
@@ -10,50 +11,36 @@ namespace troupe::conf {
 
 namespace saved_text_detail {
 
-constexpr std::string_view little_endian_mark = "\xFF\xFE", big_endian_mark = "\xFE\xFF";
+using namespace std::string_view_literals;
+
+constexpr std::string_view utf8_mark = "\xEF\xBB\xBF", little_endian_mark = "\xFF\xFE", big_endian_mark = "\xFE\xFF";
 
 bool is_utf16(std::string_view text) {
   return text.starts_with(little_endian_mark) || text.starts_with(big_endian_mark);
 }
 
-std::uint32_t code_unit(std::string_view utf16, std::size_t at) {
-  const std::uint32_t first = static_cast<unsigned char>(utf16[at]), second = static_cast<unsigned char>(utf16[at + 1]);
-  return utf16.starts_with(big_endian_mark) ? first << 8 | second : second << 8 | first;
-}
-
-void append_utf8(std::string& to, std::uint32_t code) {
-  const unsigned trailing = code < 0x80 ? 0U : code < 0x800 ? 1U : code < 0x10000 ? 2U : 3U;
-  constexpr std::uint32_t lead[] = {0x00, 0xC0, 0xE0, 0xF0};
-  to += static_cast<char>(lead[trailing] | code >> (6 * trailing));
-  for (auto left = trailing; left > 0; --left) to += static_cast<char>(0x80U | (code >> (6 * (left - 1)) & 0x3FU));
-}
-
-result<std::string> from_utf16(std::string_view utf16) {
-  const auto damaged = failure("the text is UTF-16, and is truncated or damaged. Save it as UTF-8");
-  const auto is_half = [](std::uint32_t unit, std::uint32_t base) { return (unit & 0xFC00U) == base; };
-  constexpr std::uint32_t high = 0xD800, low = 0xDC00;
-  if (utf16.size() % 2 != 0) return damaged;
-  std::string out;
-  for (std::size_t at = 2; at < utf16.size(); at += 2) {
-    auto code = code_unit(utf16, at);
-    if (is_half(code, low)) return damaged;
-    if (is_half(code, high)) {
-      at += 2;
-      if (at == utf16.size() || !is_half(code_unit(utf16, at), low)) return damaged;
-      code = 0x10000U + ((code - high) << 10) + (code_unit(utf16, at) - low);
-    }
-    append_utf8(out, code);
-  }
+// glibc takes the byte order from the mark, and removes it.
+result<std::string> from_utf16(std::string utf16) {
+  auto* converter = ::iconv_open("UTF-8", "UTF-16");
+  if (reinterpret_cast<std::intptr_t>(converter) == -1)
+    return failure("the text is UTF-16, and the C library has no module to convert it. Save it as UTF-8");
+  std::string out(utf16.size() / 2 * 3, '\0');
+  char *from = utf16.data(), *to = out.data();
+  std::size_t unread = utf16.size(), room = out.size();
+  ::iconv(converter, &from, &unread, &to, &room);
+  ::iconv_close(converter);
+  if (unread > 0) return failure("the text is UTF-16, and is truncated or damaged. Save it as UTF-8");
+  out.resize(out.size() - room);
   return out;
 }
 
 result<std::string> decoded(std::string text) {
   if (is_utf16(text)) {
-    auto converted = from_utf16(text);
+    auto converted = from_utf16(std::move(text));
     if (!converted) return converted;
     text = std::move(*converted);
   }
-  if (text.starts_with(utf8_mark)) text.erase(0, utf8_mark.size());
+  if (has_utf8_mark(text)) text.erase(0, utf8_mark.size());
   if (text.find('\0') != std::string::npos)
     return failure("the text contains NUL bytes, so it is binary, UTF-32, or UTF-16 without a byte order mark. Save it "
                    "as UTF-8");
@@ -75,10 +62,14 @@ void use_line_feeds(std::string& text) {
 
 bool has_line_end(std::string_view line) {
   if (!is_utf16(line)) return line.ends_with('\n');
-  return line.size() % 2 == 0 && code_unit(line, line.size() - 2) == std::uint32_t{'\n'};
+  return line.size() % 2 == 0 && line.ends_with(line.starts_with(big_endian_mark) ? "\0\n"sv : "\n\0"sv);
 }
 
 } // namespace saved_text_detail
+
+bool has_utf8_mark(std::string_view saved) {
+  return saved.starts_with(saved_text_detail::utf8_mark);
+}
 
 result<std::string> normalized_text(std::string saved) {
   auto text = saved_text_detail::decoded(std::move(saved));

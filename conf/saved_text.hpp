@@ -6,10 +6,11 @@
 namespace troupe::conf {
 
 inline constexpr std::size_t max_input_line = std::size_t{64} << 10; // bytes
-inline constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
 
 // UTF-8 without a byte order mark, with LF line ends. Lines and columns stay the same. An error names the cause.
 result<std::string> normalized_text(std::string saved);
+
+bool has_utf8_mark(std::string_view saved); // for a remark about a program that would not skip it
 
 // read_file() for a file that a person may have written or copied.
 result<file_content> read_text_file(const std::string& path, std::size_t max);

@@ -7,6 +7,8 @@
 
 namespace troupe::conf::saved_text_test {
 
+constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
+
 std::string utf16(std::u16string_view text, bool big_endian = false) {
   std::string out;
   for (const char16_t unit : text) {
@@ -34,6 +36,9 @@ TEST_CASE("saved text: every encoding and line end gives the same text") {
   for (const auto* saved : {"a\r\nb", "a\rb", "a\r\r\nb", "a\r\nb\r"}) CHECK(normalized_text(saved).value() == "a\nb");
   CHECK(normalized_text("a\rb\n").value() == "a\rb\n");
   CHECK(normalized_text("").value().empty());
+  CHECK(normalized_text(utf16(u"\uFEFF")).value().empty());
+  CHECK(normalized_text(utf16(u"\uFEFF\u4e0a\uFFFE\uFEFF")).value() == "\u4e0a\uFFFE\uFEFF");
+  CHECK(normalized_text("Latin-1: \xE9").value() == "Latin-1: \xE9");
 }
 
 TEST_CASE("saved text: what cannot be decoded is refused") {

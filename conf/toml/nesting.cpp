@@ -1,6 +1,5 @@
 // too_deep(): a scanner that knows strings, comments, brackets and dotted keys, and nothing else of TOML. Where the
 // text is malformed it may misjudge what follows; the parser stops there.
-#include "conf/saved_text.hpp"
 #include "conf/toml/tree.hpp"
 
 namespace troupe::conf {
@@ -10,7 +9,7 @@ namespace nesting_detail {
 class nesting_scan {
 public:
   explicit nesting_scan(std::string_view text)
-    : text_(text.starts_with(utf8_mark) ? text.substr(utf8_mark.size()) : text) {}
+    : text_(text) {}
 
   std::optional<position> run() {
     while (at_ < text_.size()) {

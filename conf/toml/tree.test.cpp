@@ -110,7 +110,6 @@ TEST_CASE("the depth check and the parser agree on where each string and comment
 TEST_CASE("the depth check counts columns as the parser does") {
   const auto deep = repeated("[", 17);
   CHECK(fault_of("\"\xc3\xa4\" = " + deep).starts_with("f:1:23: error: nested deeper"));
-  CHECK(fault_of("\xEF\xBB\xBFx = " + deep).starts_with("f:1:21: error: nested deeper"));
 }
 
 TEST_CASE("a file beyond the limit is not read") {

@@ -1,5 +1,6 @@
 #include "tools/keepalived/preprocess.hpp"
 
+#include "conf/saved_text.hpp"
 #include "messages/types/text.hpp"
 #include "tools/keepalived/words.hpp"
 
@@ -77,21 +78,18 @@ private:
     const std::string keyword = depth == 0 ? "" : "include";
     if (std::ranges::count(open_, normal) > 0)
       return refuse(from, keyword, file + " includes itself. Remove the cycle");
-    const auto content = files_.read(file);
+    auto content = files_.read(file);
     if (!content) return refuse(depth == 0 ? place{} : from, keyword, content.error().text);
-    bytes_ += content->size();
-    if (++file_count_ > max_files || bytes_ > max_bytes)
-      return refuse(from, keyword, fmt::format("more than {} files or {} bytes. Include less", max_files, max_bytes));
-    if (content->find('\0') != std::string::npos)
-      return refuse({file, 0}, "", "not a text file. Save it as ASCII or UTF-8");
-    std::string_view text = *content;
-    if (text.starts_with("\xEF\xBB\xBF")) {
-      text.remove_prefix(3);
+    if (conf::has_utf8_mark(*content))
       found_.add(note_kind::remark, {file, 1}, "byte order mark",
                  "skipped. Keepalived does not skip it, and ignores a keyword that follows it");
-    }
+    const auto text = conf::normalized_text(std::move(*content));
+    if (!text) return refuse({file, 0}, "", text.error().text);
+    bytes_ += text->size();
+    if (++file_count_ > max_files || bytes_ > max_bytes)
+      return refuse(from, keyword, fmt::format("more than {} files or {} bytes. Include less", max_files, max_bytes));
     open_.push_back(normal);
-    read_lines(text, file, depth);
+    read_lines(*text, file, depth);
     open_.pop_back();
   }
 

@@ -55,7 +55,7 @@ std::string config_text(const console::config_answer& a) {
 std::optional<std::uint64_t> base_version_of(std::string_view text) {
   std::optional<std::uint64_t> released;
   for (auto line : split_fields(text, "\n")) {
-    line.remove_prefix(std::min(line.find_first_not_of(" \t\xef\xbb\xbf"), line.size()));
+    line = {std::ranges::find_if(line, [](unsigned char c) { return c > ' ' && c <= '~'; }), line.end()};
     line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
     if (line.starts_with(config_detail::version_mark))
       if (const auto version = parse_integer(line.substr(config_detail::version_mark.size()))) return version;

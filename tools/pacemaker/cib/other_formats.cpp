@@ -1,5 +1,7 @@
 #include "tools/pacemaker/cib/other_formats.hpp"
 
+#include "conf/saved_text.hpp"
+
 #include <fmt/format.h>
 
 #include <regex>
@@ -40,9 +42,10 @@ constexpr known_format known_formats[] = {
 
 } // namespace format_detail
 
-std::string other_format_error(std::string_view content) {
+std::string other_format_error(std::string_view saved) {
   using namespace format_detail;
-  if (content.starts_with("\xEF\xBB\xBF")) content.remove_prefix(3);
+  const auto text = conf::normalized_text(std::string(saved.substr(0, 2 * max_examined))).value_or("");
+  const std::string_view content = text;
   const auto first = content.find_first_not_of(" \t\r\n");
   if (first == std::string_view::npos || content[first] == '<') return {};
   const auto head = content.substr(first, max_examined);

@@ -5,6 +5,7 @@
 #include "conf/saved_text.hpp"
 #include "conf/sealed.hpp"
 #include "messages/types/digest.hpp"
+#include "messages/types/text.hpp"
 
 #include <nlohmann/json.hpp>
 #include <sodium.h>
@@ -220,11 +221,9 @@ std::string encrypted_file_text(const contents& saved, const std::string& key, c
 
 result<void> check_start(std::string_view start) {
   using namespace file_detail;
-  std::string text(start);
-  std::erase(text, '\0'); // of UTF-16
-  const auto first =
-      std::min(text.find_first_not_of(" \t\r\n\xEF\xBB\xBF\xFE\xFF"), text.size()); // or byte order marks
-  if (!std::string_view(text).substr(first).starts_with(magic)) return failure(not_a_backup);
+  const auto text = conf::normalized_text(std::string(start));
+  if (!text) return failure("not a readable Troupe backup: " + text.error().text);
+  if (!trimmed(*text, " \t\n").starts_with(magic)) return failure(not_a_backup);
   return {};
 }
 

@@ -1,6 +1,5 @@
 // troupe import-keepalived FILE...: Keepalived's configuration as sections of cluster.toml. Talks to no daemon.
 #include "conf/file.hpp"
-#include "conf/saved_text.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/keepalived/report.hpp"
 #include "tools/troupe/commands.hpp"
@@ -28,13 +27,7 @@ int stop(const std::string& why, exit_status status = bad) {
 }
 
 result<std::string> read_text(const std::string& path) {
-  auto file = conf::read_file(path, keepalived::max_bytes);
-  if (!file) return std::unexpected(file.error());
-  // The reader reports a UTF-8 mark, because Keepalived misreads the keyword after it.
-  const std::string mark(file->text.starts_with(conf::utf8_mark) ? conf::utf8_mark : "");
-  const auto text = conf::normalized_text(std::move(file->text));
-  if (!text) return failure(path + ": " + text.error().text);
-  return mark + *text;
+  return conf::read_file(path, keepalived::max_bytes).transform([](conf::file_content f) { return std::move(f.text); });
 }
 
 std::vector<std::string> matching_files(const std::string& pattern) {
