@@ -175,7 +175,7 @@ void datagram_link::prefer(const moment& m, const session& candidate, effects& o
     if (crossed && agreed.initiated != context_->ours_wins()) return;
   }
   sending_ = agreed.our_channel;
-  if (theirs_.level != 0 && theirs_.level < context_->ours.least_level) waiting_.clear(); // see peer_link::send
+  if (context_->ours.excludes(theirs_.level)) waiting_.clear(); // see peer_link::send
   while (!waiting_.empty()) {
     seal(m, *sending(), waiting_.front(), out);
     waiting_.pop_front();

@@ -27,6 +27,8 @@ struct terms {
   lineage_id lineage; // none for a node without a cluster: it may talk to any, which knows it then as a joiner
   std::uint32_t level = 0; // the highest that its program supports
   std::uint32_t least_level = 0; // that a member must support; not sent
+  // `peer_level` is 0 while it is unknown.
+  [[nodiscard]] bool excludes(std::uint32_t peer_level) const { return peer_level != 0 && peer_level < least_level; }
   bool operator==(const terms&) const = default;
 };
 

@@ -66,7 +66,7 @@ public:
 
 private:
   // The handshake is completed even so: only an authenticated level may keep a member out.
-  [[nodiscard]] bool is_too_old() const { return peer_level_ != 0 && peer_level_ < context_.ours.least_level; }
+  [[nodiscard]] bool is_too_old() const { return context_.ours.excludes(peer_level_); }
   void receive(route via, byte_view text, effects& out);
   void say_changes(instant now, effects& out);
   // After a datagram; `was_silent`: before it.

@@ -171,7 +171,7 @@ void stream_link::establish(const moment& m, sealed made, effects& out) {
     retire(m, std::move(*open_), crossed ? reader::reads_to_its_end : reader::may_be_gone, out);
   }
   open_ = std::move(made);
-  if (theirs_.level != 0 && theirs_.level < context_->ours.least_level) waiting_.clear(); // see peer_link::send
+  if (context_->ours.excludes(theirs_.level)) waiting_.clear(); // see peer_link::send
   while (!waiting_.empty()) {
     out.emplace_back(write_stream{open_->stream, open_->sealer.seal(waiting_.front(), m.now)});
     waiting_.pop_front();
