@@ -71,6 +71,8 @@ void write_next(replica_actor* self) {
   auto request = state.writing->persist(records);
   if (!state.set.before_import.empty() && std::ranges::any_of(records, accepts_import))
     request.insert_range(request.begin(), std::exchange(state.set.before_import, {}));
+  // No import can follow. One that was applied may still wait for the disk, though.
+  if (state.level >= known_level && state.waiting.empty()) state.set.before_import.clear();
   use_disk(self, std::move(request));
 }
 
