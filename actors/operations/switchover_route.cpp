@@ -66,13 +66,11 @@ static switchover_route subject_of(const cluster::state& s, const switchover& wh
                                    std::vector<resource_name>& members) {
   switchover_route route{.subject = what.subject, .to = what.to};
   members = {resource_name{what.subject}};
-  for (const auto& g : s.config().value.groups) {
-    const bool named = g.name.text == what.subject;
-    if (!named && (g.numbered || std::ranges::count(g.members, resource_name{what.subject}) == 0)) continue;
-    route.subject = g.numbered ? std::string() : g.name.text;
-    members = g.members;
-    break;
-  }
+  const auto& named = s.model().named(what.subject);
+  const auto* group = named.as_group != nullptr ? &named : named.parent;
+  if (group == nullptr || (group->numbered && group != &named)) return route;
+  route.subject = group->numbered ? std::string() : std::string(group->name);
+  members = group->as_group->members;
   return route;
 }
 

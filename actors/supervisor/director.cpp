@@ -418,7 +418,7 @@ caf::behavior director(director_actor* self, env::environment* env, const watchi
   state.set = std::move(set);
   state.client = client_id{env->entropy.number() | 1};
   auto here = caf::actor_cast<caf::actor>(self);
-  state.planner = self->spawn<caf::linked>(planner, directory, here, env->planted(env::plant::skip_repair));
+  state.planner = self->spawn<caf::linked>(planner, directory, here, env->plants);
   self->send(state.set.ledger, cluster::watch_state{here});
   self->send(state.set.detector, detector::watch_opinions{here});
   self->send(state.set.replica, consensus::watch_vouched{here});

@@ -1,6 +1,8 @@
 #include "actors/scheduler/native/place_cluster.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/env/plant.hpp"
+#include "actors/env/plant_hooks.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -24,10 +26,10 @@ std::vector<settlement> settlements_of(const facts& known, const assignment& cho
 
 placement_result place_once(const cluster::state& s, const situation& now, const std::vector<down_there>& down,
                             const address_facts& addresses, const std::vector<placed_elsewhere>& elsewhere,
-                            bool skips_repair) {
+                            const env::plant_hooks* plants) {
   auto proposed = propose(s, now, down, addresses, elsewhere);
   placement_result r;
-  if (!skips_repair) r.repairs = repair_proposal(s, now, proposed);
+  if (plants == nullptr || !plants->has(env::plant::skip_repair)) r.repairs = repair_proposal(s, now, proposed);
   r.items = assignments_of(proposed.places, now.config());
   r.known = std::move(proposed.known);
   r.chosen = std::move(proposed.chosen);
@@ -54,11 +56,11 @@ std::vector<bool> confirmed_by(const answer& items, const situation& now) {
 } // namespace
 
 placement_result place_part(const cluster::state& s, const config::cluster& part,
-                            const std::vector<placed_elsewhere>& elsewhere, outlook how, bool skips_repair) {
+                            const std::vector<placed_elsewhere>& elsewhere, outlook how, const env::plant_hooks* plants) {
   situation now{s, part};
   auto down = find_down(s, now, how);
   auto addresses = find_address_facts(s, now, how);
-  auto result = place_once(s, now, down, addresses, elsewhere, skips_repair);
+  auto result = place_once(s, now, down, addresses, elsewhere, plants);
   std::vector<answer> earlier;
   auto newest = result.items;
   std::size_t rounds = 1;
@@ -66,7 +68,7 @@ placement_result place_part(const cluster::state& s, const config::cluster& part
   for (; !settled && rounds < max_rounds; ++rounds) {
     earlier.push_back(std::move(newest));
     now.assume(earlier.back());
-    auto next = place_once(s, now, down, addresses, elsewhere, skips_repair);
+    auto next = place_once(s, now, down, addresses, elsewhere, plants);
     newest = next.items;
     settled = given_before(earlier, newest, s);
     if (newest != result.items)

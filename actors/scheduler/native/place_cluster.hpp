@@ -21,6 +21,10 @@
 #include "actors/scheduler/native/proposal.hpp"
 #include "messages/command/command.hpp"
 
+namespace troupe::env {
+class plant_hooks;
+}
+
 namespace troupe::scheduler {
 
 inline constexpr std::size_t max_rounds = 16; // then the last one stands
@@ -50,7 +54,7 @@ placement_result place_cluster(const cluster::state& s, outlook how = outlook::a
 // The same for a part of its configuration; `elsewhere`: what of the rest is placed already.
 placement_result place_part(const cluster::state& s, const config::cluster& part,
                             const std::vector<placed_elsewhere>& elsewhere, outlook how = outlook::as_it_is,
-                            bool skips_repair = false); // a planted bug
+                            const env::plant_hooks* plants = nullptr);
 
 // Those that are news to the state.
 std::vector<command::assignment> changed(const std::vector<command::assignment>& items, const cluster::state& s);

@@ -136,13 +136,13 @@ std::vector<command::assignment> standing_placement::place(const cluster::state&
   if (stale.empty()) return {};
   auto& whole = s.config().value;
   if (stale.size() == known_->parts.size()) {
-    auto result = place_part(s, whole, {}, outlook::as_it_is, skips_repair_);
+    auto result = place_part(s, whole, {}, outlook::as_it_is, plants_);
     learn_turns(result);
     learn(s, whole, result);
     return changed(result.items, s);
   }
   auto less = known_->split.only(whole, stale);
-  auto result = place_part(s, less, others_than(stale), outlook::as_it_is, skips_repair_);
+  auto result = place_part(s, less, others_than(stale), outlook::as_it_is, plants_);
   learn(s, less, result);
   return changed(result.items, s);
 }

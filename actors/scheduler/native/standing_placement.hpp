@@ -29,8 +29,8 @@ namespace troupe::scheduler {
 
 class standing_placement {
 public:
-  explicit standing_placement(bool skips_repair = false) // a planted bug
-    : skips_repair_(skips_repair) {}
+  explicit standing_placement(const env::plant_hooks* plants = nullptr)
+    : plants_(plants) {}
   void forget() { known_.reset(); } // what comes next is not the state that was followed
   void note(const cluster::delta& changed);
   // Those that differ from the assignments in the state, sorted by name.
@@ -72,7 +72,7 @@ private:
 
   std::optional<knowledge> known_;
   effort last_;
-  bool skips_repair_;
+  const env::plant_hooks* plants_;
 };
 
 } // namespace troupe::scheduler

@@ -38,8 +38,8 @@ void tell_why(const planner_state& state, instant now, const std::vector<command
 } // namespace
 
 caf::behavior planner(planner_actor* self, const watching::directory_ptr& directory, caf::actor director,
-                      bool skips_repair) {
-  self->state.places = scheduler::standing_placement(skips_repair);
+                      const env::plant_hooks* plants) {
+  self->state.places = scheduler::standing_placement(plants);
   self->publish(directory, "node/director/planner", "planner");
   self->state.trace = directory->decisions(watching::area::placing);
   return {[=](const place_now& asked) {

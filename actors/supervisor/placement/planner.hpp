@@ -29,6 +29,6 @@ struct planner_state {
 using planner_actor = caf::stateful_actor<planner_state, watching::observed<threads::first_thinker>>;
 
 caf::behavior planner(planner_actor* self, const watching::directory_ptr& directory, caf::actor director,
-                      bool skips_repair); // a planted bug
+                      const env::plant_hooks* plants);
 
 } // namespace troupe::supervisor
