@@ -40,6 +40,8 @@ def check_story(text):
                  r"\d\.\d\d  n\d is lost", r"\d\.\d\d  n\d fenced: ", r"\d\.\d\d  starting site on n\d",
                  r"\d\.\d\d  http://127\.0\.0\.1:\d+/ answers: n\d", r"troupe why", r"nothing ran twice"):
         assert re.search(part, text), f"'{part}' is not told:\n{text}"
+    assert re.search(r"Last failover: .*: n\d stopped responding and was fenced; service resumed on n\d\n", text), text
+    assert "the host is up" not in text
 
 
 def test_it_ends_well():

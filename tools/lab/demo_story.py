@@ -6,6 +6,7 @@ import urllib.request
 
 from . import network
 from .cluster import CONTROL, Cluster, toml
+from .freezing import freeze_descendants
 
 GRACE = "1s"
 TOLERATE = "1s"
@@ -98,10 +99,10 @@ def play(c):
 
 def fail_over(c, port, serves):
     other = next(n for n in c if n.name != serves)
-    say(f"3. {serves} runs the web server and loses power (all its processes are killed):\n")
+    say(f"3. {serves} runs the web server and loses power (simulated: all its processes freeze):\n")
     before = max(e["index"] for e in other.history())
     killed, killed_at = time.monotonic(), time.time()
-    c[serves].machine.crash()
+    freeze_descendants(c[serves].machine.first)
     now = c.wait("the site answers again", lambda: (a := ask_site(port)) != serves and a)
     answered = time.monotonic() - killed
     c.wait("the cluster has recovered", lambda: (c.plain or c[serves].machine.on()) and all_run(c, other))
@@ -110,9 +111,8 @@ def fail_over(c, port, serves):
         if event["index"] > before and event["outcome"] == "applied":
             say(f"    {seconds(event['at']) - killed_at:6.2f}  {event['what'][:100]}")
     say(f"    {answered:6.2f}  http://127.0.0.1:{port}/ answers: {now}\n")
-    say(f"   A node may be unresponsive for {TOLERATE} (`tolerate`). On loopback, a failed node refuses connections, which\n"
-        f"   looks like a daemon restart. It therefore gets `restart-grace`: {GRACE} in this demo, 5s by default.\n"
-        f"   Then the node is fenced. Its resources fail over only after the fence device confirms that it is off.\n")
+    say(f"   A node may be unresponsive for {TOLERATE} (`tolerate`). Then it is lost, and the cluster fences it.\n"
+        f"   Its resources fail over only after the fence device confirms that it is off.\n")
     say("4. `troupe why` explains the failover:\n")
     show(other, "why", "site")
     faults = c.run_log.faults(clones=("cache",))

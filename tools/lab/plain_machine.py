@@ -44,6 +44,12 @@ class PlainMachine:
                 raise Refused(f"{self.name} did not start: {self.log.read_text().strip()}")
             (self.folder / "pid").write_bytes(daemon)  # killing this process cuts the power
 
+    @property
+    def first(self) -> int:
+        """The pid of the ancestor of all its processes."""
+        assert self._init, f"{self.name} is off"
+        return self._init.pid
+
     def on(self) -> bool:
         """Also true if plain_init.py was killed, because its processes may still run."""
         with self.lock:
