@@ -103,6 +103,7 @@ unit_tests += [['base', files(
   'console/bound_fields.test.cpp',
   'console/console_codec.test.cpp',
   'findings/catalog.test.cpp',
+  'outages/text.test.cpp',
   'frozen/commands.test.cpp',
   'frozen/level_8.test.cpp',
   'frozen/records.test.cpp',

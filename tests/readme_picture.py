@@ -39,7 +39,7 @@ with Cluster(BIN, switched=True) as c:
             page.size(*SIZE)
             page.open(f"http://127.0.0.1:{web.port}/")
             lost.machine.crash()
-            page.see(f"{lost.name} stopped responding and was fenced; now on")
+            page.see(f"{lost.name} stopped responding and was fenced; service resumed on")
             c.wait("it is back", lambda: len(c.up()) == len(c.nodes) and all_run(c, other))
             page.see("Health: OK", "3 running")
             page.wait("nothing moves", lambda: page.run("return document.getAnimations().length") == 0)

@@ -44,15 +44,13 @@ std::string fencing_result(const step& s, const std::string& be) {
 }
 
 std::string loss_text(const record& o, const std::string& nodes) {
-  auto text =
-      o.why.kind == cause_kind::daemon_lost ? "trouped stopped responding on " + nodes : nodes + " stopped responding";
+  auto text = nodes + " stopped responding" + (o.why.kind == cause_kind::daemon_lost ? " (trouped was down)" : "");
   std::vector<const step*> fencings;
   for (const auto& s : o.steps)
     if (s.kind == step_kind::fencing && (s.node == o.why.node || std::ranges::count(o.other_nodes, s.node) > 0))
       fencings.push_back(&s);
   if (fencings.size() == 1 && o.other_nodes.empty())
-    return text + (o.why.kind == cause_kind::daemon_lost ? ", which " : " and ") + fencing_result(*fencings[0], "was") +
-           failed_attempts(*fencings[0]);
+    return text + " and " + fencing_result(*fencings[0], "was") + failed_attempts(*fencings[0]);
   for (const auto* s : fencings) text += ", " + s->node.text + " " + fencing_result(*s, "was");
   return text;
 }
@@ -98,12 +96,17 @@ std::string cause_text(const record& o) {
 
 std::string doubt_text(const record& o) {
   switch (o.doubt) {
-  case uncertainty::none: return {};
-  case uncertainty::not_fenced: return "the service may have continued there";
-  case uncertainty::served_until_fenced: return "the service may have continued without the daemon";
+  case uncertainty::none:
+  case uncertainty::served_until_fenced: return {}; // see is_upper_bound()
+  case uncertainty::not_fenced: return "; uncertain: the service may have continued there";
   case uncertainty::estimated_begin: break;
   }
-  return "the begin is estimated";
+  return "; uncertain: the begin is estimated";
+}
+
+// The service may have run without its daemon until the node was fenced.
+bool is_upper_bound(const record& o) {
+  return o.doubt == uncertainty::served_until_fenced;
 }
 
 std::vector<std::string> names_in(const record& o, service_state state) {
@@ -130,11 +133,12 @@ std::string down_text(const record& o) {
   return list_of(names_in(o, service_state::down), o.down);
 }
 
-std::string result_text(const record& o) {
+// `serves` introduces the nodes. A record is read long after its end, so only an alert may say "now on".
+std::string result_text(const record& o, const std::string& serves) {
   if (!o.is_over()) return o.down == o.affected ? "still down" : "still down: " + down_text(o);
   const auto given_up = list_of(names_in(o, service_state::unwanted), o.given_up) + " stopped on request";
   if (places_of(o).empty()) return given_up;
-  return "now on " + places_of(o) + (o.given_up > 0 ? ", " + given_up : "");
+  return serves + " " + places_of(o) + (o.given_up > 0 ? ", " + given_up : "");
 }
 
 // Everything but the result.
@@ -142,7 +146,7 @@ std::string reason_text(const record& o) {
   auto text = cause_text(o);
   if (o.has_other_causes) text += "; also other causes";
   if (o.relapses > 0) text += fmt::format("; failed {} times", o.relapses + 1);
-  return o.doubt == uncertainty::none ? text : text + "; uncertain: " + doubt_text(o);
+  return text + doubt_text(o);
 }
 
 std::string action_text(const step& s) {
@@ -202,11 +206,28 @@ std::string resources_text(const record& o) {
 }
 
 std::string downtime_text(const account& a) {
-  return "down " + length_text(a.downtime()) + (a.what.is_over() ? "" : " so far");
+  return (text_detail::is_upper_bound(a.what) ? "down up to " : "down ") + length_text(a.downtime()) +
+         (a.what.is_over() ? "" : " so far");
+}
+
+const step* slow_action(const record& o) {
+  const auto found = std::ranges::find_if(o.steps, [&](const step& s) {
+    const auto took = s.to - std::max(s.from, o.began);
+    return s.kind == step_kind::action && s.result == step_result::done && took >= least_slow_action &&
+           2 * took > o.downtime;
+  });
+  return o.is_over() && found != o.steps.end() ? &*found : nullptr;
+}
+
+std::string action_time_text(const step& s) {
+  return fmt::format("the {} of {} on {} took {}", config::name_of(s.action), s.resource.text, s.node.text,
+                     length_text(s.to - s.from));
 }
 
 std::string story_text(const record& o) {
-  return text_detail::reason_text(o) + "; " + text_detail::result_text(o);
+  const auto* slow = slow_action(o);
+  return text_detail::reason_text(o) + (slow != nullptr ? "; " + action_time_text(*slow) : "") + "; " +
+         text_detail::result_text(o, "service resumed on");
 }
 
 std::string step_text(const step& s) {
@@ -227,8 +248,9 @@ std::string notice_text(const notice& n) {
   const auto length = length_text(n.about.downtime());
   if (n.kind == notice_kind::ended)
     return fmt::format("Outage {} is over: {} {} down for {}; {}. Cause: {}", o.id, resources_text(o),
-                       o.affected == 1 ? "was" : "were", (o.affected == 1 ? "" : "up to ") + length,
-                       text_detail::result_text(o), text_detail::reason_text(o));
+                       o.affected == 1 ? "was" : "were",
+                       (o.affected == 1 && !text_detail::is_upper_bound(o) ? "" : "up to ") + length,
+                       text_detail::result_text(o, "now on"), text_detail::reason_text(o));
   auto text = fmt::format("Outage {}: ", o.id);
   if (o.is_over())
     text += resources_text(o) + " went down";

@@ -145,7 +145,7 @@ TEST_CASE("outages: a lost node is one outage, from the last contact until the l
   const auto a = c.only();
   CHECK(a.downtime() == 9s);
   CHECK(outages::resources_text(a.what) == "app, db, solo");
-  CHECK(outages::story_text(a.what) == "n1 stopped responding and was fenced; now on n2, n3");
+  CHECK(outages::story_text(a.what) == "n1 stopped responding and was fenced; service resumed on n2, n3");
   CHECK(a.what.steps.size() == 5);
   CHECK(c.of("db").unplanned == outages::totals{1, 6s});
   CHECK(c.notices() == words{"began 1", "ended 1"});
@@ -222,7 +222,7 @@ TEST_CASE("outages: a resource is down from the failure of the instance that it 
   for (const auto* resource : {"app", "db"}) c.halt(resource, "n1");
   for (const auto* resource : {"db", "app"}) c.run(resource, "n2");
   CHECK(c.only().downtime() == 6s);
-  CHECK(outages::story_text(c.only().what) == "solo failed on n1: gone; now on n2");
+  CHECK(outages::story_text(c.only().what) == "solo failed on n1: gone; service resumed on n2");
   CHECK(c.of("solo").unplanned.count == 0);
 }
 

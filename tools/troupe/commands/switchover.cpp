@@ -1,4 +1,5 @@
 // troupe switchover: requests the operation, and shows its result.
+#include "messages/outages/text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/json_values.hpp"
 #include "tools/client/views/operation_text.hpp"
@@ -75,6 +76,20 @@ std::string downtime_text(const switchover_progress& p) {
   return p.down_since ? fmt::format("Downtime: {:.2f} s.", seconds.count()) : "No downtime.";
 }
 
+// Empty unless one action explains a long downtime.
+std::string slow_action_hint(const options& o, log_index operation, const switchover_progress& p) {
+  if (p.downtime.value_or(duration{}) < outages::least_slow_action) return {};
+  const auto all = answer_to<console::outage_list>(o, console::ask_history{.of_outages = true});
+  if (!all) return {};
+  const auto own = std::ranges::find(all->outages, operation, [](const auto& a) { return a.what.why.request; });
+  const auto* slow = own != all->outages.end() ? outages::slow_action(own->what) : nullptr;
+  if (slow == nullptr) return {};
+  auto hint = "Most of the downtime has one cause: " + outages::action_time_text(*slow) + ".\n";
+  if (slow->action == config::action::stop)
+    hint += "Check that the service exits on SIGTERM. A container may need `--init` in its `options`.\n";
+  return hint;
+}
+
 // Where a switchover without success has left the resource.
 std::string aftermath_text(const options& o, const switchover_progress& p) {
   if (p.returned) return fmt::format("{} is on {} again. {}", o.what.subject, p.route.from.text, downtime_text(p));
@@ -102,8 +117,8 @@ int show_result(const options& o, const operation_view& ended) {
   if (o.json)
     print(with_changed(o, fields, true));
   else
-    fmt::print("{} switched over from {} to {}. {}\n", o.what.subject, p.route.from.text, p.route.to.text,
-               downtime_text(p));
+    fmt::print("{} switched over from {} to {}. {}\n{}", o.what.subject, p.route.from.text, p.route.to.text,
+               downtime_text(p), slow_action_hint(o, ended.line.id, p));
   return good;
 }
 
