@@ -72,8 +72,7 @@ struct news::maker {
   void add_node(event_type type, const node_name& node, const char* desc, const std::string& what) {
     add(to.about_node(type, node, desc, "Node " + node.text + " " + what));
   }
-  void add_fencing(const node_name& target, bool good, const std::string& note) {
-    auto text = with_note(fmt::format("Fencing of {} {}", target.text, good ? "succeeded" : "failed"), note);
+  void add_fencing(const node_name& target, bool good, const std::string& text) {
     const char* task = to.stay_off_.contains(target) ? "off" : "reboot";
     add(config::alert_event::fencing, good ? event_type::fenced : event_type::fence_failed, target, text,
         {{"task", task}, {"rc", good ? "0" : "1"}, {"desc", text}});
@@ -173,9 +172,16 @@ struct news::maker {
     if (kept.rests) text += ". This is its third loss within an hour, so resources avoid it for one hour";
     add_node(event_type::node_lost, c.node, "lost", text);
   }
-  void operator()(const command::fence_failed& c) { add_fencing(c.target, false, c.note); }
+  void operator()(const command::fence_failed& c) {
+    add_fencing(c.target, false, with_note("Fencing of " + c.target.text + " failed", c.note));
+  }
   void operator()(const command::fence_proof& c) {
-    if (c.kind != config::proof_kind::assumed) return add_fencing(c.target, true, c.note);
+    if (c.kind == config::proof_kind::operator_word)
+      return add_fencing(c.target, true,
+                         fmt::format("An operator confirmed that {} is off{}", c.target.text,
+                                     c.note.empty() ? "" : " (reason: " + c.note + ")"));
+    if (c.kind != config::proof_kind::assumed)
+      return add_fencing(c.target, true, with_note("Fencing of " + c.target.text + " succeeded", c.note));
     add_node(event_type::node_assumed_off, c.target, "lost", "is assumed to be off, because fencing is disabled");
   }
   void operator()(const command::fork_report& c) {

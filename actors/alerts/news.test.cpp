@@ -157,6 +157,10 @@ TEST_CASE("fencing, and not the machine that has booted anew") {
   CHECK(l.one().text == "Fencing of n3 succeeded: off, read back as off");
   l.join("n1", 2);
   CHECK(l.one().kind == node);
+  l.lose("n2");
+  const node_name n2{"n2"};
+  l.operator_says(command::fence_proof{n2, l.node("n2").boot, config::proof_kind::operator_word, {}, "burnt"});
+  CHECK(l.one().text == "An operator confirmed that n2 is off (reason: burnt)");
 }
 
 TEST_CASE("a death that is only assumed is told as no fencing") {

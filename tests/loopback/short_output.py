@@ -35,7 +35,7 @@ def test_a_change_prints_a_few_lines_and_only_its_own_warnings(c):
     form(c)
     first = add(c, "app")
     assert without_numbers(first.out) == ("Changes\n  + resource app\nPlanned: start app on n1\n"
-                                          "applied: version N replaces version N\n")
+                                          "applied: version N of the configuration is now active (previous: N)\n")
     assert first.err == ""  # `init` has warned that there is no fencing
     ok(c, "wait")
     for option in ("--dry-run", "--verbose"):

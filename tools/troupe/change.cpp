@@ -32,7 +32,9 @@ void say_outcome(const talk_options& o, std::uint64_t version, const console::or
                  const std::vector<node_name>& kept) {
   const auto& what = answer.what;
   switch (what.refused) {
-  case refusal::none: fmt::print("applied: version {} replaces version {}\n", what.index.value, version); return;
+  case refusal::none:
+    fmt::print("applied: version {} of the configuration is now active (previous: {})\n", what.index.value, version);
+    return;
   case refusal::nothing_changes:
     std::printf("nothing changed: the configuration is identical to version %llu\n",
                 static_cast<unsigned long long>(version));

@@ -191,8 +191,8 @@ std::string consequences(const here& us, const node::estate& e, const std::vecto
     out += fmt::format("You confirm that {} is permanently lost ({}){}.\n", g.node.text, g.why,
                        ran.empty() ? ""
                                    : ": " + ran +
-                                         " may start elsewhere immediately, if manual confirmation is accepted. A "
-                                         "resource that is still running there will run twice");
+                                         " may start elsewhere immediately. A resource that is still running there "
+                                         "will run twice. One whose `accepts` lacks \"operator\" stays blocked");
   }
   return out +
          fmt::format("\n"
