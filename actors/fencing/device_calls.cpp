@@ -63,10 +63,11 @@ void device_work::launch(instant now, std::optional<call>& which, outputs& out) 
 void device_work::conclude(instant now, std::optional<call>& which, const agents::outcome& how, outputs& out) {
   auto over = *std::exchange(which, std::nullopt);
   if (over.what == fence::action::metadata) return described(now, how, out);
-  if (over.what == fence::action::status && fence::read_status(how).is != fence::power::unknown)
-    usual_status_ = now - over.since;
+  const bool has_read = over.what == fence::action::status && fence::read_status(how).is != fence::power::unknown;
+  if (has_read) usual_status_ = now - over.since;
   if (std::holds_alternative<checking>(now_)) return check_answered(now, over, how, out);
   auto& at = std::get<working>(now_);
+  if (over.what == fence::action::status) at.was_readable = has_read;
   auto next = at.core->answered(now, over.of_core, how);
   bool goes_on = next.empty() || !std::holds_alternative<fence::attempt::over>(next.back());
   if (const auto& error = at.core->first_error();

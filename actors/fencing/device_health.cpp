@@ -135,7 +135,7 @@ void device_work::checked(instant now, std::string trouble, outputs& out) {
     if (over.test != 0)
       last_test_ = {over.test, trouble,
                     over.weakness.empty() ? parameter_warnings(device_, description()) : over.weakness,
-                    std::move(over.readings)};
+                    std::move(over.readings), plugs_.faults()};
     monitor_trouble_ = std::move(trouble);
     update_health(now, std::move(over.weakness), out);
   }
@@ -158,7 +158,7 @@ void device_work::learn_health(instant now, const job_over& how, outputs& out) {
     bool first_failure = !plugs_.faults().contains(target);
     // While attempts keep failing, a good reading must not hide that.
     plugs_.fencing_failed(target, fmt::format("fencing of {} failed: {}", target.text, how.note),
-                          now + longest_check_again);
+                          now + longest_check_again, std::get<working>(now_).was_readable);
     update_health(now, {}, out);
     if (good_ == false)
       check_at_ = now + longest_check_again;

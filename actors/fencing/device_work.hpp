@@ -100,6 +100,7 @@ struct device_test { // the result of `troupe device test` on this node
   std::uint64_t number = 0; // it answers the requests up to this one
   std::string trouble{}, weakness{}; // from `monitor`
   std::map<node_name, std::vector<plug_reading>> readings{};
+  plug_faults faults{}; // that remain after it
 };
 
 bool has_power_plugs(const config::fence_device& d);
@@ -181,6 +182,7 @@ private:
     duration usual_reading{};
     bool silent = false;
     bool repeat = false; // it was interrupted, and returns to the queue
+    bool was_readable = false; // by its last `status` call
   };
   struct call {
     std::uint64_t number = 0;

@@ -638,4 +638,22 @@ TEST_CASE("options that hide the status line are passed only to the power-off") 
   }
 }
 
+TEST_CASE("a passed test ends the fault of a failed power-off only if the device was unreachable") {
+  for (const auto& reading : {bad, is_on}) {
+    const bool was_readable = std::get<exited>(reading).status == 0;
+    CAPTURE(was_readable);
+    bench b;
+    b.take(job_of(5));
+    b.answer(describes("plug")), b.answer(bad), b.answer(reading);
+    b.at_deadline();
+    b.answer(bad), b.answer(reading);
+    REQUIRE(b.work.status().good == false);
+    b.see(b.work.test(b.now));
+    b.answer(good), b.answer(is_on), b.answer(is_on);
+    REQUIRE(b.work.status().last_test.number == 1);
+    CHECK(b.work.status().good == !was_readable);
+    CHECK(b.work.status().last_test.faults.contains(node_name{"n1"}) == was_readable);
+  }
+}
+
 } // namespace troupe::device_work_test

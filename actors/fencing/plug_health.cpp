@@ -34,11 +34,12 @@ void plug_health::set_online(const node_name& target, bool online) {
   if (found->second.reads_off) found->second = {}; // the node may really have been off
 }
 
-void plug_health::fencing_failed(const node_name& target, std::string cause, instant keep_until) {
+void plug_health::fencing_failed(const node_name& target, std::string cause, instant keep_until, bool was_readable) {
   auto found = targets_.find(target);
   if (found == targets_.end()) return;
   bool is_new = std::exchange(found->second.fault, std::move(cause)).empty();
   found->second.keep_fault_until = keep_until;
+  found->second.cannot_switch = was_readable || (found->second.cannot_switch && !is_new);
   found->second.reads_off = false;
   if (is_new)
     for (auto& [name, t] : targets_) t.verified = false;
@@ -70,7 +71,7 @@ void plug_health::blame_plug(const node_name& target) {
                         *t.off_plug, target.text);
 }
 
-void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bool at_once) {
+void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bool is_test) {
   TROUPE_ASSERT(!plugs.empty(), "every target has a plug");
   auto found = targets_.find(plugs.front().target);
   if (found == targets_.end()) return;
@@ -78,11 +79,12 @@ void plug_health::record(instant now, const std::vector<plug_reading>& plugs, bo
   auto fault = read_error_in(plugs);
   bool online = is_online(found->first);
   bool off = online && std::ranges::all_of(plugs, [](const auto& p) { return p.power.is == power::off; });
-  bool confirmed = std::exchange(t.suspect, !fault.empty()) || at_once;
+  bool confirmed = std::exchange(t.suspect, !fault.empty()) || is_test;
   t.read_at = now;
   t.off_plug = off ? std::optional(plugs.front().plug) : std::nullopt;
   t.verified = fault.empty() && online && !off;
   if (off && t.reads_off) return;
+  if (is_test && fault.empty() && !t.cannot_switch) t.keep_fault_until = {};
   if (fault.empty() ? now < t.keep_fault_until : !confirmed) return;
   t.reads_off = false;
   t.fault = std::move(fault);

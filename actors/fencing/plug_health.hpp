@@ -29,11 +29,13 @@ class plug_health {
 public:
   void set_targets(const std::vector<node_name>& targets); // all are read again
   void set_online(const node_name& target, bool online);
-  void fencing_failed(const node_name& target, std::string cause, instant keep_until);
+  // No periodic reading ends the fault before `keep_until`. A test does, unless the plug `was_readable` during the
+  // failure: then a reading says nothing about the cause.
+  void fencing_failed(const node_name& target, std::string cause, instant keep_until, bool was_readable);
   void fencing_succeeded(const node_name& target);
   void doubt(const node_name& target); // its last good reading no longer counts
-  // All plugs of one target. With `at_once`, one failed reading is a fault.
-  void record(instant now, const std::vector<plug_reading>& plugs, bool at_once);
+  // All plugs of one target. In a test, one failed reading is a fault.
+  void record(instant now, const std::vector<plug_reading>& plugs, bool is_test);
   void blame_plug(const node_name& target); // it has no effect unless was_read_as_off()
 
   [[nodiscard]] std::vector<node_name> due(instant now) const; // the longest unread first
@@ -51,6 +53,7 @@ private:
     std::string fault;
     std::optional<std::string> off_plug{}; // see was_read_as_off()
     instant read_at{}, keep_fault_until{};
+    bool cannot_switch = false; // a power-off has failed although the plug could be read
   };
   std::map<node_name, target_health> targets_;
   std::set<node_name> online_;
