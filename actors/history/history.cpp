@@ -92,6 +92,14 @@ event_list from_memory(const history_book& book, const ask_history& asked) {
   return {book.newest(wanted_count(asked), asked.filter), std::max(book.kept_from(), book.gap_end())};
 }
 
+entry_ages ages_of(const history_book& book, const ask_entry_ages& asked, stamp now) {
+  entry_ages out;
+  for (const auto index : asked.entries)
+    if (const auto e = std::ranges::lower_bound(book.kept(), index, {}, &event::index); e != book.kept().end())
+      out.found[index] = {e->index, span_within(e->at, now, {}, std::chrono::years{100}), e->data.kind, e->user};
+  return out;
+}
+
 caf::behavior searcher(watching::observed<threads::thinker>* self, const watching::directory_ptr& directory) {
   self->publish(directory, "node/history/search", "inquiry");
   return {[=](const search_task& task) {
@@ -171,6 +179,7 @@ caf::behavior keeping(history_actor* self) {
         return kept_events{std::make_shared<const std::vector<event>>(self->state.book.kept_with_incidents())};
       },
       [=](const ask_event& a) { return found_event{self->state.book.find(a.index)}; },
+      [=](const ask_entry_ages& a) { return ages_of(self->state.book, a, self->state.env->calendar.now()); },
       [=](const ask_history& a) { return from_memory(self->state.book, a); },
       [=](const search_history& a) { return on_search(self, a.what); },
       [=](read_for_search& r) { on_files(self, r.result); },

@@ -5,6 +5,7 @@
 #include "actors/history/describe.hpp"
 #include "messages/console/console.hpp"
 
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -42,6 +43,19 @@ struct ask_event { // answered with found_event, from memory
 };
 struct found_event {
   std::optional<console::event> what;
+};
+
+struct ask_entry_ages { // answered with entry_ages, from memory
+  std::vector<log_index> entries;
+};
+struct entry_age {
+  log_index index; // of the entry that was asked for, or else of the next one in memory
+  duration age{};
+  console::event_kind kind{};
+  std::string user;
+};
+struct entry_ages {
+  std::map<log_index, entry_age> found;
 };
 
 // Like ask_history, but also reads the files. Answered with event_list, or with an error if they cannot be searched now.

@@ -94,7 +94,7 @@ struct links_status { // for people
     bool stream = false;
   };
   struct refused {
-    std::string why;
+    transport::refusal why{};
     std::uint64_t count = 0;
     transport::endpoint last_from;
     node_name last_who; // as it calls itself; empty: nobody can tell

@@ -80,6 +80,12 @@ inline console::status_scope last_of(wire_fields&, console::status_scope) {
 inline console::part last_of(wire_fields&, console::part) {
   return console::part::leader;
 }
+inline console::start_effect last_of(wire_fields&, console::start_effect) {
+  return console::start_effect::overrides_configuration;
+}
+inline console::rejection_kind last_of(wire_fields&, console::rejection_kind) {
+  return console::rejection_kind::other_cluster;
+}
 inline console::standing last_of(wire_fields&, console::standing) {
   return console::standing::learner;
 }

@@ -84,7 +84,14 @@ struct attempt_line { // an open fence attempt, or one that failed in this boot 
   duration age{};             // when it was asked
   std::uint32_t failures = 0; // consecutive failed attempts, including earlier ones
   std::string last_error{};
+  device_name device{}; // set if the target has only this one
   bool operator==(const attempt_line&) const = default;
+};
+// Of a request to start or promote.
+enum class start_effect : std::uint8_t {
+  other,
+  none,                    // the configuration asks for the same
+  overrides_configuration, // it says `target = "stopped"`
 };
 struct directive_line {
   command::directive_kind kind{};
@@ -101,6 +108,10 @@ struct directive_line {
   std::optional<command::rolling_progress> rolling{};
   command::directive_origin origin{};
   std::vector<directive_line> other_claims{}; // they keep the directive active when this claim ends
+  log_index version{};                        // the last change of any claim; only in the whole status
+  std::optional<duration> age{};              // unset: the history of the answering node does not tell
+  bool may_be_older = false;                  // `age` is a lower bound
+  start_effect effect{};
   bool operator==(const directive_line&) const = default;
 };
 struct calendar_line { // one that is off by more than a second
@@ -230,6 +241,13 @@ struct link_line {
   bool stream = false;
   bool operator==(const link_line&) const = default;
 };
+enum class rejection_kind : std::uint8_t {
+  other,
+  stray, // left over from an earlier connection
+  unknown_node,
+  wrong_key,
+  other_cluster,
+};
 struct refused_line { // what was turned away at the door
   std::string why{};
   std::uint64_t count = 0;
@@ -237,6 +255,7 @@ struct refused_line { // what was turned away at the door
   std::string last_who{}; // the node that it was taken for, by its own word; empty: nobody can tell
   stamp last{};
   duration age{}; // of the last, when it was asked
+  rejection_kind kind{};
   bool operator==(const refused_line&) const = default;
 };
 struct agent_folders { // where a node looks for agents

@@ -118,6 +118,7 @@ static void fields(wire_fields& w, attempt_line& x) {
   w("age", x.age);
   w("failures", x.failures);
   w("lastError", x.last_error);
+  w("device", x.device);
 }
 static void fields(wire_fields& w, directive_line& x) {
   w("kind", x.kind);
@@ -134,6 +135,10 @@ static void fields(wire_fields& w, directive_line& x) {
   w.maybe("hasRolling", "rolling", x.rolling);
   w("origin", x.origin);
   w("otherClaims", x.other_claims);
+  w("version", x.version);
+  w.unless(duration{-1}, "age", x.age);
+  w("mayBeOlder", x.may_be_older);
+  w("effect", x.effect);
 }
 static void directive_fields(wire_fields& w, std::vector<directive_line>& all) {
   w("directives", all);
@@ -239,6 +244,7 @@ static void fields(wire_fields& w, refused_line& x) {
   w("lastWho", x.last_who);
   w("last", x.last);
   w("age", x.age);
+  w("kind", x.kind);
 }
 static void fields(wire_fields& w, problem& x) {
   w("cause", x.cause);

@@ -16,6 +16,9 @@ enum class finding_scope : std::uint8_t { none, quorum, node, resource, device, 
 
 enum class finding_area : std::uint8_t { general, fencing };
 
+// Advice that needs quorum is withheld without it. Confirmations have their own rule: see advises_confirmation().
+enum class advice_needs : std::uint8_t { nothing, quorum };
+
 // In the texts, {x} stands for a value of the finding (text.cpp). A part in <> is omitted if a value in it is empty.
 struct kind_entry {
   finding_kind kind;
@@ -27,6 +30,7 @@ struct kind_entry {
   std::string_view impact{};
   std::string_view way_out{};
   std::string_view next_command{};
+  advice_needs needs{}; // also if the finding brings its own command
 };
 
 [[nodiscard]] std::span<const kind_entry> finding_catalog();

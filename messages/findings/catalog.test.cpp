@@ -52,4 +52,18 @@ TEST_CASE("findings: long lists are counted") {
   CHECK(describe(f) == f);
 }
 
+TEST_CASE("findings: advice that changes the cluster needs quorum") {
+  const std::set<std::string> without_quorum{"why", "status", "actors", "plan", "recover", "init", "takeover", "alert"};
+  for (const auto& entry : finding_catalog()) {
+    // A confirmation has its own rule, and the other nodes have quorum while a disk stalls.
+    if (!entry.next_command.starts_with("troupe ") || entry.next_command.contains("--confirmed-off") ||
+        entry.kind == finding_kind::disk_stalled)
+      continue;
+    const auto words = entry.next_command.substr(std::string_view("troupe ").size());
+    if (without_quorum.contains(std::string(words.substr(0, words.find(' ')))) || words.starts_with("device test"))
+      continue;
+    CHECK_MESSAGE(entry.needs == advice_needs::quorum, std::string(entry.name));
+  }
+}
+
 } // namespace troupe::finding_catalog_test

@@ -195,6 +195,7 @@ enum class finding_kind : std::uint8_t {
   // Fence devices, watchdogs and secrets
   secret_not_set,
   secret_unreadable,
+  secret_outdated,
   fence_plug_shared,
   resource_conflict,
   address_conflict,

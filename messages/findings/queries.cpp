@@ -20,6 +20,10 @@ bool is_unset_secret(finding_kind kind) {
   return kind == finding_kind::secret_not_set;
 }
 
+bool is_outdated_secret(finding_kind kind) {
+  return kind == finding_kind::secret_outdated;
+}
+
 bool is_loss_of_journals(finding_kind kind) {
   return kind == finding_kind::quorum_journals_lost;
 }

@@ -10,6 +10,7 @@ namespace troupe::console {
 // A resource has at most one finding of these kinds. It names the node of the latest failure.
 [[nodiscard]] bool is_failure(finding_kind kind);
 [[nodiscard]] bool is_unset_secret(finding_kind kind);
+[[nodiscard]] bool is_outdated_secret(finding_kind kind);
 [[nodiscard]] bool is_loss_of_journals(finding_kind kind);
 [[nodiscard]] bool is_lack_of_cgroups(finding_kind kind);
 [[nodiscard]] bool ends_with_takeover(finding_kind kind);

@@ -260,6 +260,7 @@ struct Attempt @0xba1cf596e7480db2 {
   age @5 :Int64;
   failures @6 :UInt32;
   lastError @7 :Text;
+  device @8 :Text;
 }
 
 struct Directive @0xcb2d06a7f8591ec3 {
@@ -280,6 +281,10 @@ struct Directive @0xcb2d06a7f8591ec3 {
   hasRolling @14 :Bool;
   origin @15 :Command.DirectiveOrigin;
   otherClaims @16 :List(Directive);
+  version @17 :UInt64;
+  age @18 :Int64 = -1;      # nanoseconds; -1: unknown
+  mayBeOlder @19 :Bool;
+  effect @20 :UInt8;
 }
 
 struct Calendar @0xc5d3500bdb3fd390 {
@@ -428,6 +433,7 @@ struct Refused @0xfe5039da2b8c41f6 {
   lastWho @3 :Text;
   last @4 :Int64;
   age @5 :Int64;
+  kind @6 :UInt8;
 }
 
 struct Status @0x8f614aeb3c9d5207 {

@@ -95,6 +95,12 @@ const char* operation_name(failed_operation operation) {
   return "";
 }
 
+device_name only_device_of(const state& s, const node_name& target) {
+  const auto& devices = s.config().value.devices;
+  const auto fences_it = [&](const config::fence_device& d) { return std::ranges::contains(d.targets, target); };
+  return std::ranges::count_if(devices, fences_it) == 1 ? std::ranges::find_if(devices, fences_it)->name : device_name{};
+}
+
 } // namespace status_lines
 
 static constexpr stamp::duration longest_told = std::chrono::hours{24 * 365 * 200};
@@ -122,7 +128,7 @@ console::cluster_status status_of_nodes(const state& s) {
     if (a.ended == attempt::end::open || failed)
       append(out.attempts, out.left_out,
              {key.target, a.executor, a.opened_at, console::shortened(attempt_detail(a), max_noted), failed, {},
-              a.failures, console::shortened(a.last_error, max_noted)});
+              a.failures, console::shortened(a.last_error, max_noted), only_device_of(s, key.target)});
   }
   return out;
 }

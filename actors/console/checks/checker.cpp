@@ -4,6 +4,7 @@
 #include "actors/console/checks/device_check.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "actors/console/service/peers.hpp"
+#include "actors/console/service/troubles.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/resource/debug_output.hpp"
 #include "actors/resource/messages.hpp"
@@ -147,6 +148,22 @@ void answer_resource(checker_actor* self, const question_ptr& q) {
   entry.running ? q->pending() : q->complete(entry.resource->lines());
 }
 
+// The test ends when the log has its result, so that `status` agrees with it on every node.
+void answer_tested(checker_actor* self, const question_ptr& q, const fencing::device_status& tested) {
+  auto& tested_at = entry_for(self, *q).tested_at;
+  if (!tested_at) {
+    tested_at = env::now_of(self);
+    self->send(self->state.troubles, publish_device_health{q->parts});
+  }
+  const bool may_wait = env::now_of(self) < *tested_at + max_publication_wait;
+  gather_knowledge(self, self->state.here.self, q->parts, [self, q, tested, may_wait](const own_knowledge& own) {
+    ask_part<cluster::state_is>(self, q, q->parts.ledger, cluster::ask_state{}, [=](const cluster::state_is& s) {
+      if (may_wait && !own.unled && !is_health_published(*s.whole, own, tested.device.name)) return q->pending();
+      q->complete(lines_of_test(*q->known->state, own, tested));
+    });
+  });
+}
+
 void answer_device(checker_actor* self, const question_ptr& q, const fencing::device_list& all) {
   auto device = all.devices.find(device_name{q->asked.subject});
   if (device == all.devices.end())
@@ -158,8 +175,7 @@ void answer_device(checker_actor* self, const question_ptr& q, const fencing::de
     else if (wanted == 0)
       wanted = s.tests_requested;
     if (wanted == 0 || s.last_test.number < wanted) return q->pending();
-    gather_knowledge(self, self->state.here.self, q->parts,
-                     [q, s](const own_knowledge& own) { q->complete(lines_of_test(*q->known->state, own, s)); });
+    answer_tested(self, q, s);
   };
   if (entry_for(self, *q).device_test != 0)
     return ask_part<fencing::device_status>(self, q, device->second, fencing::ask_device{}, on_status);
@@ -247,11 +263,12 @@ void with_snapshot(checker_actor* self, const question_ptr& q) {
 } // namespace
 
 caf::behavior checker(checker_actor* self, env::environment* env, const watching::directory_ptr& directory,
-                      resource::agent_place here, caf::actor root) {
+                      resource::agent_place here, caf::actor root, caf::actor troubles) {
   self->publish(directory, "node/console/checker", "checker");
   self->state.env = env;
   self->state.here = std::move(here);
   self->state.root = std::move(root);
+  self->state.troubles = std::move(troubles);
   self->state.calls = env->entropy.number() >> 32; // scopes of an earlier daemon may still exist
   return {
       [=](const ask_node& asked) -> caf::result<node_facts> {

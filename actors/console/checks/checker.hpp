@@ -16,6 +16,7 @@ inline constexpr std::size_t max_running_checks = 2; // of resources, for all cl
 inline constexpr std::size_t max_kept_checks = 256;
 inline constexpr duration check_kept_for = std::chrono::minutes{2}; // after the last question
 inline constexpr duration snapshot_valid_for = std::chrono::seconds{2};
+inline constexpr duration max_publication_wait = std::chrono::seconds{3}; // of a device test, for its result in the log
 
 using check_key = std::tuple<std::uint64_t, check_task, std::string>; // run, task, subject
 
@@ -24,6 +25,7 @@ struct kept_check {
   std::optional<resource_check> resource;
   bool running = false;
   std::uint64_t device_test = 0; // the number of the request; 0: none yet
+  std::optional<instant> tested_at{};
 };
 
 // Shared by the checks of one run: copying the state for each of thousands of resources would stall the event loop.
@@ -36,7 +38,7 @@ struct snapshot {
 struct checker_state {
   env::environment* env = nullptr;
   resource::agent_place here;
-  caf::actor root;
+  caf::actor root, troubles;
   std::map<check_key, kept_check> kept;
   std::shared_ptr<const snapshot> latest;
   std::array<bool, max_running_checks> slot_busy{};
@@ -46,6 +48,6 @@ struct checker_state {
 using checker_actor = caf::stateful_actor<checker_state, watching::observed<caf::event_based_actor>>;
 
 caf::behavior checker(checker_actor* self, env::environment* env, const watching::directory_ptr& directory,
-                      resource::agent_place here, caf::actor root);
+                      resource::agent_place here, caf::actor root, caf::actor troubles);
 
 } // namespace troupe::console::checks

@@ -2,9 +2,11 @@
 
 #include "actors/cluster/fencing/plug_trust.hpp"
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/reports/node_findings.hpp"
 #include "actors/console/checks/resource_check.hpp"
 #include "actors/fencing/supply_readings.hpp"
 #include "messages/config/storage_fencing.hpp"
+#include "messages/findings/queries.hpp"
 
 #include <algorithm>
 
@@ -59,10 +61,28 @@ std::vector<check_line> lines_of_test(const cluster::state& s, const own_knowled
     bool is_redundant = cluster::was_seen_on(s, tested.device, target) &&
                         std::ranges::any_of(s.config().value.devices, is_other_supply) &&
                         !cluster::distrusted_since(s, target, tested.device.level);
-    for (const auto& read : plugs)
-      out.push_back(line_of_plug(read, is_known_to_run(s, known, target), any_on, is_redundant));
+    const auto is_unreadable = [](const auto& p) { return p.power.is == agents::fence::power::unknown; };
+    const bool has_other_fault = test.faults.contains(target) && std::ranges::none_of(plugs, is_unreadable);
+    for (const auto& read : plugs) {
+      auto& line = out.emplace_back(line_of_plug(read, is_known_to_run(s, known, target), any_on, is_redundant));
+      if (line.result != check_result::passed || !has_other_fault) continue;
+      line.result = check_result::warning;
+      line.detail += ", but this test cannot show that the plug switches, and " + test.faults.at(target);
+    }
   }
   return out;
+}
+
+bool is_health_published(const cluster::state& s, const own_knowledge& known, const device_name& device) {
+  bool is_unusable = false;
+  std::set<node_name> published, observed; // targets
+  for (const auto& f : cluster::findings_of(s, known.self)) {
+    is_unusable = is_unusable || rules_out_device(f, device, known.self);
+    if (f.device == device && blames_plug(f)) published.insert(f.node);
+  }
+  for (const auto& [each, target] : known.failing_targets)
+    if (each == device) observed.insert(target);
+  return is_unusable == std::ranges::contains(known.failing_devices, device) && published == observed;
 }
 
 } // namespace troupe::console::checks

@@ -14,4 +14,7 @@ bool is_fencing_in_progress(const cluster::state& s);
 std::vector<check_line> lines_of_test(const cluster::state& s, const own_knowledge& known,
                                       const fencing::device_status& tested);
 
+// The log has the same faults of the device from this node as `known`.
+bool is_health_published(const cluster::state& s, const own_knowledge& known, const device_name& device);
+
 } // namespace troupe::console::checks

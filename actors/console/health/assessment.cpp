@@ -6,7 +6,6 @@
 #include "actors/console/health/status_rows.hpp"
 #include "messages/findings/kinds.hpp"
 
-#include <array>
 #include <set>
 
 namespace troupe::console {
@@ -37,19 +36,10 @@ bool is_fence_test(const node_status& s, const node_name& node) {
   return std::ranges::any_of(s.cluster->members, is_online) && std::ranges::none_of(s.cluster->holders, cannot_stop);
 }
 
-bool needs_quorum(std::string_view command) {
-  constexpr std::array changing{"cleanup",     "edit",    "maintenance", "move",   "operation cancel",
-                                "raise-level", "restart", "standby",     "start",  "ticket",
-                                "unban",       "unmove",  "unstandby",   "promote"};
-  return command.ends_with(" --take-back") || std::ranges::any_of(changing, [&](const char* verb) {
-           return command.starts_with(std::string("troupe ") + verb);
-         });
-}
-
 // No command is advised that the cluster would refuse now.
 void replace_futile_advice(const node_status& s, finding& f) {
   const bool confirms = advises_confirmation(f.kind);
-  if (!s.cluster || !(confirms || needs_quorum(f.next_command))) return;
+  if (!s.cluster || !(confirms || entry_of(f.kind).needs == advice_needs::quorum)) return;
   const bool has_quorum = quorum_of(s).state != quorum_state::no;
   if (confirms ? !takes_confirmation(s, f) : !has_quorum) {
     f.way_out = "Restore quorum first";

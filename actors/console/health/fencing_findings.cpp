@@ -11,17 +11,20 @@ using command::directive_kind;
 constexpr duration failure_is_recent = std::chrono::hours{1};
 
 // An earlier failure is reported during each retry, too. Otherwise a slow device that always fails looks healthy.
+// Of several devices, the executor reports the one that has failed (fence_target_failing).
 void add_attempt(const cluster_status& c, const attempt_line& a, finding_list& out) {
   if (!a.failed)
     out.push_back({.kind = finding_kind::fencing_in_progress, .node = a.target, .nodes = {a.executor}, .time = a.age});
   if (!a.failed && a.failures == 0) {
     // The retries of the first attempt can take a minute.
     if (!a.last_error.empty())
-      out.push_back({.kind = finding_kind::fence_call_failed, .node = a.target, .cause = a.last_error});
+      out.push_back(
+          {.kind = finding_kind::fence_call_failed, .node = a.target, .device = a.device, .cause = a.last_error});
     return;
   }
   finding f{.kind = finding_kind::fencing_failed,
             .node = a.target,
+            .device = a.device,
             .count = a.failures,
             .cause = a.failed ? a.note : a.last_error};
   const auto needed = std::ranges::find(c.proofs, a.target, &proof_line::node);

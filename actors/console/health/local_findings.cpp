@@ -5,7 +5,6 @@
 #include "conf/timers.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/level.hpp"
-#include "transport/refusal.hpp"
 
 namespace troupe::console {
 
@@ -122,9 +121,8 @@ void add_rejections(const node_status& s, finding_list& out) {
                                    (f.nodes.empty() ? !who.empty() : std::ranges::count(f.nodes, who) > 0);
                           });
     if (member ? m->here == presence::joined : !given_up) continue;
-    out.push_back({.kind = given_up || r.why == to_text(transport::refusal::wrong_lineage)
-                               ? finding_kind::second_cluster
-                               : finding_kind::connection_rejected,
+    out.push_back({.kind = given_up || r.kind == rejection_kind::other_cluster ? finding_kind::second_cluster
+                                                                               : finding_kind::connection_rejected,
                    .node = who,
                    .cause = r.why + ", from " + r.last_from});
   }
@@ -136,8 +134,7 @@ void add_newer_members(const node_status& s, finding_list& out) {
   if (std::ranges::any_of(s.links, [](const auto& l) { return l.datagrams || l.stream; })) return;
   finding f{.kind = finding_kind::newer_members_rejected, .node = s.node};
   for (const auto& r : s.refused) {
-    const bool is_unknown =
-        r.why == to_text(transport::refusal::unknown_node) || r.why == to_text(transport::refusal::wrong_key);
+    const bool is_unknown = r.kind == rejection_kind::unknown_node || r.kind == rejection_kind::wrong_key;
     if (!is_unknown || r.age > rejection_is_current || r.last_who.empty()) continue;
     f.nodes.emplace_back(r.last_who);
     f.cause += (f.cause.empty() ? "" : "; ") + r.why + ", from " + r.last_from;
@@ -164,8 +161,7 @@ void add_unpublished(const node_status& s, finding_list& out) {
 
 bool is_routine(const refused_line& r) {
   constexpr std::uint64_t many = 100;
-  return (r.why == to_text(transport::refusal::unexpected) || r.why == to_text(transport::refusal::truncated)) &&
-         r.count < many;
+  return r.kind == rejection_kind::stray && r.count < many;
 }
 
 void add_local_findings(const node_status& s, finding_list& out) {

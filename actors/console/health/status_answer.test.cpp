@@ -100,7 +100,7 @@ TEST_CASE("health: a move that a ban prevents recommends unban") {
 TEST_CASE("status: a member is not listed as an unknown node") {
   for (const std::string who : {"n1", "stranger"}) {
     local_status local;
-    local.status.refused = {{.why = "unknown node", .count = 1, .last_who = who}};
+    local.status.refused = {{.why = "unknown node", .count = 1, .last_who = who, .kind = rejection_kind::unknown_node}};
     auto c = with_resources(1).cluster;
     c->members[0].configured = true;
     CHECK(joined_status(local, c).refused.empty() == (who == "n1"));

@@ -7,9 +7,11 @@
 #include "actors/console/inquiry/fencing/fence_order.hpp"
 #include "actors/console/inquiry/fencing/plug_findings.hpp"
 #include "actors/console/inquiry/operation_view.hpp"
+#include "actors/console/inquiry/request_effects.hpp"
 #include "actors/console/inquiry/resources/service_advice.hpp"
 #include "actors/console/inquiry/resources/services.hpp"
 #include "actors/console/inquiry/resources/sync_set_findings.hpp"
+#include "actors/console/inquiry/secrets/outdated_secrets.hpp"
 #include "actors/console/inquiry/secrets/unreadable_secrets.hpp"
 #include "actors/console/inquiry/status_cache.hpp"
 #include "actors/console/inquiry/weakness.hpp"
@@ -39,6 +41,8 @@ cluster_status whole_status(const cluster::state& s, stamp now, const state_anal
   add_sync_sets(out, s);
   add_double_runs(out, s);
   add_unreadable_secrets(out, s);
+  add_outdated_secrets(out, s);
+  add_request_effects(out, s);
   out.findings.insert(out.findings.end(), analysis.conflicts.begin(), analysis.conflicts.end());
   add_ordered_fencings(out, s, all_rows);
   add_operations(out, s, now);

@@ -4,7 +4,6 @@
 #include "actors/console/inquiry/summary.hpp"
 #include "messages/console/failovers.hpp"
 #include "messages/findings/kinds.hpp"
-#include "transport/refusal.hpp"
 
 #include <algorithm>
 
@@ -23,9 +22,9 @@ static void add_observed(node_status& out, const finding& f) {
 // A daemon that starts knows no node until it has read its journal, and a new node may connect before it is added.
 static void forget_early_rejections(node_status& out) {
   std::erase_if(out.refused, [&](const refused_line& r) {
-    return r.why == to_text(transport::refusal::unknown_node) &&
-           std::ranges::any_of(out.cluster->members,
-                               [&](const auto& m) { return m.configured && m.node.text == r.last_who; });
+    return r.kind == rejection_kind::unknown_node && std::ranges::any_of(out.cluster->members, [&](const auto& m) {
+             return m.configured && m.node.text == r.last_who;
+           });
   });
 }
 

@@ -94,16 +94,17 @@ caf::behavior console(console_actor* self, env::environment* env, const watching
     self->quit(caf::exit_reason::user_shutdown);
     return {};
   }
+  state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,
+                               state.set.pacemaker);
   state.checker = self->spawn(checks::checker, env, directory,
-                              resource::agent_place{state.set.resource_agents, state.set.self}, state.set.root);
+                              resource::agent_place{state.set.resource_agents, state.set.self}, state.set.root,
+                              state.troubles);
   state.peers = state.set.peers =
       self->spawn(peers, directory, state.set.self, state.set.root, state.checker, state.set.build);
   state.doorkeeper = state.set.doorkeeper = self->spawn(doorkeeper, directory, state.set.lists);
   state.set.masking = self->spawn(reader_answers, directory);
   state.set.changes = self->spawn(change_queue, directory);
   state.sponsor = self->spawn(join_sponsor, directory, state.set.self, state.set.root);
-  state.troubles = self->spawn(troubles, directory, state.set.self, state.set.root, env, state.set.data_space,
-                               state.set.pacemaker);
   return {[=](socket_said& s) { std::visit([self](auto& event) { on_socket(self, event); }, s.event); },
           [=](const refused_order& r) { on_refusal(self, r); }};
 }

@@ -8,6 +8,8 @@
 #include "actors/console/inquiry/partial_status.hpp"
 #include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/host_warnings.hpp"
+#include "actors/console/service/request_ages.hpp"
+#include "actors/console/service/troubles.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/history/messages.hpp"
@@ -39,6 +41,7 @@ struct gathering {
   own_knowledge known;
   std::optional<instant> leader_heard;
   caf::actor ledger; // null: this node is in no cluster
+  caf::actor history;
   int missing = 0;
 };
 
@@ -78,7 +81,9 @@ void ask_state_part(caf::event_based_actor* self, const gathering_ptr& g) {
                 g->where.rows, g->where.settling, g->where.cache, place,    g->where.tally};
             auto thinks = self->spawn(inquiry, g->where.directory, g->where.path + "/inquiry");
             self->request(thinks, inquiry_patience, std::move(question))
-                .then([g](worked_out& told) { g->then(std::move(told.what)); }, silent);
+                .then(
+                    [self, g](worked_out& told) { add_request_ages(self, g->history, std::move(told.what), g->then); },
+                    silent);
           },
           silent);
 }
@@ -120,32 +125,34 @@ void ask_one(caf::event_based_actor* self, const std::shared_ptr<Gathering>& g, 
           [self, g](const caf::error&) { gathered(self, g); });
 }
 
+rejection_kind kind_of_rejection(transport::refusal why) {
+  switch (why) {
+  case transport::refusal::unexpected:
+  case transport::refusal::truncated: return rejection_kind::stray;
+  case transport::refusal::unknown_node: return rejection_kind::unknown_node;
+  case transport::refusal::wrong_key: return rejection_kind::wrong_key;
+  case transport::refusal::wrong_lineage: return rejection_kind::other_cluster;
+  default: return rejection_kind::other;
+  }
+}
+
 void take_links(gathering& g, links::links_status& s) {
   for (auto& [name, warning] : path_warnings(g.local.status.node, s.problems))
     g.local.observed.push_back(std::move(warning));
   for (auto& l : s.links) g.local.status.links.push_back({l.peer, l.datagrams, l.stream});
   for (auto& r : s.refused_so_far)
-    g.local.status.refused.push_back({r.why, r.count, transport::to_text(r.last_from), r.last_who.text, r.last, r.age});
+    g.local.status.refused.push_back({std::string(transport::to_text(r.why)), r.count, transport::to_text(r.last_from),
+                                      r.last_who.text, r.last, r.age, kind_of_rejection(r.why)});
 }
 
 void take_troubles(gathering& g, fencing::device_troubles& found) {
   g.local.status.unproved = std::move(found.unproved);
   for (auto& wait : found.waits)
     add(g.local.status.findings, {.kind = finding_kind::fencing_delayed, .cause = std::move(wait)});
-  for (auto& [device, plugs] : found.plugs)
-    for (auto& [target, why] : plugs)
-      g.local.observed.push_back({.kind = finding_kind::fence_target_failing,
-                                  .node = target,
-                                  .device = device,
-                                  .nodes = {g.local.status.node},
-                                  .cause = shortened(why, max_noted)});
-  for (auto& [device, why] : found.why) {
-    if (g.local.status.fence_troubles.size() == max_rows) return;
-    g.local.observed.push_back(describe({.kind = finding_kind::fence_device_failing,
-                                         .node = g.local.status.node,
-                                         .device = device,
-                                         .cause = shortened(why, max_noted)}));
-    g.local.status.fence_troubles.push_back(g.local.observed.back().what);
+  for (const auto& f : device_findings(g.local.status.node, found)) {
+    add(g.local.observed, f);
+    if (f.kind == finding_kind::fence_device_failing && g.local.status.fence_troubles.size() < max_rows)
+      g.local.status.fence_troubles.push_back(g.local.observed.back().what);
   }
 }
 
@@ -200,6 +207,7 @@ void gather(caf::event_based_actor* self, const gathering_ptr& g, node::node_par
   g->local.status.session = parts.session;
   g->local.status.kept_out = cut(parts.kept_out, max_shown);
   g->local.status.agents = parts.agents;
+  if (!g->where.settling) g->history = parts.history;
   ++g->missing; // until all are asked
   ask_one<links::links_status>(self, g, parts.links, links::ask_links{}, take_links);
   if (parts.replica)

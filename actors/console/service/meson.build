@@ -22,6 +22,7 @@ console_sources += files(
   'peers.cpp',
   'permission.cpp', 'token_check.cpp',
   'query_requests.cpp',
+  'request_ages.cpp',
   'site_requests.cpp',
   'troubles.cpp',
 )

@@ -9,7 +9,6 @@
 #include "actors/console/service/lasting_warnings.hpp"
 #include "actors/history/messages.hpp"
 #include "actors/links/messages.hpp"
-#include "actors/node/node_main.hpp"
 #include "actors/resource/messages.hpp"
 #include "messages/findings/kinds.hpp"
 #include "transport/endpoint.hpp"
@@ -127,6 +126,10 @@ void on_devices(const round_of_checks& round, const fencing::device_troubles& fo
   round.update(observer_part::fencing, std::move(disks));
 }
 
+void check_devices(const round_of_checks& round) {
+  round.ask<fencing::device_troubles>(round.parts.fencing, fencing::ask_troubles{}, on_devices);
+}
+
 void on_replica(const round_of_checks& round, const consensus::replica_status& s) {
   auto& name = round.self->state.self;
   std::vector<finding> found;
@@ -178,7 +181,7 @@ void check_host(troubles_actor* self, const node::node_parts& parts, bool look_d
   const round_of_checks round{self, parts, look_due};
   round.ask<links::links_status>(parts.links, links::probe_paths{}, on_paths);
   if (!parts.session) return;
-  round.ask<fencing::device_troubles>(parts.fencing, fencing::ask_troubles{}, on_devices);
+  check_devices(round);
   round.ask<consensus::replica_status>(parts.replica, consensus::ask_status{}, on_replica);
   round.ask<resource::boot_units>(parts.executor, resource::ask_boot_units{look_due},
                                   [](auto& r, auto& units) { r.update(observer_part::units, units.findings); });
@@ -230,7 +233,7 @@ caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& dire
   self->state.next_look = env::now_of(self) + look_at_troubles;
   self->state.alarm.set(self, env::now_of(self) + host_check_interval);
   if (!env->has_cgroups) self->state.cgroup_alarm.set(self, env::now_of(self) + join_check_interval);
-  return {[=](env::wake w) {
+  const auto on_wake = [=](env::wake w) {
     auto& state = self->state;
     if (state.cgroup_alarm.rang(w)) return report_missing_cgroups(self);
     if (!state.alarm.rang(w)) return;
@@ -241,7 +244,8 @@ caf::behavior troubles(troubles_actor* self, const watching::directory_ptr& dire
     self->request(state.root, patience_with_parts, node::ask_parts{})
         .then([self, look_due](const node::node_parts& parts) { check_host(self, parts, look_due); },
               [](const caf::error&) {}); // the alarm repeats the check
-  }};
+  };
+  return {on_wake, [=](const publish_device_health& asked) { check_devices({self, asked.parts, false}); }};
 }
 
 } // namespace troupe::console

@@ -9,6 +9,7 @@
 #include "actors/console/service/host_warnings.hpp"
 #include "actors/env/env.hpp"
 #include "actors/fencing/messages.hpp"
+#include "actors/node/node_main.hpp"
 #include "actors/watching/observed.hpp"
 #include "messages/consensus.hpp"
 
@@ -24,6 +25,11 @@ inline constexpr duration join_check_interval = std::chrono::milliseconds{500};
 
 // Those that keep the node from using a device, or one of its targets.
 std::vector<finding> device_findings(const node_name& self, const fencing::device_troubles& found);
+
+// After a test of a fence device: do not wait for the next periodic check.
+struct publish_device_health {
+  node::node_parts parts;
+};
 
 enum class observer_part : std::uint8_t {
   host,

@@ -4,6 +4,7 @@
 #include "conf/toml/units.hpp"
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/trust.hpp"
+#include "messages/findings/queries.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/stored_secrets.hpp"
@@ -36,17 +37,29 @@ std::string fault_of(const std::string& value) {
              : "the value contains a NUL character, which cannot be passed to an agent. Save UTF-16 text as UTF-8";
 }
 
+bool keeps_old_value(const console::cluster_status& c, const resource_name& r, const std::string& secret) {
+  return std::ranges::any_of(c.findings, [&](const console::finding& f) {
+    return console::is_outdated_secret(f.kind) && f.name == secret && std::ranges::contains(f.resources, r);
+  });
+}
+
 // A failure keeps a resource from its node until somebody cleans up, whether the secret was its reason or not.
-void name_what_has_failed(const options& o, const config::cluster& c, const std::string& secret) {
-  auto heard = ask(o, console::ask_status{});
-  const auto* answer = std::get_if<console::answer>(&heard);
-  const auto* s = answer == nullptr ? nullptr : std::get_if<console::node_status>(answer);
-  if (s == nullptr || !s->cluster) return;
+void name_affected_resources(const options& o, const config::cluster& c, const std::string& secret) {
+  const auto s = answer_to<console::node_status>(o, console::ask_status{});
+  if (!s || !s->cluster) return;
+  auto* out = o.json ? stderr : stdout;
   for (const auto& r : c.resources) {
-    bool needs = std::ranges::any_of(r.params, [&](const auto& p) { return config::secret_in(p.second) == secret; });
-    if (needs && std::ranges::count(s->cluster->failures, r.name, &console::failure_line::resource) > 0)
-      fmt::print(o.json ? stderr : stdout,
-                 "{0} uses this secret and has failed. Run `troupe cleanup {0}` to retry now.\n", r.name.text);
+    if (!config::secrets_in(r.params).contains(secret)) continue;
+    if (keeps_old_value(*s->cluster, r.name, secret))
+      fmt::print(out, "{0} keeps the old value until it restarts. Run `troupe restart {0}` when convenient.\n",
+                 r.name.text);
+    else if (std::ranges::contains(s->cluster->holders, r.name, &console::holder_line::resource))
+      fmt::print(out,
+                 "{0} is active, and may keep the old value until it restarts. Its agent gets the new value with "
+                 "the next action.\n",
+                 r.name.text);
+    if (!o.dry_run && std::ranges::contains(s->cluster->failures, r.name, &console::failure_line::resource))
+      fmt::print(out, "{0} uses this secret and has failed. Run `troupe cleanup {0}` to retry now.\n", r.name.text);
   }
 }
 
@@ -67,11 +80,12 @@ int set(const options& o) {
     const auto readers = readers_of(a.configuration, name);
     if (o.dry_run) {
       if (!o.json) fmt::print("Secret {} would be encrypted for {} nodes.\n", name, readers);
+      name_affected_resources(o, a.configuration, name);
       return end_dry_run(o, true);
     }
     const auto status = give_order(o, copies_of_secret(a.configuration, name, &value),
                                    fmt::format("Secret {} encrypted for {} nodes", name, readers));
-    if (status == good) name_what_has_failed(o, a.configuration, name);
+    if (status == good) name_affected_resources(o, a.configuration, name);
     return status;
   });
 }

@@ -106,7 +106,7 @@ TEST_CASE("status: a rejection matters while an offline member retries") {
 
 TEST_CASE("status: a node that reaches no known member may be rejecting newer ones") {
   auto s = healthy();
-  s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4"}};
+  s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4", {}, {}, console::rejection_kind::unknown_node}};
   s.replica.leader = {};
   s.unled = 30s;
   s.links = {{.peer = n3, .datagrams = true}};
@@ -118,7 +118,7 @@ TEST_CASE("status: a node that reaches no known member may be rejecting newer on
 TEST_CASE("status: a rejected node that was given up may be a second cluster") {
   auto s = healthy();
   auto& c = *s.cluster;
-  s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4"}};
+  s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4", {}, {}, console::rejection_kind::unknown_node}};
   CHECK(cli::is_healthy(s));
   add(c.findings, {.kind = finding_kind::cluster_recovered, .nodes = {n3, n4}});
   CHECK(outline(s) == "second-cluster n4");

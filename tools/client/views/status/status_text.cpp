@@ -91,13 +91,16 @@ std::string expiry_text(const console::directive_line& d) {
   return " until " + date_text(*d.expires) + (d.left ? fmt::format(" ({} left)", console::rough_duration(*d.left)) : "");
 }
 
+std::string request_age_text(const console::directive_line& d) {
+  return d.age ? fmt::format(", {}{} ago", d.may_be_older ? "at least " : "", console::rough_duration(*d.age)) : "";
+}
+
 std::string directives_text(const console::cluster_status& c) {
   std::vector<table_row> rows;
-  for (auto& d : c.directives)
-    for (auto& claim : claims_in(d)) {
-      auto row = request_row_of(c, claim);
-      rows.push_back({row.subject, row.what, row.by, row.more});
-    }
+  for (auto& claim : listed_claims(c)) {
+    auto row = request_row_of(c, claim);
+    rows.push_back({row.subject, row.what, row.by, row.more});
+  }
   return rows.empty() ? "" : "\nOperator requests\n" + table_of(rows, "  ");
 }
 
@@ -148,6 +151,13 @@ std::string unled_text(stamp as_of) {
   return fmt::format("NO QUORUM: the data below may be out of date. Last update: {}\n", date_text(as_of));
 }
 
+std::vector<console::directive_line> listed_claims(const console::cluster_status& c) {
+  std::vector<console::directive_line> out;
+  for (const auto& d : c.directives)
+    if (d.effect != console::start_effect::none) out.append_range(claims_in(d));
+  return out;
+}
+
 request_row request_row_of(const console::cluster_status& c, const console::directive_line& d) {
   using namespace status_detail;
   auto what = std::string(name_of(d.kind));
@@ -161,10 +171,13 @@ request_row request_row_of(const console::cluster_status& c, const console::dire
   if (d.rolling && d.rolling->runner.empty())
     more += fmt::format("{}(run `troupe rolling --resume -- COMMAND`, or `troupe rolling --cancel`)",
                         more.empty() ? "" : " ");
+  if (d.effect == console::start_effect::overrides_configuration)
+    more += fmt::format("{}(overrides `target = \"stopped\"`; remove that key with `troupe edit`)",
+                        more.empty() ? "" : " ");
   if (no_longer_configured(c, d.subject))
     more += fmt::format("{}(no longer configured; remove with `{}`)", more.empty() ? "" : " ",
                         console::lifting(d.kind, d.subject));
-  return {d.subject.empty() ? "(cluster)" : d.subject, what, claimant_text(d), more};
+  return {d.subject.empty() ? "(cluster)" : d.subject, what, claimant_text(d) + request_age_text(d), more};
 }
 
 std::string status_text(const console::node_status& s, const text_options& o) {

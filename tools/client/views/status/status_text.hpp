@@ -18,6 +18,7 @@ std::string unled_text(stamp as_of);
 struct request_row { // under "Operator requests"
   std::string subject, what, by, more;
 };
+std::vector<console::directive_line> listed_claims(const console::cluster_status& c); // all that have an effect
 request_row request_row_of(const console::cluster_status& c, const console::directive_line& d); // one claim
 
 using node_builds = std::map<std::string, std::string>; // by node name; a node that did not tell is missing

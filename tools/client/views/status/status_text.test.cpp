@@ -120,10 +120,11 @@ TEST_CASE("status: missing fencing is always stated, and is not a problem") {
 TEST_CASE("status: routine rejections are hidden unless there are many") {
   auto s = healthy();
   s.refused = {{"wrong key", 2, "10.0.0.9:1", "n3"}, {"truncated", 1, "10.0.0.2:1"}, {"unexpected", 1, "10.0.0.2:1"}};
+  s.refused[1].kind = s.refused[2].kind = console::rejection_kind::stray;
   CHECK(status_text(s).ends_with("\nConnections rejected by n1\n"
                                  "  wrong key  2 times  last at 1970-01-01 00:00:00Z  from 10.0.0.9:1, as n3\n"));
   CHECK(status_json(s)["refused"].size() == 3);
-  s.refused = {{"unexpected", 2000, "10.0.0.2:1"}};
+  s.refused = {{.why = "unexpected", .count = 2000, .kind = console::rejection_kind::stray}};
   CHECK(shows(s, "unexpected  2000 times"));
 }
 
