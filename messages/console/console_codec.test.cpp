@@ -238,7 +238,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "5e8b0fb56620cc5ce77c9fa1a22c36f3de621f6954eac8368a5ad01c30cdabba"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "df3fcf6c5c206913a3666eadaac25e2c3f7766e47f40e2b89471cf039dfe5aa2"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

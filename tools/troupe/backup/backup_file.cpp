@@ -221,6 +221,7 @@ std::string encrypted_file_text(const contents& saved, const std::string& key, c
 
 result<void> check_start(std::string_view start) {
   using namespace file_detail;
+  start.remove_suffix(start.size() % 2); // half a unit of UTF-16
   const auto text = conf::normalized_text(std::string(start));
   if (!text) return failure("not a readable Troupe backup: " + text.error().text);
   if (!trimmed(*text, " \t\n").starts_with(magic)) return failure(not_a_backup);
