@@ -76,7 +76,7 @@ def test_a_viewer_looks_and_changes_nothing(c):
         answer = as_nobody(n1, *order)
         assert answer.status == 1
         assert "nobody (65534): permission denied" in answer.err, answer
-        assert f'[access] {right} = ["nobody"]' in answer.err, answer
+        assert f'add "nobody" to the list `{right}` in [access]' in answer.err, answer
     for order in (["apply", path, "--no-agents"], ["raise-level"]):
         answer = as_nobody(n1, *order)
         assert answer.status == 1 and "as root or as the daemon's user" in answer.err, answer
@@ -106,7 +106,7 @@ def test_single_rights(c):
     assert as_nobody(n1, "unstandby", "n2").status == 0
     assert as_nobody(n1, "cleanup").status == 0
     answer = as_nobody(n1, "move", "note", "n2")
-    assert answer.status == 1 and "[access] move" in answer.err, answer
+    assert answer.status == 1 and "`move` in [access]" in answer.err, answer
 
 
 def test_an_agent_that_has_become_its_services_user(c):

@@ -97,7 +97,7 @@ void say_waiting(const console::waiting& w) {
   fail(fmt::format("no quorum for {} s; waiting up to {} s more", seconds(w.unled), seconds(w.left)));
 }
 
-told read_answer(connection& c, const talk_options& o) {
+told read_answer(connection& c, const talk_options& o, bool is_change) {
   console::frame_reader reader(console::max_answer);
   std::array<std::byte, 65536> room;
   c.patience(std::chrono::seconds{o.wait} + grace);
@@ -116,13 +116,15 @@ told read_answer(connection& c, const talk_options& o) {
     auto got = c.read(room);
     if (got == -EAGAIN || got == -EWOULDBLOCK)
       return no_answer{bad,
-                       "no answer within " + std::to_string(o.wait) +
-                           "s: the daemon is hung. The request may still take effect. "
-                           "Check `troupe status` and `troupe history`.",
+                       "no answer within " + std::to_string(o.wait) + "s: the daemon is hung." +
+                           (is_change
+                                ? " The request may still take effect. Check `troupe status` and `troupe history`."
+                                : " Check its log, or ask another node."),
                        console::because(console::refusal_kind::no_answer)};
     if (got <= 0)
-      return no_answer{unreachable, "the daemon closed the connection: it is shutting down or has too many clients. "
-                                    "Check `troupe history` to see whether the request took effect."};
+      return no_answer{unreachable,
+                       std::string("the daemon closed the connection: it is shutting down or has too many clients.") +
+                           (is_change ? " Check `troupe history` to see whether the request took effect." : "")};
     reader.feed(byte_view(room).first(static_cast<std::size_t>(got)));
   }
 }
@@ -182,7 +184,7 @@ told ask(const talk_options& o, const console::request& r) {
                      fmt::format("the daemon at {} closed the connection ({}): it is shutting down or has too many "
                                  "clients. Nothing was done. Try again.",
                                  o.socket, std::strerror(errno))};
-  return link_detail::read_answer(c, o);
+  return link_detail::read_answer(c, o, link_detail::changes_something(r));
 }
 
 } // namespace troupe::cli

@@ -132,8 +132,8 @@ std::string refusal_of(const std::string& user, const need& missing) {
   const auto* right = std::get_if<config::right>(&missing);
   if (right == nullptr) return user + ": permission denied. Run this command as root or as the daemon's user.";
   auto name = user.substr(0, user.rfind(" ("));
-  return fmt::format("{0}: permission denied. Ask root to grant access in cluster.toml: [access] {1} = [\"{2}\"]", user,
-                     name_of(*right), name);
+  return fmt::format("{}: permission denied. Ask root to add \"{}\" to the list `{}` in [access] of cluster.toml.",
+                     user, name, name_of(*right));
 }
 
 static bool is_open_to_tokens(const need& needed) {

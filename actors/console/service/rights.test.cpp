@@ -100,8 +100,9 @@ TEST_CASE("each kind of order: those that no right covers are root's") {
 TEST_CASE("a refusal says what was refused, what is missing, and who gives it") {
   CHECK(told(directed(command::directive_kind::standby)) == "standby requested for n1");
   CHECK(told(fence{node_name{"n2"}, {}, {}}) == "fencing of n2");
-  CHECK(refusal_of("alice (1000)", right::standby) ==
-        "alice (1000): permission denied. Ask root to grant access in cluster.toml: [access] standby = [\"alice\"]");
+  CHECK(
+      refusal_of("alice (1000)", right::standby) ==
+      "alice (1000): permission denied. Ask root to add \"alice\" to the list `standby` in [access] of cluster.toml.");
   CHECK(refusal_of("alice (1000)", root_only{}) ==
         "alice (1000): permission denied. Run this command as root or as the daemon's user.");
 }
