@@ -154,7 +154,7 @@ struct veil {
     for (auto& d : a.restored.directives) hide(d.note);
   }
   void operator()(node_facts& a) const {
-    for (auto& o : a.outputs) o.text.clear(); // as in an explanation
+    for (auto& o : a.outputs) o.text.clear(); // only an explanation has output
     a.checks.clear();
     for (auto& d : a.devices) hide(d.trouble);
     for (auto& p : a.passed) hide(p.what);
@@ -166,7 +166,9 @@ struct veil {
     for (auto& e : a.chain) hide(e);
     for (auto& now : a.now) hide(now);
     for (auto& other : a.others) hide(other);
-    a.outputs.clear(); // raw output and journal lines may hold secrets that the cluster does not know
+    // Raw output and journal lines may hold secrets that the cluster does not know, as the values of parameters may.
+    if (values != nullptr) a.outputs.clear();
+    for (auto& o : a.outputs) hide(o.text);
   }
   void operator()(node_status& a) const {
     for (auto& f : a.findings) hide(f);

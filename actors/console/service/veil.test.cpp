@@ -44,9 +44,13 @@ TEST_CASE("passwords are masked in the problems of a status") {
   CHECK(p.consequences.at(0).cause.find("hunter2") == std::string::npos);
 }
 
-TEST_CASE("read-only users do not get the output of failed agents") {
-  answer a = explanation{.outputs = {{.text = "a line of the journal"}}};
-  hide_secrets(a, {});
+TEST_CASE("the output of failed agents needs the right `values`, and has its passwords masked") {
+  conf::secrets known;
+  known.learn_value("hunter2");
+  answer a = explanation{.outputs = {{.text = "a line of the journal\nhunter2 is wrong\n"}}};
+  hide_secrets(a, known);
+  CHECK(std::get<explanation>(a).outputs.at(0).text == "a line of the journal\n(secret) is wrong\n");
+  hide_values(a, known, {});
   CHECK(std::get<explanation>(a).outputs.empty());
 }
 
