@@ -89,7 +89,9 @@ node_status without_stale_reports(node_status s) {
     affected.insert(h.resource);
   }
   for (auto& line : s.cluster->services)
-    if (line.now == service_state::good && affected.contains(line.resource)) line.now = service_state::waits;
+    if ((line.now == service_state::good && affected.contains(line.resource)) ||
+        (line.now == service_state::due && quorum == quorum_state::no)) // no action is scheduled without quorum
+      line.now = service_state::waits;
   return s;
 }
 

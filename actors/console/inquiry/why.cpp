@@ -137,6 +137,7 @@ public:
   explainer(const cluster::state& s, const std::vector<event>& history, const std::string& subject,
             const own_knowledge& known)
     : s_(s)
+    , known_(known)
     , self_(known.self)
     , pair_(sightings_of(s, known))
     , subject_(subject)
@@ -181,7 +182,7 @@ public:
     std::vector<std::string> runs;
     cluster::for_each_holder_on(s_, n, [&](const holder_key& key, const cluster::holder& h) {
       bool away = key.boot != m->value.boot || !std::holds_alternative<cluster::joined>(m->value.here);
-      if (runs.size() < max_rows / 2 && !pair_.contains(key.resource)) runs.push_back(instance_text(key, h, away));
+      if (runs.size() < max_rows / 2 && !pair_.contains(key.resource)) runs.push_back(instance_text(key, h, away || is_cut_off(n)));
     });
     for (const auto& [r, seen] : pair_)
       if (seen.serving == n || (seen.why && n == self_)) runs.push_back(cut(text_of(r, seen, self_), max_shown));
@@ -205,6 +206,11 @@ public:
   }
 
 private:
+  // Without quorum, the log cannot say that a node was lost.
+  [[nodiscard]] bool is_cut_off(const node_name& n) const {
+    return known_.unled && n != self_ && !known_.answering.contains(n);
+  }
+
   // False: there is no such resource.
   bool about(const resource_name& r, supervisor::situation& sees) {
     if (pair_.contains(r)) return about_pair_address(r), true;
@@ -269,7 +275,7 @@ private:
   void again(const resource_name& r, const supervisor::advice& advice) {
     auto& all = s_.all<cluster::failure_key>();
     bool failed = std::any_of(all.begin(), all.end(), [&](auto& row) { return row.first.resource == r; });
-    if (failed && advice.waits.empty() && !advice.steps.empty())
+    if (failed && !known_.unled && advice.waits.empty() && !advice.steps.empty())
       out_.others.push_back(fmt::format("{0} will be retried after a delay that grows with its fail count. Fix the "
                                         "cause, then run `troupe cleanup {0}` to retry now.",
                                         r.text));
@@ -284,7 +290,7 @@ private:
     auto* found = s_.find(key);
     auto* m = cluster::member_of(s_, key.node);
     bool away = !m || m->boot != key.boot || !std::holds_alternative<cluster::joined>(m->here);
-    auto text = instance_text(key, h, away);
+    auto text = instance_text(key, h, away || is_cut_off(key.node));
     static constexpr const char* words[] = {"start", "stop", "promote", "demote"};
     if (h.open && !std::holds_alternative<cluster::starting>(h.now))
       text += fmt::format("; {} in progress", words[static_cast<std::size_t>(h.open->action)]);
@@ -302,7 +308,8 @@ private:
       return say(n.text + " was declared permanently lost by `troupe recover`", cluster::recovery_of(s_)->version);
     // A member's record is written by its reports as well: who has joined is explained by the join.
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
-    say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
+    say(here && is_cut_off(n) ? n.text + " is unreachable" : std::visit(presence_text{n, s_}, m->value.here),
+        here ? log_index{m->value.session.value} : m->version);
     if (auto found = storage_finding(s_, n)) say(found->what, s_.version_of(cluster::storage_key{n}));
     lease(n);
     auto* a = s_.find(cluster::attempt_key{n});
@@ -446,6 +453,7 @@ private:
   }
 
   const cluster::state& s_;
+  const own_knowledge& known_;
   node_name self_;
   pair_sightings pair_;
   std::string subject_;
