@@ -23,7 +23,7 @@ void looked(live_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
   state.looks = false;
-  state.rests_until = now + std::max(look_at_most, 4 * (now - state.begun));
+  state.rests_until = now + std::clamp<duration>(4 * (now - state.begun), look_at_most, max_rest);
   look_by(self,
           std::exchange(state.news, false) ? state.rests_until : std::max(state.rests_until, now + look_at_least));
 }
@@ -44,6 +44,18 @@ void tell_events(live_actor* self, event_list all) {
   self->send(state.caller, live_said{std::move(all)});
 }
 
+template <class Then>
+void read_history(live_actor* self, Then then) {
+  self->state.has_untold_change = false;
+  self->request(self->state.history, part_patience, ask_history{first_events})
+      .then(
+          [self, then](event_list& events) {
+            tell_events(self, std::move(events));
+            then();
+          },
+          [then](const caf::error&) { then(); });
+}
+
 // The history first: who hears that something has changed can tell then what it was.
 void look_at_cluster(live_actor* self, const node::node_parts& parts) {
   auto& state = self->state;
@@ -51,19 +63,13 @@ void look_at_cluster(live_actor* self, const node::node_parts& parts) {
     state.ledger = parts.ledger;
     self->send(parts.ledger, cluster::watch_state{caf::actor_cast<caf::actor>(self)});
   }
-  auto then = [self] {
+  state.history = parts.history;
+  read_history(self, [self] {
     gather_status(self, self->state.where, [self](answer told) {
       tell(self, std::move(told));
       looked(self);
     });
-  };
-  self->request(parts.history, part_patience, ask_history{first_events})
-      .then(
-          [self, then](event_list& events) {
-            tell_events(self, std::move(events));
-            then();
-          },
-          [then](const caf::error&) { then(); });
+  });
 }
 
 void look_at_nodes(live_actor* self) {
@@ -100,7 +106,8 @@ void look(live_actor* self) {
             });
 }
 
-// The pulse does not wait for a look, which takes its time in a large cluster.
+// The pulse does not wait for a look, which takes its time in a large cluster. Nor do new events: their index tells the
+// caller that its status lags.
 void do_what_is_due(live_actor* self) {
   auto& state = self->state;
   auto now = env::now_of(self);
@@ -108,6 +115,7 @@ void do_what_is_due(live_actor* self) {
     if (state.next_pulse <= now) {
       state.next_pulse = now + pulse;
       self->send(state.caller, live_said{noted{}});
+      if (state.has_untold_change) read_history(self, [] {});
     }
     state.alarm.set(self, state.next_pulse);
   }
@@ -133,7 +141,10 @@ caf::behavior live(live_actor* self, status_place where, caf::actor peers, watch
   live_parts::do_what_is_due(self);
   return {
       [=](const cluster::state_is&) { live_parts::look(self); },
-      [=](const cluster::state_changed&) { live_parts::look(self); },
+      [=](const cluster::state_changed&) {
+        self->state.has_untold_change = true;
+        live_parts::look(self);
+      },
       [=](const cluster::leader_is&) { live_parts::look(self); },
       [=](env::wake w) {
         if (self->state.alarm.rang(w)) live_parts::do_what_is_due(self);

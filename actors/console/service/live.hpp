@@ -10,8 +10,10 @@
 namespace troupe::console {
 
 inline constexpr duration look_at_least = std::chrono::seconds{1};
-inline constexpr duration look_at_most = std::chrono::milliseconds{100}; // and never for more than a fifth of the time
-inline constexpr std::uint32_t first_events = 500;                       // of the history, when a caller begins
+// After a look, the actor rests four times as long as the look took, within these limits.
+inline constexpr duration look_at_most = std::chrono::milliseconds{100};
+inline constexpr duration max_rest = std::chrono::seconds{2};
+inline constexpr std::uint32_t first_events = 500; // of the history, when a caller begins
 
 struct live_said { // to the caller's actor
   answer what;
@@ -22,6 +24,8 @@ struct live_state {
   caf::actor peers, caller;
   watch what;
   caf::actor ledger; // that we listen to
+  caf::actor history;
+  bool has_untold_change = false; // since the history was last read
   bool looks = false;
   bool news = false; // came while we looked
   instant begun{}, rests_until{};
