@@ -1,6 +1,7 @@
 """API tokens and `troupe-web --api`, with real daemons. troupe-web runs as the daemons' user, who may do everything."""
 import concurrent.futures
 import contextlib
+import email.utils
 import http.client
 import json
 import os
@@ -8,6 +9,8 @@ import pathlib
 import re
 import socket
 import subprocess
+import threading
+import time
 
 import jsonschema
 import pytest
@@ -29,7 +32,7 @@ CHANGES = [("standby", ["n3"], "standby"), ("unstandby", ["n3"], "standby"),
            ("switchover", ["db"], "move"), ("move", ["db", "n2"], "move"), ("unmove", ["db"], "move"),
            ("ban", ["db", "n3"], "move"), ("unban", ["db"], "move"), ("cleanup", [], "cleanup")]
 QUERIES = ["/v1/status", "/v1/history", "/v1/outages", "/v1/why/db", "/v1/wait", "/v1/operations/1", "/v1/results/1",
-           "/v1/openapi.json"]
+           "/v1/resources", "/v1/resources/db", "/v1/openapi.json"]
 
 
 def agent_text(c):
@@ -200,6 +203,89 @@ def test_responses_are_those_of_the_commands(c, api):
         assert "`" + re.sub(r"\{\w+\}", lambda m: m[0][1:-1].upper(), path.removeprefix("/v1/commands/")) in reference
 
 
+def test_resources_and_requests_that_expire(c, api):
+    n1 = c["n1"]
+    for path in ("/v1/resources", "/v1/resources/db"):
+        response = api.call(path)
+        (db,) = response.json["resources"]
+        assert (db["name"], db["state"], db["health"], db["runs_on"]) == ("db", "running", "ok", [holder_of_db(n1)])
+        assert PASSWORD not in json.dumps(response.json) and "no_quorum" not in response.json
+    assert refusal(api.call("/v1/resources/nx")) == (404, "unknown-resource")
+
+    def requests():
+        return {d["kind"]: d["left_ms"] for d in n1.status()["cluster"]["directives"]}
+    for name, *arguments in (("standby", "n3"), ("move", "db", "n1"), ("ban", "db", "n2"), ("stop", "db"),
+                             ("start", "db"), ("maintenance", "on")):
+        assert api.command(name, *arguments, expires="1h").status == 200
+    assert len(requests()) == 5 and all(3_000_000 < left < 3_700_000 for left in requests().values())
+    for wrong in ("", "60", "soon", "0s", "--yes", 60):
+        assert (wrong, *refusal(api.command("standby", "n2", expires=wrong))) == (wrong, 400, "usage")
+    assert refusal(api.command("unstandby", "n3", expires="1h")) == (400, "usage")
+    assert api.command("standby", "n3", expires="1s").status == 200
+    c.wait("the standby has expired", lambda: "standby" not in requests())
+
+
+def objects_in(schema):
+    if isinstance(schema, dict) and "object" in schema.get("type", ()):
+        yield schema
+    for part in schema.values() if isinstance(schema, dict) else schema if isinstance(schema, list) else ():
+        yield from objects_in(part)
+
+
+def test_the_server_and_its_document_suit_generated_clients(c):
+    """openapi-typescript gives `never` as the type of a field that the schema neither lists nor allows."""
+    c.form()
+    with Web(BIN, c["n1"].control, "--api") as web:
+        api = Api(web, new_token(c["n1"], "ci"))
+        schemas, paths = api.document["components"]["schemas"], api.document["paths"]
+        assert all(each.get("additionalProperties") for each in objects_in(schemas))
+        names = [operation["operationId"] for item in paths.values() for operation in item.values()]
+        assert len(names) == len(set(names))
+
+        def types_of(path):
+            listed = {p["name"]: p["schema"] for p in paths[path]["get"]["parameters"]}
+            return {name: schemas["Name"]["type"] if "$ref" in s else s["type"] for name, s in listed.items()}
+        subjects = schemas["Refusal"]["properties"]["subjects"]["properties"]
+        assert subjects["result"]["type"] == types_of("/v1/results/{id}")["id"]
+        assert {subjects["operation"]["type"], schemas["Operation"]["properties"]["operation"]["type"]} == set(
+            types_of("/v1/operations/{id}")["id"])
+        assert types_of("/v1/history")["last"] == "integer"
+
+        def exchange(request_line):
+            with socket.create_connection(("127.0.0.1", web.port), DEADLINE) as connection:
+                connection.sendall(f"{request_line} HTTP/1.1\r\nHost: localhost\r\n"
+                                   f"Authorization: Bearer {api.token}\r\n\r\n".encode())
+                head, _, body = connection.makefile("rb").read().decode().partition("\r\n\r\n")
+            sent = email.utils.parsedate_to_datetime(re.search(r"\nDate: (\w{3}, .* GMT)\r", head)[1])
+            assert abs(sent.timestamp() - time.time()) < DEADLINE
+            return int(head.split()[1]), body
+        for path in ("/v1/status", "/v1/openapi.json", "/live", "/"):
+            assert (path, *exchange(f"HEAD {path}")) == (path, 200, "")
+        assert exchange("HEAD /v1/commands/cleanup") == (405, "")
+        status, body = exchange(f"GET http://127.0.0.1:{web.port}/v1/history?last=1")
+        assert (status, len(json.loads(body))) == (200, 1)
+        assert exchange(f"GET http://other.example:{web.port}/v1/status")[0] == 421
+
+
+@pytest.mark.slow
+def test_reads_do_not_starve_changes(c, api):
+    done, statuses = threading.Event(), []
+
+    def poll():
+        while not done.is_set():
+            statuses.append(api.send("GET", "/v1/status", None, api.token).status)
+    with concurrent.futures.ThreadPoolExecutor(50) as pool:
+        polls = [pool.submit(poll) for _ in range(50)]
+        try:
+            c.wait("the queue of reads is full", lambda: 503 in statuses)
+            changes = [api.command(name, "n3") for name in 3 * ["standby", "unstandby"]]
+        finally:
+            done.set()
+        for each in polls:
+            each.result()
+    assert [refusal(each) for each in changes] == 6 * [(200, None)]
+
+
 def test_no_route_answers_without_a_valid_token(c, api):
     n1 = c["n1"]
     expired, revoked = new_token(n1, "old", "--ttl", "1s"), new_token(n1, "ci")
@@ -331,6 +417,7 @@ def test_without_quorum_only_reading_works(c, api):
     c["n2"].kill()
     c["n3"].kill()
     c.wait("n1 has no quorum", lambda: not api.call("/v1/status").json["quorum"]["quorate"])
+    assert api.call("/v1/resources").json["no_quorum"] is True
     with concurrent.futures.ThreadPoolExecutor() as pool:
         asked = {(name, dry): pool.submit(api.command, name, subject, dry_run=dry)
                  for name, subject, dry in (("standby", "n1", False), ("stop", "db", True), ("restart", "db", False))}

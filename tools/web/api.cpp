@@ -27,12 +27,15 @@ api::api(std::string program, std::string socket)
   , socket_(std::move(socket))
   , document_(openapi_document(TROUPE_VERSION)) {}
 
-std::optional<api_response> api::check(const std::string& token) {
-  if (!token.starts_with(transport::enrollment::api_token_prefix))
+std::optional<api_response> api::check(const std::string& token, bool of_change) {
+  if (token.empty())
     return api_refusal(401, cause_kind::invalid_token,
                        "no API token. Send `Authorization: Bearer TOKEN`, with a token from `troupe token create --api "
                        "NAME`.");
-  const auto slot = checks_.take(api_detail::queue_patience);
+  if (!token.starts_with(transport::enrollment::api_token_prefix))
+    return api_refusal(401, cause_kind::invalid_token,
+                       "this is not an API token. Create one with `troupe token create --api NAME`.");
+  const auto slot = (of_change ? changes_.children : checks_).take(api_detail::queue_patience);
   if (!slot) return busy_refusal();
   // Any query would do. This one is cheap, and waits for no other.
   const cli::talk_options o{.socket = socket_, .wait = api_detail::check_patience, .api_token = token};
@@ -55,7 +58,7 @@ api_response api::execute(const std::vector<std::string>& command, const std::st
 }
 
 api_response api::settle(std::vector<std::string> command, const std::string& token) {
-  const auto slot = result_waits_.take(api_detail::queue_patience);
+  const auto slot = changes_.result_waits.take(api_detail::queue_patience);
   if (!slot || ending_) return busy_refusal();
   const auto id = results_.start([this, command = std::move(command), token] {
     auto response = execute(command, token, longest_settle + longest_command, true);
@@ -69,16 +72,17 @@ api_response api::run(const route& r, const route_input& in, const std::string& 
   auto command = command_line_of(r, in, socket_);
   if (!command) return api_refusal(400, cause_kind::usage, command.error().text);
   auto& words = command->words;
+  auto& own = r.changes() ? changes_ : reads_;
   if (r.command.empty()) {
-    const auto slot = result_waits_.take(api_detail::queue_patience);
+    const auto slot = own.result_waits.take(api_detail::queue_patience);
     return slot ? results_.await(std::string(in.path.substr(r.path.size())), longest_route_wait) : busy_refusal();
   }
   words.insert(words.begin(), program_);
   if (command->settles) return settle(std::move(words), token);
 
-  const auto long_slot = r.waits ? waiting_children_.take(api_detail::queue_patience) : slots::held();
+  const auto long_slot = r.waits ? own.waiting_children.take(api_detail::queue_patience) : slots::held();
   if (r.waits && !long_slot) return busy_refusal();
-  const auto slot = children_.take(api_detail::queue_patience);
+  const auto slot = own.children.take(api_detail::queue_patience);
   if (!slot || ending_) return busy_refusal();
   return api_detail::on_own_stack([&] { return execute(words, token, longest_command, r.changes()); });
 }

@@ -13,7 +13,7 @@ namespace troupe::web {
 
 inline constexpr std::size_t max_viewers = 48;
 // The daemon speaks with 32 at a time, and operators' commands are among them.
-inline constexpr std::size_t max_feeds = 12;
+inline constexpr std::size_t max_feeds = 11;
 
 class hub {
 public:

@@ -17,7 +17,21 @@ constexpr const char* schemas = R"({
   "Refusal": {"type": "object", "required": ["error", "kind", "subjects"], "properties": {
     "error": {"type": "string", "description": "For people. The wording may change."},
     "kind": {"type": "string", "description": "A stable name, such as unknown-node"},
-    "subjects": {"type": "object", "description": "The names concerned, such as node, resource or operation"}}},
+    "subjects": {"type": "object", "description": "The names concerned, such as node or resource",
+      "additionalProperties": {"type": "string"}, "properties": {
+        "result": {"type": "string", "description": "With status 202: the id for /v1/results/{id}"},
+        "operation": {"type": "string", "description": "With status 202: the id for /v1/operations/{id}"}}}}},
+  "Resources": {"type": "object", "required": ["resources"], "properties": {
+    "no_quorum": {"type": "boolean", "description": "If present, the states may be out of date"},
+    "resources": {"type": "array", "items": {
+      "type": "object", "required": ["name", "definition", "state", "health", "runs_on"], "properties": {
+        "name": {"type": "string"}, "definition": {"type": "object"}, "state": {"type": ["string", "null"]},
+        "health": {"type": ["string", "null"], "examples": ["ok", "in-progress", "inactive", "problem"]},
+        "runs_on": {"type": "array", "items": {"type": "string"}}}}}}},
+  "Plan": {"type": "object", "required": ["steps"], "properties": {
+    "steps": {"type": "array", "items": {"type": "object", "required": ["kind", "what"], "properties": {
+      "kind": {"type": "string"}, "what": {"type": "string"}, "action": {"type": ["string", "null"]},
+      "resource": {"type": ["string", "null"]}, "node": {"type": ["string", "null"]}}}}}},
   "Status": {"type": "object", "required": ["node", "health", "findings", "quorum", "cluster"], "properties": {
     "node": {"type": "string"},
     "health": {"type": "string", "examples": ["ok", "in-progress", "warning", "critical"]},
@@ -50,10 +64,19 @@ constexpr const char* schemas = R"({
     "settled": {"type": "boolean"}, "result": {"type": "string"}, "waited_ms": {"type": "integer"}}},
   "Change": {"type": "object", "required": ["changed"], "properties": {
     "changed": {"type": "boolean"}, "dry_run": {"type": "boolean"}, "would_change": {"type": "boolean"},
-    "plan": {"type": "object"}, "settled": {"type": "boolean"},
+    "plan": {"$ref": "#/components/schemas/Plan"}, "settled": {"type": "boolean"},
     "warnings": {"type": "array", "items": {"type": "object", "required": ["kind", "text"], "properties": {
       "kind": {"type": "string"}, "text": {"type": "string"}}}}}}
 })";
+
+// Generators of clients take an object as closed unless its schema says otherwise.
+void open_objects(document& schema) {
+  if (!schema.is_structured()) return;
+  for (auto& part : schema) open_objects(part);
+  if (!schema.is_object() || !schema.contains("type") || schema.contains("additionalProperties")) return;
+  const auto& type = schema["type"];
+  if (type == "object" || (type.is_array() && type.front() == "object")) schema["additionalProperties"] = true;
+}
 
 document named_schema(std::string_view name) {
   return {{"$ref", fmt::format("#/components/schemas/{}", name)}};
@@ -86,11 +109,17 @@ document responses_of(const route& r, const document& success) {
 
 document parameters_of_route(const route& r) {
   auto out = document::array();
+  // An operation's id is a number in its result, and a string in the subjects of a refusal.
+  const auto segment = r.command == "operation"
+                           ? document{{"type", document::array({"integer", "string"})}, {"pattern", "^[0-9]+$"}}
+                           : named_schema("Name");
   if (!r.placeholder.empty())
-    out.push_back({{"name", r.placeholder}, {"in", "path"}, {"required", true}, {"schema", named_schema("Name")}});
+    out.push_back({{"name", r.placeholder}, {"in", "path"}, {"required", true}, {"schema", segment}});
   for (const auto& each : r.query) {
     const document repeated{{"type", "array"}, {"items", named_schema("Name")}};
-    const auto single = each.is_time ? document{{"type", "string"}} : named_schema("Name");
+    const auto single = each.form == value_form::name   ? named_schema("Name")
+                        : each.form == value_form::time ? document{{"type", "string"}}
+                                                        : document{{"type", "integer"}, {"minimum", 1}};
     out.push_back({{"name", each.name},
                    {"in", "query"},
                    {"description", each.meaning},
@@ -109,6 +138,8 @@ document body_of(const route& r) {
                   {"dry_run", {{"type", "boolean"}, {"description", "Check and show the plan, but change nothing"}}},
                   {"settle", {{"type", "boolean"}, {"description", "Wait for the result, as --settle does"}}}};
   if (r.takes_reason) fields["reason"] = {{"type", "string"}, {"description", "Recorded in the history"}};
+  if (r.can_expire)
+    fields["expires"] = {{"type", "string"}, {"description", "Cancel the request after this time, such as 30m or 1d"}};
   document schema{{"type", "object"}, {"properties", fields}, {"additionalProperties", false}};
   if (r.least_arguments > 0) schema["required"] = document::array({"arguments"});
   return {{"required", true}, {"content", content_of(schema)}};
@@ -117,7 +148,7 @@ document body_of(const route& r) {
 document path_item_of(const route& r) {
   auto name = std::string_view(r.path);
   if (name.ends_with('/')) name.remove_suffix(1);
-  document out{{"operationId", name.substr(name.rfind('/') + 1)}, {"summary", r.summary}};
+  document out{{"operationId", r.id.empty() ? name.substr(name.rfind('/') + 1) : r.id}, {"summary", r.summary}};
   if (r.changes()) {
     out["description"] = fmt::format("Runs `troupe {}`. Needs the right `access.{}`.", r.command, r.right);
     out["requestBody"] = body_of(r);
@@ -134,10 +165,12 @@ std::string openapi_document(const std::string& version) {
   document paths;
   for (const auto& r : routes())
     paths[r.placeholder.empty() ? r.path : fmt::format("{}{{{}}}", r.path, r.placeholder)] = openapi::path_item_of(r);
-  paths[std::string(openapi_path)]["get"] = {{"operationId", "openapi"},
-                                             {"summary", "This document"},
-                                             {"responses", openapi::responses_of({}, {{"type", "object"}})}};
+  paths[std::string(openapi_path)]["get"] = {
+      {"operationId", "openapi"},
+      {"summary", "This document"},
+      {"responses", openapi::responses_of({}, {{"type", "object"}, {"additionalProperties", true}})}};
   auto schemas = document::parse(openapi::schemas);
+  openapi::open_objects(schemas);
   schemas["Name"] = {{"type", "string"},
                      {"pattern", "^[A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]+)?$"},
                      {"maxLength", config::max_name + max_instance_suffix}};

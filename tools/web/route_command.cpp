@@ -48,7 +48,7 @@ result<void> read_query(const route& r, std::string_view query, words& out) {
       for (const auto& each : r.query) names += fmt::format("{}`{}`", names.empty() ? "" : ", ", each.name);
       return failure(names.empty() ? "this route takes no parameters" : "unknown parameter; use " + names);
     }
-    const auto check = known->is_time ? check_time : check_name;
+    const auto check = known->form == value_form::time ? check_time : check_name;
     if (auto checked = check(value, fmt::format("parameter `{}`", key)); !checked) return checked;
     if (known->option.empty())
       out.arguments.push_back(value);
@@ -77,11 +77,20 @@ result<void> read_reason(const route& r, const nlohmann::json& value, words& out
   return {};
 }
 
+result<void> read_expiry(const route& r, const nlohmann::json& value, words& out) {
+  if (!r.can_expire) return failure(fmt::format("`{}` cannot expire. Remove `expires`.", r.command));
+  if (!value.is_string() || !conf::parse_duration(value.get<std::string>()))
+    return failure(R"(`expires` must be a duration with a unit, such as "30m" or "1d")");
+  out.options.push_back("--expires=" + value.get<std::string>());
+  return {};
+}
+
 result<void> read_field(const route& r, const std::string& key, const nlohmann::json& value, words& out) {
   if (key == "arguments") return read_arguments(value, out);
   if (key == "reason") return read_reason(r, value, out);
+  if (key == "expires") return read_expiry(r, value, out);
   if (key != "dry_run" && key != "settle")
-    return failure("unknown field; use `arguments`, `reason`, `dry_run` or `settle`");
+    return failure("unknown field; use `arguments`, `reason`, `expires`, `dry_run` or `settle`");
   if (!value.is_boolean()) return failure(fmt::format("`{}` must be true or false", key));
   (key == "settle" ? out.settle : out.dry_run) = value.get<bool>();
   return {};

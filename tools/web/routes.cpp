@@ -31,14 +31,29 @@ constexpr change_row changes[] = {
      false},
 };
 
+// These record a request that lasts.
+constexpr std::string_view expiring[] = {"standby", "maintenance", "start", "stop", "move", "ban"};
+
 std::vector<route> queries() {
   const query_parameter name{"name", "", "Only these resources, groups or nodes"};
   const std::vector<query_parameter> of_history{
       name,
-      {"since", "--since", "An age such as 2h, or a time such as 2027-01-31T14:00:00Z", true},
-      {"last", "--last", "The number of recent entries (default: 20)"}};
+      {"since", "--since", "An age such as 2h, or a time such as 2027-01-31T14:00:00Z", value_form::time},
+      {"last", "--last", "The number of recent entries (default: 20)", value_form::number}};
   return {
       {.path = "/v1/status", .command = "status", .summary = "The state of the cluster", .result = "Status"},
+      {.path = "/v1/resources",
+       .command = "resource",
+       .action = "list",
+       .summary = "The resources with their definitions and states",
+       .result = "Resources"},
+      {.path = "/v1/resources/",
+       .placeholder = "name",
+       .command = "resource",
+       .action = "show",
+       .id = "resource",
+       .summary = "One resource, also with its constraints",
+       .result = "Resources"},
       {.path = "/v1/history", .command = "history", .summary = "Past events", .result = "History", .query = of_history},
       {.path = "/v1/outages",
        .command = "history",
@@ -86,7 +101,8 @@ const std::vector<route>& routes() {
                      .usage = row.usage,
                      .least_arguments = row.least,
                      .most_arguments = row.most,
-                     .takes_reason = row.takes_reason});
+                     .takes_reason = row.takes_reason,
+                     .can_expire = std::ranges::contains(route_table::expiring, row.command)});
     return out;
   }();
   return all;

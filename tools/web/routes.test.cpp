@@ -40,6 +40,11 @@ TEST_CASE("a client's words are arguments after -- or values of fixed options") 
     CHECK(line_of("/v1/wait", std::string("name=") + name).starts_with("parameter `name`: "));
   CHECK(line_of("/v1/why/--help", "").starts_with("the end of the path: a name must start"));
   CHECK(line_of("/v1/history", "until=1h") == "unknown parameter; use `name`, `since`, `last`");
+  CHECK(line_of("/v1/resources", "") == "resource|--json|--socket=s|--wait=10s|--|list");
+  CHECK(line_of("/v1/resources/db", "") == "resource|--json|--socket=s|--wait=10s|--|show|db");
+  CHECK(line_of("/v1/commands/ban", "", R"({"arguments": ["db"], "expires": "2h"})").ends_with("|--expires=2h|--|db"));
+  CHECK(line_of("/v1/commands/ban", "", R"({"arguments": ["db"], "expires": 60})").starts_with("`expires` must be"));
+  CHECK(line_of("/v1/commands/unban", "", R"({"arguments": ["db"], "expires": "2h"})").contains("cannot expire"));
   CHECK(web::find_route("/v1/commands/fence") == nullptr);
 }
 

@@ -6,6 +6,8 @@
 #include "tools/web/request.hpp"
 #include "transport/control_socket.hpp"
 
+#include <fmt/chrono.h>
+
 #include <algorithm>
 #include <array>
 #include <civetweb.h>
@@ -27,10 +29,10 @@ constexpr const char* headers = "Content-Security-Policy: default-src 'none'; sc
 constexpr std::chrono::seconds heartbeat{3};            // the page knows by it that it still hears us
 constexpr std::size_t max_waiting_connections = 256;    // each occupies a thread until it has sent its request
 constexpr std::chrono::seconds token_check_interval{2}; // of an open stream
-static_assert(max_token_checks + max_queued_checks + max_children + 2 * (max_queued_commands + max_result_waits) <
-                  max_waiting_connections / 2,
+static_assert(max_token_checks + max_queued_checks + 2 * (max_children + 2 * (max_queued_commands + max_result_waits)) <
+                  max_waiting_connections * 3 / 4,
               "the API leaves threads for the role URLs");
-static_assert(1 + max_feeds + max_token_checks + max_children + max_pending_commands < transport::max_guests,
+static_assert(1 + max_feeds + max_token_checks + 2 * max_children + max_pending_commands < transport::max_guests,
               "the daemon has connections left for the role URLs and for other users");
 
 const char* or_empty(const char* text) {
@@ -46,13 +48,31 @@ bool write_all(mg_connection* to, std::string_view bytes) {
   return true;
 }
 
-int respond(mg_connection* to, int status, std::string_view type, std::string_view body, bool with_body = true,
-            const char* more_headers = "") {
-  ::mg_printf(to, "HTTP/1.1 %d %s\r\n%s%sContent-Type: %.*s\r\nContent-Length: %zu\r\n\r\n", status,
-              ::mg_get_response_code_text(to, status), headers, more_headers, static_cast<int>(type.size()),
-              type.data(), body.size());
-  if (with_body) write_all(to, body);
+bool is_head(const mg_connection* c) {
+  return std::string_view(or_empty(::mg_get_request_info(c)->request_method)) == "HEAD";
+}
+
+bool write_head(mg_connection* to, int status, std::string_view type, const std::string& more_headers) {
+  const auto now = std::chrono::floor<std::chrono::seconds>(env::posix_calendar{}.now());
+  return write_all(to, fmt::format("HTTP/1.1 {} {}\r\nDate: {:%a, %d %b %Y %T} GMT\r\nContent-Type: {}\r\n{}{}\r\n",
+                                   status, ::mg_get_response_code_text(to, status),
+                                   fmt::gmtime(now.time_since_epoch().count()), type, headers, more_headers));
+}
+
+int respond(mg_connection* to, int status, std::string_view type, std::string_view body,
+            const std::string& more_headers = "") {
+  write_head(to, status, type, fmt::format("{}Content-Length: {}\r\n", more_headers, body.size()));
+  if (!is_head(to)) write_all(to, body);
   return status;
+}
+
+// The authority of an absolute target replaces the Host header (RFC 9112, 3.2.2).
+std::string_view host_in(const mg_connection* c) {
+  std::string_view target = or_empty(::mg_get_request_info(c)->request_uri);
+  const auto scheme = target.find("://");
+  if (target.starts_with('/') || scheme == std::string_view::npos) return or_empty(::mg_get_header(c, "Host"));
+  target.remove_prefix(scheme + 3);
+  return target.substr(0, target.find('/'));
 }
 
 int refuse(mg_connection* to, int status, const std::string& why) {
@@ -66,8 +86,7 @@ int stream(mg_connection* to, hub& pages, std::string_view query, const std::fun
   auto self = pages.open(*where);
   if (!self) return refuse(to, 503, "Too many pages are open. Close one, or try again later.");
   // Without X-Accel-Buffering, nginx holds the events back until its buffer is full.
-  bool good = ::mg_printf(to, "HTTP/1.1 200 OK\r\n%sContent-Type: text/event-stream\r\nX-Accel-Buffering: no\r\n\r\n",
-                          headers) > 0;
+  bool good = write_head(to, 200, "text/event-stream", "X-Accel-Buffering: no\r\n") && !is_head(to);
   while (good) {
     auto next = self->take(heartbeat);
     if (next.ended || !is_allowed()) break;
@@ -78,15 +97,13 @@ int stream(mg_connection* to, hub& pages, std::string_view query, const std::fun
 }
 
 // The body says no more than the status, because anyone may ask.
-int respond_bare(mg_connection* to, int status, std::string_view method) {
+int respond_bare(mg_connection* to, int status) {
   const auto body = std::string(::mg_get_response_code_text(to, status)) + "\n";
-  return respond(to, status, "text/plain; charset=utf-8", body, method != "HEAD");
+  return respond(to, status, "text/plain; charset=utf-8", body);
 }
 
 int respond_json(mg_connection* to, const api_response& r) {
-  const bool with_body = std::string_view(or_empty(::mg_get_request_info(to)->request_method)) != "HEAD";
-  return respond(to, r.status, "application/json", r.body, with_body,
-                 (r.headers + "Cache-Control: no-store\r\n").c_str());
+  return respond(to, r.status, "application/json", r.body, r.headers + "Cache-Control: no-store\r\n");
 }
 
 // All pages share their connections to the daemon, so each stream has its own token checked from time to time.
@@ -118,13 +135,14 @@ std::expected<std::string, api_response> read_body(mg_connection* from) {
 
 api_response wrong_method(std::string_view allowed) {
   auto out = api_refusal(405, cause_kind::usage, "this route takes only " + std::string(allowed));
-  out.headers += "Allow: " + std::string(allowed) + "\r\n";
+  out.headers += "Allow: " + std::string(allowed == "GET" ? "GET, HEAD" : allowed) + "\r\n";
   return out;
 }
 
 api_response call_route(mg_connection* from, api& commands, const std::string& token) {
   const auto* info = ::mg_get_request_info(from);
-  const std::string_view path = or_empty(info->local_uri), method = or_empty(info->request_method);
+  const std::string_view path = or_empty(info->local_uri),
+                         method = is_head(from) ? "GET" : or_empty(info->request_method);
   if (path == openapi_path) return method == "GET" ? api_response{200, commands.document()} : wrong_method("GET");
   const auto* found = find_route(path);
   if (found == nullptr) return api_refusal(404, cause_kind::usage, "there is no such route. See /v1/openapi.json.");
@@ -145,31 +163,29 @@ struct server_calls {
     if (auto no = judge_origin(asked, me.names_); !no.why.empty())
       return respond_json(c, api_refusal(no.status, cause_kind::permission_denied, no.why));
     const auto token = bearer_token_of(or_empty(::mg_get_header(c, "Authorization")));
-    if (const auto refused = me.api_->check(token)) return respond_json(c, *refused);
+    if (const auto refused = me.api_->check(token, asked.method == "POST")) return respond_json(c, *refused);
     if (path != "/live") return respond_json(c, call_route(c, *me.api_, token));
-    if (asked.method != "GET") return respond_json(c, wrong_method("GET"));
+    if (asked.method != "GET" && !is_head(c)) return respond_json(c, wrong_method("GET"));
     return stream_with_token(c, *me.pages_, *me.api_, token);
   }
 
   static int answer(mg_connection* c) {
     const auto* r = ::mg_get_request_info(c);
     auto& me = self(c);
-    request asked{or_empty(r->request_method), or_empty(::mg_get_header(c, "Host")),
-                  or_empty(::mg_get_header(c, "Sec-Fetch-Site"))};
+    request asked{or_empty(r->request_method), host_in(c), or_empty(::mg_get_header(c, "Sec-Fetch-Site"))};
     std::string_view path = or_empty(r->local_uri);
     // A login service redirects the browser here from its own site, which cannot read the window.
     if (path == "/" && std::string_view(or_empty(::mg_get_header(c, "Sec-Fetch-Dest"))) == "document") asked.site = {};
     // Load balancers send no Host header, or that of the service, so role URLs come before its check.
     if (auto wanted = role_question_in(path))
-      return respond_bare(c, is_role_method(asked.method) ? me.roles_.http_status(*wanted) : 405, asked.method);
-    if (me.pages_ == nullptr) return respond_bare(c, 404, asked.method);
+      return respond_bare(c, is_role_method(asked.method) ? me.roles_.http_status(*wanted) : 405);
+    if (me.pages_ == nullptr) return respond_bare(c, 404);
     auto found = std::ranges::find(assets(), path, &asset::path);
     if (me.api_ != nullptr && found == assets().end()) return answer_with_token(c, asked, path);
     if (auto no = judge(asked, me.names_); !no.why.empty()) return refuse(c, no.status, no.why);
-    if (path == "/live" && asked.method == "GET")
-      return stream(c, *me.pages_, or_empty(r->query_string), [] { return true; });
+    if (path == "/live") return stream(c, *me.pages_, or_empty(r->query_string), [] { return true; });
     if (found == assets().end()) return refuse(c, 404, "Page not found. The overview is at /.");
-    return respond(c, 200, found->type, found->bytes, asked.method == "GET");
+    return respond(c, 200, found->type, found->bytes);
   }
 };
 
@@ -180,17 +196,20 @@ server::server(const server_options& o, hub* pages, role_watch& roles, api* comm
   , names_(o.names) {
   // A page keeps one as long as it is open.
   auto threads = std::to_string((pages != nullptr ? max_viewers : 0) + max_waiting_connections);
-  const std::array<const char*, 11> options{"listening_ports",
-                                            o.listen.c_str(),
-                                            "num_threads",
-                                            threads.c_str(),
-                                            "request_timeout_ms",
-                                            "3000",
-                                            "enable_keep_alive",
-                                            "no",
-                                            "tcp_nodelay",
-                                            "1",
-                                            nullptr};
+  const std::array<const char*, 13> options{
+      "listening_ports",
+      o.listen.c_str(),
+      "num_threads",
+      threads.c_str(),
+      "request_timeout_ms",
+      "3000",
+      "enable_keep_alive",
+      "no",
+      "enable_auth_domain_check", // judge_origin() checks the host of an absolute target
+      "no",
+      "tcp_nodelay",
+      "1",
+      nullptr};
   mg_callbacks calls{};
   calls.begin_request = server_calls::answer;
   ::mg_init_library(0);

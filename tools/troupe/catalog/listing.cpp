@@ -139,11 +139,14 @@ json item_json(const item& shown, bool with_details) {
   return out;
 }
 
-void print_items(const talk_options& o, const layout& l, const std::vector<item>& items, bool with_details) {
+void print_items(const talk_options& o, const layout& l, const std::vector<item>& items, bool with_details,
+                 bool no_quorum) {
   if (o.json) {
     auto all = json::array();
     for (const auto& each : items) all.push_back(item_json(each, with_details));
-    print({{l.plural, std::move(all)}});
+    json out{{l.plural, std::move(all)}};
+    if (no_quorum) out["no_quorum"] = true;
+    print(out);
   } else if (items.empty()) {
     fmt::print("No {} is configured. Add one with `troupe {}`.\n", l.noun, l.adder);
   } else if (with_details) {
@@ -177,7 +180,7 @@ int list_sections(const talk_options& o, const std::string& kind, const std::str
       auto related = constraints.empty() ? constraints : listing::constraints_for(c, constraints, s);
       items.push_back({std::move(s), state != states->by_name.end() ? &state->second : nullptr, std::move(related)});
     }
-    listing::print_items(o, listing::layout_of(kind), items, with_details);
+    listing::print_items(o, listing::layout_of(kind), items, with_details, states->no_quorum);
     return good;
   });
 }
