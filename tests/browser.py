@@ -7,6 +7,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -19,6 +20,7 @@ from lab.waiting import wait_for
 DEADLINE = 60  # seconds for anything that is awaited
 TAB, ENTER, ESCAPE, DOWN = "\ue004", "\ue007", "\ue00c", "\ue015"  # WebDriver's codes of keys
 MAX_TABS = 80
+WIDE, NARROW = (1280, 800), (390, 844)
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--hide-scrollbars"]
 
@@ -113,6 +115,30 @@ class Browser:
 
     def picture(self, path):
         pathlib.Path(path).write_bytes(base64.b64decode(self.of("GET", "/screenshot")))
+
+    def check_layout(self, name):
+        """In both sizes, nothing scrolls sideways and no time has milliseconds. TROUPE_SCREENSHOTS keeps pictures."""
+        size = self.run("return [innerWidth, innerHeight]")
+        for width, height in (WIDE, NARROW):
+            self.size(width, height)
+            self.await_drawing()
+            self.wait("nothing moves", lambda: self.run("return document.getAnimations().length") == 0)
+            if folder := os.environ.get("TROUPE_SCREENSHOTS"):
+                self.picture(pathlib.Path(folder) / f"{name}-{width}.png")
+            assert (name, width, self.overflow()) == (name, width, 0)
+        assert re.findall(r".*(?:\d ?ms\b|:\d\d\.\d).*", self.text()) == []
+        self.size(*size)
+
+    def await_drawing(self):
+        self.of("POST", "/execute/async",
+                {"script": "requestAnimationFrame(() => requestAnimationFrame(arguments[0]))", "args": []})
+
+    def sign_in(self, token):
+        self.wait("the field has the focus", lambda: self.focused() == "API token")
+        self.type(token + ENTER)
+
+    def text_of(self, selector):
+        return self.run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
 
     def complaints(self):
         """What the browser has against the page: faults of scripts, refused requests."""

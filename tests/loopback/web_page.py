@@ -65,8 +65,8 @@ def test_a_daemon_that_hangs_is_told_first(c):
     with Web(BIN, c["n1"].control) as web, web.live() as stream:
         calm = stream.await_event("cluster", lambda told: told.get("findings"))
         c["n1"].process.send_signal(signal.SIGSTOP)
-        told = stream.await_event("cluster", lambda told: "the daemon is not responding" in told["trouble"])
-        assert (told["headline"], told["is"]) == (told["trouble"], "danger")
+        stream.await_event("cluster", lambda told: "the daemon is not responding" in told["trouble"])
+        assert stream.await_event("age", lambda _: True) >= 3000
         c["n1"].process.send_signal(signal.SIGCONT)
         assert stream.await_event("cluster", lambda told: told["trouble"] == "")["headline"] == calm["headline"]
 

@@ -3,7 +3,6 @@
 Set TROUPE_SCREENSHOTS to a directory to keep screenshots.
 """
 import contextlib
-import os
 import pathlib
 import re
 from collections.abc import Iterator
@@ -18,7 +17,6 @@ from project import BIN
 from web_client import Web
 
 IP = f"{Switch.PREFIX}200"
-WIDE, NARROW = (1280, 800), (390, 844)
 RIGHTS = ("standby", "move", "start", "cleanup", "maintenance")
 
 
@@ -27,7 +25,7 @@ def page():
     if packages := browser.missing():
         pytest.skip(f"not installed: {', '.join(packages)}")
     chromium = browser.Browser()
-    chromium.size(*WIDE)
+    chromium.size(*browser.WIDE)
     yield chromium
     chromium.end()
 
@@ -55,35 +53,15 @@ def new_token(c, name):
     return c["n1"].order("token", "create", "--api", name, "--ttl", "1h", "--json").json
 
 
-def sign_in(page, token):
-    page.wait("the field has the focus", lambda: page.focused() == "API token")
-    page.type(token + browser.ENTER)
-
-
 @contextlib.contextmanager
 def signed_in(c, page, name="alice") -> Iterator[dict]:
     token = new_token(c, name)
     with Web(BIN, c["n1"].control, "--api") as web:
         page.open(f"http://127.0.0.1:{web.port}/")
-        sign_in(page, token["token"])
+        page.sign_in(token["token"])
         page.see("Sign out", IP)
         yield token
     assert [each for each in page.complaints() if "Failed to load resource" not in each] == []
-
-
-def check_layout(page, name):
-    """In both sizes, nothing scrolls sideways and no time has milliseconds."""
-    size = page.run("return [innerWidth, innerHeight]")
-    for width, height in (WIDE, NARROW):
-        page.size(width, height)
-        page.of("POST", "/execute/async",
-                {"script": "requestAnimationFrame(() => requestAnimationFrame(arguments[0]))", "args": []})
-        page.wait("nothing moves", lambda: page.run("return document.getAnimations().length") == 0)
-        if folder := os.environ.get("TROUPE_SCREENSHOTS"):
-            page.picture(pathlib.Path(folder) / f"{name}-{width}.png")
-        assert (name, width, page.overflow()) == (name, width, 0)
-    assert re.findall(r".*(?:\d ?ms\b|:\d\d\.\d).*", page.text()) == []
-    page.size(*size)
 
 
 def requests(c):
@@ -97,10 +75,10 @@ def can_confirm(page):
 def test_a_resource_is_moved_with_the_keyboard(c, page):
     with signed_in(c, page) as token:
         page.see("Health: OK")
-        check_layout(page, "healthy")
+        page.check_layout("healthy")
         page.press("shop")
         page.see("Move shop")
-        check_layout(page, "resource")
+        page.check_layout("resource")
         page.press("Move shop")
         page.see("troupe move shop n1", "start db on n1")
         page.type(browser.ESCAPE)
@@ -112,17 +90,17 @@ def test_a_resource_is_moved_with_the_keyboard(c, page):
         page.tab_to("Reason")
         page.type("new disk")
         page.see("troupe move shop n3 --reason 'new disk'", "stop db on n2", "start db on n3")
-        check_layout(page, "move-dry-run")
+        page.check_layout("move-dry-run")
         assert requests(c) == []
         page.press("Confirm")
         page.see("Done")
         assert c.holders() == {"db": ["n3"], "vip": ["n3"]}
         assert requests(c) == [("move", "shop", "new disk")]
-        check_layout(page, "move-done")
+        page.check_layout("move-done")
         page.press("Close")
         page.press("Overview")
         page.see("OPERATOR REQUESTS", "shop: move to n3", "by @alice", "Unmove shop")
-        check_layout(page, "request")
+        page.check_layout("request")
 
         stored = page.run("return JSON.stringify([localStorage, sessionStorage, document.cookie, location.href,"
                           "document.documentElement.outerHTML])")
@@ -138,31 +116,31 @@ def test_a_user_without_the_right_sees_what_to_set(c, page):
         page.click("db")
         page.click("Move db")
         page.see("Not allowed", "access", "move", "@bob")
-        check_layout(page, "not-allowed")
+        page.check_layout("not-allowed")
         assert not can_confirm(page)
         assert requests(c) == []
 
 
 @pytest.mark.slow
 def test_a_node_is_drained_on_a_phone_and_a_changed_plan_is_confirmed_again(c, page):
-    page.size(*NARROW)
+    page.size(*browser.NARROW)
     with signed_in(c, page):
         page.click("n2: online")
         page.see("Standby n2")
-        check_layout(page, "node")
+        page.check_layout("node")
         page.click("Standby n2")
         page.see("troupe standby n2", "stop db on n2", "start db on")
         c["n1"].order("standby", "n1", "n3", "--yes")
         page.click("Confirm")
         page.see("The plan has changed", "Warning:")
-        check_layout(page, "drain-warning")
+        page.check_layout("drain-warning")
         assert [subject for _, subject, _ in requests(c)] == ["n1", "n3"]
         c["n1"].order("unstandby", "n3")
         page.click("Confirm despite the warnings")
         page.see("start db on n3")
         page.click("Confirm")
         page.see("Done", "n2: online, standby. Active resources: none")
-        check_layout(page, "drain-done")
+        page.check_layout("drain-done")
         assert c.holders() == {"db": ["n3"], "vip": ["n3"]}
 
 
@@ -187,10 +165,10 @@ def test_a_move_that_cannot_happen_is_not_done(c, page):
         page.click("shop")
         page.click("Move shop")
         page.see("No resource will be started, stopped or moved")
-        check_layout(page, "move-impossible-dry-run")
+        page.check_layout("move-impossible-dry-run")
         page.click("Confirm")
         page.see("Requested, but not completed", "standby")
-        check_layout(page, "move-impossible")
+        page.check_layout("move-impossible")
 
 
 @pytest.mark.slow
@@ -211,11 +189,11 @@ def test_a_request_is_refused_without_quorum(c, page):
         for name in ("n2", "n3"):
             c[name].machine.crash()
         page.see("NO QUORUM")
-        check_layout(page, "no-quorum")
+        page.check_layout("no-quorum")
         page.click("n1: online")
         page.click("Standby n1")
         page.see("The dry run failed")
-        check_layout(page, "no-quorum-refusal")
+        page.check_layout("no-quorum-refusal")
         assert "quorum" in page.run("return document.querySelector('dialog').innerText")
         assert not can_confirm(page)
 
@@ -225,13 +203,13 @@ def test_a_revoked_token_ends_the_session(c, page):
     with signed_in(c, page) as token:
         c["n2"].order("token", "revoke", token["id"])
         page.see("The token was rejected", "API token")
-        check_layout(page, "revoked")
+        page.check_layout("revoked")
         assert IP not in page.text()
         page.complaints()
-        sign_in(page, new_token(c, "carol")["token"])
+        page.sign_in(new_token(c, "carol")["token"])
         page.see(IP)
         page.press("Sign out")
-        sign_in(page, "nonsense")
+        page.sign_in("nonsense")
         page.see("The token was rejected")
         assert IP not in page.text()
 
@@ -242,10 +220,10 @@ def test_a_failed_start_is_explained_and_cleaned_up(c, page):
         c["n1"].order("resource", "add", "mail", "ocf:heartbeat:Dummy", "state=/run/spool/state")
         c.wait("mail has failed everywhere", lambda: len(c["n1"].status()["cluster"]["failures"]) == 3)
         page.see("CRITICAL", "Cleanup mail", "No such file or directory")
-        check_layout(page, "failed-start")
+        page.check_layout("failed-start")
         page.click("Details of mail")
         page.see("mail will be retried", "ACTIONS")
-        check_layout(page, "failed-start-details")
+        page.check_layout("failed-start-details")
         page.click("Overview")
         for node in c:
             pathlib.Path(node.machine.path("/run/spool")).mkdir()
@@ -263,13 +241,30 @@ def test_an_outage_is_shown_while_fencing_fails_and_after_the_node_reboots(c, pa
         c["n2"].machine.crash()
         c.wait("fencing keeps failing", lambda: len(events(c["n1"], "fence_failed", node="n2")) >= 2)
         page.see("STILL DOWN", "not yet fenced", "troupe fence n2 --confirmed-off")
-        check_layout(page, "failed-fencing")
+        page.check_layout("failed-fencing")
         c["n2"].machine.boot()
         page.see("n2 stopped responding and rebooted", "down for")
-        check_layout(page, "after-reboot")
+        page.check_layout("after-reboot")
         [outage] = [o for o in c["n1"].order("history", "--outages", "--json").json if not o["planned"]]
         shown = float(re.search(r"down for ([\d.]+) s", page.text())[1])
         assert abs(shown - outage["downtime_ms"] / 1000) <= 0.5
         page.click("Outages")
         page.see("db started on")
-        check_layout(page, "outages")
+        page.check_layout("outages")
+
+
+@pytest.mark.slow
+def test_a_device_that_fails_to_fence_is_not_shown_as_ok(c, page):
+    with signed_in(c, page):
+        c.power.broken.add("n2")
+        c["n2"].machine.crash()
+        c.wait("status blames the device", lambda: any(
+            f["device"] == "power" and f["urgency"] != "notice" for f in c["n1"].status()["findings"]))
+        for link, section in (("Fencing", "Devices"), ("Overview", "Nodes"), ("n2: UNCLEAN", "Fence devices")):
+            page.click(link)
+            page.see(section.upper(), *(["power"] if link != "Overview" else []))
+            if link != "Overview":
+                marks = f'[data-key="{section}"] .mark'
+                page.wait("the device has a warning", lambda: page.text_of(f"{marks}:is(.bad, .danger)"))
+                assert page.text_of(f"{marks}.good") == ""
+                page.check_layout(f"failing-device-{section.split()[0].lower()}")

@@ -38,6 +38,7 @@ client_sources += files(
   'views/status/survival.cpp',
   'views/rollback_text.cpp',
   'views/versions_text.cpp',
+  'views/labels.cpp',
   'views/view.cpp',
   'views/vouch_text.cpp',
   'views/agent_output.cpp',

@@ -21,19 +21,20 @@ duration at_least_a_second(duration age) {
   return std::max<duration>(age, std::chrono::seconds{1});
 }
 
-ordered_json devices_json(std::vector<console::device_line> lines) {
+ordered_json devices_json(std::vector<console::device_line> lines, const std::vector<cli::problem>& problems) {
+  const cli::labels label(problems);
   for (auto& d : lines)
     if (d.rehearsed) d.rehearsed = at_least_a_second(*d.rehearsed);
-  auto seen = list_of(lines, [](const console::device_line& d) {
+  auto seen = list_of(lines, [&](const console::device_line& d) {
     auto when = d.rehearsed ? "checked " + age_text(*d.rehearsed) + " ago" : std::string("not checked yet");
     return ordered_json{{"device", d.device.text},
                         {"node", d.node.text},
                         {"targets", list_of(d.targets, [](const node_name& n) { return n.text; })},
                         {"when", when},
-                        {"is", word_of(screens::health_of(d))},
+                        {"is", word_of(screens::health_of(d, label))},
                         {"trouble", d.trouble}};
   });
-  auto rows = list_of(screens::device_rows(lines), [](const screens::device_row& d) {
+  auto rows = list_of(screens::device_rows(lines, problems), [](const screens::device_row& d) {
     return ordered_json{{"name", d.name},
                         {"targets", d.targets},
                         {"rehearsed", d.rehearsed},
@@ -52,7 +53,7 @@ ordered_json links_json(const std::vector<console::path_line>& paths) {
                                return ordered_json{{"from", p.from.text},
                                                    {"to", p.to.text},
                                                    {"text", screens::cell_of(p)},
-                                                   {"is", word_of(screens::health_of(p))}};
+                                                   {"up", p.datagrams || p.stream}};
                              })}};
 }
 
@@ -61,8 +62,7 @@ ordered_json actor_json(const console::actor_line& a) {
           {"kind", a.kind},
           {"waiting", a.waiting},
           {"handled", a.handled},
-          {"busy", a.busy ? age_text(*a.busy) : "-"},
-          {"is", word_of(screens::health_of(a))}};
+          {"busy", a.busy ? age_text(*a.busy) : "-"}};
 }
 
 ordered_json actors_json(const screens::known& k, const console::node_facts& told, const console::ask_node& asked) {
@@ -78,15 +78,14 @@ ordered_json outputs_json(const std::vector<console::output_line>& lines) {
   return {{"outputs", list_of(lines, [](const console::output_line& o) {
              return ordered_json{{"call", o.call + " on " + o.node.text},
                                  {"ago", age_text(at_least_a_second(o.age))},
-                                 {"answer", agents::ocf::exit_text(o.exit_code)},
-                                 {"is", word_of(screens::health_of(o))},
-                                 {"text", o.text}};
+                                 {"answer", agents::ocf::exit_text(o.exit_code)}};
            })}};
 }
 
-ordered_json told_of(const screens::known& k, const console::node_facts& told, const console::ask_node& asked) {
+ordered_json told_of(const screens::known& k, const console::node_facts& told, const console::ask_node& asked,
+                     const std::vector<cli::problem>& problems) {
   switch (asked.what) {
-  case about::devices: return devices_json(told.devices);
+  case about::devices: return devices_json(told.devices, problems);
   case about::links: return links_json(told.paths);
   case about::actors: return actors_json(k, told, asked);
   case about::outputs: return outputs_json(told.outputs);
@@ -112,14 +111,15 @@ std::string_view name_of(about what) {
 
 } // namespace facts_detail
 
-nlohmann::ordered_json facts_json(const screens::known& k, const console::ask_node& asked) {
+nlohmann::ordered_json facts_json(const screens::known& k, const console::ask_node& asked,
+                                  const std::vector<cli::problem>& problems) {
   using namespace facts_detail;
   ordered_json out{{"about", name_of(asked.what)}, {"why_not", k.why_not}};
   auto told = k.facts.find(asked.what);
   if (told == k.facts.end()) return out;
   out["silent"] = join_names(told->second.silent);
   out["left_out"] = told->second.left_out;
-  out.update(told_of(k, told->second, asked));
+  out.update(told_of(k, told->second, asked, problems));
   return out;
 }
 

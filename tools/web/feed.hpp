@@ -14,8 +14,8 @@
 
 namespace troupe::web {
 
-// About the cluster or its nodes; about one resource or node; for the IPs of the addresses.
-using question = std::variant<console::watch, console::ask_why, console::ask_config>;
+// About the cluster or its nodes; about one resource or node; for the IPs of the addresses; for older events.
+using question = std::variant<console::watch, console::ask_why, console::ask_config, console::ask_history>;
 
 class feed {
 public:
@@ -38,8 +38,14 @@ public:
 
 private:
   void hear(const console::answer& a);
+  void hear_cluster(const console::answer& a);
+  void hear_history(const console::answer& a);
   void hear_explanation(const console::answer& a);
   void hear_configuration(const console::answer& a);
+  void tell_facts();
+  void tell_cluster();
+  [[nodiscard]] std::string age_event() const;
+  [[nodiscard]] std::string basis_in(const console::node_status& s) const;
   void tell(const std::string& event);
   void tell_if_new(std::string event, std::string& last);
   [[nodiscard]] bool is_of_cluster() const;
@@ -49,9 +55,12 @@ private:
   screens::known known_;
   std::vector<std::shared_ptr<viewer>> viewers_;
   std::string now_, failovers_, actions_; // events that were told last, and that who comes later is told first
-  std::optional<log_index> explained_;    // the index or configuration version of the last question
-  std::string definition_;                // of the explained subject
-  bool needs_definition_ = false;         // an explanation has come, and the definition is asked for next
+  std::optional<std::string> explained_;  // the basis of the last question
+  std::optional<std::vector<cli::problem>> problems_; // of the cluster; they label the fence devices
+  instant confirmed_{};                               // when the daemon was last heard
+  bool begins_anew_ = false;                          // the next answer is the first of its conversation
+  std::string definition_;                            // of the explained subject
+  bool needs_definition_ = false;                     // an explanation has come, and the definition is asked for next
   bool rests_ = false;
 };
 

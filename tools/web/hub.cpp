@@ -110,6 +110,7 @@ void hub::attend(const visit& n) {
   feeds_.front().add(n.who);
   listen_to(console::ask_config{}, n.who);
   for (auto& q : screens::questions_of(n.where, {})) listen_to(console::watch{q}, n.who);
+  if (auto older = history_question(n.where)) listen_to(*older, n.who);
   if (auto subject = screens::explained_subject(n.where); !subject.empty()) listen_to(console::ask_why{subject}, n.who);
 }
 

@@ -47,8 +47,9 @@ struct known_page {
   page is;
   bool has_subject;
 };
-constexpr std::array<known_page, 8> pages{{{"overview", page::overview, false},
+constexpr std::array<known_page, 9> pages{{{"overview", page::overview, false},
                                            {"timeline", page::timeline, false},
+                                           {"event", page::event, true},
                                            {"fencing", page::fencing, false},
                                            {"links", page::links, false},
                                            {"actors", page::actors, true},
@@ -124,7 +125,22 @@ result<wanted_page> place_of(std::string_view query) {
   out.at = found->is;
   if (found->has_subject == out.subject.empty())
     return failure(found->has_subject ? "this page needs a `subject`" : "this page has no `subject`");
+  const auto& number = out.at == page::event ? out.subject : out.detail;
+  if ((out.at == page::event || out.at == page::timeline) && !number.empty() && !parse_integer<std::int64_t>(number))
+    return failure("an event is named by its number");
   return out;
+}
+
+std::optional<console::ask_history> history_question(const screens::place& p) {
+  using request_detail::page;
+  const auto before = [](const std::string& number, std::uint64_t margin) {
+    const log_index end{parse_integer<std::uint64_t>(number).value_or(1) + margin};
+    return console::ask_history{.last = page_of_events, .filter = {.before = end}};
+  };
+  if (p.at == page::fencing) return console::ask_history{.last = page_of_events, .only_fencing = true};
+  if (p.at == page::event) return before(p.subject, page_of_events / 2); // with its causes and effects
+  if (p.at == page::timeline && !p.detail.empty()) return before(p.detail, 0);
+  return std::nullopt;
 }
 
 } // namespace troupe::web

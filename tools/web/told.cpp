@@ -1,5 +1,6 @@
 #include "tools/web/told.hpp"
 
+#include "conf/secrets.hpp"
 #include "messages/config/virtual_ip.hpp"
 #include "messages/console/failovers.hpp"
 #include "messages/outages/text.hpp"
@@ -15,6 +16,7 @@
 #include "tools/web/words.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace troupe::web {
 
@@ -23,20 +25,26 @@ namespace told_detail {
 using cli::health;
 using nlohmann::ordered_json;
 
-constexpr std::size_t most_unfolded = 30; // services; with more, those that are well are folded until somebody asks
-
 // Something of it should run, and nothing may: no node holds any of it.
 bool is_nowhere(const cli::service_row& s, const std::vector<cli::node_row>& nodes) {
-  return s.is != health::off && s.folded == 0 && std::ranges::none_of(nodes, [&](const cli::node_row& n) {
+  return s.is != health::off && std::ranges::none_of(nodes, [&](const cli::node_row& n) {
            return std::ranges::find(n.holds, s.name, &cli::held_row::service) != n.holds.end();
          });
 }
 
-ordered_json services_json(const std::vector<cli::service_row>& rows, const std::vector<cli::node_row>& nodes) {
-  return list_of(rows, [&](const cli::service_row& s) {
-    return ordered_json{
-        {"name", s.name},   {"group", s.group},    {"runs_on", s.runs_on}, {"nodes", s.nodes},
-        {"state", s.state}, {"is", word_of(s.is)}, {"folded", s.folded},   {"nowhere", is_nowhere(s, nodes)}};
+// `failed`: the time of the last failure, by which the page knows when to ask for the agent's output.
+ordered_json services_json(const cli::cluster_view& v, const std::vector<console::failure_line>& failures) {
+  std::map<std::string, stamp> failed;
+  for (const auto& f : failures) failed[f.resource.text] = std::max(failed[f.resource.text], f.last);
+  return list_of(v.services, [&](const cli::service_row& s) {
+    return ordered_json{{"name", s.name},
+                        {"group", s.group},
+                        {"runs_on", s.runs_on},
+                        {"nodes", s.nodes},
+                        {"state", s.state},
+                        {"is", word_of(s.is)},
+                        {"nowhere", is_nowhere(s, v.nodes)},
+                        {"failed", failed.contains(s.name) ? cli::text_of(failed.at(s.name)) : ""}};
   });
 }
 
@@ -90,7 +98,7 @@ std::string ip_of(const config::resource& r) {
   const auto& type = r.agent.type;
   if (type != "IPaddr2" && type != "IPaddr" && type != "IPv6addr") return {};
   const auto found = r.params.find(type == "IPv6addr" ? "ipv6addr" : "ip");
-  return found == r.params.end() ? "" : found->second;
+  return found == r.params.end() || found->second == conf::mask ? "" : found->second;
 }
 
 ordered_json one_event(const console::event& e) {
@@ -103,6 +111,15 @@ ordered_json one_event(const console::event& e) {
           {"refused", e.refused == refusal::none ? std::string() : std::string(plain_text(e.refused))},
           {"causes", list_of(e.causes, [](log_index i) { return i.value; })},
           {"fencing", screens::is_about_fencing(e)}};
+}
+
+// Of an outage that lasts, only the resources that are still down.
+std::string outage_subjects(outages::record o) {
+  if (!o.is_over()) {
+    std::erase_if(o.resources, [](const auto& each) { return each.is != outages::service_state::down; });
+    o.affected = o.down;
+  }
+  return outages::resources_text(o);
 }
 
 health health_of(console::failover_step::how h) {
@@ -118,7 +135,7 @@ using namespace told_detail;
 nlohmann::ordered_json cluster_json(const screens::known& k) {
   if (!k.status) return {{"trouble", k.trouble}};
   auto v = cli::view_of(*k.status);
-  auto of = k.trouble.empty() ? cli::headline_of(v) : cli::headline{k.trouble, health::danger};
+  const auto of = cli::headline_of(v);
   ordered_json out{{"trouble", k.trouble}, {"name", v.name},         {"seen_by", v.seen_by}, {"leader", v.leader},
                    {"led", v.led},         {"survives", v.survives}, {"headline", of.text},  {"is", word_of(of.is)}};
   out["summary"] = v.summary;
@@ -136,14 +153,20 @@ nlohmann::ordered_json cluster_json(const screens::known& k) {
                         {"wrong", p.label != console::urgency::notice},
                         {"fencing", screens::is_about_fencing(p)}};
   });
-  out["services"] = services_json(v.services, v.nodes);
-  if (v.services.size() > most_unfolded) out["folded"] = services_json(cli::folded(v.services, most_unfolded), v.nodes);
+  out["services"] = c ? services_json(v, c->failures) : ordered_json::array();
+  out["index"] = c ? c->index.value : 0;
+  if (v.no_quorum)
+    out["no_quorum_for"] = std::chrono::floor<std::chrono::seconds>(k.status->unled.value_or(duration{})).count();
   out["nodes"] = nodes_json(v.nodes);
   return out;
 }
 
 nlohmann::ordered_json events_json(const std::deque<console::event>& events, bool anew) {
   return {{"anew", anew}, {"events", list_of(events, one_event)}};
+}
+
+nlohmann::ordered_json older_json(const std::vector<console::event>& events, bool is_complete) {
+  return {{"complete", is_complete}, {"events", list_of(events, one_event)}};
 }
 
 static nlohmann::ordered_json outage_json(const outages::account& a) {
@@ -162,7 +185,7 @@ static nlohmann::ordered_json outage_json(const outages::account& a) {
                                                   {"to", since(s.to)},
                                                   {"is", word_of(health_of(s.end))}};
                             })},
-          {"resources", outages::resources_text(a.what)},
+          {"resources", outage_subjects(a.what)},
           {"downtime", a.downtime().count()}};
 }
 

@@ -1,5 +1,7 @@
 #include "tools/web/told.hpp"
 
+#include "messages/findings/kinds.hpp"
+
 #include <doctest/doctest.h>
 
 namespace troupe::web_told_test {
@@ -46,7 +48,6 @@ TEST_CASE("the page is told how well each thing is, by the words of its style") 
   CHECK(told["services"][1]["nowhere"] == true);
   CHECK(told["nodes"][1]["holds"] ==
         ordered_json::array({{{"service", "db"}, {"ordinal", 0}, {"how", "running"}, {"is", "good"}}}));
-  CHECK_FALSE(told.contains("folded"));
 }
 
 TEST_CASE("the page shows a lost node as one problem, with nothing running on it") {
@@ -147,18 +148,54 @@ TEST_CASE("what nodes say of themselves has its judgement with it") {
   facts.paths = {{node_name{"n1"}, node_name{"n2"}, true, true, std::chrono::microseconds{300}, 10, 0},
                  {node_name{"n1"}, node_name{"n3"}, false, false, {}, 0, 0}};
   facts.devices = {{node_name{"n1"}, device_name{"power"}, {node_name{"n2"}}, false, "no route", {}, ""}};
-  CHECK(web::facts_json(k, links) == ordered_json{{"about", "links"}, {"why_not", ""}});
+  CHECK(web::facts_json(k, links, {}) == ordered_json{{"about", "links"}, {"why_not", ""}});
   k.hear(links, facts);
   k.hear(devices, facts);
-  auto told = web::facts_json(k, links);
+  auto told = web::facts_json(k, links, {});
   CHECK(told["silent"] == "n3");
   CHECK(told["nodes"] == ordered_json::array({"n1", "n2", "n3"}));
   CHECK(told["paths"][0]["text"] == "0.3ms");
-  CHECK(told["paths"][1]["is"] == "bad");
-  told = web::facts_json(k, devices);
+  CHECK(told["paths"][1]["up"] == false);
+  told = web::facts_json(k, devices, {});
   CHECK(told["devices"][0]["is"] == "bad");
   CHECK(told["devices"][0]["notes"][0]["text"] == "cannot be used from n1: no route");
   CHECK(told["seen"][0]["when"] == "not checked yet");
+}
+
+TEST_CASE("the worst finding about a resource, node or device is its label") {
+  auto k = two_nodes();
+  const node_name n1{"n1"}, n2{"n2"};
+  const device_name power{"power"};
+  const ask_node devices{{}, about::devices, {}, 0};
+  k.hear(devices, node_facts{.devices = {{n1, power, {n2}, true, "", std::chrono::seconds{3}, ""}}});
+  const auto labels_with = [&](const finding& f) {
+    const std::vector<problem> problems{{describe({.kind = finding_kind::other}), {describe(f)}, urgency::critical}};
+    k.status->health = health_report{problems};
+    const auto cluster = web::cluster_json(k);
+    const auto facts = web::facts_json(k, devices, problems);
+    CHECK(facts["devices"][0]["is"] == facts["seen"][0]["is"]);
+    return std::vector<std::string>{cluster["services"][0]["is"], cluster["nodes"][1]["is"], facts["seen"][0]["is"]};
+  };
+  using texts = std::vector<std::string>;
+  const resource_name db{"db"};
+  CHECK(labels_with({.kind = finding_kind::fence_target_failing, .node = n2, .device = power}) ==
+        texts{"good", "good", "bad"});
+  CHECK(labels_with({.kind = finding_kind::node_avoided, .node = n2, .resource = db}) == texts{"bad", "good", "good"});
+  CHECK(labels_with({.kind = finding_kind::disk_space_low, .node = n2}) == texts{"good", "bad", "good"});
+  CHECK(labels_with({.kind = finding_kind::not_monitored, .resources = {db}}) == texts{"good", "good", "good"});
+}
+
+TEST_CASE("an outage that lasts is named after the resources that are still down") {
+  auto k = two_nodes();
+  auto& o = k.status->cluster->outages.emplace_back().what;
+  o.resources = {{.resource = resource_name{"db"}, .is = outages::service_state::serving},
+                 {.resource = resource_name{"mail"}, .is = outages::service_state::down}};
+  o.affected = 2;
+  o.down = 1;
+  CHECK(web::failovers_json(k)[0]["resources"] == "mail");
+  o.resources[1].is = outages::service_state::serving;
+  o.down = 0;
+  CHECK(web::failovers_json(k)[0]["resources"] == "db, mail");
 }
 
 } // namespace troupe::web_told_test

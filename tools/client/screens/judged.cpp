@@ -23,22 +23,28 @@ std::string age_text(duration d) {
                        : fmt::format("{} days", duration_cast<hours>(d).count() / 24);
 }
 
-health health_of(const console::device_line& d) {
-  return !d.good ? health::busy : *d.good ? health::good : health::bad;
+health health_of(const console::device_line& d, const cli::labels& label) {
+  return label.of(d.device, !d.good ? health::busy : *d.good ? health::good : health::bad);
 }
 
-std::vector<device_row> device_rows(const std::vector<console::device_line>& seen) {
+std::vector<device_row> device_rows(const std::vector<console::device_line>& seen,
+                                    const std::vector<cli::problem>& problems) {
+  const cli::labels label(problems);
   std::map<device_name, device_row> rows;
   for (const auto& d : seen) {
     auto& row = rows.try_emplace(d.device, device_row{d.device.text, join_names(d.targets), {}}).first->second;
-    row.is = std::min(row.is, health_of(d));
+    if (d.targets != std::vector{d.node}) // a node does not check a device that fences only itself
+      row.is = std::min(row.is, health_of(d, label));
     row.rehearsed += (row.rehearsed.empty() ? "" : ", ") + d.node.text +
                      (d.rehearsed ? " " + age_text(*d.rehearsed) + " ago" : " not yet");
     if (!d.at.empty()) row.notes.push_back({"in progress on " + d.node.text + ": " + d.at, health::busy});
     if (d.good && !*d.good) row.notes.push_back({"cannot be used from " + d.node.text + ": " + d.trouble, health::bad});
   }
   std::vector<device_row> out;
-  for (auto& [name, row] : rows) out.push_back(std::move(row));
+  for (auto& [name, row] : rows) {
+    row.is = label.of(name, row.is);
+    out.push_back(std::move(row));
+  }
   return out;
 }
 
@@ -57,11 +63,6 @@ std::string cell_of(const console::path_line& p) {
 health health_of(const console::actor_line& a) {
   bool stuck = a.busy && *a.busy > std::chrono::seconds{1};
   return stuck ? health::bad : a.waiting > 1 ? health::busy : health::good;
-}
-
-health health_of(const console::output_line& o) {
-  constexpr int promoted = 8; // an answer of a monitor that is as it should be
-  return o.exit_code == 0 || o.exit_code == promoted ? health::good : health::bad;
 }
 
 bool is_about_fencing(const console::event& e) {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "messages/console/console.hpp"
-#include "tools/client/views/view.hpp"
+#include "tools/client/views/labels.hpp"
 
 #include <string>
 #include <vector>
@@ -26,13 +26,13 @@ struct device_row { // a fence device, as all nodes find it
   };
   std::vector<note> notes{}; // of nodes that are at it, or cannot use it
 };
-std::vector<device_row> device_rows(const std::vector<console::device_line>& seen);
+std::vector<device_row> device_rows(const std::vector<console::device_line>& seen,
+                                    const std::vector<cli::problem>& problems);
 
-cli::health health_of(const console::device_line& d);
+cli::health health_of(const console::device_line& d, const cli::labels& label); // as one node finds it
 cli::health health_of(const console::path_line& p);
 std::string cell_of(const console::path_line& p); // "0.3ms", "4% lost", "silent"
 cli::health health_of(const console::actor_line& a);
-cli::health health_of(const console::output_line& o);
 
 bool is_about_fencing(const console::event& e);
 bool is_about_fencing(const cli::problem& p);

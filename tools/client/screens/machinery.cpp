@@ -49,13 +49,11 @@ using namespace machinery_detail;
 
 std::vector<row> fencing_rows(const place&, const known& k, extent room) {
   std::vector<row> out;
-  if (k.status && k.status->cluster) {
-    auto v = cli::view_of(*k.status);
-    for (const auto& each : v.problems) {
-      if (!is_about_fencing(each)) continue;
-      if (out.empty()) out.push_back({{heading("PROBLEMS")}, {}});
-      out.push_back(problem_row(each, room.columns, room.lines));
-    }
+  const auto problems = k.status && k.status->cluster ? cli::view_of(*k.status).problems : std::vector<cli::problem>{};
+  for (const auto& each : problems) {
+    if (!is_about_fencing(each)) continue;
+    if (out.empty()) out.push_back({{heading("PROBLEMS")}, {}});
+    out.push_back(problem_row(each, room.columns, room.lines));
   }
   out.push_back({{heading("DEVICES")}, {}});
   const auto* told = told_of(k, about::devices);
@@ -64,7 +62,7 @@ std::vector<row> fencing_rows(const place&, const known& k, extent room) {
     out.insert(out.end(), rows.begin(), rows.end());
     return out;
   }
-  for (const auto& d : device_rows(told->devices)) add_device(out, d, room.columns);
+  for (const auto& d : device_rows(told->devices, problems)) add_device(out, d, room.columns);
   if (told->devices.empty()) add_text(out, "No fence device is configured", room.columns, look::faint, 3);
   add_silent(out, *told, room.columns);
   out.push_back({{line{}}, {}});

@@ -49,9 +49,8 @@ void add_outputs(std::vector<row>& out, const known& k, std::size_t columns) {
   if (told == k.facts.end() || told->second.outputs.empty()) return;
   add_part(out, "AGENT OUTPUT");
   for (const auto& o : told->second.outputs) {
-    auto how = health_of(o) == health::good ? look::plain : look::bad;
     line l{{fmt::format("   {} on {}, {} ago: ", o.call, o.node.text, age_text(o.age)), look::faint},
-           {clean(agents::ocf::exit_text(o.exit_code)), how}};
+           {clean(agents::ocf::exit_text(o.exit_code)), look::plain}};
     out.push_back({{fit(l, columns)}, {}});
     if (!o.text.empty()) add_text(out, o.text, columns, look::plain, 5);
   }
@@ -62,7 +61,8 @@ const cli::node_row* find_node(const cli::cluster_view& v, const std::string& na
   return found == v.nodes.end() ? nullptr : &*found;
 }
 
-void add_devices(std::vector<row>& out, const known& k, const std::string& node, std::size_t columns) {
+void add_devices(std::vector<row>& out, const known& k, const std::string& node, const cli::labels& label,
+                 std::size_t columns) {
   auto told = k.facts.find(console::about::devices);
   if (told == k.facts.end()) return;
   add_part(out, "FENCE DEVICES");
@@ -72,7 +72,7 @@ void add_devices(std::vector<row>& out, const known& k, const std::string& node,
     any = true;
     auto when = d.rehearsed ? "checked " + age_text(*d.rehearsed) + " ago" : std::string("not checked yet");
     line l{{"   ", look::plain},
-           mark_of(health_of(d)),
+           mark_of(health_of(d, label)),
            {fmt::format(" {} from {}  ", d.device.text, d.node.text), look::plain},
            {when, look::faint},
            {d.trouble.empty() ? "" : "  " + clean(d.trouble), look::bad}};
@@ -113,7 +113,7 @@ std::vector<row> service_page_rows(const place& p, const known& k, extent room) 
            {clean(s.state), look_of(s.is)}};
     out.push_back({{fit(l, room.columns)}, s.name == p.subject ? std::string() : "service/" + s.name});
   }
-  if (out.empty()) add_text(out, p.subject + " is no longer configured", room.columns, look::bad);
+  if (out.empty()) add_text(out, "There is no resource or group " + p.subject, room.columns, look::bad);
   add_why(out, k, room.columns);
   add_outputs(out, k, room.columns);
   add_history(out, k, room.columns);
@@ -133,7 +133,7 @@ std::vector<row> node_page_rows(const place& p, const known& k, extent room) {
            {clean(n->more), look::faint}};
     out.push_back({{fit(l, room.columns)}, {}});
   } else {
-    add_text(out, p.subject + " is no longer in the cluster", room.columns, look::bad);
+    add_text(out, "There is no node " + p.subject, room.columns, look::bad);
   }
   add_why(out, k, room.columns);
   std::vector<const cli::service_row*> here;
@@ -145,7 +145,7 @@ std::vector<row> node_page_rows(const place& p, const known& k, extent room) {
     out.push_back({{fit(l, room.columns)}, "service/" + s->name});
   }
   add_links(out, k, room.columns);
-  add_devices(out, k, p.subject, room.columns);
+  add_devices(out, k, p.subject, cli::labels(v.problems), room.columns);
   add_history(out, k, room.columns);
   return out;
 }

@@ -5,6 +5,7 @@
 #include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/failovers.hpp"
+#include "tools/client/views/labels.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/problem_text.hpp"
 #include "tools/client/views/status/services_text.hpp"
@@ -82,7 +83,7 @@ held_row held_on(const console::holder_line& h) {
     row.is = health::busy;
   } else if (h.now == console::phase::running) {
     row.how = h.role == config::role::promoted ? "promoted" : h.stands_in ? "stand-in" : "running";
-    row.is = health::good;
+    row.is = h.unready ? health::busy : health::good;
   } else if (h.now == console::phase::starting) {
     row.is = health::busy;
   }
@@ -232,6 +233,9 @@ cluster_view view_of(const console::node_status& s) {
   v.bans = ban_lines(*s.cluster);
   v.services = service_rows(*current.cluster);
   v.nodes = node_rows(current);
+  const labels label(v.problems);
+  for (auto& row : v.services) row.is = label.of(resource_name{row.name}, row.is);
+  for (auto& row : v.nodes) row.is = label.of(node_name{row.name}, row.is);
   return v;
 }
 

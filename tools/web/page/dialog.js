@@ -1,13 +1,15 @@
 // Runs one action: shows its command and its dry run, asks for confirmation, and follows it to its result.
 import { label } from "./actions.js";
 import { call, login, sentence } from "./connection.js";
+import { doubt, expect, sign } from "./freshness.js";
 import { serviceRows } from "./overview.js";
 import { draw, el, mark, prose } from "./parts.js";
+import { stepList, stepsOf, unresolved } from "./plan.js";
 import { finding } from "./problems.js";
 
 const DEBOUNCE = 250;  // milliseconds; an arrow key in the list of nodes does not start a dry run each time
 const POLL = 1000;     // milliseconds between two questions about the result
-const MAX_PROBLEMS = 3;
+const MAX_PROBLEMS = 3, MAX_NAMES = 12;
 
 const dialog = document.getElementById("dialog");
 const pause = (milliseconds) => new Promise((resume) => { setTimeout(resume, milliseconds); });
@@ -36,40 +38,31 @@ function refusal({ status, body }, heading) {
     details: [sentence((body.error ?? body.outcome ?? `HTTP status ${status}`).replace(/^refused: /, ""))] };
 }
 
-// Probes and placement decisions do not touch a service.
-const stepsOf = (plan) => (plan?.steps ?? []).filter((step) => step.kind !== "look" && step.kind !== "place");
-
-function unresolved(plan) {
-  if (!plan) return [];
-  return [plan.refused, ...plan.waits.map((wait) => wait.what), ...plan.others,
-    ...plan.conflicts.map((conflict) => `${conflict.resource} cannot run: ${conflict.rules.join("; ")}`),
-    (plan.cut || plan.left_out > 0) && "The plan is too long to show completely."].filter(Boolean);
-}
-
 function dryRun({ trial, changed }) {
   if (!trial) return el("p", { class: "faint" }, "Checking ...");
-  if (trial.status !== 200) return finding(refusal(trial, trial.status === 0 || trial.status >= 500 ? "The dry run failed" : "Refused"));
-  const { body } = trial, steps = stepsOf(body.plan), open = unresolved(body.plan);
+  if (trial.status !== 200)
+    return [finding(refusal(trial, trial.status === 0 || trial.status >= 500 ? "The dry run failed" : "Refused")), warnings(trial.body)];
+  const { body } = trial, steps = stepsOf(body.plan);
   return [
     changed && finding({ is: "bad", what: "The plan has changed, so nothing was done. Read it and confirm again." }),
     warnings(body),
-    steps.length > 0 ? el("ol", { class: "steps" }, steps.map((step) => el("li", {}, step.what)))
+    steps.length > 0 ? stepList(steps)
       : el("p", {}, body.would_change === false ? "There is nothing to do." : "No resource will be started, stopped or moved."),
-    open.length > 0 && [el("h2", {}, "Not resolved by this plan"),
-      el("ul", { class: "texts bad" }, open.map((line) => el("li", {}, prose(line))))],
+    unresolved(body.plan),
   ];
 }
 
 // The dialog covers the page, so it repeats the subject's state and the problems.
 function liveState({ action }) {
-  const named = (name) => name && name === action.subject, { cluster, addresses, trouble } = known;
-  if (trouble || cluster?.trouble || !cluster?.nodes) return false;
+  const named = (name) => name && name === action.subject, { cluster, addresses } = known;
+  if (!cluster || doubt()) return false;
   const services = cluster.services.filter((each) => named(each.name) || named(each.group));
   const node = services.length === 0 && cluster.nodes.find((each) => named(each.name));
+  const held = node ? [...new Set(node.holds.map((each) => each.service))] : [];
   const wrong = cluster.findings.filter((each) => each.wrong);
   return [el("h2", {}, "Current state"), el("table", { class: "services" }, el("tbody", {}, serviceRows(services, addresses))),
     node && el("p", {}, mark(node.is), `${node.name}: ${node.state}. Active resources: `,
-      [...new Set(node.holds.map((held) => held.service))].join(", ") || "none"),
+      held.length > MAX_NAMES ? `${held.length}` : held.join(", ") || "none"),
     wrong.slice(0, MAX_PROBLEMS).map((each) => finding({ ...each, details: [] })),
     wrong.length > MAX_PROBLEMS && el("p", {}, `and ${wrong.length - MAX_PROBLEMS} more`)];
 }
@@ -80,6 +73,7 @@ function render() {
   const { action, result, trial } = run, possible = trial?.status === 200, risky = possible && trial.body.warnings?.length > 0;
   draw(dialog,
     el("h1", { id: "dialog-title" }, label(action)),
+    el("div", { class: "top", "data-key": "old" }, sign(doubt())),
     !result && el("div", { "data-key": "fields" }, el("p", { class: "faint" }, prose(action.effect)),
       action.nodes && el("label", {}, el("span", {}, "Node"),
         el("select", { id: "node" }, action.nodes.map((name) => el("option", {}, name)))),
@@ -155,6 +149,10 @@ async function carryOut(run) {
   if (polled) answer = await lastAnswer(run, answer);
   if (!answer) return;
   run.answer = answer.body;
+  const newest = await ask(run, "history?last=1"); // the state below "Done" must include the change
+  if (!newest) return;
+  if (newest.status === 200 && newest.body.length > 0) expect(newest.body.at(-1).index, true);
+  run.show();
   report(run, resultOf(answer, followed, polled));
 }
 
@@ -175,9 +173,9 @@ async function confirm(run) {
   return carryOut(run);
 }
 
-// `signedOut` is called if the token is rejected.
-export function openDialog(action, signedOut) {
-  current = { action, signedOut, node: action.nodes?.[0], reason: "", turn: 0 };
+// `signedOut` is called if the token is rejected, and `show` to draw the page again.
+export function openDialog(action, signedOut, show) {
+  current = { action, signedOut, show, node: action.nodes?.[0], reason: "", turn: 0 };
   draw(dialog);
   tryOut(current, 0);
   dialog.showModal();
@@ -190,7 +188,7 @@ export function closeDialog() {
 
 export function updateDialog(now) {
   known = now;
-  if (current?.result) render();
+  render();
 }
 
 dialog.addEventListener("close", () => {
@@ -207,6 +205,14 @@ dialog.addEventListener("input", ({ target }) => {
   }
   current.node = target.value;
   tryOut(current, DEBOUNCE);
+});
+// After a warning, Enter only leads to the button, whose label mentions the warning.
+dialog.addEventListener("keydown", (press) => {
+  if (press.key !== "Enter" || press.target.id !== "reason" || press.isComposing) return;
+  press.preventDefault();
+  const button = dialog.querySelector("#confirm:enabled");
+  if (button?.classList.contains("risky")) button.focus();
+  else if (button) confirm(current);
 });
 dialog.addEventListener("click", ({ target, detail }) => {
   if (detail > 1) return; // the second half of a double click would hit the button that has taken the first one's place

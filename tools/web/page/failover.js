@@ -1,7 +1,7 @@
 // An outage: one line, and a chart of its steps.
-import { clock, day, el, mark, seconds, svg, to } from "./parts.js";
+import { clock, cut, day, el, mark, seconds, svg, to, widthOf } from "./parts.js";
 
-const ROW = 30, BAR = 8, FOOT = 20; // pixels
+const ROW = 30, LINE = 15, BAR = 8, FOOT = 20; // pixels
 
 // A step for the marks of the axis that people count in.
 function stepFor(length, most) {
@@ -28,15 +28,25 @@ export function outageLine(outage) {
     el("span", { class: "detail" }, outage.told)));
 }
 
+function wrapped(text, room) {
+  const lines = [];
+  for (const word of text.split(" "))
+    if (lines.length > 0 && widthOf(`${lines.at(-1)} ${word}`) <= room) lines.push(`${lines.pop()} ${word}`);
+    else lines.push(cut(word, room));
+  return lines;
+}
+
 export function picture(failover, width) {
   const x = (at) => 1 + (at / Math.max(failover.lasts, 1)) * (width - 2);
-  const height = failover.steps.length * ROW;
+  let height = 0;
   const rows = [...failover.steps].sort((a, b) => a.from - b.from).map((step, i) => {
-    const from = x(step.from), long = Math.max(x(step.to) - from, 3);
+    const from = x(step.from), long = Math.max(x(step.to) - from, 3), length = seconds(step.to - step.from);
+    const top = height, lines = wrapped(step.what, width - widthOf(length) - 12), more = (lines.length - 1) * LINE;
+    height += ROW + more;
     return svg("g", { class: `step ${step.is}`, "data-key": `${i}` },
-      svg("text", { x: 0, y: i * ROW + 14 }, step.what),
-      svg("text", { class: "length", x: width, y: i * ROW + 14, "text-anchor": "end" }, seconds(step.to - step.from)),
-      svg("rect", { x: Math.min(from, width - 3), y: i * ROW + 19, width: long, height: BAR, rx: 2 }));
+      svg("text", {}, lines.map((line, n) => svg("tspan", { x: 0, y: top + 14 + n * LINE }, line))),
+      svg("text", { class: "length", x: width, y: top + 14, "text-anchor": "end" }, length),
+      svg("rect", { x: Math.min(from, width - 3), y: top + 19 + more, width: long, height: BAR, rx: 2 }));
   });
   const spoken = failover.steps.map((step) => `${step.what}: ${seconds(step.to - step.from)}`).join("; ");
   return el("figure", { class: "failover", "data-key": `${failover.lost}` },

@@ -1,6 +1,6 @@
 // What the nodes say of themselves: fence devices, actors, links.
 import { el, mark, prose, section, to } from "./parts.js";
-import { eventRows } from "./timeline.js";
+import { eventRows, eventsOf } from "./timeline.js";
 
 const CELL = 76, NAMES = 120; // pixels that a matrix needs
 
@@ -15,6 +15,7 @@ function missing(told) {
 
 export function fencing(known) {
   const told = known.facts.devices;
+  const history = eventsOf(known).filter((event) => event.fencing).reverse();
   const wrong = known.cluster.findings.filter((finding) => finding.fencing);
   return [
     el("h1", {}, "Fencing"),
@@ -26,7 +27,8 @@ export function fencing(known) {
       el("ul", { class: "plain" }, told?.devices?.map((device) => el("li", {}, mark(device.is), el("b", {}, device.name),
         ` for ${device.targets} `, el("span", { class: "faint" }, `checked from ${device.rehearsed}`),
         device.notes.map((note) => el("p", { class: note.is }, note.text)))) ?? [])),
-    section("Fencing history", eventRows(known.events.filter((event) => event.fencing).reverse())),
+    section("Fencing history", !known.older ? el("p", { class: "faint" }, "Loading ...")
+      : history.length > 0 ? eventRows(history) : el("p", { class: "faint" }, "No fencing is recorded.")),
   ];
 }
 
@@ -44,7 +46,7 @@ export function actors(known, subject) {
     told?.actors && el("table", { class: "numbers" },
       el("thead", {}, el("tr", {}, ["Actor", "Waiting", "Handled", "Busy for"].map((name) => el("th", { scope: "col" }, name)))),
       el("tbody", {}, told.actors.map((actor) => el("tr", { "data-key": actor.path },
-        el("th", { scope: "row" }, mark(actor.is), el("a", { href: to("actor", subject, actor.path) }, actor.path)),
+        el("th", { scope: "row" }, el("a", { href: to("actor", subject, actor.path) }, actor.path)),
         [actor.waiting, actor.handled, actor.busy].map((value) => el("td", {}, `${value}`)))))),
   ];
 }
@@ -53,7 +55,7 @@ export function actor(known, subject, path) {
   const told = known.facts.actors, self = told?.actor;
   return [
     el("h1", {}, path), el("p", {}, el("a", { href: to("actors", subject) }, `Actors of ${subject}`)), missing(told),
-    told && !told.why_not && el("p", {}, self ? [mark(self.is), `${self.kind}: ${self.waiting} waiting, ${self.handled} handled`]
+    told && !told.why_not && el("p", {}, self ? `${self.kind}: ${self.waiting} waiting, ${self.handled} handled`
       : "This actor has exited."),
     section("Messages, newest first",
       (told?.passed ?? []).length === 0 && el("p", { class: "faint" }, "No messages since this page was opened."),
@@ -70,16 +72,13 @@ function matrix(told) {
     el("tbody", {}, told.nodes.map((from) => el("tr", {},
       el("th", { scope: "row" }, el("a", { href: to("node", from) }, from)), told.nodes.map((other) => {
         const found = path(from, other);
-        return el("td", { class: found?.is ?? "faint" }, from === other ? "·" : found?.text ?? "?");
+        return el("td", { class: !found ? "faint" : !found.up && "bad" }, from === other ? "·" : found?.text ?? "?");
       })))));
 }
 
 function list(told) {
-  const wrong = told.paths.filter((path) => path.is !== "good");
-  return [
-    el("ul", { class: "plain" }, wrong.map((path) => el("li", {}, mark(path.is), `${path.from} to ${path.to}: ${path.text}`))),
-    el("p", {}, `${told.paths.length - wrong.length} of ${told.paths.length} links are OK.`),
-  ];
+  return el("ul", { class: "plain" }, told.paths.toSorted((a, b) => a.up - b.up).map((path) =>
+    el("li", {}, `${path.from} to ${path.to}: `, el("span", { class: !path.up && "bad" }, path.text))));
 }
 
 export function links(known, width) {

@@ -1,23 +1,9 @@
 // The cluster's map: the nodes, and on each what runs there. A service that moves is seen to move.
-import { svg, to } from "./parts.js";
+import { cut, svg, to, widthOf } from "./parts.js";
 
 const GAP = 10, PAD = 10, HEAD = 34, CHIP = 24, APART = 6, LEAST = 168; // pixels
 const DOT = 14, HEADING = 22;
 const MOST = 12; // services of a node that have their name on the map; more are dots, with their name on a touch
-
-const ruler = document.createElement("canvas").getContext("2d");
-
-function widthOf(text) {
-  ruler.font = `12.5px ${getComputedStyle(document.body).fontFamily}`;
-  return Math.ceil(ruler.measureText(text).width);
-}
-
-function cut(text, room) {
-  if (widthOf(text) <= room) return text;
-  let end = text.length;
-  while (end > 1 && widthOf(`${text.slice(0, end)}…`) > room) --end;
-  return `${text.slice(0, end)}…`;
-}
 
 // Where each thing of a box stands, in lines; and how high they are together.
 function flow(things, width, size) {

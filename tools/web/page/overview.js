@@ -8,10 +8,15 @@ import { el, mark, prose, section, to } from "./parts.js";
 const LATEST = 4;  // outages
 const FEW_STEPS = 6; // of an outage whose chart fits here
 const FEW = 14;    // services
+const MOST_UNFOLDED = 30, LEAST_FOLDED = 4; // services in all, and in one fold
 const WIDE = 908, APART = 32; // pixels, as in the style: from where on there are two columns, and what is between them
 
-const matches = (service, ip, filter) =>
-  `${service.name} ${ip ?? ""} ${service.group} ${service.runs_on} ${service.state}`.toLowerCase().includes(filter.toLowerCase());
+function matches(service, ip, filter) {
+  const text = `${service.name} ${ip ?? ""} ${service.group} ${service.runs_on} ${service.state}`.toLowerCase();
+  return filter.toLowerCase().split(/\s+/).every((word) => text.includes(word));
+}
+
+const runsOn = (text) => el("td", {}, text.split(/(\(promoted\),?)/).map((part, i) => (i % 2 ? el("span", { class: "whole" }, part) : part)));
 
 export function serviceRows(services, addresses) {
   let group = "";
@@ -20,28 +25,43 @@ export function serviceRows(services, addresses) {
       && el("tr", { class: "group", "data-key": `group/${service.group}` },
         el("th", { colspan: 3, scope: "colgroup" }, el("a", { href: to("service", service.group) }, service.group), " (group)"));
     group = service.group;
-    const name = service.folded > 0 ? service.name : el("a", { href: to("service", service.name) }, service.name);
     const ip = addresses.get(service.name);
-    const row = el("tr", { class: group ? "member" : "", "data-key": `service/${service.name}/${service.folded && service.runs_on}` },
-      el("th", { scope: "row" }, mark(service.is), name, ip && [" ", el("span", { class: "ip" }, ip)]),
-      el("td", {}, service.runs_on),
-      el("td", { class: `state ${service.is}` }, service.state));
+    const row = el("tr", { class: group ? "member" : "", "data-key": `service/${service.name}` },
+      el("th", { scope: "row" }, el("span", { class: "named" }, mark(service.is), el("span", {},
+        el("a", { href: to("service", service.name) }, service.name), ip && [" ", el("span", { class: "ip" }, ip)]))),
+      runsOn(service.runs_on), el("td", { class: `state ${service.is}` }, service.state));
     return head ? [head, row] : [row];
   });
 }
 
+// Healthy resources that run alike become one row. Problems and virtual IPs always have their own.
+function foldedBodies(all, addresses, view) {
+  const isWell = (service) => service.is === "good" || service.is === "off";
+  const folds = [...Map.groupBy(all.filter((each) => isWell(each) && !addresses.has(each.name)),
+    (each) => `${each.runs_on}/${each.state}`)].filter(([, members]) => members.length >= LEAST_FOLDED)
+    .sort(([a], [b]) => a.localeCompare(b));
+  const folded = new Set(folds.flatMap(([, members]) => members));
+  const body = (key, ...rows) => el("tbody", { "data-key": key }, rows);
+  return [
+    body("problems", serviceRows(all.filter((each) => !isWell(each)), addresses)),
+    body("single", serviceRows(all.filter((each) => isWell(each) && !folded.has(each)), addresses)),
+    folds.map(([key, members]) => body(key, el("tr", {},
+      el("th", { scope: "row", class: "whole" }, mark(members[0].is), el("button", { type: "button", class: "fold", "data-fold": key,
+        "aria-expanded": `${view.unfolded.has(key)}` }, `${members.length} resources`)),
+      runsOn(members[0].runs_on), el("td", { class: `state ${members[0].is}` }, members[0].state)),
+    view.unfolded.has(key) && serviceRows(members, addresses)))];
+}
+
 function services({ cluster, addresses }, view) {
-  const folds = cluster.folded && !view.unfolded && !view.filter;
-  const shown = folds ? cluster.folded
-    : cluster.services.filter((service) => matches(service, addresses.get(service.name), view.filter));
+  const shown = cluster.services.filter((service) => matches(service, addresses.get(service.name), view.filter));
   return section("Resources",
-    cluster.services.length > 8 && el("div", { class: "tools" },
-      el("input", { type: "search", id: "filter", placeholder: "Filter by name, IP, node or state", "aria-label": "Filter resources" }),
-      cluster.folded && !view.filter && el("button", { type: "button", "data-do": "unfold" },
-        folds ? `Show all ${cluster.services.length}` : "Collapse healthy resources")),
-    el("table", { class: "services" },
+    (cluster.services.length > 8 || view.filter !== "") && el("div", { class: "tools" },
+      el("input", { type: "search", id: "filter", value: view.filter, placeholder: "Filter by name, IP, node or state",
+        "aria-label": "Filter resources" })),
+    el("table", { class: "services", "data-key": "table" },
       el("thead", {}, el("tr", {}, ["Resource", "Runs on", "State"].map((name) => el("th", { scope: "col" }, name)))),
-      el("tbody", {}, serviceRows(shown, addresses))),
+      shown.length > MOST_UNFOLDED && !view.filter ? foldedBodies(shown, addresses, view)
+        : el("tbody", { "data-key": "all" }, serviceRows(shown, addresses))),
     shown.length === 0 && el("p", { class: "faint" }, cluster.services.length === 0 ? "No resources are configured." : "No matches."));
 }
 
@@ -67,11 +87,11 @@ function notices(all) {
     all.map((notice) => el("li", {}, prose([`${notice.what}.`, ...notice.details].join(" "))))));
 }
 
-// A wide window has two columns. The outages go below the resources if those are few.
+// A wide window has two columns. The outages go below the resources if those are few or folded.
 export function overview(known, view, width) {
   const { cluster } = known;
   const wide = width >= WIDE, side = wide ? Math.floor((width - APART) * 0.46) : width;
-  const left = (cluster.folded ?? cluster.services).length <= FEW;
+  const left = cluster.services.length <= FEW || cluster.services.length > MOST_UNFOLDED;
   // A failed first start counts as planned, and without quorum nothing is recorded: an empty list would then mislead.
   const recent = (known.failovers.length > 0 || cluster.is !== "danger")
     && outages(known.failovers, wide && left ? width - APART - side : side);

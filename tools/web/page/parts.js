@@ -88,6 +88,21 @@ export function texts(title, lines, how = "") {
   return lines?.length > 0 && section(title, el("ul", { class: `texts ${how}` }, lines.map((line) => el("li", {}, prose(line)))));
 }
 
+const ruler = document.createElement("canvas").getContext("2d");
+
+// Of a text in a picture, in pixels.
+export function widthOf(text) {
+  ruler.font = `12.5px ${getComputedStyle(document.body).fontFamily}`;
+  return Math.ceil(ruler.measureText(text).width);
+}
+
+export function cut(text, room) {
+  if (widthOf(text) <= room) return text;
+  let end = text.length;
+  while (end > 1 && widthOf(`${text.slice(0, end)}…`) > room) --end;
+  return `${text.slice(0, end)}…`;
+}
+
 export const day = (at) => at.slice(0, 10);
 export const clock = (at) => at.slice(11, 19); // of cluster time, which is in UTC everywhere
 

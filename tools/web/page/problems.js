@@ -2,7 +2,7 @@
 import { button } from "./actions.js";
 import { el, mark, prose, to } from "./parts.js";
 
-const MOST = 5; // problems that are shown without a click
+const MOST = 3; // problems that are shown without a click; of more, only the worst is
 
 function nextSteps({ action, resource, node }, place) {
   const [page, name] = resource ? ["service", resource] : ["node", node];
@@ -17,16 +17,18 @@ export function finding(each, ...more) {
     (each.details ?? []).map((line) => el("span", { class: "detail" }, prose(line))), more));
 }
 
-export function problems(known, place) {
-  const { cluster } = known, trouble = known.trouble || cluster?.trouble;
-  if (trouble) return finding({ is: "danger", what: trouble });
-  if (!cluster) return finding({ is: "off", what: "Loading ..." });
+export function problems({ cluster }, place, areOld) {
+  if (!cluster) return !areOld && finding({ is: "off", what: "Loading ..." });
   const wrong = cluster.findings.filter((each) => each.wrong);
-  if (wrong.length === 0) return finding({ is: cluster.is, what: `Health: ${cluster.headline}` });
+  const total = finding({ is: areOld ? "off" : cluster.is, what: `${areOld ? "Last known health" : "Health"}: ${cluster.headline}` });
+  if (wrong.length === 0) return total;
   if (place.page !== "overview")
     return finding({ ...wrong[0], details: [] }, " · ",
       el("a", { href: "#/" }, wrong.length > 1 ? `and ${wrong.length - 1} more` : "details"));
-  const whole = (each) => finding(each, nextSteps(each, place)), rest = wrong.slice(MOST);
-  return [wrong.slice(0, MOST).map(whole),
-    rest.length > 0 && el("details", { class: "finding bad" }, el("summary", {}, `and ${rest.length} more`), rest.map(whole))];
+  const whole = (each) => finding(each, nextSteps(each, place)), [worst, ...rest] = wrong;
+  if (wrong.length <= MOST) return wrong.map(whole);
+  const names = [...new Set(rest.map((each) => each.resource || each.node).filter(Boolean))];
+  return [total, whole(worst), el("details", { class: `finding ${rest[0].is}` },
+    el("summary", {}, `${rest.length} more`, names.length > 0 && `: ${names.slice(0, 8).join(", ")}`, names.length > 8 && ", ..."),
+    rest.map(whole))];
 }
