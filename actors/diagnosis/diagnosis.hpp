@@ -47,6 +47,8 @@ public:
   [[nodiscard]] const cluster::state& state() const { return s_; }
   [[nodiscard]] const console::own_knowledge& knowledge() const { return known_; }
   [[nodiscard]] const console::pair_sightings& sightings() const { return sightings_; }
+  // Without quorum, the log cannot say that a node was lost.
+  [[nodiscard]] bool is_silent(const node_name& node) const { return silent_.contains(node); }
   // False: every node has the same diagnosis of this state.
   [[nodiscard]] bool is_local() const;
 

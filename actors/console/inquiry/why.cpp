@@ -206,7 +206,7 @@ private:
     if (pair_.contains(r)) return say(text_of(r, pair_.at(r), self_), {}), failures(r), true;
     for (const auto& each : c.instances) {
       say(instance_text(s_, r, each), {});
-      if (!cluster::acting_session(s_, each.node)) member(each.node);
+      if (!cluster::acting_session(s_, each.node) || d_.is_silent(each.node)) member(each.node);
     }
     if (configured)
       assignment(r);
@@ -218,7 +218,7 @@ private:
         say(note, {});
     if (cluster::first_promotion_waits(s_, r))
       out_.others.push_back(r.text + ": promotion waits for the starts in progress");
-    if (c.line.now == service_state::due && c.failed_on)
+    if (c.line.now == service_state::due && c.failed_on && !d_.knowledge().unled)
       out_.others.push_back(fmt::format("{0} will be retried after a delay that grows with its fail count. Fix the "
                                         "cause, then run `troupe cleanup {0}` to retry now.",
                                         r.text));
@@ -267,7 +267,8 @@ private:
       return say(n.text + " was declared permanently lost by `troupe recover`", cluster::recovery_of(s_)->version);
     // A member's record is written by its reports as well: who has joined is explained by the join.
     bool here = std::holds_alternative<cluster::joined>(m->value.here);
-    say(std::visit(presence_text{n, s_}, m->value.here), here ? log_index{m->value.session.value} : m->version);
+    say(here && d_.is_silent(n) ? n.text + " is unreachable" : std::visit(presence_text{n, s_}, m->value.here),
+        here ? log_index{m->value.session.value} : m->version);
     if (auto found = storage_finding(s_, n)) say(found->what, s_.version_of(cluster::storage_key{n}));
     lease(n);
     auto* a = s_.find(cluster::attempt_key{n});
