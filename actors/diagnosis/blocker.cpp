@@ -49,7 +49,7 @@ constexpr auto rows = std::to_array<blocker_row>({
     {no_node, "no-node", resource, obstacle::no_node, "no node is allowed to run {resource}"},
     {not_placed, "not-placed", resource, obstacle::no_node, "not all nodes have joined and probed {resource}"},
     {waiting, "waiting", resource, obstacle::blocked, "{detail}"},
-    {in_progress, "in-progress", resource, obstacle::blocked, "an action of {resource} is in progress or due"},
+    {in_progress, "in-progress", resource, obstacle::blocked, "{detail}"},
     {not_running, "not-running", resource, obstacle::blocked, "{resource} is not running as configured"},
 });
 static_assert(rows.size() == std::to_underlying(not_running) + 1U, "each kind has a row");

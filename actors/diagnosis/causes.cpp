@@ -5,6 +5,8 @@
 #include "messages/config/numbered.hpp"
 #include "messages/config/ordering.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace troupe::diagnosis {
@@ -59,6 +61,9 @@ private:
 
   void note_instance(const instance& each) {
     const auto* m = cluster::member_of(s_, each.node);
+    if (each.action)
+      note(in_progress, each.node,
+           fmt::format("{}: {} in progress on {}", r_.text, name_of(*each.action), each.node.text));
     if (each.doubt) note(*each.doubt, each.node);
     if (each.state == instance_state::stop_failed) note(stop_failed, each.node);
     if (each.state == instance_state::unknown) note(node_unclean, each.node);
@@ -71,7 +76,7 @@ private:
     const auto& node = w.blocking_node.empty() ? w.node : w.blocking_node;
     switch (w.why) {
     case wait_reason::act_open:
-    case wait_reason::health_check: return note(in_progress, w.node);
+    case wait_reason::health_check: return note(in_progress, w.node, w.what);
     case wait_reason::alone: return note(no_quorum, node);
     case wait_reason::unclean: note(node_unclean, node); break;
     case wait_reason::not_joined:
@@ -175,7 +180,7 @@ private:
       return note(blocker{.kind = stopped, .resource = r_, .subject = r_.text});
     case service_state::due: note_lost_quorum(); [[fallthrough]];
     case service_state::under_way:
-    case service_state::removed: return note(in_progress);
+    case service_state::removed: return note(in_progress, {}, r_.text + ": the next action is scheduled");
     case service_state::nowhere: return note(no_node);
     case service_state::not_promoted:
       if (const auto node = supervisor::lagging_replica(s_, r_)) note(lagging, *node);

@@ -162,9 +162,8 @@ using warning_list = std::vector<explained_cause>;
 void find_warnings(actor* self, const inquiry_ptr& q, const std::function<warning_list()>& core, duration patience,
                    const std::function<void(warning_list)>& then) {
   const auto found = std::make_shared<warning_list>();
-  const think task{[found, core] { *found = core(); }};
-  const auto worker = self->spawn(thinker, q->parts.directory, q->parts.path + "/inquiry");
-  ask_part<thought>(self, q, worker, task, [found, then](const thought&) { then(std::move(*found)); }, patience);
+  const auto done = [=](bool is_done) { is_done ? then(std::move(*found)) : q->fail({}); };
+  run_on_worker(self, q->parts, [found, core] { *found = core(); }, patience, done);
 }
 
 template <class Value>
@@ -173,6 +172,14 @@ inquiry_ptr new_inquiry(const evaluator_parts& parts, std::uint64_t run, const r
 }
 
 } // namespace evaluator_detail
+
+void run_on_worker(caf::event_based_actor* self, const evaluator_parts& parts, std::function<void()> work,
+                   duration patience, const std::function<void(bool)>& then) {
+  using namespace evaluator_detail;
+  if (patience <= duration{}) return then(false);
+  self->request(self->spawn(thinker, parts.directory, parts.path + "/inquiry"), patience, think{std::move(work)})
+      .then([then](const thought&) { then(true); }, [then](const caf::error&) { then(false); });
+}
 
 // A node that is only briefly silent is not counted on, but no operation ends because of it.
 void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& parts, log_index id, std::uint64_t run,

@@ -24,6 +24,10 @@ struct evaluator_parts {
 template <class Value>
 using reply_to = std::function<void(result<Value>)>;
 
+// Calls then(false) if `work` has failed, or has not ended after `patience`. It may still be running then.
+void run_on_worker(caf::event_based_actor* self, const evaluator_parts& parts, std::function<void()> work,
+                   duration patience, const std::function<void(bool)>& then);
+
 // Checks with the same `run` share their results.
 void evaluate_operation(caf::event_based_actor* self, const evaluator_parts& parts, log_index id, std::uint64_t run,
                         reply_to<evaluation> then);

@@ -90,6 +90,8 @@ constexpr row rows[] = {
     {cause_kind::deferred, "deferred",
      "this does not start, stop or move {resources} now. It takes effect when the maintenance ends, or when the "
      "resource is managed again"},
+    {cause_kind::request_blocked, "request-blocked"},
+    {cause_kind::replaces_request, "replaces-request"},
     {cause_kind::node_offline, "node-offline", "{node} is offline"},
     {cause_kind::node_lost, "node-lost", "{node} has failed or restarted"},
     {cause_kind::no_quorum, "no-quorum", "no quorum. Run `troupe status` for the next step"},

@@ -57,6 +57,8 @@ enum class cause_kind : std::uint8_t {
   gives_up_vote,      // as for admission
   peer_misses_change, // node; resources: the addresses with `pair-failover` that it may still serve
   deferred,           // resources: maintenance or `managed = false` keeps the request from acting on them
+  request_blocked,    // node or resource: the subject of a request that has no effect yet
+  replaces_request,   // node or resource: the subject of the earlier request; name: its user; detail: its reason
 
   // Nodes
   node_offline, // node

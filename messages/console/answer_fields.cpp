@@ -77,6 +77,7 @@ static void fields(wire_fields& w, ordered& x) {
   w("conflicts", x.conflicts, max_named_conflicts);
   w("unchanged", x.unchanged);
   embedded_list(w, "warnings", x.warnings);
+  w.maybe("hasAwaited", "awaited", x.awaited);
 }
 static void fields(wire_fields& w, plan_answer& x) {
   w("version", x.version);
@@ -256,6 +257,7 @@ static bool is(wire_fields& w, ordered& x) {
   w.maybe("hasReplaced", "replaced", x.replaced);
   w("unchanged", x.unchanged);
   embedded_list(w, "warnings", x.warnings);
+  w.maybe("hasAwaited", "awaited", x.awaited);
   return true;
 }
 static bool is(wire_fields& w, event_list& x) {

@@ -45,6 +45,10 @@ void fields(wire_fields& w, loss_effects& x) {
   bound_parts::convert<wire::console_parts::LossEffects>(w, x);
 }
 
+void fields(wire_fields& w, review_terms& x) {
+  bound_parts::convert<wire::console_parts::ReviewTerms>(w, x);
+}
+
 void fields(wire_fields& w, settle_question& x) {
   bound_parts::convert<wire::console_parts::SettleQuestion>(w, x);
 }

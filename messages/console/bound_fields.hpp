@@ -7,6 +7,7 @@
 namespace troupe::console {
 
 void fields(wire_fields& w, refusal_cause& x);
+void fields(wire_fields& w, review_terms& x);
 void fields(wire_fields& w, settle_question& x);
 void fields(wire_fields& w, settle_answer& x);
 void fields(wire_fields& w, failure_tally& x);

@@ -1,6 +1,7 @@
 #include "messages/console/console.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace troupe::console {
 
@@ -28,6 +29,23 @@ std::string shortened(std::string text, std::size_t max) {
   auto from = text.size() - (max - 3 - end);
   while (within_character(text, from)) ++from;
   return text.substr(0, end) + "..." + text.substr(from);
+}
+
+void subtract(plan_answer& plan, const plan_answer& known) {
+  const auto erase_known = [](auto& lines, const auto& others) {
+    std::erase_if(lines, [&](const auto& each) { return std::ranges::contains(others, each); });
+  };
+  erase_known(plan.waits, known.waits);
+  erase_known(plan.others, known.others);
+  erase_known(plan.conflicts, known.conflicts);
+  for (const auto& step : known.steps) // only once: a restart may repeat a start that was due
+    if (const auto same = std::ranges::find(plan.steps, step.what, &step_line::what); same != plan.steps.end())
+      plan.steps.erase(same);
+  std::uint32_t last = 0, number = 0;
+  for (auto& step : plan.steps) {
+    if (std::exchange(last, step.wave) != step.wave) ++number;
+    step.wave = number;
+  }
 }
 
 std::string lifting(command::directive_kind kind, const std::string& subject) {

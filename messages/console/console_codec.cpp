@@ -29,16 +29,27 @@ static Said read(capnp::DynamicStruct::Reader in) {
 constexpr std::uint32_t canonical_protocol = protocol + 1;
 // So does a request with an API token. A daemon that skipped the unknown field would use the socket's credentials.
 constexpr std::uint32_t token_protocol = protocol + 2;
+// So does an incomplete directive. A daemon that skipped the review would read a start without a role as a stop.
+constexpr std::uint32_t completion_protocol = protocol + 3;
 
-static bool needs_canonical_encoding(const request& r) {
-  if (const auto* plan = std::get_if<ask_plan>(&r)) return plan->configuration || !plan->tried.empty();
-  return std::holds_alternative<init>(r) || std::holds_alternative<order>(r);
+static std::uint32_t protocol_for(const auto& any) {
+  const auto* asked = std::get_if<order>(&any);
+  if (asked == nullptr) return protocol;
+  return asked->review && asked->review->is_incomplete ? completion_protocol : canonical_protocol;
+}
+
+static std::uint32_t protocol_of(const request& r) {
+  const auto* plan = std::get_if<ask_plan>(&r);
+  if (plan == nullptr) return std::holds_alternative<init>(r) ? canonical_protocol : protocol_for(r);
+  auto needed = plan->configuration ? canonical_protocol : protocol;
+  for (const auto& each : plan->tried) needed = std::max({needed, canonical_protocol, protocol_for(each)});
+  return needed;
 }
 
 byte_buffer encode(const request& r, std::chrono::milliseconds wait, bool read_only,
                    const std::optional<std::string>& api_token) {
   return encode_message<wire::console::Request>([&](wire::console::Request::Builder out) {
-    out.setProtocol(api_token ? token_protocol : needs_canonical_encoding(r) ? canonical_protocol : protocol);
+    out.setProtocol(std::max(protocol_of(r), api_token ? token_protocol : protocol));
     if (api_token) out.setApiToken(api_token->substr(0, max_api_token));
     out.setWait(static_cast<std::uint32_t>(wait.count()));
     out.setReadOnly(read_only);
@@ -52,8 +63,8 @@ byte_buffer encode(const answer& a) {
 
 result<call> decode_request(byte_view bytes) {
   return decode_message<wire::console::Request>(bytes, {.max_bytes = max_request}, [](wire::console::Request::Reader in) {
-    if (in.getProtocol() < protocol || in.getProtocol() > token_protocol)
-      throw malformed{"the daemon speaks protocol " + std::to_string(protocol) + ", the command " +
+    if (in.getProtocol() < protocol || in.getProtocol() > completion_protocol)
+      throw malformed{std::string(protocol_mismatch) + " " + std::to_string(protocol) + ", the command " +
                       std::to_string(in.getProtocol()) + "; use the same version for both"};
     call out{read<request>(in), std::chrono::milliseconds{in.getWait()}, in.getReadOnly()};
     if (in.getProtocol() == token_protocol || in.hasApiToken()) {

@@ -9,6 +9,9 @@
 
 namespace troupe::console {
 
+// The refusal of a request that is too new contains these words, in every release.
+inline constexpr std::string_view protocol_mismatch = "the daemon speaks protocol";
+
 byte_buffer encode(const request& r, std::chrono::milliseconds wait = {}, bool read_only = false,
                    const std::optional<std::string>& api_token = std::nullopt);
 byte_buffer encode(const answer& a);

@@ -179,6 +179,9 @@ TEST_CASE("requests come back as they were") {
   CHECK(to_hex(digest_of({bytes})) == "19f3a52958f23a297e3ce3be28cc1b34d6b0ff76d509aaf0a0b0e90e6d52dbab"); // programs of other versions read them
   all.emplace_back(override_stand_in{resource_name{"vip"}, true, true});
   all.emplace_back(leave{true});
+  const order typed{.what = command::directive{.subject = "db"}, .review = {{.is_incomplete = true}}};
+  all.emplace_back(typed);
+  all.emplace_back(ask_plan{.tried = {typed}});
   all.emplace_back(
       ask_plan{.tried = {order{command::directive{.subject = "n1"}}, fence{node_name{"n2"}}}, .only_outcomes = true});
   all.emplace_back(ask_plan{small(), {node_name{"n1"}}, {}, true});

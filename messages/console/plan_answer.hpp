@@ -18,6 +18,8 @@ struct ordered { // it stands in the log, applied or refused
   bool unchanged = false;               // it was applied, and the state had all of it already
   // What the request costs (actors/operations/cost.hpp).
   std::vector<operations::explained_cause> warnings{};
+  // After a review: the question for the wait. Its only request is the completed one.
+  std::optional<settle_question> awaited{};
   bool operator==(const ordered&) const = default;
 };
 
@@ -81,5 +83,8 @@ struct plan_answer {
   TROUPE_DECLARE_SPECIAL_MEMBERS(plan_answer);
   bool operator==(const plan_answer&) const = default;
 };
+
+// Removes the steps and problems that `known` has too, and closes the gaps between the waves.
+void subtract(plan_answer& plan, const plan_answer& known);
 
 } // namespace troupe::console

@@ -168,6 +168,7 @@ static bool is(wire_fields& w, order& x) {
   if (!w.reads()) bytes = command::encode({{}, attribute_forms::command_in(x.what).value_or(x.what)});
   if (!w.member("order", bytes)) return false;
   w.maybe("hasTerms", "terms", x.terms);
+  w.maybe("hasReview", "review", x.review);
   if (!w.reads()) return true;
   auto read = command::decode(bytes);
   if (!read) throw malformed{read.error().text};

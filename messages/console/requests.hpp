@@ -54,9 +54,16 @@ struct change_terms {
   std::optional<config::cluster> basis{};
   bool operator==(const change_terms&) const = default;
 };
+// With these, the daemon completes and checks a directive (actors/console/service/request_review.hpp).
+struct review_terms {
+  bool is_incomplete = false; // the daemon chooses the node of a move or ban, or the role of a start
+  bool with_baseline = false; // the caller will wait for the result
+  bool operator==(const review_terms&) const = default;
+};
 struct order { // a command for the log; see may_order()
   command::body what{};
-  std::optional<change_terms> terms{}; // of a config_set
+  std::optional<change_terms> terms{};  // of a config_set
+  std::optional<review_terms> review{}; // of a directive
   bool operator==(const order&) const = default;
 };
 struct fence { // answered with `ordered`: the attempt, or the proof

@@ -65,6 +65,8 @@ struct Request @0xc3a58e2f70d1964b {
   ofOutages @51 :Bool;      # of history
   apiToken @53 :Text;       # null: none
   caller @54 :Text;         # of status and config
+  hasReview @55 :Bool;      # of order
+  review @56 :Parts.ReviewTerms;
 }
 
 struct ChangeTerms {
@@ -592,6 +594,8 @@ struct TriedChange {
   conflicts @2 :List(Text);
   unchanged @3 :Bool;
   warnings @4 :List(Data); # each is an ExplainedCause of operation.capnp
+  hasAwaited @5 :Bool;
+  awaited @6 :Parts.SettleQuestion;
 }
 
 struct Obstacle @0xd1f3a6c48be20759 {
@@ -780,4 +784,6 @@ struct Answer @0xb1836c0d5ebf7429 {
   replaced @30 :UInt64;
   unchanged @31 :Bool;           # of ordered
   warnings @32 :List(Data);      # of ordered; each is an ExplainedCause of operation.capnp
+  hasAwaited @34 :Bool;          # of ordered
+  awaited @35 :Parts.SettleQuestion;
 }

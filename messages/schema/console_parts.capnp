@@ -46,6 +46,12 @@ struct LossEffects {
   why @2 :Text $max(.maxText);
 }
 
+# requests.hpp
+struct ReviewTerms {
+  isIncomplete @0 :Bool;
+  withBaseline @1 :Bool;
+}
+
 # settling.hpp
 enum SettleResult { reached @0; pending @1; blocked @2; timeout @3; unreachable @4; }
 enum SettleScope { named @0; existing @1; all @2; idle @3; }

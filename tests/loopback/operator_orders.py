@@ -198,5 +198,5 @@ def test_a_request_does_not_read_as_finished(c):
     assert n1.troupe("maintenance", "on", "note").status == 0
     assert n1.troupe("standby", "n3").out.startswith("Standby requested for n3")
     moved = n1.troupe("move", "note", "n2", "--no-settle")
-    assert moved.status == 0 and "Cannot move note yet: note is in maintenance" in moved.out, moved
+    assert moved.status == 0 and "cannot move note yet: note is in maintenance" in moved.err, moved
     assert "move" in [d["kind"] for d in n1.status()["cluster"]["directives"]]

@@ -148,14 +148,17 @@ int fail(const std::string& why) {
 
 no_answer error_in(told heard) {
   if (auto* none = std::get_if<no_answer>(&heard)) return std::move(*none);
-  if (auto* refused = std::get_if<console::failed>(&std::get<console::answer>(heard)))
-    return {bad, std::move(refused->why), std::move(refused->cause)};
+  auto* refused = std::get_if<console::failed>(&std::get<console::answer>(heard));
+  // A daemon names no cause for a request that it cannot decode.
+  if (refused != nullptr && refused->why.contains(console::protocol_mismatch)) return outdated_daemon();
+  if (refused != nullptr) return {bad, std::move(refused->why), std::move(refused->cause)};
   return {bad, "unexpected response from the daemon. Use the same version for all Troupe programs.",
           console::because(console::refusal_kind::version_mismatch)};
 }
 
 no_answer outdated_daemon() {
-  return {bad, "this node's trouped is too old for this command. See docs/guide/upgrade.md.",
+  return {bad,
+          "this node's trouped is too old for this command. Upgrade and restart it first: see docs/guide/upgrade.md.",
           console::because(console::refusal_kind::version_mismatch)};
 }
 

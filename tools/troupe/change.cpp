@@ -117,12 +117,11 @@ int give_configuration(const change_options& o, std::uint64_t replaces, config::
                        const conf::diagnostics& found) {
   auto wanted = goal_of_configuration(o, next);
   wanted.stops = o.stops;
-  return with_settle(o, std::move(wanted),
-                     [&] { return submit_configuration(o, replaces, std::move(next), note, found); });
+  return with_settle(o, wanted, [&] { return submit_configuration(o, replaces, std::move(next), note, found); });
 }
 
 bool warn_of_cost(const change_options& o, std::uint64_t replaces, const config::cluster& next) {
-  return asks_for_confirmation(o) && warn_before_confirmation(o, {request_for(o, replaces, next, o.note)});
+  return asks_for_confirmation(o) && warn_before_confirmation(o, request_for(o, replaces, next, o.note));
 }
 
 console::ask_plan plan_question(config::cluster next, const std::optional<config::cluster>& basis) {

@@ -59,17 +59,18 @@ int give_order(const talk_options& o, command::body what, const std::string& goo
 // The same for several names. If the cluster would refuse one of the commands, none is sent.
 struct named_order {
   std::string name; // as it was typed
-  command::body what;
-  std::string done; // what to print when it was applied
+  console::order request;
+  std::string done{}; // what to print when it was applied
 };
-std::vector<console::change_request> requests_in(const std::vector<named_order>& orders);
-int give_orders(const talk_options& o, const std::vector<named_order>& orders);
-// Only the check of give_orders(). It prints nothing unless it fails.
-int check_orders(const talk_options& o, const std::vector<named_order>& orders);
+// Replaces say_outcome(). It gets the request as the daemon has completed it.
+using order_reporter = std::function<int(const named_order&, const console::ordered&)>;
+// `confirms_warnings`: on a terminal, requests with a warning must be confirmed.
+int give_orders(const talk_options& o, std::vector<named_order> orders, const order_reporter& report = {},
+                bool confirms_warnings = false);
 
 // The daemon's dry run of these requests. The answer has an outcome for each.
-std::expected<console::plan_answer, no_answer> try_changes(const talk_options& o,
-                                                          std::vector<console::change_request> changes, bool with_plan);
+std::expected<console::plan_answer, no_answer>
+try_changes(const talk_options& o, const std::vector<console::change_request>& changes, bool with_plan);
 
 // As give_order(), for a request that is answered with `ordered`.
 int give_request(const talk_options& o, const console::request& r, const std::string& good);

@@ -66,7 +66,6 @@ command_sources += files(
   'unit_check.cpp',
   'commands/why.cpp',
   'commands/wait.cpp',
-  'directive_options.cpp',
   'settling.cpp',
   'history_pages.cpp',
   'incidents.cpp',
@@ -76,7 +75,6 @@ command_sources += files(
 )
 operation_command_sources += files(
   'commands/leave.cpp',
-  'commands/move_warnings.cpp',
   'commands/operation.cpp',
   'commands/switchover.cpp',
   'commands/ticket.cpp',

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace troupe::cli {
 
@@ -90,20 +91,44 @@ int show_dry_run(const talk_options& o, const std::vector<console::change_reques
                      {{"applied", false}, {"plan", plan_json(*plan)}});
 }
 
-} // namespace order_outcomes
-
 std::vector<console::change_request> requests_in(const std::vector<named_order>& orders) {
-  std::vector<console::change_request> out;
-  for (const auto& each : orders) out.emplace_back(console::order{each.what});
-  return out;
+  return orders | std::views::transform(&named_order::request) |
+         std::ranges::to<std::vector<console::change_request>>();
 }
 
+void take_completion(console::order& request, const console::ordered& answer) {
+  auto* d = std::get_if<command::directive>(&request.what);
+  if (d == nullptr || !request.review || !answer.awaited || answer.awaited->requests.empty()) return;
+  const auto& completed = answer.awaited->requests.front();
+  std::tie(d->role, d->to, d->node) = std::tie(completed.role, completed.to, completed.node);
+  request.review->is_incomplete = false;
+}
+
+// One dry run checks all names, shows the plan and the warnings, and fixes the daemon's choices for the real requests.
+// A single request is sent even if it will be refused, so that the history has it.
+int try_first(const talk_options& o, std::vector<named_order>& orders, bool asks) {
+  const bool is_single = orders.size() == 1, with_plan = o.verbose && !o.json;
+  if (is_single && !asks && !with_plan) return good;
+  auto trial = (is_single ? try_changes : accepted_trial)(o, requests_in(orders), with_plan);
+  if (!trial) {
+    if (auto& why = trial.error().why; !is_single)
+      why += why.ends_with('.') ? " Nothing was done." : ". Nothing was done.";
+    return fail(o, trial.error());
+  }
+  if (with_plan) std::puts(plan_text(*trial).c_str());
+  for (auto&& [each, outcome] : std::views::zip(orders, trial->tried)) {
+    take_completion(each.request, outcome);
+    if (asks) report_warnings(outcome.warnings);
+  }
+  return !asks || reported_warnings().empty() || confirmed(o, "Type yes to continue: ") ? good : fail_unconfirmed(o);
+}
+
+} // namespace order_outcomes
+
 std::expected<console::plan_answer, no_answer>
-try_changes(const talk_options& o, std::vector<console::change_request> changes, bool with_plan) {
-  const auto count = changes.size();
-  auto plan =
-      answer_to<console::plan_answer>(o, console::ask_plan{.tried = std::move(changes), .only_outcomes = !with_plan});
-  if (!plan || plan->tried.size() == count) return plan;
+try_changes(const talk_options& o, const std::vector<console::change_request>& changes, bool with_plan) {
+  auto plan = answer_to<console::plan_answer>(o, console::ask_plan{.tried = changes, .only_outcomes = !with_plan});
+  if (!plan || plan->tried.size() == changes.size()) return plan;
   return std::unexpected(outdated_daemon());
 }
 
@@ -138,24 +163,21 @@ int give_order(const talk_options& o, command::body what, const std::string& don
   return give_request(o, console::order{std::move(what)}, done);
 }
 
-int check_orders(const talk_options& o, const std::vector<named_order>& orders) {
-  auto trial = order_outcomes::accepted_trial(o, requests_in(orders), false);
-  if (trial) return good;
-  if (!trial.error().why.ends_with('.')) trial.error().why += '.';
-  trial.error().why += " Nothing was done.";
-  return fail(o, trial.error());
-}
-
-int give_orders(const talk_options& o, const std::vector<named_order>& orders) {
+int give_orders(const talk_options& o, std::vector<named_order> orders, const order_reporter& report,
+                bool confirms_warnings) {
+  using namespace order_outcomes;
   TROUPE_ASSERT(!orders.empty(), "a command has at least one request");
-  if (orders.size() == 1) return give_order(o, orders.front().what, orders.front().done);
-  if (o.dry_run) return order_outcomes::show_dry_run(o, requests_in(orders));
-  if (const int status = check_orders(o, orders); status != good) return status;
-  show_plan_if_verbose(o, requests_in(orders));
-  std::vector<std::string> names;
-  for (const auto& each : orders) names.push_back(each.name);
-  return for_each_name(o, names,
-                       [&](std::size_t i) { return give_order(without_verbose(o), orders[i].what, orders[i].done); });
+  if (o.dry_run) return show_dry_run(o, requests_in(orders));
+  if (const int status = try_first(o, orders, confirms_warnings && asks_for_confirmation(o)); status != good)
+    return status;
+  const auto names = orders | std::views::transform(&named_order::name) | std::ranges::to<std::vector>();
+  return for_each_name(o, names, [&](std::size_t i) {
+    auto& each = orders[i];
+    return ask_for<console::ordered>(o, each.request, [&](const console::ordered& answer) {
+      take_completion(each.request, answer);
+      return report ? report(each, answer) : say_outcome(o, each.request, answer, each.done);
+    });
+  });
 }
 
 } // namespace troupe::cli

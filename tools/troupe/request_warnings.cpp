@@ -33,14 +33,13 @@ nlohmann::ordered_json reported_warnings() {
 }
 
 // Without quorum there is no dry run, and the real request says why.
-bool warn_before_confirmation(const talk_options& o, std::vector<console::change_request> changes) {
+bool warn_before_confirmation(const talk_options& o, const console::change_request& change) {
   if (!asks_for_confirmation(o)) return false;
   const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
   if (!status || status->unled) return false;
-  const auto trial = try_changes(o, std::move(changes), false);
-  if (!trial) return false;
-  for (const auto& each : trial->tried) report_warnings(each.warnings);
-  return std::ranges::any_of(trial->tried, [](const auto& each) { return !each.warnings.empty(); });
+  const auto trial = try_changes(o, {change}, false);
+  if (trial) report_warnings(trial->tried.front().warnings);
+  return trial && !trial->tried.front().warnings.empty();
 }
 
 } // namespace troupe::cli

@@ -9,7 +9,7 @@ namespace troupe::cli {
 void report_warnings(const std::vector<operations::explained_cause>& warnings);
 nlohmann::ordered_json reported_warnings();
 
-// If confirmed() would ask, tries the requests and reports their warnings. True: there is one.
-bool warn_before_confirmation(const talk_options& o, std::vector<console::change_request> changes);
+// If confirmed() would ask, tries the request and reports its warnings. True: there is one.
+bool warn_before_confirmation(const talk_options& o, const console::change_request& change);
 
 } // namespace troupe::cli

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <ranges>
 #include <unistd.h>
 
 namespace troupe::cli {
@@ -107,9 +108,10 @@ int without_wait(const talk_options& o, const work& change) {
 // Either step may be unset.
 struct wait_steps {
   std::function<verdict()> until_ended{};
-  std::function<verdict(const talk_options&)> until_settled{}; // for --settle and for a terminal
-  std::vector<command::directive> requests{};                  // the fencing of a node that they name is no incident
-  bool may_restore_quorum = false;                             // the change is a fencing without quorum
+  settle_wait until_settled{};                // for --settle and for a terminal
+  std::vector<command::directive> requests{}; // the fencing of a node that they name is no incident
+  bool may_restore_quorum = false;            // the change is a fencing without quorum
+  const log_index* first_entry = nullptr;     // of the change, if its answers name it
 };
 
 struct wait_outcome {
@@ -158,7 +160,7 @@ int change_and_wait(const talk_options& o, const work& change, const wait_steps&
   if (o.timeout_is_given && !o.settle && !steps.until_ended && !o.dry_run)
     return fail(o, "--timeout requires --settle", usage);
   if (!steps.until_ended && !steps.until_settled) return without_wait(o, change);
-  const auto earlier_entry = end_of_history(o);
+  auto earlier_entry = steps.first_entry != nullptr ? std::nullopt : end_of_history(o);
   nlohmann::ordered_json out;
   const int status = with_json_held(out, change);
   if (status != good || out.is_array() || (steps.may_restore_quorum && !has_quorum(o))) { // a list: nothing was changed
@@ -168,6 +170,7 @@ int change_and_wait(const talk_options& o, const work& change, const wait_steps&
   std::fflush(stdout);
   if (!o.settle && waits_for_result(o)) std::fputs("Waiting for the result. Ctrl-C ends only the wait.\n", stderr);
   auto outcome = wait_in_steps(o, steps);
+  if (steps.first_entry != nullptr) earlier_entry = *steps.first_entry;
   if (earlier_entry) outcome.incidents = incidents_after(o, *earlier_entry);
   for (const auto& d : steps.requests)
     if (d.kind == command::directive_kind::fence && !d.lifted)
@@ -193,8 +196,9 @@ void add_wait_until_ended(const talk_options& o, const settle::goal& wanted, wai
   };
 }
 
-void add_wait_until_settled(const talk_options& o, settle::goal wanted, wait_steps& steps) {
-  wanted.before.reset();
+} // namespace settling_detail
+
+settle_wait wait_from_now(const talk_options& o, const settle::goal& wanted) {
   auto question = settle::question_for(wanted);
   question.with_baseline = true;
   std::vector<console::holder_line> holders;
@@ -203,12 +207,10 @@ void add_wait_until_settled(const talk_options& o, settle::goal wanted, wait_ste
     question.before = std::move(s->settling->baseline.resources);
     holders = std::move(s->cluster->holders);
   }
-  steps.until_settled = [question, holders](const talk_options& rest) {
-    return wait_after_change(rest, question, holders);
+  return [question, holders](const talk_options& rest) {
+    return settling_detail::wait_after_change(rest, question, holders);
   };
 }
-
-} // namespace settling_detail
 
 void add_settle_options(CLI::App& sub, talk_options& o) {
   auto* flag = sub.add_flag("--settle", o.settle, "Return only when the whole result is reached");
@@ -252,12 +254,36 @@ int with_wait_until_ended(const talk_options& o, const work& change, const std::
   return waits_until_ended(o) ? change_and_wait(o, change, {.until_ended = wait}) : with_wait(o, change, wait);
 }
 
-int with_settle(const talk_options& o, settle::goal wanted, const work& change) {
+int with_settle(const talk_options& o, const settle::goal& wanted, const work& change) {
   using namespace settling_detail;
   wait_steps steps{.requests = wanted.requests};
   const bool settles = waits_now(o);
   if (settles || waits_until_ended(o)) add_wait_until_ended(o, wanted, steps);
-  if (settles) add_wait_until_settled(o, std::move(wanted), steps);
+  if (settles) steps.until_settled = wait_from_now(o, wanted);
+  return change_and_wait(o, change, steps);
+}
+
+// Only the first baseline is from before the command. Each later one adds the resources on its own nodes.
+void accepted_requests::add(const command::directive& request, const console::ordered& answer) {
+  const auto& baseline = answer.awaited ? answer.awaited->before : decltype(before){};
+  if (requests.empty()) std::tie(first_entry, before) = std::pair{answer.what.index, baseline};
+  requests.push_back(request);
+  for (auto&& [first, later] : std::views::zip(before, baseline))
+    if (first.resource == later.resource && later.on_named_node) first.on_named_node = true;
+}
+
+int with_wait_for(const talk_options& o, const accepted_requests& made, bool ends_something, const work& change) {
+  using namespace settling_detail;
+  wait_steps steps{.first_entry = &made.first_entry};
+  if (ends_something && (waits_for_result(o) || waits_until_ended(o)))
+    steps.until_ended = [&] { return settle::wait_for_ending(o, made.requests, progress_printer(o), true); };
+  if (waits_for_result(o))
+    steps.until_settled = [&](const talk_options& rest) {
+      auto question = settle::question_for({.requests = made.requests});
+      question.after_change = true;
+      question.before = made.before;
+      return settle::wait_for_answer(rest, std::move(question), progress_printer(rest), true);
+    };
   return change_and_wait(o, change, steps);
 }
 

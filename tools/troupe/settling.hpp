@@ -21,11 +21,26 @@ bool waits_until_ended(const talk_options& o);
 
 // Runs `change`, which prints its own result. After a success, waits for the goal as the options say. The result of the
 // wait is added to the change's JSON object. Returns the exit status.
-int with_settle(const talk_options& o, settle::goal wanted, const work& change);
+int with_settle(const talk_options& o, const settle::goal& wanted, const work& change);
 // The same with another way to wait.
 int with_wait(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait);
 // The same for a command whose whole result is that something ends.
 int with_wait_until_ended(const talk_options& o, const work& change, const std::function<settle::verdict()>& wait);
+
+// Directives that the daemon has reviewed, as it has completed them.
+struct accepted_requests {
+  std::vector<command::directive> requests{};
+  std::vector<console::earlier_resource> before{};
+  log_index first_entry{};
+  void add(const command::directive& request, const console::ordered& answer);
+};
+// As with_settle(), for a change that fills `made`. It needs no request before the change.
+int with_wait_for(const talk_options& o, const accepted_requests& made, bool ends_something, const work& change);
+
+// Call this before a change, and its result after it. That also awaits the side effects on other resources, but not
+// their older problems.
+using settle_wait = std::function<settle::verdict(const talk_options&)>;
+settle_wait wait_from_now(const talk_options& o, const settle::goal& wanted);
 
 // `request` is the standby of this node, or a shutdown. `before` counts if the daemon does not answer again.
 settle::verdict wait_for_daemon_exit(const talk_options& o, const command::directive& request,

@@ -21,12 +21,12 @@ std::string plan_summary(const talk_options& o, const console::plan_answer& plan
   return shortened_plan(o, plan, plan_length::summary);
 }
 
-void show_plan_if_verbose(const talk_options& o, std::vector<console::change_request> changes) {
+void show_plan_if_verbose(const talk_options& o, const std::vector<console::change_request>& changes) {
   if (!o.verbose || o.json) return;
   // A trial waits for quorum, which must not delay a request that restores it.
   const auto status = answer_to<console::node_status>(o, console::ask_status{.scope = console::status_scope::nodes});
   if (!status || status->unled) return;
-  if (const auto plan = try_changes(o, std::move(changes), true)) std::puts(plan_text(*plan).c_str());
+  if (const auto plan = try_changes(o, changes, true)) std::puts(plan_text(*plan).c_str());
 }
 
 talk_options without_verbose(talk_options o) {

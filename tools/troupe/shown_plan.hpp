@@ -11,7 +11,7 @@ std::string plan_to_confirm(const talk_options& o, const console::plan_answer& p
 std::string plan_summary(const talk_options& o, const console::plan_answer& plan);
 
 // For requests that otherwise print no plan. It never fails: the request itself reports why it is refused.
-void show_plan_if_verbose(const talk_options& o, std::vector<console::change_request> changes);
+void show_plan_if_verbose(const talk_options& o, const std::vector<console::change_request>& changes);
 // For the rest of a command that has shown its plan.
 talk_options without_verbose(talk_options o);
 

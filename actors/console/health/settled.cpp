@@ -94,7 +94,7 @@ bool acts_on_resource(const operations::summary& operation) {
 }
 
 // Its fencing was requested or is in progress. It stays online until the device has acted.
-bool awaits_fencing(const cluster_status& c, const node_name& node) {
+bool is_being_fenced(const cluster_status& c, const node_name& node) {
   return find_directive(c, directive_kind::fence, node.text) != nullptr ||
          std::ranges::any_of(c.attempts, [&](const auto& a) { return a.target == node && !a.failed; });
 }
@@ -103,9 +103,9 @@ settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
   if (!plan.steps.empty()) return {settle_result::pending, plan.steps.front().what};
   for (const auto& s : c.services)
     if (s.now == service_state::under_way || s.now == service_state::due)
-      return {settle_result::pending, s.resource.text + ": " + state_text(c, s)};
+      return {settle_result::pending, s.cause ? s.cause->what : s.resource.text};
   for (const auto& h : c.holders)
-    if (h.open) return {settle_result::pending, fmt::format("{} is {}", h.resource.text, progress_word(*h.open))};
+    if (h.open) return {settle_result::pending, fmt::format("{}: {} in progress", h.resource.text, name_of(*h.open))};
   for (const auto& a : c.attempts)
     if (!a.failed) return {settle_result::pending, a.target.text + " is being fenced"};
   for (const auto& d : c.directives)
@@ -118,11 +118,12 @@ settle_verdict assess_idle(const plan_answer& plan, const cluster_status& c) {
 class assessor {
 public:
   assessor(const settle_question& wanted, const plan_answer& plan, const node_status& status,
-           const config::cluster* configuration)
+           const config::cluster* configuration, const diagnosis::cluster_diagnosis* found)
     : goal_(wanted)
     , plan_(plan)
     , status_(status)
     , c_(*status.cluster)
+    , found_(found)
     , names_(names_in(wanted))
     , called_by_name_(wanted.names.begin(), wanted.names.end()) {
     for (const auto& s : c_.services) services_[s.resource] = &s;
@@ -141,7 +142,7 @@ public:
       if (was.on_named_node) on_named_nodes_.insert(was.resource);
     }
     for (const auto& m : c_.members)
-      if (awaits_fencing(c_, m.node)) awaiting_fencing_.push_back(m.node);
+      if (is_being_fenced(c_, m.node)) awaiting_fencing_.push_back(m.node);
     find_expected_stops(configuration);
     if (configuration != nullptr)
       for (const auto& l : configuration->locations)
@@ -215,7 +216,8 @@ private:
     for (const auto& d : goal_.requests) {
       if (d.kind == directive_kind::fence && !d.lifted) note(hopeless_fencing(node_name{d.subject}));
       auto v = assess_request(
-          c_, {.kind = d.kind, .subject = d.subject, .lifted = d.lifted, .role = d.role, .to = d.to, .node = d.node});
+          c_, found_,
+          {.kind = d.kind, .subject = d.subject, .lifted = d.lifted, .role = d.role, .to = d.to, .node = d.node});
       if (v.kind == settle_result::pending)
         idle = std::move(v);
       else if (!v.reached() && v.patience == duration{})
@@ -242,7 +244,7 @@ private:
     if (m == c_.members.end()) return;
     if (!is_online(node)) note({settle_result::pending, node.text + " is not online"});
     if (find_directive(c_, directive_kind::standby, node.text) != nullptr)
-      note(assess_request(c_, {.kind = directive_kind::standby, .subject = node.text}));
+      note(assess_request(c_, found_, {.kind = directive_kind::standby, .subject = node.text}));
   }
 
   [[nodiscard]] bool hosts_named_resource(const node_name& node) const {
@@ -419,7 +421,8 @@ private:
       if (p == problems_.end()) p = std::ranges::find_if(problems_, lists);
     }
     if (p != problems_.end()) return (concerns(p->cause) ? "" : s.resource.text + ": ") + text_of(p->cause);
-    return fmt::format("{0}: {1}. Run `troupe why {0}`.", s.resource.text, s.cause ? s.cause->what : state_text(c_, s));
+    return fmt::format("{0}: {1}. Run `troupe why {0}`.", s.resource.text,
+                       s.cause ? s.cause->what : "not as requested");
   }
 
   [[nodiscard]] bool has_fact(finding_kind kind, const service_line& s) const {
@@ -434,6 +437,7 @@ private:
   const plan_answer& plan_;
   const node_status& status_;
   const cluster_status& c_;
+  const diagnosis::cluster_diagnosis* found_;
   std::set<std::string> names_; // including the subjects of requests
   std::set<std::string> called_by_name_;
   std::set<resource_name> on_named_nodes_; // before the change, or in a step of the plan
@@ -455,13 +459,13 @@ private:
 };
 
 settle_verdict verdict_on(const settle_question& asked, const plan_answer& plan, const node_status& status,
-                          const config::cluster* configuration) {
+                          const config::cluster* configuration, const diagnosis::cluster_diagnosis* found) {
   if (auto v = assess_quorum(status); !v.reached()) return v;
   if (plan.unled || plan.leaderless) return {settle_result::pending, "the cluster has no quorum"};
   if (!plan.refused.empty()) return {settle_result::pending, plan.refused};
   if (auto v = assess_names(asked, *status.cluster); !v.reached()) return v;
   if (asked.scope == settle_scope::idle) return assess_idle(plan, *status.cluster);
-  return assessor(without_sites(asked, *status.cluster), plan, status, configuration).run();
+  return assessor(without_sites(asked, *status.cluster), plan, status, configuration, found).run();
 }
 
 } // namespace settling
@@ -488,8 +492,8 @@ settle_baseline baseline_of(const settle_question& asked, const cluster_status& 
 }
 
 settle_answer assess_goal(const settle_question& asked, const plan_answer& plan, const node_status& status,
-                          const config::cluster* configuration) {
-  settle_answer out{settling::verdict_on(asked, plan, status, configuration)};
+                          const config::cluster* configuration, const diagnosis::cluster_diagnosis* found) {
+  settle_answer out{settling::verdict_on(asked, plan, status, configuration, found)};
   out.verdict.reason = cut(std::move(out.verdict.reason), max_shown);
   if (asked.with_baseline && status.cluster) out.baseline = baseline_of(asked, *status.cluster);
   return out;

@@ -5,16 +5,17 @@
 // the scheduler on the same state, so it has steps for as long as anything remains to be done.
 #pragma once
 
-#include "messages/console/console.hpp"
+#include "actors/diagnosis/diagnosis.hpp"
 
 namespace troupe::console {
 
 inline constexpr std::size_t max_baseline_rows = 32'768; // of each list; later ones count as new
 
 // `plan` is not newer than `status`. Without `configuration`, any resource may depend on one that the change stops.
-// `status.tally` is up to date, if it is set.
+// `status.tally` is up to date, if it is set. `found` names the obstacles of requests.
 [[nodiscard]] settle_answer assess_goal(const settle_question& asked, const plan_answer& plan,
-                                        const node_status& status, const config::cluster* configuration = nullptr);
+                                        const node_status& status, const config::cluster* configuration = nullptr,
+                                        const diagnosis::cluster_diagnosis* found = nullptr);
 
 // It has a leader, has joined, and has applied all entries that it knows of.
 [[nodiscard]] settle_verdict assess_quorum(const node_status& s);

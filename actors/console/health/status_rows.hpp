@@ -56,6 +56,14 @@ inline bool needs_fencing(const cluster_status& c, const node_name& node) {
          std::ranges::count(c.proofs, node, &proof_line::node) > 0;
 }
 
+inline bool awaits_fencing(const cluster_status& c, const node_name& node) {
+  const auto goes_on = [&](const attempt_line& a) {
+    return a.target == node && !(a.failed && has_presence(c, node, presence::joined));
+  };
+  return find_directive(c, command::directive_kind::fence, node.text) != nullptr ||
+         (needs_fencing(c, node) && std::ranges::any_of(c.attempts, goes_on));
+}
+
 // It has the phase of a failed stop because of its on-fail setting, although no stop was tried.
 inline bool is_blocked_by_on_fail(const cluster_status& c, const holder_line& h) {
   return std::ranges::any_of(c.waits, [&](auto& w) {

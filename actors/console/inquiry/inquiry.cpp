@@ -30,7 +30,7 @@ node_status status(const inquire_status& asked) {
     whole.tally = updated_tally(*asked.tally, *whole.cluster, asked.settling->with_baseline);
   if (asked.settling)
     whole.settling = assess_goal(*asked.settling, answer_plan(asked.whole, {}, asked.known, asked.now), whole,
-                                 &s->config().value);
+                                 &s->config().value, &found);
   return status_answer(std::move(whole), asked.rows);
 }
 

@@ -14,6 +14,9 @@ void carry_out(caller_actor* self, const override_stand_in& asked);
 void carry_out(caller_actor* self, const ask_operations& asked);
 void carry_out(caller_actor* self, const ask_preview& asked);
 
+// reviewed_requests.cpp
+void review_and_submit(caller_actor* self, const command::directive& d, review_terms terms);
+
 // fence_requests.cpp
 void carry_out(caller_actor* self, const fence& asked);
 

@@ -62,13 +62,12 @@ static bool sets_masked_value(const command::body& what) {
          });
 }
 
-static operations::evaluator_parts evaluator_of(const caller_actor* self, const node::node_parts& parts) {
+operations::evaluator_parts evaluator_of(const caller_actor* self, const node::node_parts& parts) {
   const auto& state = self->state;
   return {state.set.self, parts.ledger, parts.replica, state.set.peers, state.directory, path_of(self)};
 }
 
-// The caller's time that remains if `reserved` thirds of it are kept for later steps.
-static duration patience_of(caller_actor* self, int reserved) {
+duration patience_of(caller_actor* self, int reserved) {
   const auto& state = self->state;
   return state.until ? *state.until - env::now_of(self) - reserved * state.wait / 3 : inquiry_patience;
 }

@@ -17,6 +17,9 @@ void reply(caller_actor* self, answer a);
 std::string path_of(const caller_actor* self);
 status_place status_place_of(const caller_actor* self, bool with_survival);
 void look_for_leader(caller_actor* self);
+operations::evaluator_parts evaluator_of(const caller_actor* self, const node::node_parts& parts);
+// The caller's time that remains if `reserved` thirds of it are kept for later steps.
+duration patience_of(caller_actor* self, int reserved);
 // Commits the request, and calls use() with its outcome and its cost. submit() answers the caller with them.
 void weigh_and_submit(caller_actor* self, command::body what, std::vector<log_index> causes,
                       const std::function<void(ordered)>& use);

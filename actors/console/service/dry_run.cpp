@@ -22,7 +22,18 @@ using progress_ptr = std::shared_ptr<progress>;
 void finish(caller_actor* self, const progress_ptr& run, answer last) {
   self->state.trial.reset();
   if (auto* plan = std::get_if<plan_answer>(&last)) plan->tried = std::move(run->outcomes);
-  reply(self, std::move(last));
+  reply_with_own_effect(self, std::move(last), std::move(run->asked.tried));
+}
+
+// A plan assumes that every retry succeeds. The steps that a fencing or a cleanup makes possible are still its effect.
+void keep_steps_of(const change_request& tried, plan_answer& anyway) {
+  const auto is_fencing = [](const step_line& s) { return s.kind == step_kind::fence; };
+  if (const auto* asked = std::get_if<fence>(&tried)) {
+    if (std::ranges::any_of(anyway.steps, [&](const auto& s) { return is_fencing(s) && s.node == asked->target; }))
+      anyway.steps.clear();
+  } else if (std::holds_alternative<command::cleanup>(std::get<order>(tried).what)) {
+    if (std::ranges::none_of(anyway.steps, is_fencing)) anyway.steps.clear();
+  }
 }
 
 // A refused command leaves the copy as it was, so the later ones can still be tried.
@@ -35,7 +46,9 @@ void try_next(caller_actor* self, const progress_ptr& run) {
     }
     return carry_out_step(self, ask_plan{}, [self, run](answer plan) { finish(self, run, std::move(plan)); });
   }
-  auto step = std::visit([](auto& one) { return request(std::move(one)); }, run->asked.tried[run->outcomes.size()]);
+  auto& next = run->asked.tried[run->outcomes.size()];
+  const auto* fencing = std::get_if<fence>(&next); // keep_steps_of() still needs its target
+  auto step = fencing != nullptr ? request(*fencing) : request(std::move(std::get<order>(next)));
   carry_out_step(self, std::move(step), [self, run](answer a) {
     auto* done = std::get_if<ordered>(&a);
     if (done == nullptr) return finish(self, run, std::move(a));
@@ -55,6 +68,22 @@ void begin_on_copy(caller_actor* self, const progress_ptr& run, const cluster::s
 }
 
 } // namespace dry_run_steps
+
+void reply_with_own_effect(caller_actor* self, answer a, std::vector<change_request> tried) {
+  const auto out = std::make_shared<answer>(std::move(a));
+  auto* preview = std::get_if<operation_preview>(out.get());
+  auto* plan = preview != nullptr ? &preview->plan : std::get_if<plan_answer>(out.get());
+  if (plan == nullptr ||
+      (plan->steps.empty() && plan->waits.empty() && plan->others.empty() && plan->conflicts.empty()))
+    return reply(self, std::move(*out));
+  carry_out_step(self, ask_plan{}, [self, out, plan, tried = std::move(tried)](answer present) {
+    if (auto* anyway = std::get_if<plan_answer>(&present)) {
+      for (const auto& each : tried) dry_run_steps::keep_steps_of(each, *anyway);
+      subtract(*plan, *anyway);
+    }
+    reply(self, std::move(*out));
+  });
+}
 
 // The tick waits for quorum as the real request would, and brings this node's state up to date.
 void answer_dry_run(caller_actor* self, ask_plan asked) {

@@ -10,6 +10,9 @@ namespace troupe::console::serving {
 // Answers a question that has `tried`.
 void answer_dry_run(caller_actor* self, ask_plan asked);
 
+// Answers a dry run of `tried`, or of an operation. Its plan loses what the cluster would do without the request.
+void reply_with_own_effect(caller_actor* self, answer a, std::vector<change_request> tried = {});
+
 // The command as the ledger would write it at the cluster time `now`.
 command::command as_logged(const caller_actor* self, node::operator_command said, const cluster::state& s, stamp now);
 

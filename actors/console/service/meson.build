@@ -23,6 +23,8 @@ console_sources += files(
   'permission.cpp', 'token_check.cpp',
   'query_requests.cpp',
   'request_ages.cpp',
+  'request_review.cpp',
+  'reviewed_requests.cpp',
   'site_requests.cpp',
   'troubles.cpp',
 )

@@ -89,6 +89,8 @@ static void clean_up_from(caller_actor* self, const cleanups& all, std::size_t n
 }
 
 void carry_out(caller_actor* self, order& asked) {
+  if (const auto* d = std::get_if<command::directive>(&asked.what); d && asked.review)
+    return review_and_submit(self, *d, *asked.review);
   if (auto* change = std::get_if<command::config_set>(&asked.what); change && asked.terms)
     return apply_change(self, std::move(*change), std::move(*asked.terms));
   if (auto* apply = std::get_if<command::config_set>(&asked.what))
@@ -157,7 +159,10 @@ void carry_out(caller_actor* self, const ask_operations& asked) {
 }
 
 void carry_out(caller_actor* self, const ask_preview& asked) {
-  with_channel(self, [asked](const request_channel& to) { answer_preview(to, asked); });
+  with_channel(self, [self, asked](request_channel to) {
+    to.reply = [self](answer a) { reply_with_own_effect(self, std::move(a)); };
+    answer_preview(to, asked);
+  });
 }
 
 } // namespace troupe::console::serving

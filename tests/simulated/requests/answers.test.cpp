@@ -100,7 +100,8 @@ private:
   }
 
   std::string dry_run(command::directive d) {
-    const auto answer = c_.ask(node_, console::ask_plan{.tried = {console::order{std::move(d)}}});
+    const auto answer =
+        c_.ask(node_, console::ask_plan{.tried = {console::order{std::move(d), {}, console::review_terms{}}}});
     const auto* plan = std::get_if<console::plan_answer>(&answer);
     if (plan == nullptr || !is_accepted(plan->tried.at(0)))
       return "refused: " + text_of(plan != nullptr ? console::answer(plan->tried.at(0)) : answer) + "\n";
@@ -146,11 +147,8 @@ private:
     expect(!of_wait.starts_with("blocked") || of_wait.contains(problem->cause.what) ||
                of_wait.contains("fencing of " + line.cause->node.text + " has failed"),
            "the wait", of_wait);
-    const auto stays = r.text + " stays stopped: ";
-    if (line.now == console::service_state::nowhere ||
-        (of_dry_run.contains(stays) && line.cause->kind != "in-progress"))
-      expect(of_dry_run.contains(stays + of_why), "the dry run", of_dry_run);
-    if (line.cause->kind == "maintenance") expect(of_dry_run.contains(of_why), "the dry run", of_dry_run);
+    if (line.now == console::service_state::nowhere || line.cause->kind == "maintenance")
+      expect(of_dry_run.contains(of_why), "the dry run", of_dry_run);
     return {};
   }
 

@@ -80,6 +80,20 @@ void add_directives(list& all, test_cluster& c) {
   all.insert(all.end(), more.begin(), more.end());
 }
 
+// As `troupe` sends them: the daemon chooses the node or the role.
+void add_incomplete_directives(list& all) {
+  const auto typed = [](command::directive d) {
+    return console::order{.what = std::move(d), .review = {{.is_incomplete = true, .with_baseline = true}}};
+  };
+  const list more{
+      {"start without a role", typed({directive_kind::target_role, "db"})},
+      {"move of a group without a node", typed({directive_kind::move, "web"})},
+      {"move of a primary without a node", typed({directive_kind::move, "db"})},
+      {"ban without a node", typed({directive_kind::ban, "web"})},
+  };
+  all.append_range(more);
+}
+
 void add_operations(list& all, test_cluster& c) {
   const auto& known = c.log().all<cluster::operation_key>();
   const auto newest = known.empty() ? operations::record{} : known.rbegin()->second.value;
@@ -187,6 +201,7 @@ std::vector<test_request> test_requests(test_cluster& c) {
   add_others(all, c);
   add_node_requests(all, "busy node", busy_node);
   add_node_requests(all, "node with tape", tape_node);
+  add_incomplete_directives(all);
   if (const auto idle = c.shape().idle_node(); !idle.empty()) add_node_requests(all, "idle node", idle);
   return all;
 }

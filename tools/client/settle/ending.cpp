@@ -1,6 +1,5 @@
 #include "tools/client/settle/ending.hpp"
 
-#include "actors/console/health/request_results.hpp"
 #include "actors/console/health/status_rows.hpp"
 
 #include <fmt/format.h>
@@ -93,11 +92,22 @@ std::string state_text(const holder_line& h) {
   return fmt::format("{} is still {} on {}", h.resource.text, is_promoted(h) ? "promoted" : "active", h.node.text);
 }
 
-// Maintenance, or `managed = false`.
+// Maintenance, or `managed = false`. The status decides this, because the daemon may have exited since.
 settle_verdict assess_deferral(const cluster_status& c, const holder_line& h) {
-  const auto why = request_obstacle(c, {.kind = directive_kind::ban, .subject = h.resource.text, .node = h.node});
-  if (why.empty() || h.open) return {};
-  return {settle_result::blocked, state_text(h) + ": " + why, console::usual_patience};
+  const auto blocked = [&](const std::string& why) {
+    return settle_verdict{settle_result::blocked, state_text(h) + ": " + why, console::usual_patience};
+  };
+  if (h.open) return {};
+  for (const auto& d : c.directives) {
+    const auto covers = [&](const auto& s) { return s.resource == h.resource && is_named(s, d.subject); };
+    if (d.kind == directive_kind::maintenance &&
+        (d.subject.empty() || d.subject == h.node.text || std::ranges::any_of(c.services, covers)))
+      return blocked(fmt::format("{} is in maintenance. Run `{}`.", d.subject.empty() ? "the cluster" : d.subject,
+                                 console::lifting(d.kind, d.subject)));
+  }
+  const auto s = std::ranges::find(c.services, h.resource, &console::service_line::resource);
+  if (s == c.services.end() || s->managed) return {};
+  return blocked(h.resource.text + " is unmanaged. Set `managed = true` in its configuration.");
 }
 
 // `undone` is pending. It becomes final when the cluster has nothing left to do for it.
@@ -110,8 +120,8 @@ settle_verdict with_prospect(const cluster_status& c, const directive& request, 
 
 settle_verdict assess_one(const cluster_status& c, const directive& request, const settle_verdict& of_daemon) {
   if (request.kind == directive_kind::fence) {
-    const auto v = assess_request(c, request);
-    return v.kind == settle_result::pending ? with_prospect(c, request, v, of_daemon) : v;
+    if (!awaits_fencing(c, node_name{request.subject})) return {};
+    return with_prospect(c, request, {settle_result::pending, request.subject + " is not yet fenced"}, of_daemon);
   }
   const auto active = remaining(c, request);
   for (const auto* h : active)
@@ -120,7 +130,9 @@ settle_verdict assess_one(const cluster_status& c, const directive& request, con
     return with_prospect(c, request, {settle_result::pending, state_text(*active.front())}, of_daemon);
   const bool is_cut = c.left_out > 0; // so the status may lack the instance
   if (of_daemon.kind == settle_result::pending) return is_cut || may_appear(c, request) ? of_daemon : settle_verdict{};
-  return is_cut && !request_obstacle(c, request).empty() ? of_daemon : settle_verdict{};
+  const bool any_deferred =
+      std::ranges::contains(c.services, console::service_state::left_alone, &console::service_line::now);
+  return is_cut && any_deferred ? of_daemon : settle_verdict{};
 }
 
 } // namespace ending

@@ -14,11 +14,9 @@ using console::assess_quorum, console::is_named;
 struct goal {
   std::vector<std::string> names{};           // resources, groups or nodes; with no names and no requests: everything
   std::vector<command::directive> requests{}; // whose results are expected
-  // The status before a change. Side effects on other resources are then awaited too, but not their older problems.
-  std::optional<console::cluster_status> before{};
-  bool repairs_all = false;           // older problems count too
-  std::set<resource_name> may_stop{}; // it is no failure if these cannot run
-  bool confirms_off = false;          // a fence request is an operator's confirmation, which no device acts on
+  bool repairs_all = false;                   // older problems count too
+  std::set<resource_name> may_stop{};         // it is no failure if these cannot run
+  bool confirms_off = false;                  // a fence request is an operator's confirmation, which no device acts on
   // The stops that a change implies, such as a removal. They are awaited like those among `requests`.
   std::vector<command::directive> stops{};
 };

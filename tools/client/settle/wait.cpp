@@ -25,10 +25,8 @@ static std::vector<node_name> silent_nodes(const talk_options& o) {
 console::settle_question question_for(const goal& wanted) {
   console::settle_question out{.scope = wanted.repairs_all ? console::settle_scope::all : console::settle_scope::named,
                                .names = wanted.names,
-                               .may_stop = wanted.may_stop,
-                               .after_change = wanted.before.has_value()};
+                               .may_stop = wanted.may_stop};
   for (const auto& d : wanted.requests) out.requests.push_back({d.kind, d.subject, d.lifted, d.role, d.to, d.node});
-  if (wanted.before) out.before = console::baseline_of(out, *wanted.before).resources;
   return out;
 }
 
@@ -44,8 +42,9 @@ std::expected<console::node_status, verdict> judged_status(const talk_options& o
 // Asks one question again and again, and passes on what the daemon has returned for that.
 class repeated_question {
 public:
-  explicit repeated_question(console::settle_question question)
-    : question_(std::move(question)) {
+  repeated_question(console::settle_question question, bool is_current)
+    : question_(std::move(question))
+    , current_(is_current) {
     question_.with_baseline = true;
   }
 
@@ -67,7 +66,7 @@ public:
 private:
   console::settle_question question_;
   console::failure_tally tally_;
-  bool current_ = false; // this node has what was committed through other nodes
+  bool current_; // this node has what was committed through other nodes
 };
 
 static talk_options answering_by(talk_options o, clock_time deadline) {
@@ -77,11 +76,11 @@ static talk_options answering_by(talk_options o, clock_time deadline) {
 }
 
 verdict wait_for_ending(const talk_options& o, const std::vector<command::directive>& requests,
-                        const progress_callback& progress) {
+                        const progress_callback& progress, bool is_current) {
   const auto deadline = clock_now() + o.settle_timeout;
   auto question = question_for({.requests = requests});
   question.requests.resize(std::min(requests.size(), console::max_rows));
-  repeated_question repeated(std::move(question));
+  repeated_question repeated(std::move(question), is_current);
   bool has_time = false;
   const auto check = [&]() -> verdict {
     const auto s = repeated.ask(o.timeout_is_given ? answering_by(o, deadline) : o);
@@ -91,10 +90,11 @@ verdict wait_for_ending(const talk_options& o, const std::vector<command::direct
   return poll_until(o.settle_timeout, check, progress, [&] { return has_time; });
 }
 
-verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress) {
+verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress,
+                        bool is_current) {
   const auto deadline = clock_now() + o.settle_timeout;
   std::optional<clock_time> first_silence;
-  repeated_question repeated(std::move(question));
+  repeated_question repeated(std::move(question), is_current);
   const auto check = [&]() -> verdict {
     const auto link = answering_by(o, deadline);
     auto s = repeated.ask(link);

@@ -10,12 +10,13 @@
 
 namespace troupe::cli::settle {
 
-// None of these returns `pending`.
+// None of these returns `pending`. `is_current`: the node has just committed a request, so it need not catch up first.
 verdict wait_for(const talk_options& o, const goal& wanted, const progress_callback& progress = {});
-verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress);
+verdict wait_for_answer(const talk_options& o, console::settle_question question, const progress_callback& progress,
+                        bool is_current = false);
 // See ending.hpp. Unless --timeout was given, the wait outlasts every action that is within its own timeout.
 verdict wait_for_ending(const talk_options& o, const std::vector<command::directive>& requests,
-                        const progress_callback& progress);
+                        const progress_callback& progress, bool is_current = false);
 
 // One question. An error is `unreachable` or `pending`, so that poll_until() asks again. Only an invalid
 // token is final.

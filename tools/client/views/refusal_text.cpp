@@ -111,22 +111,6 @@ std::string refusal_text(const console::request& asked, refusal why) {
   return text.empty() ? std::string(plain_text(why)) : text;
 }
 
-std::string nothing_to_move(const console::cluster_status& c, const command::directive& move) {
-  if (std::ranges::any_of(c.members, [&](auto& m) { return m.node == move.to && m.witness; }))
-    return move.to.text + " is a witness and cannot run resources";
-  bool known = false;
-  for (auto& s : c.services) {
-    if (s.resource.text != move.subject && s.group != move.subject) continue;
-    known = true;
-    bool there = std::ranges::any_of(s.places, [&](auto& p) { return p.node == move.to; });
-    if (!s.cloned || s.wanted == config::role::promoted || s.places.size() < 2 || !there) return {};
-  }
-  if (!known) return {}; // the cluster says so
-  return move.subject + " is a clone that already has an instance on " + move.to.text +
-         ", and a move does not stop its other instances. Run `troupe standby NODE` to drain a node, or `troupe ban` "
-         "to stop the instance on one node.";
-}
-
 std::string still_needed(const console::cluster_status& c, const std::vector<node_name>& kept) {
   using console::presence;
   std::string names;

@@ -11,11 +11,6 @@ namespace troupe::cli {
 
 std::string refusal_text(const console::request& asked, refusal why);
 
-// Why a move would change nothing, though the cluster takes it: it is to a witness, or of a clone that has an instance
-// there, and others elsewhere. Empty: it may change something. A clone with fewer instances than nodes gets one there;
-// of a promotable one it is where it is promoted that moves.
-std::string nothing_to_move(const console::cluster_status& c, const command::directive& move);
-
 // Whom `still_holds` speaks of when a configuration was refused: the nodes that it leaves out, though they are here or
 // hold something. Empty: none, by now.
 std::string still_needed(const console::cluster_status& c, const std::vector<node_name>& kept);

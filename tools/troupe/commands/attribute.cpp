@@ -7,7 +7,6 @@
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
-#include "tools/troupe/shown_plan.hpp"
 
 namespace troupe::cli {
 
@@ -20,14 +19,11 @@ struct options : talk_options {
 };
 
 // The text of a success names no history entry.
-int give_quietly(const options& o, const named_order& order) {
-  const console::request request = console::order{order.what};
-  return ask_for<console::ordered>(o, request, [&](const console::ordered& told_of) {
-    if (told_of.what.refused != refusal::none) return say_outcome(o, request, told_of, {});
-    report_warnings(told_of.warnings);
-    std::puts(order.done.c_str());
-    return int{good};
-  });
+int say_quietly(const options& o, const named_order& order, const console::ordered& answer) {
+  if (o.json || answer.what.refused != refusal::none) return say_outcome(o, order.request, answer, order.done);
+  report_warnings(answer.warnings);
+  std::puts(order.done.c_str());
+  return good;
 }
 
 int note(const options& o) {
@@ -53,13 +49,9 @@ int note(const options& o) {
     command::attribute_item item{
         node_name{node}, o.until_reboot ? command::lifetime::reboot : command::lifetime::forever, o.name, {}};
     if (sets) item.value = o.value;
-    orders.push_back({node, command::attributes{{std::move(item)}}, printable(o.name + " of " + node + now)});
+    orders.push_back({node, {command::attributes{{std::move(item)}}}, printable(o.name + " of " + node + now)});
   }
-  if (o.json || o.dry_run) return give_orders(o, orders);
-  show_plan_if_verbose(o, requests_in(orders));
-  if (orders.size() > 1)
-    if (const int status = check_orders(o, orders); status != good) return status;
-  return for_each_name(o, o.nodes, [&](std::size_t i) { return give_quietly(o, orders[i]); });
+  return give_orders(o, orders, [&](const auto& order, const auto& answer) { return say_quietly(o, order, answer); });
 }
 
 } // namespace attribute_detail

@@ -30,7 +30,7 @@ int run(const options& o) {
     return fail(o, node + " is a node. Write --node " + node + ".", usage);
   std::vector<named_order> orders;
   for (const auto& resource : o.resources)
-    orders.push_back({resource, command::cleanup{resource_name{resource}, node_name{o.node}},
+    orders.push_back({resource, {command::cleanup{resource_name{resource}, node_name{o.node}}},
                       "Fail counts of " + (resource.empty() ? "all resources" : resource) +
                           (o.node.empty() ? "" : " on " + o.node) + " cleared"});
   const settle::goal wanted{.names = o.resources, .repairs_all = o.resources.front().empty()};

@@ -3,17 +3,11 @@
 #include "actors/env/posix_basics.hpp"
 #include "tools/client/settle/ending.hpp"
 #include "tools/client/views/claim_text.hpp"
-#include "tools/client/views/progress_text.hpp"
-#include "tools/client/views/refusal_text.hpp"
-#include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/commands/move_warnings.hpp"
-#include "tools/troupe/directive_options.hpp"
-#include "tools/troupe/request_warnings.hpp"
-#include "tools/troupe/shown_plan.hpp"
+#include "tools/troupe/settling.hpp"
 
-#include <algorithm>
+#include <fmt/format.h>
 
 namespace troupe::cli {
 
@@ -27,20 +21,102 @@ struct options : talk_options {
   std::string on_off;
   std::string role;   // empty: as far as it goes
   duration expires{}; // from now; 0: never
+  CLI::Option* choice = nullptr; // if this is not given, the daemon chooses its value
 };
 using options_ptr = std::shared_ptr<options>;
-using requests = std::vector<named_order>;
+
+std::string done_text(const options& given, const command::directive& d) {
+  const auto& name = d.subject;
+  switch (d.kind) {
+  case directive_kind::standby: return d.lifted ? name + " is no longer in standby" : "Standby requested for " + name;
+  case directive_kind::target_role:
+    if (d.lifted) return "Start or stop request for " + name + " cancelled";
+    if (d.role == config::role::stopped) return "Stop of " + name + " requested";
+    return (given.role == "promoted" ? "Promotion of " : "Start of ") + name + " requested";
+  case directive_kind::move:
+    return d.lifted ? "Move request for " + name + " cancelled" : "Move of " + name + " to " + d.to.text + " requested";
+  case directive_kind::ban:
+    if (d.lifted) return name + " is no longer banned from " + (d.node.empty() ? "any node" : d.node.text);
+    return fmt::format("Ban of {} from {}{} requested", name, d.role == config::role::promoted ? "promotion on " : "",
+                       d.node.text);
+  default: return "Maintenance is " + given.on_off + " for " + (name.empty() ? "the whole cluster" : name);
+  }
+}
+
+// A lift does not end the claims of all origins, so the result names those that remain.
+int say_lifted(const options& given, const console::order& request, const console::ordered& answer) {
+  const auto& d = std::get<command::directive>(request.what);
+  constexpr unsigned status_wait = 3; // seconds; the request stands even if the status does not arrive
+  const auto now =
+      answer_to<console::node_status>({given.socket, std::min(given.wait, status_wait)}, console::ask_status{});
+  const auto remaining = now && now->cluster ? claims_after(*now->cluster, d) : std::vector<console::directive_line>{};
+  nlohmann::ordered_json result;
+  const auto status = with_json_held(result, [&] {
+    return say_outcome(given, request, answer, remaining.empty() ? done_text(given, d) : "One request cancelled");
+  });
+  auto& list = result["remaining_claims"] = nlohmann::ordered_json::array();
+  for (const auto& claim : remaining) {
+    list.push_back(claim_json(claim));
+    if (!given.json) std::puts(remaining_claim_text(claim).c_str());
+  }
+  if (given.json) print(result);
+  return status;
+}
+
+int say(const options& given, const console::order& request, const console::ordered& answer) {
+  const auto& d = std::get<command::directive>(request.what);
+  if (d.lifted) return say_lifted(given, request, answer);
+  const auto status = say_outcome(given, request, answer, done_text(given, d));
+  if (status == good && d.kind == directive_kind::move && !given.json && !d.expires)
+    fail(fmt::format("note: {0} is pinned to {1} until you run `troupe unmove {0}`. `troupe switchover` moves it "
+                     "without a pin.",
+                     d.subject, d.to.text));
+  return status;
+}
+
+// Sends the requests as they were typed.
+int run(const options& given) {
+  const auto& what = given.what;
+  const bool is_maintenance = what.kind == directive_kind::maintenance;
+  const console::review_terms terms{.is_incomplete = !what.lifted && given.choice != nullptr && given.choice->empty(),
+                                    .with_baseline = !is_maintenance && waits_for_result(given)};
+  std::vector<named_order> all;
+  settle::goal lifts{.repairs_all = what.lifted && given.subjects.front().empty()};
+  for (auto d = what; const auto& subject : given.subjects) {
+    d.subject = subject;
+    all.push_back({subject, {.what = d, .review = terms}});
+    if (d.lifted) lifts.requests.push_back(d);
+  }
+  accepted_requests made;
+  const auto report = [&](const named_order& each, const console::ordered& answer) {
+    made.add(std::get<command::directive>(each.request.what), answer);
+    return say(given, each.request, answer);
+  };
+  const bool confirms = !what.lifted && (what.kind == directive_kind::standby || what.kind == directive_kind::ban);
+  const auto send = [&] { return give_orders(given, all, report, confirms); };
+  // A broken resource may stay so in maintenance. The wait for its end needs to know which instances had failed.
+  if (is_maintenance) return with_settle(given, lifts, send);
+  const bool ends = settle::ends_something(what);
+  const auto status = with_wait_for(given, made, ends, send);
+  const bool has_waited = waits_for_result(given) || (ends && waits_until_ended(given));
+  if (status == good && !what.lifted && !given.json && !given.dry_run && !has_waited)
+    std::puts("Run `troupe status` to follow the progress.");
+  return status;
+}
 
 // The options that all of these have, and what is done when this one was chosen.
-template <class Run>
-void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
+void finish(CLI::App& sub, const options_ptr& o, work& chosen) {
   add_reason_option(sub, o->what.note);
   if (!o->what.lifted)
     add_duration_option(sub, "--expires", o->expires, "Cancel automatically after this time, such as 30m or 1d",
                         {.least = std::chrono::milliseconds{1}, .bare_seconds = false});
   add_request_options(sub, *o);
-  sub.callback([o, &chosen, run] {
-    chosen = [o, run] {
+  sub.callback([o, &chosen] {
+    chosen = [o] {
+      if (o->what.kind == directive_kind::ban && !o->choice->empty() && o->what.node.empty())
+        return fail(*o, "NODE must not be empty", usage);
+      if (o->on_off == "off") o->what.lifted = true;
+      if (o->role == "promoted") o->what.role = config::role::promoted;
       if (o->expires > duration{})
         o->what.expires = env::posix_calendar{}.now() + std::chrono::ceil<std::chrono::milliseconds>(o->expires);
       return run(*o);
@@ -48,173 +124,11 @@ void finish(CLI::App& sub, const options_ptr& o, work& chosen, Run run) {
   });
 }
 
-const command::directive& directive_in(const named_order& request) {
-  return std::get<command::directive>(request.what);
-}
-
-// One request for each subject. `complete` may change the directive, and returns the text of its success.
-template <class Complete>
-requests for_subjects(const options& given, Complete complete) {
-  requests all;
-  for (const auto& subject : given.subjects) {
-    auto d = given.what;
-    d.subject = subject;
-    auto done = complete(d);
-    all.push_back({subject, std::move(d), std::move(done)});
-  }
-  return all;
-}
-
-// It, or a member of the group.
-bool is_promotable(const console::node_status& s, const std::string& subject) {
-  return s.cluster && std::any_of(s.cluster->services.begin(), s.cluster->services.end(), [&](auto& line) {
-           return line.promotable && (line.resource.text == subject || line.group == subject);
-         });
-}
-
-// The request stands even if the status does not arrive.
-std::optional<console::cluster_status> status_after(const options& given) {
-  constexpr unsigned status_wait = 3; // seconds
-  auto heard = ask({given.socket, std::min(given.wait, status_wait)}, console::ask_status{});
-  auto* now = std::get_if<console::node_status>(std::get_if<console::answer>(&heard));
-  return now != nullptr ? std::move(now->cluster) : std::nullopt;
-}
-
-// A lift does not end the claims of all origins, so the result names those that remain.
-int lift(const options& given, const named_order& request) {
-  const console::request order = console::order{request.what};
-  return ask_for<console::ordered>(given, order, [&](const console::ordered& answer) {
-    const auto now = status_after(given);
-    const auto remaining = now ? claims_after(*now, directive_in(request)) : std::vector<console::directive_line>{};
-    const auto say = [&] {
-      return say_outcome(given, order, answer, remaining.empty() ? request.done : "One request cancelled");
-    };
-    if (!given.json) {
-      const auto status = say();
-      for (const auto& claim : remaining) std::puts(remaining_claim_text(claim).c_str());
-      return status;
-    }
-    nlohmann::ordered_json result;
-    const auto status = with_json_held(result, say);
-    auto& list = result["remaining_claims"] = nlohmann::ordered_json::array();
-    for (const auto& claim : remaining) list.push_back(claim_json(claim));
-    print(result);
-    return status;
-  });
-}
-
-int lift_all(const options& given, const requests& all) {
-  if (all.size() > 1)
-    if (const int status = check_orders(given, all); status != good) return status;
-  show_plan_if_verbose(given, requests_in(all));
-  return for_each_name(given, given.subjects, [&](std::size_t i) { return lift(given, all[i]); });
-}
-
-int record(const options& given, const requests& all) {
-  settle::goal wanted;
-  if (given.what.kind != directive_kind::maintenance || given.what.lifted) { // a broken resource may stay so
-    for (const auto& each : all) wanted.requests.push_back(directive_in(each));
-    wanted.repairs_all = all.front().name.empty();
-  }
-  return with_settle(given, wanted, [&] {
-    return given.what.lifted && !given.dry_run ? lift_all(given, all) : give_orders(given, all);
-  });
-}
-
-// The cluster only records a request, so the result also says what remains to be done and what blocks it.
-int request(const options& given, const requests& all) {
-  auto status = record(given, all);
-  if (status != good || given.json || waits_for_result(given) || given.dry_run) return status;
-  if (settle::ends_something(directive_in(all.front())) && waits_until_ended(given)) return status;
-  const auto now = status_after(given);
-  if (!now) return std::puts(follow_progress), status;
-  for (const auto& each : all) std::puts(progress_text(*now, directive_in(each)).c_str());
-  return status;
-}
-
-// `promotes` is asked for each subject.
-template <class Promotes>
-requests starts(const options& given, Promotes promotes) {
-  return for_subjects(given, [&](command::directive& d) {
-    d.role = promotes(d.subject) ? config::role::promoted : config::role::started;
-    if (d.lifted) return "Start or stop request for " + d.subject + " cancelled";
-    return (given.role == "promoted" ? "Promotion of " : "Start of ") + d.subject + " requested";
-  });
-}
-
-int start(const options& given) {
-  if (given.role.empty() && !given.what.lifted)
-    return ask_for<console::node_status>(given, console::ask_status{}, [&](const auto& s) {
-      return request(given, starts(given, [&](const auto& name) { return is_promotable(s, name); }));
-    });
-  const auto all = starts(given, [&](const std::string&) { return given.role == "promoted"; });
-  return given.what.lifted ? record(given, all) : request(given, all);
-}
-
-int stop(const options& given) {
-  return request(given, for_subjects(given, [](const auto& d) { return "Stop of " + d.subject + " requested"; }));
-}
-
-// On a terminal, a request that has a cost must be confirmed.
-int request_if_confirmed(const options& given, const requests& all) {
-  if (warn_before_confirmation(given, requests_in(all)) && !confirmed(given, "Type yes to continue: "))
-    return fail_unconfirmed(given);
-  return request(given, all);
-}
-
-console::refusal_cause immovable(const console::cluster_status& c, const command::directive& d) {
-  bool known = std::ranges::any_of(c.services, [&](auto& line) { return settle::is_named(line, d.subject); });
-  return because(known ? refusal_kind::cannot_move : refusal_kind::unknown_resource, {{"resource", d.subject}, {"node", d.to.text}});
-}
-
-int ban(const options& given, const console::node_status& s, bool names_node) {
-  if (!s.cluster) return fail(given, because(refusal_kind::no_cluster), why_no_cluster(s));
-  if (names_node && given.what.node.empty()) return fail(given, "NODE must not be empty", usage);
-  if (given.what.lifted)
-    return record(given, for_subjects(given, [&](const command::directive& d) {
-                    return d.subject + " is no longer banned from " + (names_node ? d.node.text : "any node");
-                  }));
-  const bool promoted = given.what.role == config::role::promoted;
-  requests all;
-  for (const auto& subject : given.subjects) {
-    auto d = given.what;
-    d.subject = subject;
-    const auto here = current_node(*s.cluster, subject, promoted);
-    if (!names_node && !here) return fail(given, immovable(*s.cluster, d), here.error().text);
-    if (!names_node) d.node = *here;
-    all.push_back(
-        {subject, d, "Ban of " + subject + (promoted ? " from promotion on " : " from ") + d.node.text + " requested"});
-  }
-  return request_if_confirmed(given, all);
-}
-
-int move_all(const options& given, const console::node_status& s, bool names_node) {
-  requests all;
-  std::vector<command::directive> moves;
-  for (const auto& subject : given.subjects) {
-    auto d = given.what;
-    d.subject = subject;
-    if (!names_node && s.cluster) {
-      const auto best = best_other_node(given, *s.cluster, subject);
-      if (!best) return fail(given, immovable(*s.cluster, d), best.error().text);
-      d.to = *best;
-    }
-    if (const auto why = s.cluster ? nothing_to_move(*s.cluster, d) : std::string(); !why.empty())
-      return fail(given, immovable(*s.cluster, d), "refused: " + why);
-    all.push_back({subject, d, "Move of " + subject + " to " + d.to.text + " requested"});
-    moves.push_back(std::move(d));
-  }
-  return with_move_warnings(given, s, moves, [&] { return request(given, all); });
-}
-
 void finish_ban(CLI::App& sub, const options_ptr& o, work& chosen, const std::string& about_node) {
   o->what.kind = directive_kind::ban;
   add_name_list(sub, "RESOURCE", o->subjects, "The resource or group")->required();
-  auto* node = sub.add_option("NODE,--node", o->what.node.text, about_node)->type_name("NODE");
-  finish(sub, o, chosen, [node](const options& given) {
-    return ask_for<console::node_status>(given, console::ask_status{},
-                                         [&](const auto& s) { return ban(given, s, node->count() > 0); });
-  });
+  o->choice = sub.add_option("NODE,--node", o->what.node.text, about_node)->type_name("NODE");
+  finish(sub, o, chosen);
 }
 
 } // namespace directive_detail
@@ -228,10 +142,7 @@ void add_standby(CLI::App& troupe, work& chosen) {
                       "and asks on a terminal.");
   auto o = std::make_shared<directive_detail::options>();
   add_names(sub, "NODE", o->subjects, "The nodes or sites")->required();
-  directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return request_if_confirmed(
-        given, for_subjects(given, [](const auto& d) { return "Standby requested for " + d.subject; }));
-  });
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_unstandby(CLI::App& troupe, work& chosen) {
@@ -244,9 +155,7 @@ void add_unstandby(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.lifted = true;
   add_names(sub, "NODE", o->subjects, "The nodes or sites")->required();
-  directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return record(given, for_subjects(given, [](const auto& d) { return d.subject + " is no longer in standby"; }));
-  });
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_maintenance(CLI::App& troupe, work& chosen) {
@@ -262,13 +171,7 @@ void add_maintenance(CLI::App& troupe, work& chosen) {
   o->what.kind = directive_detail::directive_kind::maintenance;
   sub.add_option("ON_OFF", o->on_off, "on or off")->required()->check(CLI::IsMember({"on", "off"}));
   add_names(sub, "WHAT", o->subjects, "Nodes, resources or groups (default: the whole cluster)")->type_name("SUBJECT");
-  directive_detail::finish(sub, o, chosen, [](auto given) {
-    given.what.lifted = given.on_off == "off";
-    return record(given, for_subjects(given, [&](const auto& d) {
-                    return "Maintenance is " + given.on_off + " for " +
-                           (d.subject.empty() ? "the whole cluster" : d.subject);
-                  }));
-  });
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_start(CLI::App& troupe, work& chosen) {
@@ -282,10 +185,11 @@ void add_start(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
-  auto* role = sub.add_option("--role", o->role, "Target role (default for promotable resources: promoted)")
-                   ->check(CLI::IsMember({"started", "promoted"}));
-  sub.add_flag("--as-configured", o->what.lifted, "Cancel earlier start and stop requests")->excludes(role);
-  directive_detail::finish(sub, o, chosen, directive_detail::start);
+  o->what.role = config::role::started;
+  o->choice = sub.add_option("--role", o->role, "Target role (default for promotable resources: promoted)")
+                  ->check(CLI::IsMember({"started", "promoted"}));
+  sub.add_flag("--as-configured", o->what.lifted, "Cancel earlier start and stop requests")->excludes(o->choice);
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_stop(CLI::App& troupe, work& chosen) {
@@ -298,7 +202,7 @@ void add_stop(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::target_role;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
-  directive_detail::finish(sub, o, chosen, directive_detail::stop);
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_move(CLI::App& troupe, work& chosen) {
@@ -319,13 +223,9 @@ void add_move(CLI::App& troupe, work& chosen) {
   auto o = std::make_shared<directive_detail::options>();
   o->what.kind = directive_detail::directive_kind::move;
   add_name_list(sub, "RESOURCE", o->subjects, "The resource or group")->required();
-  auto* node = sub.add_option("NODE,--to", o->what.to.text, "The destination (default: the best other node)");
-  node->type_name("NODE");
-  directive_detail::finish(sub, o, chosen, [node](const auto& given) {
-    return ask_for<console::node_status>(given, console::ask_status{}, [&](const console::node_status& s) {
-      return directive_detail::move_all(given, s, node->count() > 0);
-    });
-  });
+  o->choice = sub.add_option("NODE,--to", o->what.to.text, "The destination (default: the best other node)");
+  o->choice->type_name("NODE");
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_unmove(CLI::App& troupe, work& chosen) {
@@ -338,10 +238,7 @@ void add_unmove(CLI::App& troupe, work& chosen) {
   o->what.kind = directive_detail::directive_kind::move;
   o->what.lifted = true;
   add_names(sub, "RESOURCE", o->subjects, "The resources or groups")->required();
-  directive_detail::finish(sub, o, chosen, [](const auto& given) {
-    return record(given,
-                  for_subjects(given, [](const auto& d) { return "Move request for " + d.subject + " cancelled"; }));
-  });
+  directive_detail::finish(sub, o, chosen);
 }
 
 void add_ban(CLI::App& troupe, work& chosen) {

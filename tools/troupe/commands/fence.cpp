@@ -107,7 +107,7 @@ int run(const options& o) {
   if (!asks_for_confirmation(o)) return order(o);
   return ask_for_status_at_any_level(o, console::ask_status{}, [&](const console::node_status& s) {
     auto question = s.cluster ? shot_text(*s.cluster, node, o.what.mode) : std::string();
-    if (!question.empty()) warn_before_confirmation(o, {o.what});
+    if (!question.empty()) warn_before_confirmation(o, o.what);
     if (!question.empty() && !typed(question, node.text)) return fail_unconfirmed(o);
     return order(o);
   });

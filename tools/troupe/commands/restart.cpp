@@ -26,7 +26,7 @@ nlohmann::ordered_json request_fields(log_index id, const std::optional<operatio
           {"changed", !refused}};
 }
 
-int await_result(const options& o, log_index id, const console::node_status& before) {
+int await_result(const options& o, log_index id, const settle_wait& until_settled) {
   const auto began = settle::clock_now();
   const auto view = await_operation(o, id, o.settle_timeout);
   const auto waited = [&] { return std::chrono::floor<std::chrono::milliseconds>(settle::clock_now() - began); };
@@ -45,7 +45,7 @@ int await_result(const options& o, log_index id, const console::node_status& bef
   // Resources that are only colocated with it may still be following a new primary.
   talk_options rest = o;
   rest.settle_timeout -= std::min<duration>(rest.settle_timeout, waited());
-  const auto v = settle::wait_for(rest, {.names = {o.what.subject}, .before = before.cluster}, progress_printer(o));
+  const auto v = until_settled(rest);
   if (!v.reached())
     return fail_request(o,
                         {{{.kind = name_of(cause_kind::not_ready), .resource = resource_name{o.what.subject}},
@@ -63,11 +63,12 @@ operations::restart operation_of(const options& o) {
   return {o.what.subject, o.what.node, o.allow_outage};
 }
 
-int run_operation(const options& o, const console::node_status& before) {
+int run_operation(const options& o) {
   if (o.dry_run) {
     const auto preview = accepted_preview(o, operation_of(o));
     return preview ? show_preview(o, *preview, {{"applied", false}}) : fail_request(o, preview.error());
   }
+  const auto until_settled = o.settle ? wait_from_now(o, {.names = {o.what.subject}}) : settle_wait{};
   const auto id = begin_operation(o, {operation_of(o), o.what.note});
   if (!id) return fail_request(o, id.error());
   const auto checked = await_admission(o, *id, std::chrono::seconds{o.wait});
@@ -75,7 +76,7 @@ int run_operation(const options& o, const console::node_status& before) {
     return fail_operation(o, checked->line, request_fields(*id, checked->line.why));
   if (!o.json) fmt::print("Restart of {} requested (operation {})\n", o.what.subject, id->value);
   std::fflush(stdout);
-  if (o.settle) return await_result(o, *id, before);
+  if (o.settle) return await_result(o, *id, until_settled);
   if (o.json) print(request_fields(*id));
   return good;
 }
@@ -94,12 +95,12 @@ int run(const options& o, const console::node_status& s) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].what.subject = o.subjects[i];
     all[i].settle = o.settle || i + 1 < all.size(); // one after the other
-    cancellations.push_back({o.subjects[i], all[i].what, "Restart of " + o.subjects[i] + " cancelled"});
+    cancellations.push_back({o.subjects[i], {all[i].what}, "Restart of " + o.subjects[i] + " cancelled"});
   }
   if (o.what.lifted) return give_orders(o, cancellations);
   if (all.size() > 1)
     if (const int status = check_each(all); status != good) return status;
-  return for_each_name(o, o.subjects, [&](std::size_t i) { return run_operation(all[i], s); });
+  return for_each_name(o, o.subjects, [&](std::size_t i) { return run_operation(all[i]); });
 }
 
 } // namespace restart_command

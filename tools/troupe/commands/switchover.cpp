@@ -5,8 +5,8 @@
 #include "tools/client/views/operation_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
-#include "tools/troupe/directive_options.hpp"
 #include "tools/troupe/operations/client.hpp"
+#include "tools/troupe/settling.hpp"
 
 #include <fmt/format.h>
 

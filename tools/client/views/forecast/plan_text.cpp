@@ -41,11 +41,6 @@ bool nothing_stays_undone(const console::plan_answer& p) {
 
 constexpr std::size_t max_summarized = 4; // changes, and actions
 
-template <class Line>
-void erase_known(std::vector<Line>& lines, const std::vector<Line>& known) {
-  std::erase_if(lines, [&](const Line& each) { return std::ranges::count(known, each) > 0; });
-}
-
 bool is_new_action(const console::step_line& s) {
   return s.wave > 0 && s.kind != console::step_kind::look && s.kind != console::step_kind::place;
 }
@@ -80,15 +75,6 @@ std::string first_actions_text(const std::vector<console::step_line>& steps) {
   interrupted.resize(interrupted.size() - unnamed);
   return fmt::format("{}, which interrupt {}{}\n", out, fmt::join(interrupted, ", "),
                      unnamed == 0 ? "" : fmt::format(" and {} other resources", unnamed));
-}
-
-// Waves that had only probes would leave gaps.
-void renumber(std::vector<console::step_line>& steps) {
-  std::uint32_t last = 0, number = 0;
-  for (auto& s : steps) {
-    if (std::exchange(last, s.wave) != s.wave) ++number;
-    s.wave = number;
-  }
 }
 
 std::string limits_text(const console::plan_answer& p) {
@@ -153,15 +139,13 @@ bool leaves_problems(const console::plan_answer& p) {
   return !p.waits.empty() || !p.others.empty() || !p.conflicts.empty();
 }
 
-std::string short_plan_text(console::plan_answer p, const console::plan_answer& before, plan_length length) {
+std::string short_plan_text(console::plan_answer p, console::plan_answer before, plan_length length) {
   using namespace plan_detail;
   const bool is_summary = length == plan_length::summary;
   std::erase_if(p.steps, [](const auto& s) { return !is_new_action(s); });
   const bool has_no_effect = p.steps.empty() && nothing_stays_undone(p) && p.left_out == 0;
-  renumber(p.steps);
-  erase_known(p.waits, before.waits);
-  erase_known(p.others, before.others);
-  erase_known(p.conflicts, before.conflicts);
+  before.steps.clear();
+  subtract(p, before);
   auto out = no_quorum_text(p);
   if (!p.changes.empty()) out += "Changes\n" + (is_summary ? first_changes_text(p.changes) : changes_text(p.changes));
   if (!p.steps.empty()) out += is_summary ? first_actions_text(p.steps) : steps_text(p);

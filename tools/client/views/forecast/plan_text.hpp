@@ -19,7 +19,7 @@ bool leaves_problems(const console::plan_answer& p);
 // The plan of a change, without probes, notices, actions in progress, and the problems of `before`, which is the plan
 // without the change. A summary names only the first changes and actions.
 enum class plan_length : std::uint8_t { summary, all_actions };
-std::string short_plan_text(console::plan_answer p, const console::plan_answer& before, plan_length length);
+std::string short_plan_text(console::plan_answer p, console::plan_answer before, plan_length length);
 nlohmann::ordered_json plan_json(const console::plan_answer& p);
 nlohmann::ordered_json wait_json(const console::wait_line& w);
 nlohmann::ordered_json conflicts_json(const std::vector<console::conflict_line>& conflicts);
