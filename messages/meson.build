@@ -84,6 +84,7 @@ operation_sources += files(
   'operations/text.cpp',
   'operations/progress.cpp',
 )
+status_sources += files('console/sites.cpp', 'console/status_rows.cpp')
 status_sources += files('findings/catalog.cpp', 'findings/published.cpp', 'findings/text.cpp', 'findings/queries.cpp')
 
 # Cap'n Proto: schema/meson.build lists the schemas; capnp_guard.hpp is the door between bytes and values.

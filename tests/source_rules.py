@@ -63,8 +63,8 @@ BELOW = {
 }
 # The folders of actors/, the lowest first: one includes only from itself and from those before it.
 LAYERS = ("env", "watching", "threads", "history", "links", "consensus", "cluster", "attributes", "alerts", "detector",
-          "fencing", "address", "resource", "watchdog", "tracking", "scheduler", "supervisor", "operations", "node",
-          "console")
+          "fencing", "address", "resource", "watchdog", "tracking", "scheduler", "supervisor", "diagnosis",
+          "operations", "node", "console")
 
 
 # All that knows Pacemaker is in one room, which only these use: the daemon and the simulator do without.
@@ -154,6 +154,32 @@ def test_judges_do_not_use_the_model(texts):
 
     pattern = r"messages/config/(model|ordering|companions)\.hpp|stop_rule\.hpp|\bmodel\(\)\."
     assert lines_with(pattern, texts, judges) == []
+
+
+def is_product(path):
+    return not re.search(r"\.test\.|/testing[/.]", path)
+
+
+def test_one_place_says_whether_an_instance_serves(texts):
+    def explains(path):
+        return is_product(path) and path.startswith(
+            ("actors/console/", "actors/operations/", "actors/diagnosis/", "actors/supervisor/survival/"))
+
+    assert lines_with(r"(\.|->)healthy\b|\bis_ready\(", texts, explains) == []
+
+
+def test_judges_do_not_use_the_diagnosis(texts):
+    def judges(path):
+        return path.startswith(("tools/sim/judges/", "actors/supervisor/testing/brute_force/"))
+
+    assert lines_with(r"actors/diagnosis/|instance_state\b|\bdiagnosis::", texts, judges) == []
+
+
+def test_clients_only_display(texts):
+    def is_client(path):
+        return is_product(path) and path.startswith(("tools/client/", "tools/troupe/", "tools/web/", "tools/metrics/"))
+
+    assert lines_with(r'#include "actors/(diagnosis|console/(findings|waits|inquiry))/', texts, is_client) == []
 
 
 def test_dependencies_point_one_way(texts):

@@ -1,4 +1,4 @@
-// "Has the cluster reached this goal?" The daemon answers from its whole state (actors/console/health/settled.hpp).
+// "Has the cluster reached this goal?" The daemon answers from its whole state (actors/console/waits/settled.hpp).
 // It keeps nothing between two questions, so a wait outlasts its restart.
 #pragma once
 

@@ -1,4 +1,4 @@
-// An operator confirms that all nodes of a site are off (actors/console/health/site_steps.hpp).
+// An operator confirms that all nodes of a site are off (messages/console/sites.hpp).
 #pragma once
 
 #include "messages/types/ids.hpp"

@@ -66,6 +66,7 @@ unit_tests += [['tools', files(
   'views/since.test.cpp',
   'views/forecast/rehearsal.test.cpp',
   'views/status/silence.test.cpp',
+  'views/status/pair_status.test.cpp',
   'views/status/problems.test.cpp',
   'views/status/rare_findings.test.cpp',
   'views/status/status_findings.test.cpp',

@@ -1,4 +1,4 @@
-#include "actors/console/health/quorum.hpp"
+#include "messages/console/status_rows.hpp"
 #include "tools/metrics/collector.hpp"
 
 #include <algorithm>

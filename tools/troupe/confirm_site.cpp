@@ -1,6 +1,6 @@
 #include "tools/troupe/confirm_site.hpp"
 
-#include "actors/console/health/site_steps.hpp"
+#include "messages/console/sites.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/settle/poll.hpp"
 #include "tools/troupe/change_flags.hpp"
@@ -47,7 +47,7 @@ std::string question(const console::cluster_status& c, const std::string& site,
       site, fmt::join(names_in(nodes), ", "), stake);
 }
 
-// Repeats the request until the daemon has confirmed all nodes (actors/console/health/site_steps.hpp).
+// Repeats the request until the daemon has confirmed all nodes (messages/console/sites.hpp).
 class confirmation {
 public:
   confirmation(const talk_options& o, console::fence request)

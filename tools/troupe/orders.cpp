@@ -1,5 +1,5 @@
 // Sends requests that the daemon answers with `ordered`, or has it try them, and prints the outcome.
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/printable.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"

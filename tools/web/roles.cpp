@@ -1,6 +1,6 @@
 #include "tools/web/roles.hpp"
 
-#include "actors/console/health/quorum.hpp"
+#include "messages/console/status_rows.hpp"
 
 #include <algorithm>
 
@@ -49,7 +49,7 @@ role_table::role_table(const console::node_status& s) {
 
   std::map<resource_name, entry> ready;
   for (const auto& h : c.holders)
-    if (h.node == s.node && h.now == console::phase::running && !h.open && !h.unready && (is_current || h.observed))
+    if (h.node == s.node && serves(h) && (is_current || h.observed))
       ready[h.resource] = {true, h.role == config::role::promoted};
 
   std::map<std::string, roles_detail::group_tally> groups;

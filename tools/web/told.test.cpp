@@ -1,5 +1,6 @@
 #include "tools/web/told.hpp"
 
+#include "actors/console/findings/testing.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <doctest/doctest.h>
@@ -8,6 +9,11 @@ namespace troupe::web_told_test {
 
 using namespace troupe::console;
 using nlohmann::ordered_json;
+
+ordered_json page_of(screens::known k) {
+  if (k.status) k.status = console::test::judged(*k.status);
+  return web::cluster_json(k);
+}
 
 screens::known two_nodes() {
   cluster_status c;
@@ -24,6 +30,7 @@ screens::known two_nodes() {
   db.now = service_state::good;
   mail.resource = resource_name{"mail"};
   mail.now = service_state::nowhere;
+  console::test::blame(mail, diagnosis::blocker_kind::no_node);
   c.services = {db, mail};
   c.holders = {{db.resource, 0, node_name{"n2"}, phase::running, config::role::started, 0, {}}};
   node_status s;
@@ -37,7 +44,7 @@ screens::known two_nodes() {
 }
 
 TEST_CASE("the page is told how well each thing is, by the words of its style") {
-  auto told = web::cluster_json(two_nodes());
+  auto told = page_of(two_nodes());
   CHECK(told["name"] == "shop");
   CHECK(told["leader"] == "n1");
   CHECK(told["is"] == "danger");
@@ -54,7 +61,8 @@ TEST_CASE("the page shows a lost node as one problem, with nothing running on it
   auto k = two_nodes();
   k.status->cluster->services.pop_back();
   k.status->cluster->members[1].here = presence::lost;
-  auto told = web::cluster_json(k);
+  console::test::blame(k.status->cluster->services[0], diagnosis::blocker_kind::node_unclean, node_name{"n2"});
+  auto told = page_of(k);
   CHECK(told["headline"] == "CRITICAL: 1 problem");
   CHECK(told["findings"][0]["kind"] == "node-unclean");
   CHECK(told["services"][0]["runs_on"] == "-");
@@ -94,7 +102,7 @@ TEST_CASE("buttons follow the state, and are limited to the commands of the API"
   CHECK(buttons(k, "n1") == texts{"unstandby n1", "maintenance on n1"});
 
   c.directives[2].origin.kind = command::origin_kind::operation;
-  const auto requests = web::cluster_json(k)["requests"];
+  const auto requests = page_of(k)["requests"];
   CHECK(requests[0]["undo"]["words"] == texts{"start", "db"});
   CHECK(requests[1]["what"] == "banned from n2");
   CHECK(requests[1]["undo"]["words"] == texts{"unban", "db", "n2"});
@@ -121,10 +129,10 @@ TEST_CASE("only virtual IPs have an IP on the page") {
 TEST_CASE("who cannot be reached is told as trouble, with what was known before") {
   screens::known k;
   k.trouble = "cannot reach the daemon";
-  CHECK(web::cluster_json(k) == ordered_json{{"trouble", "cannot reach the daemon"}});
+  CHECK(page_of(k) == ordered_json{{"trouble", "cannot reach the daemon"}});
   auto before = two_nodes();
   before.hear(failed{"it ends"});
-  auto told = web::cluster_json(before);
+  auto told = page_of(before);
   CHECK(told["trouble"] == "it ends");
   CHECK(told["name"] == "shop");
 }
@@ -171,7 +179,7 @@ TEST_CASE("the worst finding about a resource, node or device is its label") {
   const auto labels_with = [&](const finding& f) {
     const std::vector<problem> problems{{describe({.kind = finding_kind::other}), {describe(f)}, urgency::critical}};
     k.status->health = health_report{problems};
-    const auto cluster = web::cluster_json(k);
+    const auto cluster = page_of(k);
     const auto facts = web::facts_json(k, devices, problems);
     CHECK(facts["devices"][0]["is"] == facts["seen"][0]["is"]);
     return std::vector<std::string>{cluster["services"][0]["is"], cluster["nodes"][1]["is"], facts["seen"][0]["is"]};

@@ -1,7 +1,7 @@
 #include "actors/console/checks/change_check.hpp"
 
 #include "actors/console/checks/agent_traits.hpp"
-#include "actors/console/inquiry/new_faults.hpp"
+#include "actors/console/inquiry/request_checks.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/resource/verdict.hpp"

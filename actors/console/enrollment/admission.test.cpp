@@ -2,7 +2,7 @@
 
 #include "actors/cluster/state_codec.hpp"
 #include "actors/cluster/testing/script.hpp"
-#include "actors/console/inquiry/token_list.hpp"
+#include "actors/console/inquiry/listings.hpp"
 #include "messages/command/command_codec.hpp"
 #include "messages/config/node_kinds.hpp"
 #include "transport/endpoint.hpp"

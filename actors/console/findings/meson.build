@@ -1,8 +1,37 @@
-# The findings of a status, and their grouping into problems; pure.
+# A status: its rows, its findings by subject, and their grouping into problems; pure.
 status_sources += files(
+  'addresses.cpp',
+  'assessment.cpp',
+  'devices.cpp',
+  'fencing.cpp',
+  'nodes.cpp',
+  'placement.cpp',
+  'problems.cpp',
+  'published.cpp',
+  'quorum.cpp',
+  'replication.cpp',
   'resources.cpp',
+  'secrets.cpp',
+  'status.cpp',
+  'status_answer.cpp',
 )
 
 unit_tests += [['console', files(
+  'addresses.test.cpp',
+  'conflicts.test.cpp',
+  'levels.test.cpp',
+  'positions.test.cpp',
+  'postgresql.test.cpp',
+  'promotion.test.cpp',
   'resources.test.cpp',
+  'secrets.test.cpp',
+  'services.test.cpp',
+  'sites.test.cpp',
+  'status.test.cpp',
+  'status_answer.test.cpp',
+  'status_cache.test.cpp',
+  'summary.test.cpp',
+  'sync_sets.test.cpp',
+  'tracks.test.cpp',
+  'weakness.test.cpp',
 )]]

@@ -1,10 +1,9 @@
-#include "actors/console/findings/resources.hpp"
-
 #include "actors/cluster/failures/crash_loops.hpp"
 #include "actors/cluster/failures/lost_starts.hpp"
 #include "actors/cluster/reload.hpp"
 #include "actors/cluster/replication/positions.hpp"
 #include "actors/cluster/reports/record_text.hpp"
+#include "actors/console/findings/finders.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/config/model.hpp"

@@ -1,8 +1,7 @@
-#include "actors/console/findings/resources.hpp"
-
 #include "actors/cluster/testing/storage_script.hpp"
-#include "actors/console/health/assessment.hpp"
-#include "actors/console/inquiry/cluster_health.hpp"
+#include "actors/console/findings/assessment.hpp"
+#include "actors/console/findings/finders.hpp"
+#include "actors/console/findings/status.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
 #include "actors/supervisor/testing/planned.hpp"

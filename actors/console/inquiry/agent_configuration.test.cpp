@@ -1,9 +1,7 @@
 // What the kernel records of retired settings, and the configuration that an agent gets from it.
-#include "actors/console/inquiry/agent_configuration.hpp"
-
 #include "actors/cluster/retired_settings.hpp"
 #include "actors/cluster/state_codec.hpp"
-#include "actors/console/inquiry/partial_status.hpp"
+#include "actors/console/inquiry/excerpt.hpp"
 #include "actors/supervisor/testing/planned.hpp"
 
 namespace troupe::console::agent_configuration_test {

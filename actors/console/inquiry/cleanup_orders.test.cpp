@@ -1,4 +1,4 @@
-#include "actors/console/inquiry/cleanup_orders.hpp"
+#include "actors/console/inquiry/request_checks.hpp"
 
 #include "actors/cluster/testing/script.hpp"
 

@@ -1,13 +1,12 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
 #include "actors/cluster/outages/accounts.hpp"
-#include "actors/console/health/failure_tally.hpp"
-#include "actors/console/health/settled.hpp"
-#include "actors/console/health/status_answer.hpp"
-#include "actors/console/inquiry/cluster_health.hpp"
-#include "actors/console/inquiry/new_faults.hpp"
+#include "actors/console/waits/settled.hpp"
+#include "actors/console/findings/assessment.hpp"
+#include "actors/console/findings/status.hpp"
+#include "actors/console/inquiry/request_checks.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
-#include "actors/console/inquiry/versions.hpp"
+#include "actors/console/inquiry/listings.hpp"
 #include "actors/console/inquiry/why.hpp"
 #include "messages/causes/kinds.hpp"
 

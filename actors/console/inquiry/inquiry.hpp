@@ -4,11 +4,10 @@
 #pragma once
 
 #include "actors/cluster/ledger/messages.hpp"
-#include "actors/console/inquiry/local_status.hpp"
+#include "actors/console/findings/status.hpp"
 #include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
-#include "actors/console/inquiry/status_cache.hpp"
-#include "actors/console/inquiry/fencing/survival_check.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/threads/thinker.hpp"
 #include "actors/watching/observed.hpp"

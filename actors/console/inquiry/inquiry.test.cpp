@@ -1,7 +1,7 @@
 #include "actors/console/inquiry/inquiry.hpp"
 
-#include "actors/console/health/status_rows.hpp"
-#include "actors/console/inquiry/stall_findings.hpp"
+#include "actors/console/findings/finders.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/findings/kinds.hpp"
 
 #include <doctest/doctest.h>

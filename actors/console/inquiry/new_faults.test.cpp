@@ -1,6 +1,5 @@
-#include "actors/console/inquiry/new_faults.hpp"
-
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/request_checks.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,5 @@
-#include "actors/console/inquiry/operation_view.hpp"
-
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/listings.hpp"
 #include "messages/causes/kinds.hpp"
 #include "messages/findings/kinds.hpp"
 

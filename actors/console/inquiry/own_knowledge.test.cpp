@@ -1,7 +1,7 @@
 #include "actors/diagnosis/own_knowledge.hpp"
 
 #include "actors/cluster/ledger/status_view.hpp"
-#include "actors/console/inquiry/cluster_health.hpp"
+#include "actors/console/findings/status.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/inquiry/why.hpp"
 #include "actors/supervisor/testing/planned.hpp"

@@ -1,11 +1,7 @@
-#include "actors/console/inquiry/partial_status.hpp"
-
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/ledger/status_view.hpp"
-#include "actors/console/inquiry/addresses/pair_status.hpp"
-#include "actors/console/inquiry/agent_configuration.hpp"
+#include "actors/console/findings/finders.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
-#include "actors/console/inquiry/published_findings.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/types/assert.hpp"
 

@@ -1,5 +1,3 @@
-#include "actors/console/inquiry/partial_status.hpp"
-
 #include "actors/cluster/ledger/status_view.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
 #include "actors/supervisor/testing/planned.hpp"

@@ -6,7 +6,7 @@
 #include "actors/cluster/holdings.hpp"
 #include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/diagnosis/forecast.hpp"
-#include "actors/console/inquiry/fencing/survival_check.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/supervisor/survival/sbd_disks.hpp"
 #include "conf/cluster/difference.hpp"

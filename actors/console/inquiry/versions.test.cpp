@@ -1,6 +1,5 @@
-#include "actors/console/inquiry/versions.hpp"
-
 #include "actors/cluster/testing/script.hpp"
+#include "actors/console/inquiry/listings.hpp"
 
 #include <doctest/doctest.h>
 

@@ -11,12 +11,9 @@
 #include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "actors/cluster/fencing/storage_access.hpp"
-#include "actors/console/inquiry/addresses/address_findings.hpp"
+#include "actors/console/findings/finders.hpp"
 #include "actors/console/inquiry/causes.hpp"
-#include "actors/console/inquiry/resources/failure_outputs.hpp"
 #include "actors/diagnosis/diagnosis.hpp"
-#include "actors/console/inquiry/resources/placement_findings.hpp"
-#include "actors/console/inquiry/fencing/storage_view.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
 #include "actors/scheduler/native/explain.hpp"
 #include "actors/supervisor/node_loss/fence_plan.hpp"
@@ -32,6 +29,29 @@
 namespace troupe::console {
 
 namespace why_detail {
+
+constexpr std::size_t max_failure_outputs = 256;
+
+// The agent output that the state keeps with each failure of a resource, a group or a node. Newest first.
+std::vector<output_line> failure_outputs(const cluster::state& s, const std::string& subject) {
+  static constexpr std::array operations{"action", "start", "stop", "promote", "demote", "monitor", "probe"};
+  std::vector<output_line> out;
+  for (const auto& [key, row] : s.all<cluster::failure_key>()) {
+    const auto& failure = row.value;
+    if (failure.output.empty()) continue;
+    if (subject != key.resource.text && subject != key.node.text && subject != cluster::group_of(s, key.resource))
+      continue;
+    out.push_back({.node = key.node,
+                   .resource = key.resource,
+                   .call = operations.at(static_cast<std::size_t>(failure.operation)),
+                   .age = span_within(failure.last, s.now(), {}, std::chrono::years{1}),
+                   .exit_code = failure.exit_code,
+                   .text = failure.output});
+  }
+  std::ranges::stable_sort(out, {}, &output_line::age);
+  if (out.size() > max_failure_outputs) out.resize(max_failure_outputs);
+  return out;
+}
 
 using agents::ocf::exit_text;
 using cluster::holder_key;
@@ -430,7 +450,7 @@ std::optional<explanation> explain(const cluster::state& s, const std::vector<ev
   if (!found) found = explainer(d, history, subject).node();
   if (!found) found = explainer(d, history, subject).left_behind();
   if (!found) return found;
-  found->outputs = failure_outputs(s, subject);
+  found->outputs = why_detail::failure_outputs(s, subject);
   if (known.unled) found->unled = cluster::date_of(s, s.now());
   if (found->now.size() > max_rows) found->now.resize(max_rows);
   return found;

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "actors/console/inquiry/query_limit.hpp"
-#include "actors/console/inquiry/status_cache.hpp"
-#include "actors/console/inquiry/fencing/survival_check.hpp"
+#include "actors/console/findings/status.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/env/disk_space.hpp"
 #include "actors/env/pacemaker_presence.hpp"

@@ -1,7 +1,7 @@
 // Requests to fence a node, and confirmations that it is off. Some of them work without quorum.
 #include "actors/cluster/holdings.hpp"
 #include "actors/consensus/messages.hpp"
-#include "actors/console/inquiry/fencing/fence_order.hpp"
+#include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/site_requests.hpp"

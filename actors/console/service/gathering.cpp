@@ -2,14 +2,14 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/consensus/messages.hpp"
-#include "actors/console/health/settled.hpp"
-#include "actors/console/inquiry/hook_findings.hpp"
+#include "actors/console/findings/assessment.hpp"
+#include "actors/console/findings/finders.hpp"
+#include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
-#include "actors/console/inquiry/partial_status.hpp"
-#include "actors/console/inquiry/stall_findings.hpp"
 #include "actors/console/service/host_warnings.hpp"
 #include "actors/console/service/request_ages.hpp"
 #include "actors/console/service/troubles.hpp"
+#include "actors/console/waits/settled.hpp"
 #include "actors/env/clock.hpp"
 #include "actors/fencing/messages.hpp"
 #include "actors/history/messages.hpp"
@@ -63,7 +63,7 @@ using gathering_ptr = std::shared_ptr<gathering>;
 
 // Without the state there is little to judge, so it needs no thread.
 void answer_without_state(gathering& g) {
-  auto status = complete_status(std::move(g.local), std::nullopt);
+  auto status = status_answer(joined_status(std::move(g.local), std::nullopt));
   if (g.where.settling) status.settling = assess_goal(*g.where.settling, {}, status);
   g.then(std::move(status));
 }

@@ -2,9 +2,9 @@
 // answer, because a status is for when something is wrong.
 #pragma once
 
-#include "actors/console/inquiry/fencing/survival_check.hpp"
+#include "actors/console/findings/status.hpp"
 #include "actors/console/inquiry/query_limit.hpp"
-#include "actors/console/inquiry/status_cache.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/diagnosis/own_knowledge.hpp"
 #include "actors/env/caf.hpp"
 #include "actors/watching/directory.hpp"

@@ -2,9 +2,9 @@
 
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/cluster/reports/node_findings.hpp"
-#include "actors/console/health/finders.hpp"
-#include "actors/console/inquiry/cluster_health.hpp"
-#include "actors/console/inquiry/fencing/survival_check.hpp"
+#include "actors/console/findings/finders.hpp"
+#include "actors/console/findings/status.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/diagnosis/survival.hpp"
 #include "messages/findings/kinds.hpp"
 #include "messages/findings/published.hpp"

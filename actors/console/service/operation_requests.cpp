@@ -2,7 +2,7 @@
 
 #include "actors/cluster/ledger/messages.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
-#include "actors/console/inquiry/operation_view.hpp"
+#include "actors/console/inquiry/listings.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/service/gathering.hpp"
 #include "messages/operations/text.hpp"

@@ -1,12 +1,9 @@
 // Requests that only read.
 #include "actors/cluster/outages/accounts.hpp"
 #include "actors/consensus/messages.hpp"
-#include "actors/console/inquiry/agent_configuration.hpp"
-#include "actors/console/inquiry/backup_view.hpp"
 #include "actors/console/inquiry/excerpt.hpp"
 #include "actors/console/inquiry/inquiry.hpp"
-#include "actors/console/inquiry/token_list.hpp"
-#include "actors/console/inquiry/versions.hpp"
+#include "actors/console/inquiry/listings.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
 #include "actors/console/service/changes.hpp"

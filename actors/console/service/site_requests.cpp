@@ -1,6 +1,6 @@
 #include "actors/console/service/site_requests.hpp"
 
-#include "actors/console/health/site_steps.hpp"
+#include "messages/console/sites.hpp"
 
 #include <fmt/format.h>
 

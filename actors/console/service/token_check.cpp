@@ -1,6 +1,6 @@
 #include "actors/console/service/token_check.hpp"
 
-#include "actors/console/inquiry/token_list.hpp"
+#include "actors/console/inquiry/listings.hpp"
 #include "actors/console/service/caller_steps.hpp"
 
 namespace troupe::console {

@@ -1,5 +1,7 @@
 #include "tools/client/screens/screen.hpp"
 
+#include "actors/console/findings/testing.hpp"
+
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -83,7 +85,8 @@ known troubled() {
   return k;
 }
 
-std::string shown(const screen& s, const known& k, extent size) {
+std::string shown(const screen& s, known k, extent size) {
+  if (k.status) k.status = console::test::judged(*k.status);
   std::string out = "\n";
   for (auto& l : screens::draw(s, k, size)) {
     CHECK(screens::columns_of(l) == size.columns);

@@ -1,6 +1,6 @@
 #include "tools/client/settle/ending.hpp"
 
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,7 @@
-// What a command waits for. The daemon decides whether that is reached (actors/console/health/settled.hpp).
+// What a command waits for. The daemon decides whether that is reached (actors/console/waits/settled.hpp).
 #pragma once
 
-#include "actors/console/health/settled.hpp"
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 #include "tools/client/settle/poll.hpp"
 
 #include <set>

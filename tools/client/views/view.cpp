@@ -1,7 +1,6 @@
 #include "tools/client/views/view.hpp"
 
-#include "actors/console/health/quorum.hpp"
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/failovers.hpp"

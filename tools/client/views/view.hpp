@@ -3,7 +3,7 @@
 // that they never disagree. Pure.
 #pragma once
 
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,5 +1,6 @@
 #include "tools/client/views/view.hpp"
 
+#include "actors/console/findings/testing.hpp"
 #include "messages/findings/kinds.hpp"
 #include "tools/client/views/status/status_text.hpp"
 
@@ -55,7 +56,7 @@ TEST_CASE("a node has what it holds; what a lost one held may still run there") 
   c.members[2].here = presence::lost;
   c.holders[0].role = config::role::promoted;
   c.holders[3].open = config::action::stop;
-  auto rows = cli::view_of(s).nodes;
+  auto rows = cli::view_of(console::test::judged(s)).nodes;
   REQUIRE(rows[0].holds.size() == 34);
   CHECK(rows[0].holds[0] == cli::held_row{"r000", 0, "promoted", health::good});
   CHECK(rows[0].holds[1] == cli::held_row{"r003", 0, "stopping", health::busy});
@@ -155,10 +156,10 @@ TEST_CASE("the view lists the first bans and counts the others") {
   auto& all = s.cluster->directives;
   all = {{.kind = command::directive_kind::standby, .subject = "n1"},
          {.kind = command::directive_kind::ban, .subject = "r000", .node = node_name{"n2"}}};
-  CHECK(cli::view_of(s).bans == std::vector<std::string>{"r000 is banned from n2"});
+  CHECK(cli::view_of(console::test::judged(s)).bans == std::vector<std::string>{"r000 is banned from n2"});
   all.back().role = config::role::promoted;
   all.resize(7, console::directive_line{all.back()});
-  const auto bans = cli::view_of(s).bans;
+  const auto bans = cli::view_of(console::test::judged(s)).bans;
   REQUIRE(bans.size() == 4);
   CHECK(bans.front() == "r000 is banned from promotion on n2");
   CHECK(bans.back().starts_with("3 more bans"));
@@ -166,15 +167,15 @@ TEST_CASE("the view lists the first bans and counts the others") {
 
 TEST_CASE("the view's one sentence, also where nobody leads or there is no cluster") {
   auto s = hundred();
-  CHECK(cli::view_of(s).survives == "Failover: survives the loss of any one node");
-  CHECK(cli::view_of(s).nodes[0].running == 34);
+  CHECK(cli::view_of(console::test::judged(s)).survives == "Failover: survives the loss of any one node");
+  CHECK(cli::view_of(console::test::judged(s)).nodes[0].running == 34);
   s.replica.leader = {};
   s.unled = std::chrono::milliseconds{11'200};
-  CHECK(cli::view_of(s).survives == "NO QUORUM: the data shown may be out of date");
+  CHECK(cli::view_of(console::test::judged(s)).survives == "NO QUORUM: the data shown may be out of date");
   s.cluster.reset();
   s.replica = {};
-  CHECK(cli::view_of(s).problems.at(0).cause.kind == finding_kind::no_cluster);
-  CHECK(cli::view_of(s).nodes.empty());
+  CHECK(cli::view_of(console::test::judged(s)).problems.at(0).cause.kind == finding_kind::no_cluster);
+  CHECK(cli::view_of(console::test::judged(s)).nodes.empty());
 }
 
 TEST_CASE("colours are around words, and on a terminal alone") {

@@ -1,7 +1,7 @@
 #include "tools/sim/plants/hooks.hpp"
 
 #include "actors/consensus/plants.hpp"
-#include "actors/console/inquiry/fencing/survival_check.hpp"
+#include "actors/console/inquiry/survival_check.hpp"
 #include "actors/env/plant.hpp"
 #include "actors/env/plant_hooks.hpp"
 #include "actors/resource/messages.hpp"

@@ -1,6 +1,6 @@
 #include "tools/troupe/catalog/section_states.hpp"
 
-#include "actors/console/health/quorum.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/screens/judged.hpp"
 

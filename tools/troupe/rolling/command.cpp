@@ -1,5 +1,5 @@
 // troupe rolling: its options, and the choice between starting, resuming and cancelling an update.
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 #include "tools/client/shell_words.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/troupe/change_flags.hpp"

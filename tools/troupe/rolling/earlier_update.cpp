@@ -1,7 +1,7 @@
 #include "tools/troupe/rolling/earlier_update.hpp"
 
-#include "actors/console/health/status_rows.hpp"
 #include "messages/console/procedure_text.hpp"
+#include "messages/console/status_rows.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "tools/client/views/status/problem_text.hpp"
 
-#include "actors/console/health/quorum.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/findings/queries.hpp"
 
 #include <fmt/format.h>

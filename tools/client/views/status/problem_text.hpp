@@ -1,7 +1,7 @@
 // How a problem and the summary of a cluster read, in `troupe status`, the console and the web page. Pure.
 #pragma once
 
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 
 namespace troupe::cli {
 

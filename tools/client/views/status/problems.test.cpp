@@ -59,7 +59,7 @@ TEST_CASE("status: nothing is shown as running on a lost or suspected node") {
   for (const auto state : {presence::lost, presence::suspected, presence::down}) {
     auto s = healthy();
     s.cluster->members[1].here = state;
-    const auto view = cli::view_of(s);
+    const auto view = cli::view_of(judged(s));
     CHECK(view.services[0].runs_on == "-");
     CHECK(view.services[0].is == cli::health::bad);
     CHECK(view.services[3].runs_on == "n1");
@@ -101,7 +101,7 @@ TEST_CASE("status: a thousand problems of one kind are cut, but not the lists in
     blame(line, diagnosis::blocker_kind::waiting);
     c.waits.push_back({line.resource, 0, n2, wait_reason::turn, "waits"});
   }
-  CHECK(cli::problems(s).size() == 51);
+  CHECK(problems(s).size() == 51);
   CHECK(find_kind(s, finding_kind::truncated).value().count == 950);
   CHECK(status_json(s)["cluster"]["waits"].size() == 1000);
 }

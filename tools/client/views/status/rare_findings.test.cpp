@@ -9,10 +9,12 @@ TEST_CASE("status: the client displays the daemon's verdict, and does not judge 
   auto s = healthy();
   const auto down = describe({.kind = finding_kind::not_promoted, .resource = resource_name{"omitted"}});
   s.health = {{{down, {}, urgency::critical}}, fencing_state::degraded};
-  CHECK_FALSE(cli::is_healthy(s));
+  CHECK_FALSE(is_healthy(s));
   CHECK(shows(s, "Cluster shop: CRITICAL    Quorum: yes (3 of 3 votes)    Fencing: DEGRADED"));
   CHECK(status_json(s)["findings"][0]["resource"] == "omitted");
   CHECK(status_json(s)["fencing_state"] == "degraded");
+  s.health.reset();
+  CHECK(signature_of(cli::findings(s).at(0)) == "status-unavailable");
 }
 
 TEST_CASE("status: one line has the last failover") {
@@ -55,9 +57,9 @@ TEST_CASE("status: the policies for quorum and fencing") {
   auto s = healthy();
   auto& c = *s.cluster;
   c.fencing = config::fencing_policy::none;
-  CHECK(signature_of(cli::findings(s).at(0)) == "fencing-not-configured");
+  CHECK(signature_of(findings(s).at(0)) == "fencing-not-configured");
   c.fencing = config::fencing_policy::off;
-  CHECK(signature_of(cli::findings(s).at(0)) == "fencing-disabled");
+  CHECK(signature_of(findings(s).at(0)) == "fencing-disabled");
   s.replica.leader = {};
   c.limits.tolerate = 2s;
   c.no_quorum = config::no_quorum_policy::stop;

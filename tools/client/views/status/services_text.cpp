@@ -1,11 +1,127 @@
 #include "tools/client/views/status/services_text.hpp"
 
+#include "agents/ocf/exit_codes.hpp"
+#include "messages/types/for_people.hpp"
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
 
 namespace troupe::cli {
+
+namespace resource_words {
+
+using console::holder_line, console::phase, console::proof_line, console::service_state;
+
+void join(std::string& text, const std::string& more) {
+  if (!text.empty() && !more.empty()) text += ", ";
+  text += more;
+}
+
+std::string failed_instances(const console::cluster_status& c, const console::service_line& s) {
+  std::string out;
+  for_each_holder(c, s.resource, [&](const holder_line& h) {
+    if (h.open || (h.now != phase::failed && h.now != phase::stop_failed)) return;
+    bool stop = h.now == phase::stop_failed && !is_blocked_by_on_fail(c, h);
+    join(out, fmt::format("{} on {} ({})", stop ? "STOP FAILED" : "FAILED", h.node.text,
+                          agents::ocf::exit_text(h.exit_code)));
+  });
+  return out;
+}
+
+std::string unknown_instances(const console::cluster_status& c, const console::service_line& s) {
+  std::string nodes;
+  bool fencing = false;
+  for_each_holder(c, s.resource, [&](const holder_line& h) {
+    if (h.now != phase::unknown) return;
+    join(nodes, h.node.text);
+    fencing = fencing || std::ranges::count(c.proofs, h.node, &proof_line::node) > 0;
+  });
+  if (nodes.empty()) return {};
+  return fencing ? "BLOCKED (last on " + nodes + "; waiting for fencing)" : "UNKNOWN (last on " + nodes + ")";
+}
+
+std::string under_way(const console::cluster_status& c, const console::service_line& s) {
+  std::string out;
+  for_each_holder(c, s.resource, [&](auto& h) {
+    if (!h.open || h.now == phase::unknown) return;
+    std::string to; // while it is stopped here, only a migration has a holder that is starting without an act
+    if (h.open == config::action::stop)
+      for_each_holder(c, s.resource, [&](auto& other) {
+        if (other.now == phase::starting && !other.open) to = other.node.text;
+      });
+    join(out, to.empty() ? fmt::format("{} on {}", progress_word(*h.open), h.node.text)
+                         : fmt::format("migrating from {} to {}", h.node.text, to));
+  });
+  return out;
+}
+
+std::string plain_state(const console::cluster_status& c, const console::service_line& s, std::size_t running) {
+  switch (s.now) {
+  case service_state::good: return s.cloned ? fmt::format("{} running", running) : "running";
+  case service_state::stopped:
+    return s.cause && s.cause->next_command.empty() ? "stopped (" + s.cause->what + ")" : "stopped (disabled)";
+  case service_state::under_way: return under_way(c, s);
+  case service_state::due: return s.again ? "FAILED, next try at " + date_text(*s.again) : "action scheduled";
+  case service_state::waits: return "waiting";
+  case service_state::left_alone: return running > 0 ? "not in its target state" : "not running";
+  case service_state::nowhere:
+    return s.needs_resource.empty() ? "STOPPED (no eligible node)"
+                                    : "STOPPED (depends on " + s.needs_resource.text + ")";
+  case service_state::not_placed: return "not placed yet";
+  case service_state::removed: return "no longer configured";
+  case service_state::not_promoted: return "no promoted instance";
+  }
+  return {};
+}
+
+} // namespace resource_words
+
+std::string_view progress_word(config::action action) {
+  switch (action) {
+  case config::action::start: return "starting";
+  case config::action::stop: return "stopping";
+  case config::action::promote: return "promoting";
+  case config::action::demote: return "demoting";
+  }
+  return {};
+}
+
+std::string runs_on(const console::cluster_status& c, const console::service_line& s) {
+  using namespace resource_words;
+  std::string out;
+  for_each_holder(c, s.resource, [&](auto& h) {
+    if (h.now == console::phase::running) join(out, h.node.text + (h.role == config::role::promoted ? " (promoted)" : ""));
+  });
+  return out.empty() ? "-" : out;
+}
+
+std::string state_text(const console::cluster_status& c, const console::service_line& s) {
+  using namespace resource_words;
+  std::size_t running = 0;
+  bool stands_in = false;
+  for_each_holder(c, s.resource, [&](auto& h) {
+    running += h.now == console::phase::running;
+    stands_in = stands_in || h.stands_in;
+  });
+  auto trouble = failed_instances(c, s);
+  join(trouble, unknown_instances(c, s));
+  std::string out;
+  if (s.too_many)
+    out = "TOO MANY ACTIVE";
+  else if (s.unserved)
+    return "NOT SERVED";
+  else if (stands_in)
+    out = "running (stand-in)";
+  else if (trouble.empty())
+    out = plain_state(c, s, running);
+  else if (running > 0)
+    out = fmt::format("{} running", running);
+  if (s.too_many || !trouble.empty()) join(out, under_way(c, s));
+  join(out, trouble);
+  if (!s.managed) join(out, "unmanaged");
+  return out;
+}
 
 std::string_view word_of(console::service_state s) {
   using console::service_state;

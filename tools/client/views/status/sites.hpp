@@ -1,7 +1,7 @@
 // The sites of a cluster, as its status shows them. Pure.
 #pragma once
 
-#include "actors/console/health/sites.hpp"
+#include "messages/console/sites.hpp"
 
 #include <nlohmann/json.hpp>
 

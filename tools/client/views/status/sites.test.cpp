@@ -16,12 +16,12 @@ TEST_CASE("sites: a lost site is one problem with one command") {
   CHECK(console::site_views(s).at(0).state == console::site_state::degraded);
   CHECK_FALSE(find_kind(s, finding_kind::site_unclean));
   members[3].here = presence::lost;
-  REQUIRE(cli::problems(s).size() == 1);
-  CHECK(cli::problems(s).front().cause.next_command == "troupe fence east --confirmed-off --reason TEXT");
+  REQUIRE(problems(s).size() == 1);
+  CHECK(problems(s).front().cause.next_command == "troupe fence east --confirmed-off --reason TEXT");
   CHECK_FALSE(shows(s, "troupe fence n2"));
   CHECK(shows(s, "n2    east  UNCLEAN"));
   s.cluster->proofs.clear();
-  CHECK(cli::problems(s).front().cause.kind == finding_kind::site_offline);
+  CHECK(problems(s).front().cause.kind == finding_kind::site_offline);
 }
 
 TEST_CASE("sites: the failover line") {

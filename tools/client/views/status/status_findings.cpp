@@ -1,16 +1,13 @@
 #include "tools/client/views/status/status_findings.hpp"
 
-#include "actors/console/health/assessment.hpp"
-#include "actors/console/health/finders.hpp"
-#include "actors/console/health/status_answer.hpp"
+#include "messages/findings/catalog.hpp"
 
 namespace troupe::cli {
 
 console::health_report health_report_of(const console::node_status& s) {
   if (s.health) return *s.health;
-  auto judged = console::assess_health(s);
-  judged.problems = console::limited_problems(std::move(judged.problems));
-  return judged;
+  const auto unknown = console::describe({.kind = console::finding_kind_named("status-unavailable")});
+  return {{{unknown, {}, urgency_of(unknown)}}};
 }
 
 std::vector<problem> problems(const console::node_status& s) {

@@ -1,8 +1,7 @@
 // The health of a status, as its daemon has judged it. Its text, its JSON and its exit status all follow from it. Pure.
 #pragma once
 
-#include "actors/console/health/assessment.hpp"
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 
 #include <string>
 #include <vector>
@@ -11,7 +10,7 @@ namespace troupe::cli {
 
 using console::problem;
 
-// A status without a report is judged here by the same rules, so that it never passes as healthy.
+// A status without a report never passes as healthy.
 console::health_report health_report_of(const console::node_status& s);
 
 std::vector<problem> problems(const console::node_status& s);

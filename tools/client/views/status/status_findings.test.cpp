@@ -30,10 +30,10 @@ TEST_CASE("status: failed fencing is a problem while it is needed, and otherwise
   auto s = healthy();
   auto& c = *s.cluster;
   c.attempts = {{n2, n1, stamp{40s}, "no route", true, 1h - 1ms}};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   CHECK(find_kind(s, finding_kind::fencing_failed_earlier).value().cause == "no route");
   c.attempts[0].age = 1h;
-  CHECK(cli::findings(s).empty());
+  CHECK(findings(s).empty());
   CHECK(status_json(s)["cluster"]["fence_attempts"][0]["failed"] == true);
   c.directives = {{.kind = directive_kind::fence, .subject = "n2"}};
   CHECK(outline(s) == "fencing-failed n2");
@@ -57,16 +57,16 @@ TEST_CASE("status: each way in which a node is offline") {
   CHECK(when(presence::left) == "node-left n3 < " + risk);
   c.directives = {{.kind = directive_kind::standby, .subject = "n3", .owner = "n3", .note = "No space left"}};
   c.directives[0].origin.kind = command::origin_kind::node_shutdown;
-  CHECK(cli::findings(s).at(0).cause == "No space left");
+  CHECK(findings(s).at(0).cause == "No space left");
   CHECK(when(presence::joined) == "node-leaving n3");
   c.directives[0].owner = "root (0)";
   c.directives[0].origin = {};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   CHECK(when(presence::left) == risk);
   CHECK(find_kind(s, finding_kind::node_left_in_standby));
   c.voters[2].node = n4;
   c.members.push_back(member("n4", presence::joined));
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
 }
 
 TEST_CASE("status: a fenced node names the stop that failed just before") {
@@ -75,17 +75,17 @@ TEST_CASE("status: a fenced node names the stop that failed just before") {
   c.members[2].here = presence::down;
   c.members[2].since = stamp{5s};
   c.failures = {{.resource = db, .node = n3, .note = "busy", .operation = "stop"}};
-  CHECK(signature_of(cli::findings(s).at(0)) == "node-fenced n3 [db]");
-  CHECK(cli::findings(s).at(0).cause == "busy");
+  CHECK(signature_of(findings(s).at(0)) == "node-fenced n3 [db]");
+  CHECK(findings(s).at(0).cause == "busy");
   c.members[2].since = stamp{1h};
-  CHECK(signature_of(cli::findings(s).at(0)) == "node-fenced n3");
+  CHECK(signature_of(findings(s).at(0)) == "node-fenced n3");
 }
 
 TEST_CASE("status: a rejection matters while an offline member retries") {
   auto s = healthy();
   auto& c = *s.cluster;
   s.refused = {{.why = "wrong key", .count = 2, .last_who = "n3", .age = 60s}};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   c.members[2].here = presence::never_seen;
   CHECK(find_kind(s, finding_kind::connection_rejected));
   s.refused[0].age = 61s;
@@ -107,13 +107,13 @@ TEST_CASE("status: a rejected node that was given up may be a second cluster") {
   auto s = healthy();
   auto& c = *s.cluster;
   s.refused = {{"unknown node", 2, "10.0.0.9:1", "n4", {}, {}, console::rejection_kind::unknown_node}};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   add(c.findings, {.kind = finding_kind::cluster_recovered, .nodes = {n3, n4}});
   CHECK(outline(s) == "second-cluster n4");
   c.findings[0].nodes.clear();
   CHECK(outline(s) == "second-cluster n4");
   s.refused[0].last_who = "n3";
-  CHECK(cli::is_healthy(s)); // its replacement is online
+  CHECK(is_healthy(s)); // its replacement is online
   c.members[2].here = presence::down;
   CHECK(outline(s).starts_with("second-cluster n3"));
 }
@@ -141,7 +141,7 @@ TEST_CASE("status: problems of the answering node are reported once") {
 TEST_CASE("status: silent peers") {
   auto s = healthy();
   s.links = {{n2, false, true}, {n3, true, false}};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   s.links[0].stream = false;
   CHECK(outline(s) == "node-unreachable n2");
   s.replica.leader = {};
@@ -214,14 +214,14 @@ TEST_CASE("status: two voters without quorum") {
     s.session.reset();
     s.unproved = {n2};
   }
-  CHECK(signature_of(cli::findings(s).at(0)) == expected);
+  CHECK(signature_of(findings(s).at(0)) == expected);
 }
 
 TEST_CASE("status: findings of an unknown kind keep their text and severity") {
   auto s = healthy();
   auto& c = *s.cluster;
   s.findings = {{.how = severity::remark, .what = "a"}};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   c.findings = {{.what = "b"}, {.how = severity::danger, .what = "c", .way_out = "d"}};
   auto json = status_json(s);
   CHECK(json["notices"].dump() == R"(["a"])");

@@ -1,6 +1,6 @@
 // `troupe status --json`, as documented in docs/reference/json.md.
-#include "actors/console/health/quorum.hpp"
 #include "messages/console/procedure_text.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/text.hpp"
 #include "tools/client/views/claim_text.hpp"

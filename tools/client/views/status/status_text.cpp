@@ -1,6 +1,6 @@
 #include "tools/client/views/status/status_text.hpp"
 
-#include "actors/console/health/status_rows.hpp"
+#include "messages/console/status_rows.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/procedure_text.hpp"
 #include "messages/types/bytes.hpp"

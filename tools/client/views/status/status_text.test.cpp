@@ -29,7 +29,7 @@ Resources
     haproxy      n1                 running
   redis          n1, n2 (promoted)  2 running
 )");
-  CHECK(cli::is_healthy(healthy()));
+  CHECK(is_healthy(healthy()));
   CHECK(status_json(healthy())["pending"].empty());
 }
 
@@ -113,7 +113,7 @@ TEST_CASE("status: missing fencing is always stated, and is not a problem") {
     c.fencing = each.first;
     CHECK(shows(s, each.second));
     CHECK(status_json(s)["notices"].size() == 1);
-    CHECK(cli::is_healthy(s));
+    CHECK(is_healthy(s));
   }
 }
 
@@ -175,7 +175,7 @@ TEST_CASE("status: the remaining time of a request, and clock skew") {
   CHECK(until(30h) == "1970-01-01 00:01:00Z (30h left)");
   CHECK(status_json(s)["cluster"]["directives"][0]["left_ms"] == 30 * 3'600'000);
   c.calendars = {{n2, 2h}, {n3, -24h * 365 * 56}};
-  CHECK(cli::is_healthy(s));
+  CHECK(is_healthy(s));
   CHECK(shows(s, "Clock skew: n2 is 2h ahead"));
   CHECK(find_kind(s, finding_kind::clock_skew));
   CHECK(shows(s, "Clock skew: n3 is 20440 days behind"));

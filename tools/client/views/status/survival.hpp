@@ -1,7 +1,7 @@
 // The daemon's survival forecast as one line. Pure.
 #pragma once
 
-#include "actors/console/health/quorum.hpp"
+#include "messages/console/status_rows.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,7 +1,7 @@
 // Sample answers for the tests of `status`.
 #pragma once
 
-#include "actors/diagnosis/testing.hpp"
+#include "actors/console/findings/testing.hpp"
 #include "messages/findings/testing.hpp"
 #include "messages/level.hpp"
 #include "tools/client/views/status/status_text.hpp"
@@ -10,11 +10,27 @@ namespace troupe::status_test {
 
 using namespace troupe::console;
 using namespace std::chrono_literals;
-using cli::status_json, cli::status_text, command::directive_kind, config::action, config::role;
-using diagnosis::test::blame;
+using command::directive_kind, config::action, config::role;
+using console::test::blame, console::test::judged;
 
 inline const node_name n1{"n1"}, n2{"n2"}, n3{"n3"}, n4{"n4"};
 inline const resource_name db{"db"}, vip{"vip"}, haproxy{"haproxy"};
+
+inline std::string status_text(const node_status& s, const cli::text_options& o = {}) {
+  return cli::status_text(judged(s), o);
+}
+inline nlohmann::ordered_json status_json(const node_status& s, const cli::selection& of = {}) {
+  return cli::status_json(judged(s), of);
+}
+inline std::vector<problem> problems(const node_status& s) {
+  return cli::problems(judged(s));
+}
+inline std::vector<finding> findings(const node_status& s) {
+  return cli::findings(judged(s));
+}
+inline bool is_healthy(const node_status& s) {
+  return cli::is_healthy(judged(s));
+}
 
 inline service_line service(const char* name, std::vector<const char*> nodes, service_state now,
                             const char* group = "") {
@@ -83,7 +99,7 @@ inline node_status failing_fencing() {
 // All problems but the notices: "cause < consequence, consequence; cause".
 inline std::string outline(const node_status& s) {
   std::string out;
-  for (const auto& p : cli::problems(s)) {
+  for (const auto& p : problems(s)) {
     if (p.label == urgency::notice) continue;
     out += (out.empty() ? "" : "; ") + signature_of(p.cause);
     for (const auto& f : p.consequences) out += (&f == p.consequences.data() ? " < " : ", ") + signature_of(f);
@@ -92,7 +108,7 @@ inline std::string outline(const node_status& s) {
 }
 
 inline std::optional<finding> find_kind(const node_status& s, finding_kind kind) {
-  for (const auto& f : cli::findings(s))
+  for (const auto& f : findings(s))
     if (f.kind == kind) return f;
   return std::nullopt;
 }
