@@ -98,7 +98,8 @@ const char* operation_name(failed_operation operation) {
 device_name only_device_of(const state& s, const node_name& target) {
   const auto& devices = s.config().value.devices;
   const auto fences_it = [&](const config::fence_device& d) { return std::ranges::contains(d.targets, target); };
-  return std::ranges::count_if(devices, fences_it) == 1 ? std::ranges::find_if(devices, fences_it)->name : device_name{};
+  if (std::ranges::count_if(devices, fences_it) != 1) return {};
+  return std::ranges::find_if(devices, fences_it)->name;
 }
 
 } // namespace status_lines

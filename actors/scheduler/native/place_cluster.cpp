@@ -56,7 +56,8 @@ std::vector<bool> confirmed_by(const answer& items, const situation& now) {
 } // namespace
 
 placement_result place_part(const cluster::state& s, const config::cluster& part,
-                            const std::vector<placed_elsewhere>& elsewhere, outlook how, const env::plant_hooks* plants) {
+                            const std::vector<placed_elsewhere>& elsewhere, outlook how,
+                            const env::plant_hooks* plants) {
   situation now{s, part};
   auto down = find_down(s, now, how);
   auto addresses = find_address_facts(s, now, how);
