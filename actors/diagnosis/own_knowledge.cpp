@@ -3,7 +3,7 @@
 #include "actors/cluster/addresses/address_failover.hpp"
 #include "actors/cluster/addresses/plain_pair.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/instance_state.hpp"
 #include "conf/timers.hpp"
 
 #include <fmt/format.h>
@@ -74,7 +74,7 @@ std::vector<cluster::holder_key> doubted_holders(const cluster::state& s, const 
   if (!known.unled || self == nullptr) return doubted;
   for (const auto& [resource, ordinal] : known.failing) {
     const cluster::holder_key key{resource, ordinal, known.self, self->boot};
-    if (const auto* held = s.find(key); held != nullptr && cluster::is_ready(held->value)) doubted.push_back(key);
+    if (const auto* held = s.find(key); held != nullptr && works(state_of(s, key, held->value))) doubted.push_back(key);
   }
   return doubted;
 }

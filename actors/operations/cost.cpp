@@ -296,7 +296,7 @@ private:
         cluster::for_each_holder_of(asked_.before, resource, [&, &on = node](const auto& key, const auto& h) {
           if (key.node != on) return;
           begun = cluster::unfinished_action(h);
-          has_run = cluster::is_ready(h);
+          has_run = works(state_of(asked_.before, key, h));
         });
         const auto& anyway = without.of(resource).places;
         const cluster::directive_key key{command::directive_kind::ban, resource.text, node};

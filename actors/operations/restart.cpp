@@ -1,7 +1,7 @@
 // The steps of a restart (actors/cluster/requests/restarts.hpp). Each one must leave a way back to service.
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/instance_state.hpp"
 #include "actors/cluster/operations/kind_rules.hpp"
-#include "actors/cluster/readiness.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "actors/cluster/requests/restarts.hpp"
 #include "actors/cluster/what_if.hpp"
@@ -83,7 +83,7 @@ std::optional<std::pair<takeover, node_name>> best_replica(const cluster::state&
   std::optional<std::pair<takeover, node_name>> best;
   cluster::for_each_holder_of(s, resource, [&](const cluster::holder_key& key, const cluster::holder& h) {
     if (key.node == node) return void(stops_primary = h.role == config::role::promoted);
-    const bool works = cluster::is_ready(h) && !h.open && cluster::acting_session(s, key.node);
+    const bool works = state_of(s, key, h) == cluster::instance_state::serving && cluster::acting_session(s, key.node);
     const auto verdict =
         works ? supervisor::judge_successor(s, resource, key.node, config::role::promoted) : takeover::no_score;
     if (!best || verdict > best->first) best = {verdict, key.node};

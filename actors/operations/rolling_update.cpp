@@ -1,7 +1,7 @@
 // The steps of a rolling update. The client only logs in and runs the command (task_of()).
 #include "actors/cluster/addresses/pair_loss.hpp"
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/instance_state.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "actors/operations/admission.hpp"
 #include "actors/operations/rolling_history.hpp"
@@ -22,7 +22,7 @@ constexpr duration recovery_patience = std::chrono::minutes{5};
 // Unset: the cluster has nothing left to do, and every instance is healthy.
 std::optional<cause> unfinished_work(const context& c) {
   for (const auto& [key, found] : c.state.all<cluster::holder_key>())
-    if ((!cluster::is_ready(found.value) || found.value.open) &&
+    if (state_of(c.state, key, found.value) != cluster::instance_state::serving &&
         !cluster::left_alone(c.state, key.resource, key.node, cluster::group_of(c.state, key.resource)))
       return cause{name_of(cause_kind::not_ready), key.node, key.resource};
   for (const auto& step : plan_of(c, c.state).steps) {

@@ -1,7 +1,7 @@
 #include "actors/operations/stability.hpp"
 
 #include "actors/cluster/holdings.hpp"
-#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/instance_state.hpp"
 #include "actors/cluster/reports/record_text.hpp"
 #include "actors/operations/cost.hpp"
 #include "actors/supervisor/survival/successor.hpp"
@@ -20,7 +20,7 @@ using cluster::holder_key;
 constexpr duration longest_wait = std::chrono::minutes{10};
 
 bool is_checkable(const cluster::state& s, const holder_key& key, const cluster::holder& h) {
-  return cluster::is_ready(h) && !h.open && cluster::acting_session(s, key.node) &&
+  return state_of(s, key, h) == cluster::instance_state::serving && cluster::acting_session(s, key.node) &&
          !cluster::left_alone(s, key.resource, key.node, cluster::group_of(s, key.resource));
 }
 

@@ -138,7 +138,7 @@ def test_settle_reports_the_effect_of_a_change(c, api):
     assert api.command("maintenance", "on", "db", settle=True).json["settled"] is True
     deferred = api.command("stop", "db", settle=True)
     assert (*refusal(deferred), deferred.json["changed"]) == (409, "not-settled", True)
-    assert [w["kind"] for w in deferred.json["warnings"]] == ["deferred"]
+    assert [w["kind"] for w in deferred.json["warnings"]] == ["request-blocked", "deferred"]
     assert api.command("start", "db", settle=True).status == 200
     assert api.command("maintenance", "off", "db", settle=True).status == 200
 

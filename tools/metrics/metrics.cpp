@@ -1,3 +1,4 @@
+#include "actors/cluster/reports/trouble_attributes.hpp"
 #include "messages/console/status_rows.hpp"
 #include "tools/metrics/collector.hpp"
 
@@ -14,7 +15,7 @@ bool is_online(const console::node_status& s, const console::member_line& m) {
 }
 
 bool is_trouble_of(const device_name& device, const command::attribute_item& said) {
-  return said.name == std::string(console::fence_trouble_attribute) + device.text;
+  return said.name == std::string(cluster::fence_trouble_attribute) + device.text;
 }
 
 std::vector<family> families(answers of) {

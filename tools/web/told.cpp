@@ -77,15 +77,14 @@ ordered_json action_json(const std::optional<screens::action>& a) {
 
 ordered_json requests_json(const console::cluster_status& c) {
   auto out = ordered_json::array();
-  for (const auto& d : c.directives)
-    for (const auto& claim : cli::claims_in(d)) {
-      const auto row = cli::request_row_of(c, claim);
-      out.push_back({{"subject", row.subject},
-                     {"what", row.what},
-                     {"by", row.by},
-                     {"more", row.more},
-                     {"undo", action_json(screens::undo_action(claim))}});
-    }
+  for (const auto& claim : cli::listed_claims(c)) {
+    const auto row = cli::request_row_of(c, claim);
+    out.push_back({{"subject", row.subject},
+                   {"what", row.what},
+                   {"by", row.by},
+                   {"more", row.more},
+                   {"undo", action_json(screens::undo_action(claim))}});
+  }
   return out;
 }
 

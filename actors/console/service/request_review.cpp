@@ -1,9 +1,10 @@
 #include "actors/console/service/request_review.hpp"
 
 #include "actors/cluster/holdings.hpp"
+#include "actors/cluster/ledger/status_view.hpp"
 #include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/cluster/rules/apply.hpp"
-#include "actors/console/findings/status.hpp"
+#include "actors/console/findings/finders.hpp"
 #include "actors/console/waits/settled.hpp"
 #include "actors/operations/switchover_route.hpp"
 #include "actors/scheduler/native/place_cluster.hpp"
@@ -48,12 +49,18 @@ public:
       note_obstacles(*after);
       note_replaced_requests(*after);
     }
-    if (terms.with_baseline)
-      out_.baseline = baseline_of(question_after(out_), whole_status(s_, typed_.from.at)).resources;
+    if (terms.with_baseline) out_.baseline = baseline();
     return std::move(out_);
   }
 
 private:
+  [[nodiscard]] std::vector<earlier_resource> baseline() const {
+    diagnosis::cluster_diagnosis present(s_, {}, typed_.from.at);
+    auto rows = cluster::status_of(s_, all_rows);
+    rows.services = report_resources(present).lines;
+    return baseline_of(question_after(out_), rows).resources;
+  }
+
   [[nodiscard]] std::string obstacle_of(const command::directive& d) const {
     const auto found = diagnosis::cluster_diagnosis(s_).obstacle(d);
     return found ? text_of(cause_of(*found)) : "";
