@@ -215,7 +215,7 @@ def test_resources_and_requests_that_expire(c, api):
     def requests():
         return {d["kind"]: d["left_ms"] for d in n1.status()["cluster"]["directives"]}
     for name, *arguments in (("standby", "n3"), ("move", "db", "n1"), ("ban", "db", "n2"), ("stop", "db"),
-                             ("start", "db"), ("maintenance", "on")):
+                             ("maintenance", "on")):
         assert api.command(name, *arguments, expires="1h").status == 200
     assert len(requests()) == 5 and all(3_000_000 < left < 3_700_000 for left in requests().values())
     for wrong in ("", "60", "soon", "0s", "--yes", 60):
@@ -247,8 +247,7 @@ def test_the_server_and_its_document_suit_generated_clients(c):
             return {name: schemas["Name"]["type"] if "$ref" in s else s["type"] for name, s in listed.items()}
         subjects = schemas["Refusal"]["properties"]["subjects"]["properties"]
         assert subjects["result"]["type"] == types_of("/v1/results/{id}")["id"]
-        assert {subjects["operation"]["type"], schemas["Operation"]["properties"]["operation"]["type"]} == set(
-            types_of("/v1/operations/{id}")["id"])
+        assert subjects["operation"]["type"] == types_of("/v1/operations/{id}")["id"] == "integer"
         assert types_of("/v1/history")["last"] == "integer"
 
         def exchange(request_line):

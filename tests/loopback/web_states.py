@@ -238,7 +238,7 @@ def test_without_quorum_the_page_makes_one_statement(c, tab):
         tab.see("db runs on n3")
         c["n2"].kill()
         c["n3"].kill()
-        tab.see("NO QUORUM", "UNKNOWN (last on n3)", "db was last seen on n3")
+        tab.see("CRITICAL: No quorum", "UNKNOWN (last on n3)", "db was last seen on n3")
         assert "runs on n3" not in tab.text()
         await_old(tab)
         tab.check_layout("no-quorum-resource")

@@ -261,7 +261,7 @@ def test_a_device_that_fails_to_fence_is_not_shown_as_ok(c, page):
         c.wait("status blames the device", lambda: any(
             f["device"] == "power" and f["urgency"] != "notice" for f in c["n1"].status()["findings"]))
         for link, section in (("Fencing", "Devices"), ("Overview", "Nodes"), ("n2: UNCLEAN", "Fence devices")):
-            page.click(link)
+            page.press(link)
             page.see(section.upper(), *(["power"] if link != "Overview" else []))
             if link != "Overview":
                 marks = f'[data-key="{section}"] .mark'

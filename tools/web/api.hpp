@@ -35,7 +35,7 @@ public:
 
 private:
   struct lane {
-    slots children{max_children, max_queued_commands};
+    slots children;
     slots waiting_children{max_waiting_children, max_queued_commands};
     slots result_waits{max_result_waits, max_result_waits};
   };
@@ -46,7 +46,8 @@ private:
 
   std::string program_, socket_, document_;
   slots checks_{max_token_checks, max_queued_checks};
-  lane reads_, changes_;
+  lane reads_{.children{max_children, max_queued_commands}};
+  lane changes_{.children{max_children, max_queued_checks}};
   std::atomic<bool> ending_ = false;
   pending_results results_; // last, because its commands use the other members
 };

@@ -18,9 +18,9 @@ constexpr const char* schemas = R"({
     "error": {"type": "string", "description": "For people. The wording may change."},
     "kind": {"type": "string", "description": "A stable name, such as unknown-node"},
     "subjects": {"type": "object", "description": "The names concerned, such as node or resource",
-      "additionalProperties": {"type": "string"}, "properties": {
+      "properties": {
         "result": {"type": "string", "description": "With status 202: the id for /v1/results/{id}"},
-        "operation": {"type": "string", "description": "With status 202: the id for /v1/operations/{id}"}}}}},
+        "operation": {"type": "integer", "description": "With status 202: the id for /v1/operations/{id}"}}}}},
   "Resources": {"type": "object", "required": ["resources"], "properties": {
     "no_quorum": {"type": "boolean", "description": "If present, the states may be out of date"},
     "resources": {"type": "array", "items": {
@@ -109,10 +109,7 @@ document responses_of(const route& r, const document& success) {
 
 document parameters_of_route(const route& r) {
   auto out = document::array();
-  // An operation's id is a number in its result, and a string in the subjects of a refusal.
-  const auto segment = r.command == "operation"
-                           ? document{{"type", document::array({"integer", "string"})}, {"pattern", "^[0-9]+$"}}
-                           : named_schema("Name");
+  const auto segment = r.command == "operation" ? document{{"type", "integer"}} : named_schema("Name");
   if (!r.placeholder.empty())
     out.push_back({{"name", r.placeholder}, {"in", "path"}, {"required", true}, {"schema", segment}});
   for (const auto& each : r.query) {

@@ -29,8 +29,9 @@ constexpr const char* headers = "Content-Security-Policy: default-src 'none'; sc
 constexpr std::chrono::seconds heartbeat{3};            // the page knows by it that it still hears us
 constexpr std::size_t max_waiting_connections = 256;    // each occupies a thread until it has sent its request
 constexpr std::chrono::seconds token_check_interval{2}; // of an open stream
-static_assert(max_token_checks + max_queued_checks + 2 * (max_children + 2 * (max_queued_commands + max_result_waits)) <
-                  max_waiting_connections * 3 / 4,
+static_assert(max_token_checks + 2 * (max_queued_checks + max_children) + 3 * max_queued_commands +
+                      4 * max_result_waits + 32 <
+                  max_waiting_connections,
               "the API leaves threads for the role URLs");
 static_assert(1 + max_feeds + max_token_checks + 2 * max_children + max_pending_commands < transport::max_guests,
               "the daemon has connections left for the role URLs and for other users");

@@ -28,19 +28,15 @@ using console::cluster_status;
 using console::presence;
 using console::service_state;
 
-health health_of(const cluster_status& c, const console::service_line& s) {
+// Of the daemon's state alone. view_of() adds the findings.
+health health_of(const console::service_line& s) {
   if (s.too_many) return health::danger;
-  bool failed = false;
-  for_each_holder(c, s.resource, [&](const console::holder_line& h) {
-    failed = failed || h.now == console::phase::unknown ||
-             (!h.open && h.now != console::phase::running && h.now != console::phase::starting);
-  });
   switch (s.now) {
-  case service_state::good: return failed ? health::bad : health::good;
-  case service_state::stopped: return failed ? health::bad : health::off;
+  case service_state::good: return health::good;
+  case service_state::stopped: return health::off;
   case service_state::under_way:
   case service_state::not_placed:
-  case service_state::removed: return failed ? health::bad : health::busy;
+  case service_state::removed: return health::busy;
   case service_state::due: return s.again ? health::bad : health::busy;
   case service_state::waits:
   case service_state::left_alone:
@@ -173,7 +169,7 @@ std::vector<service_row> service_rows(const console::cluster_status& c) {
   std::vector<service_row> rows;
   std::set<std::string> groups_done;
   auto add = [&](const console::service_line& s) {
-    rows.push_back({s.resource.text, s.group, runs_on(c, s), state_text(c, s), view_detail::health_of(c, s),
+    rows.push_back({s.resource.text, s.group, runs_on(c, s), state_text(c, s), view_detail::health_of(s),
                     std::string(word_of(s.now)), nodes_of(c, s), 0});
   };
   for (const auto& s : c.services) {

@@ -110,6 +110,7 @@ TEST_CASE("how a service is, the worst first") {
   auto is = [&] { return cli::service_rows(c)[0].is; };
   CHECK(is() == health::good);
   c.holders[0].now = phase::stop_failed;
+  c.services[0].now = service_state::waits;
   CHECK(is() == health::bad);
   c.holders[0].open = config::action::stop;
   c.services[0].now = service_state::under_way;

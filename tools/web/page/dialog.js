@@ -208,7 +208,7 @@ dialog.addEventListener("input", ({ target }) => {
 });
 // After a warning, Enter only leads to the button, whose label mentions the warning.
 dialog.addEventListener("keydown", (press) => {
-  if (press.key !== "Enter" || press.target.id !== "reason" || press.isComposing) return;
+  if (press.key !== "Enter" || press.target.id !== "reason" || press.isComposing || press.repeat) return;
   press.preventDefault();
   const button = dialog.querySelector("#confirm:enabled");
   if (button?.classList.contains("risky")) button.focus();

@@ -95,7 +95,7 @@ TEST_CASE("status: nothing is shown as running on a lost or suspected node") {
     s.cluster->members[1].here = state;
     const auto view = cli::view_of(s);
     CHECK(view.services[0].runs_on == "-");
-    CHECK(view.services[0].is == cli::health::bad);
+    CHECK(view.services[0].is == cli::health::danger);
     CHECK(view.services[3].runs_on == "n1");
     CHECK(view.nodes[1].running == 0);
     CHECK(status_json(s)["cluster"]["holders"][0]["phase"] == "unknown");
