@@ -237,8 +237,9 @@ std::optional<blocker> cluster_diagnosis::root_cause(const resource_name& r) {
 }
 
 std::optional<blocker> cluster_diagnosis::maintenance_of(const resource_name& r, const node_name& node) const {
-  std::vector<std::string> subjects{"", node.text, cluster::group_of(s_, r), r.text}; // the widest first
+  std::vector<std::string> subjects{"", node.text}; // the widest first
   if (node.empty()) cluster::for_each_holder_of(s_, r, [&](auto& key, auto&) { subjects.push_back(key.node.text); });
+  subjects.insert(subjects.end(), {cluster::group_of(s_, r), r.text});
   for (const auto& subject : subjects)
     if (s_.find(cluster::directive_key{directive_kind::maintenance, subject}) != nullptr)
       return blocker{blocker_kind::maintenance, r, node, subject};

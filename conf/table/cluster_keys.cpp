@@ -164,9 +164,9 @@ section_spec access_section() {
       right_key(right::cleanup, "Allows `troupe cleanup`."),
       right_key(right::fence, "Allows `troupe fence`, including the confirmation that a node is off."),
       right_key(right::attributes, "Allows `troupe attribute` and the attribute commands of agents."),
-      right_key(right::values,
-                "Shows the parameter values and arguments that read-only users do not see. Recognized passwords stay "
-                "masked.")
+      right_key(right::values, "Shows the parameter values, arguments and agent output that read-only users do not "
+                               "see. Recognized passwords stay "
+                               "masked.")
           .since(feature::value_access),
   };
   return single_section("access", "Permissions for users other than root, and for API tokens.", keys);

@@ -176,7 +176,7 @@ TEST_CASE("requests come back as they were") {
                            leave{}};
   byte_buffer bytes;
   for (auto& r : all) std::ranges::copy(encode(r, 30s), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "19f3a52958f23a297e3ce3be28cc1b34d6b0ff76d509aaf0a0b0e90e6d52dbab"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "2eb9985db1546d874272d8751e665bde39c638acd74dfbce85995a0bb7d3758b"); // programs of other versions read them
   all.emplace_back(override_stand_in{resource_name{"vip"}, true, true});
   all.emplace_back(leave{true});
   const order typed{.what = command::directive{.subject = "db"}, .review = {{.is_incomplete = true}}};
@@ -241,7 +241,7 @@ TEST_CASE("answers come back as they were") {
                           full_status()};
   byte_buffer bytes;
   for (auto& a : all) std::ranges::copy(encode(a), std::back_inserter(bytes));
-  CHECK(to_hex(digest_of({bytes})) == "df3fcf6c5c206913a3666eadaac25e2c3f7766e47f40e2b89471cf039dfe5aa2"); // programs of other versions read them
+  CHECK(to_hex(digest_of({bytes})) == "269da9f0c27874aeb46e545b263287a1afeb886035ade71a49e86bf3d820fa76"); // programs of other versions read them
   for (auto& a : all) {
     auto read = decode_answer(encode(a));
     REQUIRE(read);

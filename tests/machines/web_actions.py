@@ -165,8 +165,9 @@ def test_a_move_that_cannot_happen_is_not_done(c, page):
         page.click("shop")
         page.click("Move shop")
         page.see("No resource will be started, stopped or moved")
+        page.see("is in standby")
         page.check_layout("move-impossible-dry-run")
-        page.click("Confirm")
+        page.click("Confirm despite the warnings")
         page.see("Requested, but not completed", "standby")
         page.check_layout("move-impossible")
 

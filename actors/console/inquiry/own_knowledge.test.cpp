@@ -44,7 +44,7 @@ TEST_CASE("what a node has stopped by itself is not said to run there") {
   CHECK(shown.waits.back().what == sentence);
   CHECK(why(s, "db", known)->now == lines{sentence, "db is assigned to n3"});
   CHECK(why(s, "n3", known)->now == lines{sentence, "n3 is online"});
-  CHECK(why(s, "n1", known)->now == lines{"n1 is online"});
+  CHECK(why(s, "n1", known)->now == lines{"n1 is unreachable"});
 }
 
 TEST_CASE("who was not heard since the cluster came back is not spoken of as if it were here") {

@@ -89,7 +89,7 @@ private:
       for (const auto& line : cli::detail_lines(p, false)) out += "  " + line + "\n";
     }
     for (const auto& row : view.services)
-      if (row.is != cli::health::good) out += row.name + ": " + row.state + "\n";
+      if (row.word != "good") out += row.name + ": " + row.state + "\n";
     return out;
   }
 
@@ -113,8 +113,8 @@ private:
 
   // Empty if the resource serves.
   std::string about(const resource_name& r) {
-    const auto s = cli::view_of(status({}));
-    if (std::ranges::find(s.services, r.text, &cli::service_row::name)->is == cli::health::good) return {};
+    const auto s = status({});
+    if (!std::ranges::find(s.cluster->services, r, &console::service_line::resource)->cause) return {};
     const auto why = answer_to<console::explanation>(console::ask_why{r.text});
     std::string out;
     for (const auto& line : why.now) out += line + "\n";

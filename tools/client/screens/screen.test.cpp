@@ -82,13 +82,18 @@ known troubled() {
   c.waits = {
       {resource_name{"db"}, 0, node_name{"n2"}, console::wait_reason::unclean, "db on n2 waits until n3 is fenced"}};
   c.proofs = {{node_name{"n3"}, log_index{4}, false, false, false, {}, "", {resource_name{"db"}}, 0}};
+  console::test::blame(c.services[0], diagnosis::blocker_kind::node_unclean, node_name{"n3"});
   return k;
 }
 
-std::string shown(const screen& s, known k, extent size) {
+known judged(known k) {
   if (k.status) k.status = console::test::judged(*k.status);
+  return k;
+}
+
+std::string shown(const screen& s, const known& k, extent size) {
   std::string out = "\n";
-  for (auto& l : screens::draw(s, k, size)) {
+  for (auto& l : screens::draw(s, judged(k), size)) {
     CHECK(screens::columns_of(l) == size.columns);
     auto text = screens::text_of(l);
     text.erase(text.find_last_not_of(' ') + 1);
@@ -98,10 +103,10 @@ std::string shown(const screen& s, known k, extent size) {
 }
 
 void type(screen& s, const known& k, const std::string& letters) {
-  for (char c : letters) press(s, k, {key::is::text, std::string(1, c)}, {});
+  for (char c : letters) press(s, judged(k), {key::is::text, std::string(1, c)}, {});
 }
 screens::reaction hit(screen& s, const known& k, key::is what, extent size = {}) {
-  return press(s, k, {what, {}}, size);
+  return press(s, judged(k), {what, {}}, size);
 }
 
 TEST_CASE("all is well") {
@@ -255,7 +260,7 @@ TEST_CASE("Enter opens what is chosen, Escape goes back") {
   type(s, k, "q");
   CHECK(s.here().at == page::overview);
   CHECK(s.here().chosen == "service/db"); // as it was left
-  CHECK(press(s, k, {key::is::text, "q"}, {}).quit);
+  CHECK(press(s, judged(k), {key::is::text, "q"}, {}).quit);
 }
 
 TEST_CASE("an action shows its command first, and runs it when it is told to") {
@@ -488,6 +493,7 @@ TEST_CASE("a hundred services fit") {
   }
   std::ranges::sort(c.holders, {}, &holder_line::resource);
   c.services[50].now = service_state::nowhere;
+  console::test::blame(c.services[50], diagnosis::blocker_kind::no_node);
   screen s;
   CHECK(shown(s, k, {80, 24}) == R"(
  shop  CRITICAL: 1 problem                           leader n1, connected to n2

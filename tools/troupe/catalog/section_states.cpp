@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <ranges>
+
 namespace troupe::cli::catalog {
 
 namespace state_lookup {
@@ -21,6 +23,17 @@ void add_member(section_state& whole, const section_state& member, const std::st
   whole.nodes.insert(member.nodes.begin(), member.nodes.end());
   whole.runs_on = whole.nodes.empty() ? "-" : fmt::format("{}", fmt::join(whole.nodes, ", "));
   whole.details.push_back(name + ": " + member.text + (member.nodes.empty() ? "" : " (" + member.runs_on + ")"));
+}
+
+// Scripts test `health`, so a warning about a working resource or node, such as a missing spare, does not change it.
+cli::cluster_view without_warnings(cli::cluster_view view, const console::node_status& status) {
+  const auto restore = [](auto& labelled, const auto& plain) {
+    for (auto&& [row, by_state] : std::views::zip(labelled, plain))
+      if (row.is != health::danger) row.is = by_state.is;
+  };
+  restore(view.services, service_rows(*status.cluster));
+  restore(view.nodes, node_rows(status));
+  return view;
 }
 
 state_map of_resources(const cli::cluster_view& view, const console::cluster_status& status) {
@@ -101,7 +114,7 @@ std::expected<section_states, no_answer> states_of(const talk_options& o, const 
   const auto status = answer_to<console::node_status>(o, console::ask_status{});
   if (!status) return std::unexpected(status.error());
   if (!status->cluster) return section_states{};
-  const auto view = view_of(*status);
+  const auto view = state_lookup::without_warnings(view_of(*status), without_stale_reports(*status));
   if (is_resource)
     return section_states{state_lookup::of_resources(view, *without_stale_reports(*status).cluster), view.no_quorum};
   if (kind == "node") return section_states{state_lookup::of_nodes(view), view.no_quorum};

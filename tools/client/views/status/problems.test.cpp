@@ -59,6 +59,7 @@ TEST_CASE("status: nothing is shown as running on a lost or suspected node") {
   for (const auto state : {presence::lost, presence::suspected, presence::down}) {
     auto s = healthy();
     s.cluster->members[1].here = state;
+    blame(s.cluster->services[0], diagnosis::blocker_kind::node_unclean, n2);
     const auto view = cli::view_of(judged(s));
     CHECK(view.services[0].runs_on == "-");
     CHECK(view.services[0].is == cli::health::danger);

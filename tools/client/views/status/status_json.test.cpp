@@ -1,4 +1,5 @@
 // docs/reference/json.md is a promise to scripts: it has each field of `status --json`, and no other.
+#include "actors/console/findings/testing.hpp"
 #include "tools/client/views/status/status_text.hpp"
 
 #include <doctest/doctest.h>
@@ -47,6 +48,7 @@ paths printed() {
                                                       c.directives);
   c.sync_sets.emplace_back().instances.emplace_back();
   c.services[0].places.emplace_back();
+  console::test::blame(c.services[0], diagnosis::blocker_kind::stopped);
   c.directives[0].restart.emplace();
   c.directives[0].other_claims.emplace_back();
   s.replica.leader = node_name{"n1"};
@@ -54,7 +56,7 @@ paths printed() {
   c.members[0].site = c.survives->sites.emplace_back().site = "a";
   s.last_failover.emplace();
   paths out;
-  collect(cli::status_json(s), "status", out);
+  collect(cli::status_json(console::test::judged(s)), "status", out);
   return out;
 }
 

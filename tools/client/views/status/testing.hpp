@@ -16,12 +16,13 @@ using console::test::blame, console::test::judged;
 inline const node_name n1{"n1"}, n2{"n2"}, n3{"n3"}, n4{"n4"};
 inline const resource_name db{"db"}, vip{"vip"}, haproxy{"haproxy"};
 
-inline std::string status_text(const node_status& s, const cli::text_options& o = {}) {
+// These two are objects, so that argument-dependent lookup does not find the originals.
+inline constexpr auto status_text = [](const node_status& s, const cli::text_options& o = {}) {
   return cli::status_text(judged(s), o);
-}
-inline nlohmann::ordered_json status_json(const node_status& s, const cli::selection& of = {}) {
+};
+inline constexpr auto status_json = [](const node_status& s, const cli::selection& of = {}) {
   return cli::status_json(judged(s), of);
-}
+};
 inline std::vector<problem> problems(const node_status& s) {
   return cli::problems(judged(s));
 }
