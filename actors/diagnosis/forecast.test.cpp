@@ -47,7 +47,8 @@ TEST_CASE("effects: without quorum, the policy decides what the remaining nodes 
   const auto frozen = shop(config::no_quorum_policy::freeze);
   CHECK(effects(frozen, {n1, n3}) == "db down; cache reduced n2");
   CHECK(effects(frozen, {n1, n3}, true) == "");
-  const auto guarded = cluster::what_if(frozen, [](auto& t) { t.put(cluster::lease_key{n1}, {}); });
+  const auto guarded = cluster::what_if(
+      frozen, [&](auto& t) { t.put(cluster::lease_key{n1}, {*cluster::acting_session(frozen, n1), frozen.index()}); });
   CHECK(effects(guarded, {n1, n3}, true) == "db down; cache reduced n2 n3");
 }
 

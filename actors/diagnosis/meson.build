@@ -10,4 +10,9 @@ status_sources += files(
   'survival.cpp',
 )
 
-unit_tests += [['supervisor', files('forecast.test.cpp', 'survival.test.cpp')]]
+unit_tests += [['supervisor', files(
+  'address_moves.test.cpp',
+  'addresses.test.cpp',
+  'forecast.test.cpp',
+  'survival.test.cpp',
+)]]

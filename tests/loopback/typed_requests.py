@@ -124,7 +124,7 @@ def test_a_blocked_request_names_its_obstacle(c: Cluster) -> None:
         "cannot move web yet: a constraint or a failure keeps it off n2. Run `troupe why web`"]
     assert obstacles("move", "web", "n3") == [in_standby]
     ok(c, "ticket", "revoke", "post", "--yes")
-    assert obstacles("start", "mail") == ["cannot start mail yet: no node can run it. Run `troupe why mail`"]
+    assert obstacles("start", "mail") == ["cannot start mail yet: ticket post is not granted"]
     ok(c, "maintenance", "on", "web")
     in_maintenance = "web is in maintenance. Run `troupe maintenance off web`"
     assert obstacles("stop", "app") == [f"cannot stop app yet: {in_maintenance}"]
