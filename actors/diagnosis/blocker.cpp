@@ -76,7 +76,7 @@ console::resource_cause cause_of(const blocker& b) {
                        fmt::arg("owner", b.subject.empty() ? "the cluster" : b.subject),
                        fmt::arg("argument", b.subject.empty() ? "" : " " + b.subject));
   };
-  return {std::string(row.name), b.resource, b.node, expand(row.what), expand(row.next_command)};
+  return {std::string(row.name), b.resource, b.node, expand(row.what), b.is_held ? "" : expand(row.next_command)};
 }
 
 } // namespace troupe::diagnosis

@@ -44,6 +44,7 @@ struct blocker {
   std::string subject{}; // of the request, or the name of the ticket
   resource_name other{}; // that it waits for
   std::string detail{};  // the sentence of a wait
+  bool is_held = false;  // an operation, a ticket or a shutdown holds the request, so no command cancels it
 };
 
 // Under which subject `status` lists the resource.

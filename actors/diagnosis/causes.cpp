@@ -1,4 +1,5 @@
 // The rules that say why a resource does not serve. Each one notes what it finds, and blocker_kind has the precedence.
+#include "actors/cluster/requests/directive_claims.hpp"
 #include "actors/diagnosis/diagnosis.hpp"
 #include "actors/supervisor/survival/successor.hpp"
 #include "messages/config/model.hpp"
@@ -236,13 +237,25 @@ std::optional<blocker> cluster_diagnosis::root_cause(const resource_name& r) {
   return *found;
 }
 
+static std::optional<blocker> if_requested(const cluster::state& s, const cluster::directive_key& key, blocker b) {
+  const auto* request = s.find(key);
+  if (request == nullptr) return std::nullopt;
+  using enum command::origin_kind;
+  b.subject = key.subject;
+  b.is_held = std::ranges::any_of(cluster::claims_of(request->value), [](const cluster::directive* claim) {
+    return claim->origin.kind == operation || claim->origin.kind == ticket || claim->origin.kind == node_shutdown;
+  });
+  if (key.kind == directive_kind::ban && request->value.role == role::promoted) b.detail = "promotion on ";
+  return b;
+}
+
 std::optional<blocker> cluster_diagnosis::maintenance_of(const resource_name& r, const node_name& node) const {
   std::vector<std::string> subjects{"", node.text}; // the widest first
   if (node.empty()) cluster::for_each_holder_of(s_, r, [&](auto& key, auto&) { subjects.push_back(key.node.text); });
   subjects.insert(subjects.end(), {cluster::group_of(s_, r), r.text});
   for (const auto& subject : subjects)
-    if (s_.find(cluster::directive_key{directive_kind::maintenance, subject}) != nullptr)
-      return blocker{blocker_kind::maintenance, r, node, subject};
+    if (auto found = if_requested(s_, {directive_kind::maintenance, subject}, {blocker_kind::maintenance, r, node}))
+      return found;
   const auto* configured = cluster::configured_definition(s_, r);
   if (configured == nullptr || configured->managed) return std::nullopt;
   return blocker{blocker_kind::unmanaged, r, node, config::written_name(*configured)};
@@ -251,14 +264,12 @@ std::optional<blocker> cluster_diagnosis::maintenance_of(const resource_name& r,
 std::optional<blocker> cluster_diagnosis::obstacle(const resource_name& r, const node_name& node, role as) const {
   if (auto found = maintenance_of(r, node)) return found;
   if (!cluster::acting_session(s_, node)) return blocker{blocker_kind::node_offline, r, node};
-  if (s_.find(cluster::directive_key{directive_kind::standby, node.text}) != nullptr)
-    return blocker{blocker_kind::standby, r, node};
-  for (const auto& subject : {r.text, cluster::group_of(s_, r)}) {
-    const auto* ban = s_.find(cluster::directive_key{directive_kind::ban, subject, node});
-    const bool of_promotion = ban != nullptr && ban->value.role == role::promoted;
-    if (ban != nullptr && (!of_promotion || as == role::promoted))
-      return blocker{blocker_kind::ban, r, node, subject, {}, of_promotion ? "promotion on " : ""};
-  }
+  if (auto found = if_requested(s_, {directive_kind::standby, node.text}, {blocker_kind::standby, r, node}))
+    return found;
+  for (const auto& subject : {r.text, cluster::group_of(s_, r)})
+    if (auto found = if_requested(s_, {directive_kind::ban, subject, node}, {blocker_kind::ban, r, node});
+        found && (found->detail.empty() || as == role::promoted))
+      return found;
   return std::nullopt;
 }
 

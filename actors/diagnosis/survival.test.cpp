@@ -4,7 +4,7 @@
 #include "actors/cluster/reports/trouble_attributes.hpp"
 #include "actors/diagnosis/forecast.hpp"
 #include "actors/scheduler/native/fixture.hpp"
-#include "actors/supervisor/survival/sbd_disks.hpp"
+#include "actors/supervisor/survival/site_loss.hpp"
 #include "messages/promotion.hpp"
 
 #include <doctest/doctest.h>

@@ -7,7 +7,6 @@ operation_sources += files(
   'leave.cpp',
   'playthrough.cpp',
   'remove_node.cpp',
-  'deferral.cpp',
   'request_warnings.cpp',
   'restart.cpp',
   'revoke_ticket.cpp',

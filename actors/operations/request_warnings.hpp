@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/operations/core.hpp"
+#include "actors/operations/cost.hpp"
 #include "messages/operations/summary.hpp"
 
 namespace troupe::operations {
@@ -22,5 +23,11 @@ std::vector<explained_cause> warnings_since(const cluster::state& weighed, const
 
 // For a request whose cost could not be determined in time.
 explained_cause unknown_cost();
+
+// Finds what a request would do if nothing were in maintenance or unmanaged.
+
+// The existing resources for which the change from `before` to `after` causes an action only once they are managed.
+std::vector<resource_name> deferred_resources(const cluster::state& before, const cluster::state& after,
+                                              const observations& seen);
 
 } // namespace troupe::operations

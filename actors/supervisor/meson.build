@@ -28,7 +28,6 @@ planning_sources += files(
   'actions/plan.cpp',
   'actions/undone.cpp',
   'survival/known_faults.cpp',
-  'survival/sbd_disks.cpp',
   'survival/site_loss.cpp',
   'survival/successor.cpp',
   'upgrade/level_raise.cpp',

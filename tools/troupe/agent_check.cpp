@@ -19,7 +19,7 @@
 #include "messages/config/secret_reference.hpp"
 #include "messages/config/storage_fencing.hpp"
 #include "messages/types/printable.hpp"
-#include "tools/troupe/copied_resources.hpp"
+#include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/run_briefly.hpp"
 #include "tools/troupe/unit_check.hpp"
 

@@ -4,6 +4,7 @@
 
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/cluster_text.hpp"
+#include "tools/troupe/daemon_link.hpp"
 
 #include <functional>
 
@@ -37,5 +38,17 @@ int with_configuration(const talk_options& o, std::optional<std::uint64_t> versi
                        const std::function<int(const console::config_answer&)>& use);
 // The active configuration as the basis of a change. See after_catch_up().
 int with_current_configuration(const talk_options& o, const std::function<int(const console::config_answer&)>& use);
+
+// How much of its plan a command prints before it changes something. --dry-run and --verbose show all of it.
+
+// All changes and actions, without probes and without the problems that the cluster has anyway.
+std::string plan_to_confirm(const talk_options& o, const console::plan_answer& plan);
+// The same in a few lines, for a change that nobody is asked to confirm.
+std::string plan_summary(const talk_options& o, const console::plan_answer& plan);
+
+// For requests that otherwise print no plan. It never fails: the request itself reports why it is refused.
+void show_plan_if_verbose(const talk_options& o, const std::vector<console::change_request>& changes);
+// For the rest of a command that has shown its plan.
+talk_options without_verbose(talk_options o);
 
 } // namespace troupe::cli

@@ -14,7 +14,7 @@
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/command.hpp"
 #include "tools/troupe/container_check.hpp"
-#include "tools/troupe/known_warnings.hpp"
+#include "tools/troupe/request_warnings.hpp"
 
 #include <algorithm>
 #include <cstdio>

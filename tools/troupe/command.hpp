@@ -10,6 +10,7 @@
 #pragma once
 
 #include "tools/client/ask.hpp"
+#include "tools/client/manual/command_line.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -24,5 +25,19 @@ using add_command = void (*)(CLI::App& troupe, work& chosen);
 
 // Declares the subcommand `name`. `examples` are lines that can be typed as they are.
 CLI::App& declare(CLI::App& troupe, const std::string& name, const std::string& what, const std::string& examples);
+
+// Other spellings of a command line, which operators know from other tools.
+
+// `words` are the arguments without the program's name. Any other line stays as it is.
+//
+//   help [COMMAND]     becomes [COMMAND] --help
+//   NOUN COMMAND ...   becomes COMMAND ..., as in `node standby n1` and `resource restart web`. The first argument of
+//                      COMMAND must be of that kind, and NOUN must not have an action of that name.
+std::vector<std::string> usual_spelling(const manual::program& known, std::vector<std::string> words);
+
+// The text of `troupe --help`. `troupe help --all` is written by the parser.
+
+// All commands must be declared in `troupe`.
+std::string everyday_help(const CLI::App& troupe);
 
 } // namespace troupe::cli

@@ -5,7 +5,7 @@
 
 #include "messages/causes/kinds.hpp"
 #include "tools/client/ask.hpp"
-#include "tools/client/views/refusal_json.hpp"
+#include "tools/client/views/refusal_text.hpp"
 #include "tools/troupe/command.hpp"
 
 #include <nlohmann/json.hpp>

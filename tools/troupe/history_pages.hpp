@@ -1,7 +1,10 @@
-// Reads more history entries than one answer of the daemon holds.
+// Reads the history for commands: more entries than one answer holds, the outages, and the incidents of a wait.
 #pragma once
 
 #include "tools/client/ask.hpp"
+#include "tools/troupe/daemon_link.hpp"
+
+#include <nlohmann/json.hpp>
 
 namespace troupe::cli {
 
@@ -20,5 +23,30 @@ struct history_pages {
 };
 
 std::expected<history_pages, no_answer> read_history(const talk_options& o, history_query query);
+
+// troupe history --outages
+struct outage_selection {
+  std::vector<std::string> subjects; // resources and nodes; empty: all
+  std::optional<stamp> since, until;
+  std::size_t last = 0;
+  bool with_steps = false;
+};
+
+int show_outages(const talk_options& o, const outage_selection& wanted);
+
+// Failed actions and fencing that happen while a command waits. The cluster may reach the result despite them.
+struct incident {
+  std::string kind; // docs/reference/json.md#waitincidents
+  node_name node;
+  resource_name resource; // empty: the node was fenced
+  std::string text;
+};
+
+// Both are only additions to a result, so they return nothing if the daemon does not answer at once.
+std::optional<log_index> end_of_history(talk_options o);
+// The first incident of each kind, node and resource, oldest first.
+std::vector<incident> incidents_after(talk_options o, log_index entry);
+
+nlohmann::ordered_json incidents_json(const std::vector<incident>& incidents);
 
 } // namespace troupe::cli

@@ -4,9 +4,9 @@
 #include "messages/types/printable.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
+#include "tools/troupe/change.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/request_warnings.hpp"
-#include "tools/troupe/shown_plan.hpp"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 #include "messages/types/printable.hpp"
 #include "tools/client/screens/errand_runner.hpp"
 #include "tools/client/settle/ending.hpp"
-#include "tools/troupe/incidents.hpp"
+#include "tools/troupe/history_pages.hpp"
 #include "tools/troupe/managed_caller.hpp"
 #include "tools/troupe/terminal.hpp"
 

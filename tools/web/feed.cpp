@@ -2,8 +2,8 @@
 
 #include "actors/env/posix_basics.hpp"
 #include "tools/client/screens/judged.hpp"
-#include "tools/client/views/definitions.hpp"
 #include "tools/client/views/status/status_findings.hpp"
+#include "tools/client/views/why_text.hpp"
 #include "tools/web/request.hpp"
 
 #include <utility>

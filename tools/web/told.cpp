@@ -9,7 +9,7 @@
 #include "tools/client/screens/page.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/view.hpp"
 #include "tools/web/routes.hpp"

@@ -152,7 +152,6 @@ void add_unfenced(const cluster_status& c, const proof_line& p, finding_list& ou
   };
   if (p.attempt) return;
   if (p.obstacle) return out.push_back(*p.obstacle);
-  if (p.left_over) return report(finding_kind::confirmation_needed);
   if (find_directive(c, directive_kind::maintenance, "") != nullptr) return report(finding_kind::fencing_suspended);
   const bool assumed = c.fencing == config::fencing_policy::off && !p.here;
   if (p.devices.empty() && !assumed) return report(finding_kind::no_fence_device);

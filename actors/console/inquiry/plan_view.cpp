@@ -8,7 +8,7 @@
 #include "actors/diagnosis/forecast.hpp"
 #include "actors/console/inquiry/survival_check.hpp"
 #include "actors/scheduler/native/conflicts.hpp"
-#include "actors/supervisor/survival/sbd_disks.hpp"
+#include "actors/supervisor/survival/site_loss.hpp"
 #include "conf/cluster/difference.hpp"
 #include "messages/config/numbered.hpp"
 

@@ -6,7 +6,6 @@
 #include "actors/console/service/live.hpp"
 #include "actors/console/service/permission.hpp"
 #include "actors/console/service/reader_answers.hpp"
-#include "actors/console/service/token_check.hpp"
 #include "actors/threads/offload.hpp"
 #include "messages/causes/kinds.hpp"
 #include "transport/enrollment/api_token.hpp"

@@ -4,7 +4,7 @@
 #include "actors/console/inquiry/fence_order.hpp"
 #include "actors/console/service/caller_requests.hpp"
 #include "actors/console/service/caller_steps.hpp"
-#include "actors/console/service/site_requests.hpp"
+#include "actors/console/service/operation_requests.hpp"
 #include "actors/fencing/messages.hpp"
 #include "messages/causes/kinds.hpp"
 

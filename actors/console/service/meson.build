@@ -20,12 +20,10 @@ console_sources += files(
   'operation_requests.cpp',
   'order_requests.cpp',
   'peers.cpp',
-  'permission.cpp', 'token_check.cpp',
+  'permission.cpp',
   'query_requests.cpp',
-  'request_ages.cpp',
   'request_review.cpp',
   'reviewed_requests.cpp',
-  'site_requests.cpp',
   'troubles.cpp',
 )
 unit_tests += [['actors', files(

@@ -5,7 +5,10 @@
 #include "actors/console/inquiry/listings.hpp"
 #include "actors/console/inquiry/plan_view.hpp"
 #include "actors/console/service/gathering.hpp"
+#include "messages/console/sites.hpp"
 #include "messages/operations/text.hpp"
+
+#include <fmt/format.h>
 
 namespace troupe::console {
 
@@ -122,6 +125,19 @@ void remove_unless_needed(const request_channel& to, const command::node_removal
     if (!obstacle) return to.reply(failed{obstacle.error().text});
     if (*obstacle) return to.reply(refusal_of(operations::remove_node{asked.node}, **obstacle));
     to.submit(asked, [to](const outcome& became) { to.reply(ordered{became}); });
+  });
+}
+
+void confirm_site(caller_actor* self, const fence& asked) {
+  const auto& state = self->state;
+  const status_place where{state.set.self, state.set.root, state.directory,
+                           fmt::format("node/console/{}", state.id.value)};
+  gather_status(self, where, [self, asked](answer gathered) {
+    const auto* status = std::get_if<node_status>(&gathered);
+    if (status == nullptr) return answer_request(self, std::move(gathered));
+    auto step = next_site_step(*status, asked);
+    if (!step.confirm) return answer_request(self, answer_without_confirmation(*status, step));
+    carry_out_step(self, std::move(*step.confirm), [self](answer a) { answer_request(self, std::move(a)); });
   });
 }
 

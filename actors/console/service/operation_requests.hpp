@@ -1,7 +1,9 @@
-// The requests of the control socket that need the cores of operations: dry runs, and departures.
+// The requests of the control socket that take several steps: dry runs of operations, departures, and the confirmation
+// that a site is off.
 #pragma once
 
 #include "actors/cluster/changes.hpp"
+#include "actors/console/service/caller.hpp"
 #include "actors/node/node_main.hpp"
 #include "actors/operations/evaluator.hpp"
 
@@ -26,5 +28,10 @@ void answer_preview(const request_channel& to, const ask_preview& asked);
 void leave_unless_needed(const request_channel& to);
 // Logs a removal that is not part of an operation, if the cluster can spare the node.
 void remove_unless_needed(const request_channel& to, const command::node_removal& asked);
+
+// A caller's confirmation that a site is off.
+
+// Takes one step (health/site_steps.hpp), and answers as described at console::fence::site.
+void confirm_site(caller_actor* self, const fence& asked);
 
 } // namespace troupe::console

@@ -15,4 +15,12 @@ void with_permission(caller_actor* self, const request& asked, std::function<voi
 // None if this node is in no cluster.
 void with_configurations(caller_actor* self, const std::function<void(cluster::configurations_are)>& use);
 
+// Whether the API token of a caller is valid, by this node's copy of the state.
+inline constexpr duration token_check_interval = std::chrono::seconds{1}; // during a watch
+
+using checked_token = std::expected<token_line, failed>;
+
+// The caller must have presented a token.
+void with_valid_token(caller_actor* self, const std::function<void(checked_token)>& use);
+
 } // namespace troupe::console

@@ -5,7 +5,7 @@
 #include "actors/cluster/fencing/storage_access.hpp"
 #include "actors/cluster/holdings.hpp"
 #include "actors/consensus/configuration.hpp"
-#include "actors/supervisor/survival/sbd_disks.hpp"
+#include "actors/supervisor/survival/site_loss.hpp"
 #include "messages/config/sites.hpp"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 #include "actors/diagnosis/blocker.hpp"
 #include "tests/simulated/requests/sending.hpp"
 #include "tests/simulated/requests/states.hpp"
-#include "tools/client/views/forecast/rehearsal_text.hpp"
-#include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/forecast/rehearsal.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/view.hpp"
 
 #include <doctest/doctest.h>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "messages/console/console.hpp"
-#include "tools/client/views/labels.hpp"
+#include "tools/client/views/view.hpp"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 // What is wrong first, then services with their nodes, then nodes, then what the cluster survives.
 #include "tools/client/screens/page.hpp"
-#include "tools/client/views/status/problem_text.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "tools/client/views/actors_text.hpp"
+#include "tools/client/views/facts_text.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 #include "tools/client/views/claim_text.hpp"
 
-#include "tools/client/views/rollback_text.hpp"
+#include "tools/client/views/config_text.hpp"
 
 #include <doctest/doctest.h>
 

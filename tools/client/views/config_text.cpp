@@ -5,9 +5,12 @@
 #include "conf/toml/toml_text.hpp"
 #include "messages/types/for_people.hpp"
 #include "messages/types/text.hpp"
+#include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/show.hpp"
 
 #include <fmt/format.h>
+
+#include <set>
 
 namespace troupe::cli {
 
@@ -82,6 +85,75 @@ nlohmann::ordered_json config_json(const console::config_answer& a) {
           {"node", e ? ordered_json(e->node) : ordered_json()},
           {"user", e && !e->user.empty() ? ordered_json(e->user) : ordered_json()},
           {"configuration", std::move(file)}};
+}
+
+std::string versions_text(const console::version_list& list) {
+  std::string out;
+  for (const auto& v : list.versions) {
+    out += fmt::format("{}version {}{}", out.empty() ? "" : "\n", v.version.value, v.in_force ? " (active)" : "");
+    if (v.version == log_index{})
+      out += ", from `troupe init`" + (v.at ? ", " + date_text(*v.at) : "");
+    else if (v.at)
+      out += fmt::format(", applied {} by {}", date_text(*v.at),
+                         v.user.empty() ? v.node : user_text(v.user) + " on " + v.node);
+    out += (v.note.empty() ? "" : ": " + v.note) + "\n" + changes_text(v.changes);
+  }
+  return out +
+         (list.left_out > 0 ? fmt::format("{} changes omitted. Run `troupe diff` to see them.\n", list.left_out) : "");
+}
+
+nlohmann::ordered_json versions_json(const console::version_list& list) {
+  using nlohmann::ordered_json;
+  auto out = ordered_json::array();
+  for (const auto& v : list.versions)
+    out.push_back({{"version", v.version.value},
+                   {"in_force", v.in_force},
+                   {"at", v.at ? ordered_json(text_of(*v.at)) : ordered_json()},
+                   {"node", v.node.empty() ? ordered_json() : ordered_json(v.node)},
+                   {"user", v.user.empty() ? ordered_json() : ordered_json(v.user)},
+                   {"message", v.note.empty() ? ordered_json() : ordered_json(v.note)},
+                   {"changes", changes_json(v.changes)}});
+  return {{"versions", std::move(out)}, {"left_out", list.left_out}};
+}
+
+namespace rollback_view {
+
+std::string request_text(const command::directive& d) {
+  const auto note = d.note.empty() ? std::string() : " (" + d.note + ")";
+  if (d.kind == command::directive_kind::ban)
+    return fmt::format("{0} stays banned from {1}{2}. Run `troupe unban {0} {1}` to end that.", d.subject, d.node.text,
+                       note);
+  if (d.kind == command::directive_kind::maintenance)
+    return fmt::format("{0} stays in maintenance{1}. Run `troupe maintenance off {0}` to end that.", d.subject, note);
+  return fmt::format("{0} stays stopped{1}. Run `troupe start {0}` to start it.", d.subject, note);
+}
+
+// Those of `earlier` that `present` does not have.
+template <class Items, class Name>
+std::set<std::string> missing_names(const Items& earlier, const Items& present, Name name) {
+  std::set<std::string> names;
+  for (const auto& item : earlier) names.insert(name(item));
+  for (const auto& item : present) names.erase(name(item));
+  return names;
+}
+
+} // namespace rollback_view
+
+std::string returning_resources_text(const config::cluster& present, const console::config_answer& earlier) {
+  using rollback_view::missing_names;
+  const auto& wanted = earlier.configuration;
+  const auto resources = missing_names(wanted.resources, present.resources, [](auto& r) { return r.name.text; });
+  std::string text;
+  if (!resources.empty())
+    text = fmt::format("Added again: {}\n  Stops, bans and maintenance are restored. Start and move requests, failures "
+                       "and promotion scores are not.\n",
+                       fmt::join(resources, ", "));
+  for (const auto& d : earlier.restored.directives) text += "  " + rollback_view::request_text(d) + "\n";
+  for (const auto& ticket : missing_names(wanted.tickets, present.tickets, [](auto& t) { return t.name; }))
+    text += fmt::format("  The grant of ticket {0} is not restored. Check the other sites, then run `troupe ticket "
+                        "grant {0}`.\n",
+                        ticket);
+  return text;
 }
 
 } // namespace troupe::cli

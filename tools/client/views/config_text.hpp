@@ -1,4 +1,4 @@
-// The answer to `troupe config`. Pure.
+// A configuration, its earlier versions and a rollback, as text. Pure.
 #pragma once
 
 #include "messages/console/console.hpp"
@@ -15,5 +15,14 @@ nlohmann::ordered_json config_json(const console::config_answer& a);
 
 // The version that config_text() wrote into a file, wherever that line is now.
 std::optional<std::uint64_t> base_version_of(std::string_view text);
+
+// What `troupe history --versions` shows: configurations that are kept, and what each has changed.
+std::string versions_text(const console::version_list& list);
+nlohmann::ordered_json versions_json(const console::version_list& list);
+
+// What a rollback does with the resources that it adds again.
+
+// Empty if it adds none.
+std::string returning_resources_text(const config::cluster& present, const console::config_answer& earlier);
 
 } // namespace troupe::cli

@@ -1,5 +1,6 @@
 #include "tools/client/views/outages.hpp"
 
+#include "conf/timers.hpp"
 #include "messages/outages/text.hpp"
 #include "messages/types/for_people.hpp"
 #include "messages/types/printable.hpp"
@@ -84,6 +85,14 @@ nlohmann::ordered_json outage_json(const outages::account& a) {
           {"steps", list_of(o.steps, outage_views::step_json)},
           {"omitted_steps", o.omitted_steps},
           {"text", outages::story_text(o)}};
+}
+
+std::string last_failover_text(const console::node_status& s) {
+  if (!s.last_failover || !s.cluster) return {};
+  for (const auto& a : s.cluster->outages)
+    if (a.what.id == s.last_failover->outage)
+      return "Last failover: " + date_text(a.what.began) + ", " + outage_text(a);
+  return {};
 }
 
 } // namespace troupe::cli

@@ -1,4 +1,4 @@
-#include "tools/client/views/versions_text.hpp"
+#include "tools/client/views/config_text.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,8 +4,10 @@
 #pragma once
 
 #include "messages/console/status_rows.hpp"
+#include "tools/client/views/view.hpp"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -106,5 +108,23 @@ bool wanted(const selection& of, const service_row& row);
 bool wanted(const selection& of, const node_row& row);
 // The same of an answer: its services with what is told of them, and its members.
 console::cluster_status only(const selection& of, console::cluster_status c);
+
+// The label of a resource, node or fence device is the worse of its state and of the findings about it. Both come from
+// the daemon, so nothing that `troupe status` warns of is shown as OK.
+class labels {
+public:
+  explicit labels(const std::vector<problem>& problems);
+
+  [[nodiscard]] health of(const resource_name& name, health state) const { return worse(resources_, name.text, state); }
+  [[nodiscard]] health of(const node_name& name, health state) const { return worse(nodes_, name.text, state); }
+  [[nodiscard]] health of(const device_name& name, health state) const { return worse(devices_, name.text, state); }
+
+private:
+  using by_name = std::map<std::string, health>;
+  static health worse(const by_name& found, const std::string& name, health state);
+  void add(const console::finding& f);
+
+  by_name resources_, nodes_, devices_;
+};
 
 } // namespace troupe::cli

@@ -1,4 +1,4 @@
-#include "tools/client/views/vouch_text.hpp"
+#include "tools/client/views/forecast/danger_text.hpp"
 
 #include <doctest/doctest.h>
 

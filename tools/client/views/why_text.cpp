@@ -1,16 +1,19 @@
 #include "tools/client/views/why_text.hpp"
 
+#include "messages/config/numbered.hpp"
 #include "messages/events/text.hpp"
 #include "messages/types/for_people.hpp"
-#include "tools/client/views/agent_output.hpp"
 #include "tools/client/views/event_json.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/json_values.hpp"
-#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/status_text.hpp"
 
 #include <fmt/format.h>
+
+#include <set>
+#include <sstream>
 
 namespace troupe::cli {
 
@@ -100,6 +103,38 @@ nlohmann::ordered_json why_json(const console::explanation& e) {
           {"waits", list_of(e.waits, wait_json)},
           {"others", e.others},
           {"outputs", agent_outputs_json(e.outputs)}};
+}
+
+std::string agent_output_text(const console::output_line& output) {
+  auto out = fmt::format("Output of the failed {} of {} on {}\n", output.call, output.resource.text, output.node.text);
+  std::istringstream lines(output.text);
+  for (std::string line; std::getline(lines, line);) out += "  " + line + "\n";
+  return out;
+}
+
+nlohmann::ordered_json agent_outputs_json(const std::vector<console::output_line>& outputs) {
+  auto out = nlohmann::ordered_json::array();
+  for (const auto& o : outputs)
+    out.push_back({{"resource", o.resource.text},
+                   {"node", o.node.text},
+                   {"action", o.call},
+                   {"exit_code", o.exit_code},
+                   {"text", o.text}});
+  return out;
+}
+
+std::vector<conf::section> definitions_of(const config::cluster& c, const std::string& subject) {
+  std::set<std::string> names{subject};
+  for (const auto& g : c.groups)
+    if (g.name.text == subject)
+      for (const auto& member : g.members) names.insert(member.text);
+  for (const auto& r : c.resources)
+    if (r.name.text == subject) names.insert(config::written_name(r));
+  auto out = conf::sections_of(c);
+  std::erase_if(out, [&](const conf::section& s) {
+    return (s.kind != "resource" && s.kind != "group") || !names.contains(s.name);
+  });
+  return out;
 }
 
 } // namespace troupe::cli

@@ -2,7 +2,7 @@
 
 #include "actors/console/enrollment/admission.hpp"
 #include "messages/config/node_kinds.hpp"
-#include "tools/client/views/status/leave_check.hpp"
+#include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/sim/machines/sim_network.hpp"
 #include "tools/sim/requests/catalog.hpp"
 

@@ -16,13 +16,13 @@
 #include "tools/troupe/agent_check.hpp"
 #include "tools/troupe/backup/changes_text.hpp"
 #include "tools/troupe/backup/live_state.hpp"
+#include "tools/troupe/change.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/secret_copies.hpp"
 #include "tools/troupe/settling.hpp"
-#include "tools/troupe/shown_plan.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>

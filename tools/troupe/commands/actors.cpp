@@ -1,5 +1,5 @@
 // troupe actors: who works on this node, and who is stuck.
-#include "tools/client/views/actors_text.hpp"
+#include "tools/client/views/facts_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 

@@ -1,8 +1,6 @@
 // troupe fence: have a node switched off, or vouch for it that it is.
 #include "tools/client/views/forecast/danger_text.hpp"
-#include "tools/client/views/status/sites.hpp"
 #include "tools/client/views/status/status_text.hpp"
-#include "tools/client/views/vouch_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/confirm_site.hpp"

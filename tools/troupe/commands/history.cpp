@@ -7,11 +7,10 @@
 #include "tools/client/views/names.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/since.hpp"
-#include "tools/client/views/versions_text.hpp"
+#include "tools/client/views/config_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/history_pages.hpp"
-#include "tools/troupe/outage_history.hpp"
 #include "tools/troupe/whole_number.hpp"
 
 namespace troupe::cli {

@@ -1,7 +1,7 @@
 // troupe leave: drains this node and stops its daemon.
+#include "tools/client/views/forecast/danger_text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/client/views/operation_text.hpp"
-#include "tools/client/views/status/leave_check.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"

@@ -1,7 +1,7 @@
 // troupe plan [FILE]: what would change, and what the cluster would do. Nothing happens.
 #include "conf/reader_view.hpp"
 #include "messages/config/sites.hpp"
-#include "tools/client/views/status/sites.hpp"
+#include "tools/client/views/status/status_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"

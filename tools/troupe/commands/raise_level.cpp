@@ -4,7 +4,7 @@
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/settling.hpp"
-#include "tools/troupe/shown_plan.hpp"
+#include "tools/troupe/change.hpp"
 
 #include <fmt/format.h>
 

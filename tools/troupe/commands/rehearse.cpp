@@ -1,8 +1,8 @@
 // troupe rehearse [FILE]: what the loss of each node, pair, fence device and network would mean. Nothing happens.
 #include "messages/config/sites.hpp"
-#include "tools/client/views/forecast/obstacle_text.hpp"
-#include "tools/client/views/forecast/rehearsal_text.hpp"
+#include "tools/client/views/forecast/rehearsal.hpp"
 #include "tools/client/views/status/status_text.hpp"
+#include "tools/client/views/status/survival.hpp"
 #include "tools/troupe/cluster_text.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"

@@ -1,7 +1,7 @@
 // troupe rollback [VERSION]: a configuration that was in force is so again.
 #include "conf/cluster/rebase.hpp"
 #include "conf/membership/without_node.hpp"
-#include "tools/client/views/rollback_text.hpp"
+#include "tools/client/views/config_text.hpp"
 #include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"

@@ -6,13 +6,13 @@
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/refusal_text.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/troupe/change.hpp"
 #include "tools/troupe/change_flags.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/daemon_link.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/request_warnings.hpp"
 #include "tools/troupe/settling.hpp"
-#include "tools/troupe/shown_plan.hpp"
 #include "tools/troupe/terminal.hpp"
 
 #include <fmt/format.h>

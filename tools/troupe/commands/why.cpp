@@ -4,7 +4,6 @@
 #include "conf/toml/toml_text.hpp"
 #include "messages/types/printable.hpp"
 #include "messages/types/text.hpp"
-#include "tools/client/views/definitions.hpp"
 #include "tools/client/views/why_text.hpp"
 #include "tools/troupe/catalog/section_states.hpp"
 #include "tools/troupe/commands.hpp"

@@ -5,11 +5,11 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 #include "tools/troupe/catalog/actions.hpp"
 #include "tools/troupe/catalog/listing.hpp"
+#include "tools/troupe/change.hpp"
 #include "tools/troupe/commands.hpp"
 #include "tools/troupe/operations/client.hpp"
 #include "tools/troupe/setup/options.hpp"
 #include "tools/troupe/setup/replacement.hpp"
-#include "tools/troupe/shown_plan.hpp"
 
 #include <fmt/format.h>
 

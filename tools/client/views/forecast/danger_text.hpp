@@ -25,4 +25,15 @@ std::string shutdown_text(const console::node_status& s);
 // No order of his can be carried out now, and what is known of a node is old.
 std::string unled_refusal(const console::node_status& s, const node_name& about);
 
+// The question before an operator's word counts as a proof of death of that boot.
+std::string vouch_text(const console::cluster_status& c, const console::member_line& m, log_index boot);
+
+// The answer to a word that half of the voters has taken, as `s` was before it.
+std::string word_for_half_text(const console::node_status& s, const node_name& target);
+
+// Whether `troupe leave` may stop a node that has not joined, and so cannot request an operation.
+
+// The reason to refuse, given the status of the node that would leave. Empty: it may leave.
+std::string why_not_leave(const console::node_status& status);
+
 } // namespace troupe::cli

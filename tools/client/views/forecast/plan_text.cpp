@@ -1,7 +1,7 @@
 #include "tools/client/views/forecast/plan_text.hpp"
 
 #include "messages/console/conflict_text.hpp"
-#include "tools/client/views/forecast/obstacle_text.hpp"
+#include "tools/client/views/status/survival.hpp"
 #include "tools/client/views/json_values.hpp"
 #include "tools/client/views/show.hpp"
 #include "tools/client/views/status/status_text.hpp"

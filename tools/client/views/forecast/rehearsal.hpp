@@ -3,6 +3,9 @@
 #pragma once
 
 #include "tools/client/views/forecast/agent_times.hpp"
+#include "tools/client/views/forecast/rehearsal.hpp"
+
+#include <nlohmann/json.hpp>
 
 #include <string>
 #include <vector>
@@ -64,5 +67,12 @@ const loss* only_network(const std::vector<loss>& all);
 // Of what an operator should mend first; devices, and then pairs, count only where every single loss is borne. The only
 // network does not count: it would always win, and is no news. None: nothing else is harmed.
 const loss* weakest(const std::vector<loss>& all);
+
+// A rehearsal for people and for programs.
+std::string rehearsal_text(const std::vector<loss>& all);
+nlohmann::ordered_json rehearsal_json(const std::vector<loss>& all);
+
+// No single loss, of a node, a device or a network, leaves a service down.
+bool bears_each_loss(const std::vector<loss>& all);
 
 } // namespace troupe::cli

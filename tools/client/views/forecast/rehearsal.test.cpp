@@ -1,6 +1,7 @@
+#include "tools/client/views/forecast/rehearsal.hpp"
+
 #include "actors/history/describe.hpp"
 #include "conf/timers.hpp"
-#include "tools/client/views/forecast/rehearsal_text.hpp"
 
 #include <doctest/doctest.h>
 

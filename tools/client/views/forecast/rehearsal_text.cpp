@@ -1,10 +1,9 @@
-#include "tools/client/views/forecast/rehearsal_text.hpp"
-
 #include "messages/console/conflict_text.hpp"
 #include "messages/types/text.hpp"
-#include "tools/client/views/forecast/obstacle_text.hpp"
 #include "tools/client/views/forecast/plan_text.hpp"
+#include "tools/client/views/forecast/rehearsal.hpp"
 #include "tools/client/views/show.hpp"
+#include "tools/client/views/status/survival.hpp"
 
 #include <fmt/format.h>
 

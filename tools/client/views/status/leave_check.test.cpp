@@ -1,4 +1,4 @@
-#include "tools/client/views/status/leave_check.hpp"
+#include "tools/client/views/forecast/danger_text.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,4 @@
-#include "tools/client/views/status/replicas.hpp"
-
+#include "tools/client/views/status/services_text.hpp"
 #include "tools/client/views/status/testing.hpp"
 
 #include <doctest/doctest.h>

@@ -1,8 +1,11 @@
 // The resource table of a status: one line for each resource, and groups with their members. Pure.
 #pragma once
 
+#include "messages/console/status.hpp"
 #include "messages/console/status_rows.hpp"
 #include "tools/client/views/view.hpp"
+
+#include <nlohmann/json_fwd.hpp>
 
 #include <algorithm>
 #include <string>
@@ -15,5 +18,12 @@ std::string_view word_of(console::service_state s); // for programs
 std::string runs_on(const console::cluster_status& c, const console::service_line& s);
 std::string state_text(const console::cluster_status& c, const console::service_line& s);
 std::string_view progress_word(config::action action); // "starting"
+
+// The replicas of the resources with `promotable.by-position`, for `troupe status`.
+
+// The table "Replicas", for those of `shown` whose primary is online. Empty if there is no row.
+std::string replicas_text(const console::cluster_status& c, const std::vector<service_row>& shown);
+
+nlohmann::ordered_json replication_json(const console::cluster_status& c);
 
 } // namespace troupe::cli

@@ -1,6 +1,5 @@
-#include "tools/client/views/status/sites.hpp"
-
 #include "messages/findings/kinds.hpp"
+#include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/status/survival.hpp"
 #include "tools/client/views/status/testing.hpp"
 

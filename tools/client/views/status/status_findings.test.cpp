@@ -20,8 +20,6 @@ TEST_CASE("status: each reason why a node is not yet fenced") {
   CHECK(outline(s) == "fencing-failed n2");
   c.directives = {{.kind = directive_kind::maintenance}};
   CHECK(outline(s) == "fencing-suspended n2 [db]");
-  p.left_over = true;
-  CHECK(outline(s) == "confirmation-needed n2 [db]");
   p.obstacle = {.kind = finding_kind::power_cycle_pending, .node = n2};
   CHECK(outline(s) == "power-cycle-pending n2");
 }

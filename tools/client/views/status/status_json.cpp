@@ -8,10 +8,8 @@
 #include "tools/client/views/json_values.hpp"
 #include "tools/client/views/operation_text.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/problem_text.hpp"
-#include "tools/client/views/status/replicas.hpp"
 #include "tools/client/views/status/services_text.hpp"
-#include "tools/client/views/status/sites.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/status_text.hpp"
 #include "tools/client/views/status/survival.hpp"
 

@@ -1,15 +1,15 @@
 #include "tools/client/views/status/status_text.hpp"
 
-#include "messages/console/status_rows.hpp"
 #include "agents/ocf/exit_codes.hpp"
 #include "messages/console/procedure_text.hpp"
+#include "messages/console/status_rows.hpp"
 #include "messages/types/bytes.hpp"
 #include "messages/types/for_people.hpp"
+#include "messages/types/text.hpp"
 #include "tools/client/views/claim_text.hpp"
 #include "tools/client/views/colours.hpp"
 #include "tools/client/views/show.hpp"
-#include "tools/client/views/status/problem_text.hpp"
-#include "tools/client/views/status/replicas.hpp"
+#include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/status/services_text.hpp"
 
 #include <fmt/format.h>
@@ -207,6 +207,17 @@ std::string status_text(const console::node_status& s, const text_options& o) {
   out += services_text(rows, o.colours);
   if (rows.size() < view.services.size()) out += "  Run `troupe status --all` to list every resource.\n";
   return out + end;
+}
+
+nlohmann::ordered_json sites_json(const console::node_status& s) {
+  auto out = nlohmann::ordered_json::array();
+  for (const auto& site : site_views(s))
+    out.push_back({{"site", site.name},
+                   {"state", name_of(site.state)},
+                   {"nodes", texts_of(site.nodes)},
+                   {"online", texts_of(site.online)},
+                   {"votes", site.votes}});
+  return out;
 }
 
 } // namespace troupe::cli

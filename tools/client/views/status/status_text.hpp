@@ -1,6 +1,7 @@
 // A status for people and for programs. Pure.
 #pragma once
 
+#include "messages/console/sites.hpp"
 #include "tools/client/views/status/status_findings.hpp"
 #include "tools/client/views/view.hpp"
 
@@ -33,5 +34,10 @@ struct text_options {
 std::string status_text(const console::node_status& s, const text_options& o = {});
 nlohmann::ordered_json status_json(const console::node_status& s, const selection& of = {},
                                    const node_builds& builds = {});
+
+// The sites of a cluster, as its status shows them.
+using console::names_site;
+
+nlohmann::ordered_json sites_json(const console::node_status& s);
 
 } // namespace troupe::cli
