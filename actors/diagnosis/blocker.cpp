@@ -22,7 +22,7 @@ constexpr std::string_view cleanup = "troupe cleanup {resource}";
 constexpr auto rows = std::to_array<blocker_row>({
     {not_served, "not-served", resource, obstacle::unfit_node, "{node} sees no node serve {resource}"},
     {no_quorum, "no-quorum", quorum, obstacle::no_quorum, "{node} has no quorum"},
-    {stop_failed, "stop-failed", node, obstacle::blocked, "{resource} could not be stopped on {node}", cleanup},
+    {stop_failed, "stop-failed", node, obstacle::blocked, "{resource} {detail} on {node}", cleanup},
     {node_unclean, "node-unclean", node, obstacle::blocked, "{resource} may still be active on {node}"},
     {node_not_ready, "node-not-ready", node, obstacle::blocked, "{detail}"},
     {maintenance, "maintenance", request, obstacle::maintenance, "{owner} is in maintenance",

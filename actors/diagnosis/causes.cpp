@@ -62,11 +62,16 @@ private:
 
   void note_instance(const instance& each) {
     const auto* m = cluster::member_of(s_, each.node);
+    if (each.state == instance_state::checking)
+      note(in_progress, each.node, r_.text + " waits for its health check on " + each.node.text);
     if (each.action)
       note(in_progress, each.node,
            fmt::format("{}: {} in progress on {}", r_.text, name_of(*each.action), each.node.text));
     if (each.doubt) note(*each.doubt, each.node);
-    if (each.state == instance_state::stop_failed) note(stop_failed, each.node);
+    const auto is_untouched = [&](const auto& w) { return w.node == each.node && w.why == wait_reason::not_touched; };
+    if (each.state == instance_state::stop_failed)
+      note(stop_failed, each.node,
+           std::ranges::any_of(c_.waits, is_untouched) ? "has failed, and on-fail forbids a stop" : "failed to stop");
     if (each.state == instance_state::unknown) note(node_unclean, each.node);
     if (each.state == instance_state::unknown || each.action) note_lost_quorum();
     if (each.action && (std::ranges::contains(whole_.known_.stalled, each.node) || !m->host.launch_error.empty()))
@@ -109,8 +114,13 @@ private:
       }
       return;
     }
-    for (const auto& edge : orders.predecessors(r_))
-      if (edge.mandatory && is_down(edge.other)) note_need(dependency, edge.other);
+    const auto& edges = orders.predecessors(r_);
+    for (const auto& edge : edges) {
+      const auto is_alternative = [&](const auto& e) { return e.choice == edge.choice && !is_down(e.other); };
+      const bool is_met = edge.choice != 0 && std::ranges::count_if(edges, is_alternative) >= edge.at_least;
+      if (edge.mandatory && config::brings_up(edge.first_action) && !is_met && is_down(edge.other))
+        note_need(dependency, edge.other);
+    }
     for (const auto* k : s_.model().named(r_.text).colocations())
       for (const auto* member : k->with.members)
         if (k->rule.weight.must() && is_down(member->as_resource->name))
@@ -128,6 +138,7 @@ private:
     };
     if (whole_.maintenance_of(r_, node)) return false;
     if (there != c_.instances.end() && there->state == instance_state::failed) return true;
+    if (there != c_.instances.end() && there->state == instance_state::stop_failed) return false;
     if (f.unrecovered && (is_single ? !line_.places.empty() : is_placed) &&
         std::ranges::none_of(c_.instances, has_recovered))
       return true;
@@ -151,26 +162,29 @@ private:
     const auto* configured = cluster::configured_definition(s_, r_);
     if (configured == nullptr) return;
     const auto& all = whole_.origin_.all<cluster::failure_key>();
-    std::vector<std::pair<node_name, const cluster::failures*>> own;
-    for (auto at = all.lower_bound({r_}); at != all.end() && at->first.resource == r_; ++at)
-      own.emplace_back(at->first.node, &at->second.value);
-    std::ranges::stable_sort(own, std::greater{}, [](const auto& each) { return each.second->last; });
     const auto served = served_role(c_.instances);
-    for (const auto& [node, f] : own) {
+    std::optional<blocker> current;
+    std::optional<blocker> earlier;
+    stamp newest{};
+    for (auto at = all.lower_bound({r_}); at != all.end() && at->first.resource == r_; ++at) {
+      const auto& node = at->first.node;
+      const auto& f = at->second.value;
       const auto verdict = supervisor::judge_successor(whole_.origin_, r_, node, line_.wanted);
-      const auto kind = f->failed_starts > 0              ? start_failed
+      const auto kind = f.failed_starts > 0               ? start_failed
                         : verdict == takeover::cannot_run ? cannot_run
-                        : f->failed_promotes > 0          ? promote_failed
+                        : f.failed_promotes > 0           ? promote_failed
                                                           : failed;
-      if (!c_.failed_on && is_current(node, *f)) {
-        c_.failed_on = node;
-        return note(kind, node);
+      if ((!current || f.last >= newest) && is_current(node, f)) {
+        current = {kind, r_, node};
+        newest = f.last;
       }
       const bool is_excluded = supervisor::cannot_start(verdict) ||
-                               (configured->failure_threshold > 0 && f->count >= configured->failure_threshold);
+                               (configured->failure_threshold > 0 && f.count >= configured->failure_threshold);
       const bool is_cause = line_.now == service_state::nowhere ? is_excluded : verdict == takeover::promote_failed;
-      if (is_cause && served < line_.wanted && keeps_away(node)) note(kind, node);
+      if (!earlier && is_cause && served < line_.wanted && keeps_away(node)) earlier = {kind, r_, node};
     }
+    if (current) c_.failed_on = current->node;
+    note(current ? current : earlier);
   }
 
   void note_state() {
@@ -283,13 +297,16 @@ std::optional<blocker> cluster_diagnosis::obstacle(const command::directive& req
     cluster::for_each_holder_on(s_, node, [&](auto& key, auto&) { note(maintenance_of(key.resource, node)); });
     return first;
   }
-  for (const auto& r : s_.model().members(request.subject)) {
-    note(maintenance_of(r, request.node));
-    if (request.kind != directive_kind::move) continue;
+  const auto members = s_.model().members(request.subject);
+  bool is_stopped = request.kind == directive_kind::move && !members.empty();
+  for (const auto& r : members) {
+    if (request.kind != directive_kind::ban || cluster::may_be_active_on(s_, r, request.node).active > 0)
+      note(maintenance_of(r, request.node));
     const auto wanted = cluster::wanted_role(s_, *cluster::configured_definition(s_, r), cluster::group_of(s_, r));
-    note(wanted == role::stopped ? blocker{blocker_kind::stopped, r, {}, request.subject}
-                                 : obstacle(r, request.to, wanted));
+    is_stopped = is_stopped && wanted == role::stopped;
+    if (request.kind == directive_kind::move && wanted != role::stopped) note(obstacle(r, request.to, wanted));
   }
+  if (is_stopped) note(blocker{blocker_kind::stopped, members.front(), {}, request.subject});
   return first;
 }
 

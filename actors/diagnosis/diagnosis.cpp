@@ -183,6 +183,8 @@ void cluster_diagnosis::read_state(resource_condition& c, const supervisor::advi
   line.now = state_by_advice(s_, line, advice);
   if (line.now == service_state::not_placed && is_placed_nowhere(r.name))
     line.now = line.managed ? service_state::nowhere : service_state::left_alone;
+  if (line.now == service_state::nowhere && !c.instances.empty() && maintenance_of(r.name))
+    line.now = service_state::left_alone;
   if (line.now == service_state::due) line.again = paused_until(s_, advice.steps, now_);
   // Without its ticket, it is as wanted: another cluster may run it.
   if (line.now == service_state::not_promoted && !missing_ticket(line, true).empty()) line.now = service_state::good;

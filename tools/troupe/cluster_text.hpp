@@ -50,7 +50,7 @@ struct file_options : talk_options {
 // Adds the findings of container_check.hpp, for a configuration that is to replace the daemon's.
 std::vector<conf::finding> with_containers(std::vector<conf::finding> found, const file_options& o,
                                            const config::cluster& c);
-// The part of `found` that is printed. See known_warnings.hpp.
+// The part of `found` that is printed. See request_warnings.hpp.
 conf::diagnostics diagnostics_to_show(const file_options& o, const conf::diagnostics& found,
                                       const conf::more_checks& more);
 void add_keep_nodes(CLI::App& sub, file_options& o);

@@ -1,4 +1,4 @@
-// Decides whether the daemon accepts a new configuration (inquiry/new_faults.hpp).
+// Decides whether the daemon accepts a new configuration (inquiry/request_checks.hpp).
 //
 // If a changed section repeats a value of another one, this node's agents are asked for their metadata first. An agent
 // that is missing here or does not answer in time is left out, so that a broken agent cannot block all changes.

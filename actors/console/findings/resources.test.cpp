@@ -29,8 +29,12 @@ config::cluster shop_on(const std::vector<node_name>& allowed) {
 }
 
 struct shop : supervisor::ready_test::planned {
-  explicit shop(const std::vector<node_name>& allowed = {n1, n2, n3})
-    : planned(shop_on(allowed)) {
+  explicit shop(const std::vector<node_name>& allowed = {n1, n2, n3}, void (*change)(config::cluster&) = nullptr)
+    : planned([&] {
+      auto c = shop_on(allowed);
+      if (change != nullptr) change(c);
+      return c;
+    }()) {
     converge();
   }
   void place() {
@@ -209,6 +213,50 @@ TEST_CASE("resources: a stop that waits for the end of a maintenance says so") {
   c.request({directive_kind::target_role, "db", false, config::role::stopped});
   CHECK(c.cause("db") == "web is in maintenance. Run `troupe maintenance off web`.");
   CHECK(c.outline().ends_with("; resource-waiting db [db vip]"));
+}
+
+TEST_CASE("resources: one that still runs on a node in maintenance is not called stopped") {
+  shop c;
+  c.request({directive_kind::maintenance, "n3"});
+  c.request({directive_kind::target_role, "mail", false, config::role::stopped});
+  CHECK(c.cause("mail") == "n3 is in maintenance. Run `troupe maintenance off n3`.");
+  CHECK(c.outline() == "resource-waiting mail [mail]");
+}
+
+TEST_CASE("resources: a stopped resource is no cause if the order does not need it to run") {
+  const auto with_alternative = [](config::cluster& c) {
+    c.orders.emplace_back(ordered("web", "mail")).or_first = {"db"};
+  };
+  const auto after_stop = [](config::cluster& c) {
+    c.orders.emplace_back(ordered("web", "mail")).first_action = config::action::stop;
+    c.orders.back().symmetrical = false;
+  };
+  for (const auto change : {+with_alternative, +after_stop}) {
+    shop c({n1}, change);
+    c.request({directive_kind::target_role, "web", false, config::role::stopped});
+    for (const auto& node : {n1, n2, n3}) c.request({.kind = directive_kind::ban, .subject = "mail", .node = node});
+    CHECK(c.cause("mail").starts_with("mail is banned from n"));
+  }
+}
+
+TEST_CASE("requests: only what the request has to change is an obstacle") {
+  shop c({n1, n2}, [](config::cluster& with) {
+    with.orders.clear();
+    with.colocations.clear();
+    with.groups = {{config::group_name{"front"}, {db, resource_name{"vip"}}, {}}};
+  });
+  const auto obstacle = [&](const command::directive& d) {
+    const auto found = diagnosis::cluster_diagnosis(c.s).obstacle(d);
+    return found ? cause_of(*found).what : "";
+  };
+  const command::directive move{.kind = directive_kind::move, .subject = "front", .to = n2};
+  c.request({directive_kind::target_role, "vip", false, config::role::stopped});
+  CHECK(obstacle(move) == "");
+  c.request({directive_kind::maintenance, "n3"});
+  CHECK(obstacle({.kind = directive_kind::ban, .subject = "front", .node = n3}) == "");
+  CHECK(obstacle({.kind = directive_kind::ban, .subject = "mail", .node = n3}) == "n3 is in maintenance");
+  c.request({directive_kind::target_role, "front", false, config::role::stopped});
+  CHECK(obstacle(move) == "db is stopped");
 }
 
 } // namespace troupe::console::resource_findings_test

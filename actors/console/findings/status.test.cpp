@@ -271,6 +271,16 @@ TEST_CASE("health: fencing that a resource does not accept") {
   CHECK(c.has("fencing-not-accepted n1 [db]"));
 }
 
+TEST_CASE("health: a resource that accepts only a confirmation") {
+  auto configuration = with_devices();
+  configuration.resources[0].accepts = {config::proof_kind::reboot, config::proof_kind::operator_word};
+  shop c(configuration);
+  c.lose("n1");
+  c.attempt("n1");
+  REQUIRE(c.prove("n1") == refusal::none);
+  CHECK(c.has("confirmation-needed n1 [db]"));
+}
+
 TEST_CASE("health: a lost guest waits for the stop of its machine") {
   auto configuration = with_devices();
   auto& guest = configuration.nodes.emplace_back();

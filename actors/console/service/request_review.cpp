@@ -151,14 +151,29 @@ private:
       warn({name_of(cause_kind::request_blocked)}, subject, fmt::format("cannot {} {} yet: {}", verb, subject, why));
   }
 
+  // Why the subject would still not serve. A ban is meant to take nodes away, so only a wait for a node counts there.
+  [[nodiscard]] std::string lasting_cause(const cluster::state& after) const {
+    const auto is_short = [&](const diagnosis::cluster_diagnosis& d, const config::subject* m) {
+      const auto& r = *m->as_resource;
+      return served_role(d.instances_of(r.name)) < cluster::wanted_role(after, r, s_.model().group_of(r.name));
+    };
+    const diagnosis::cluster_diagnosis present(after);
+    if (std::ranges::none_of(members_, [&](const auto* m) { return is_short(present, m); })) return {};
+    const auto made = supervisor::make_plan(
+        after, {.now = typed_.from.at, .with_reasons = false, .fencing_succeeds = false}, typed_.from.by.node);
+    diagnosis::cluster_diagnosis end(after, made);
+    for (const auto* m : members_) {
+      using enum diagnosis::blocker_kind;
+      const auto why = is_short(end, m) && !made.cut ? end.root_cause(m->as_resource->name) : std::nullopt;
+      // An agent sets its promotion score only when it runs, and no plan foresees that.
+      if (why && why->kind != no_score && (d_.kind != directive_kind::ban || why->kind <= node_not_ready))
+        return text_of(cause_of(*why));
+    }
+    return {};
+  }
+
   [[nodiscard]] std::string refusal_of_scheduler(const cluster::state& after) const {
     const auto advice = ". Run `troupe why " + d_.subject + "`";
-    if (d_.kind == directive_kind::target_role && d_.role != role::stopped && !members_.empty() &&
-        nodes_in(after, false).empty()) {
-      const auto made = supervisor::make_plan(after, {.with_reasons = false}, typed_.from.by.node);
-      const auto why = diagnosis::cluster_diagnosis(after, made).root_cause(members_.front()->as_resource->name);
-      return why ? text_of(cause_of(*why)) : "";
-    }
     if (d_.kind != directive_kind::move || nodes_in(after, concerns_primary()).contains(d_.to)) return {};
     return (concerns_primary() ? "it cannot be promoted on " : "a constraint or a failure keeps it off ") + d_.to.text +
            advice;
@@ -173,6 +188,7 @@ private:
           note_obstacle("drain", node.text, obstacle_of({.kind = d_.kind, .subject = node.text}));
     } else if (d_.kind != directive_kind::maintenance) {
       auto why = obstacle_of(d_);
+      if (why.empty()) why = lasting_cause(after);
       if (why.empty()) why = refusal_of_scheduler(after);
       note_obstacle(d_.kind == directive_kind::target_role ? verb_of(d_.kind, d_.role) : "move", d_.subject, why);
     }

@@ -147,7 +147,10 @@ private:
     expect(!of_wait.starts_with("blocked") || of_wait.contains(problem->cause.what) ||
                of_wait.contains("fencing of " + line.cause->node.text + " has failed"),
            "the wait", of_wait);
-    if (line.now == console::service_state::nowhere || line.cause->kind == "maintenance")
+    const bool is_down =
+        std::ranges::none_of(s.cluster->holders, [&](const auto& h) { return h.resource == r && serves(h); });
+    if (is_down && (line.now == console::service_state::nowhere || line.cause->kind == "maintenance" ||
+                    line.cause->kind == "node-unclean"))
       expect(of_dry_run.contains(of_why), "the dry run", of_dry_run);
     return {};
   }

@@ -30,7 +30,8 @@ obstacle_words words_in(const cluster_status& c, const console::failover_obstacl
   // These follow from the configuration, and may be intended.
   bool configured = o.kind == obstacle_kind::no_node || o.kind == obstacle_kind::no_fence_device ||
                     o.kind == obstacle_kind::proof_not_accepted;
-  if (configured && !o.resources.empty()) words.cause += " (quorum survives)";
+  const bool loses_only_voter = c.voters.size() == 1 && std::ranges::contains(o.lost, c.voters.front().node);
+  if (configured && !o.resources.empty() && !loses_only_voter) words.cause += " (quorum survives)";
   return words;
 }
 
